@@ -142,6 +142,10 @@ public final class GroupDraft {
                 throw new IllegalStateException(what + arrivals.get(index).command());
             }
         }
+        if (group.typed().isEmpty()) {
+            // No heartbeat would refresh them, and they would keep an old catalogue in memory.
+            memory = memory.withDerived(Derivation.Results.NONE);
+        }
         return new Decision(records, replies, timers, effects, List.copyOf(waiting), topicsNeeded, group, memory);
     }
 }

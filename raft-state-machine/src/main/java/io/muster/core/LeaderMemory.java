@@ -17,6 +17,7 @@ import java.util.TreeMap;
  * @param streams what the streams logic remembers
  * @param largeTarget how the target that is computed aside stands
  * @param patterns how the look-up of the group's patterns stands
+ * @param derived values computed from the topics and configs
  */
 public record LeaderMemory(
         CommitLedger commits,
@@ -24,7 +25,8 @@ public record LeaderMemory(
         ClaimProgress claim,
         StreamsMemory streams,
         PatternLookUp patterns,
-        LargeTarget largeTarget) {
+        LargeTarget largeTarget,
+        Derivation.Results derived) {
     /** Long before anything that a clock shows, and far from the end of all numbers. */
     public static final long NEVER = Long.MIN_VALUE / 2;
 
@@ -38,30 +40,35 @@ public record LeaderMemory(
             ClaimProgress.IDLE,
             StreamsMemory.EMPTY,
             PatternLookUp.NONE,
-            LargeTarget.NONE);
+            LargeTarget.NONE,
+            Derivation.Results.NONE);
 
     public LeaderMemory withCommits(CommitLedger next) {
-        return new LeaderMemory(next, connections, claim, streams, patterns, largeTarget);
+        return new LeaderMemory(next, connections, claim, streams, patterns, largeTarget, derived);
     }
 
     public LeaderMemory withConnections(CommitConnections next) {
-        return new LeaderMemory(commits, next, claim, streams, patterns, largeTarget);
+        return new LeaderMemory(commits, next, claim, streams, patterns, largeTarget, derived);
     }
 
     public LeaderMemory withClaim(ClaimProgress next) {
-        return new LeaderMemory(commits, connections, next, streams, patterns, largeTarget);
+        return new LeaderMemory(commits, connections, next, streams, patterns, largeTarget, derived);
     }
 
     public LeaderMemory withStreams(StreamsMemory next) {
-        return new LeaderMemory(commits, connections, claim, next, patterns, largeTarget);
+        return new LeaderMemory(commits, connections, claim, next, patterns, largeTarget, derived);
     }
 
     public LeaderMemory withPatterns(PatternLookUp next) {
-        return new LeaderMemory(commits, connections, claim, streams, next, largeTarget);
+        return new LeaderMemory(commits, connections, claim, streams, next, largeTarget, derived);
     }
 
     public LeaderMemory withLargeTarget(LargeTarget next) {
-        return new LeaderMemory(commits, connections, claim, streams, patterns, next);
+        return new LeaderMemory(commits, connections, claim, streams, patterns, next, derived);
+    }
+
+    LeaderMemory withDerived(Derivation.Results next) {
+        return new LeaderMemory(commits, connections, claim, streams, patterns, largeTarget, next);
     }
 
     /**

@@ -18,6 +18,8 @@ import java.util.function.BiPredicate;
  * @param byKey the partition numbers (0 or more) of each key
  */
 public record Partitions<K extends Comparable<? super K>>(SortedMap<K, SortedSet<Integer>> byKey) {
+    private static final Partitions<String> NONE = new Partitions<>(new TreeMap<String, SortedSet<Integer>>());
+
     public Partitions {
         if (!(byKey instanceof SortedArrayMap)) {
             List<K> keys = new ArrayList<>(byKey.size());
@@ -43,8 +45,9 @@ public record Partitions<K extends Comparable<? super K>>(SortedMap<K, SortedSet
         return new Partitions<K>(SortedArrayMap.ofAscending(keys, List.<SortedSet<Integer>>copyOf(numbers)));
     }
 
+    @SuppressWarnings("unchecked") // It has no keys.
     public static <K extends Comparable<? super K>> Partitions<K> none() {
-        return new Partitions<K>(new TreeMap<K, SortedSet<Integer>>());
+        return (Partitions<K>) NONE;
     }
 
     public static <K extends Comparable<? super K>> Partitions<K> of(K key, Integer... numbers) {
@@ -90,14 +93,20 @@ public record Partitions<K extends Comparable<? super K>>(SortedMap<K, SortedSet
     }
 
     public Partitions<K> minus(Partitions<K> other) {
-        return filter((key, number) -> !other.contains(key, number));
+        if (other.isEmpty()) {
+            return this;
+        }
+        return equals(other) ? none() : filter((key, number) -> !other.contains(key, number));
     }
 
     public Partitions<K> intersect(Partitions<K> other) {
-        return filter(other::contains);
+        return equals(other) ? this : filter(other::contains);
     }
 
     public Partitions<K> filter(BiPredicate<K, Integer> keep) {
+        if (isEmpty()) {
+            return this;
+        }
         TreeMap<K, SortedSet<Integer>> kept = new TreeMap<>(byKey);
         kept.replaceAll((key, numbers) -> {
             int[] some = numbers.stream()

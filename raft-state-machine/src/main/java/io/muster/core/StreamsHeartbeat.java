@@ -45,7 +45,13 @@ public record StreamsHeartbeat(
 
     @Override
     public boolean isKeepAlive() {
-        return memberEpoch() > 0 && equals(asKeepAlive());
+        return memberEpoch() > 0
+                && sender.isUnchanged()
+                && topology == null
+                && tasks.equals(OwnedTasks.UNCHANGED)
+                && process.equals(ProcessDetails.UNCHANGED)
+                && offsets.equals(OffsetReport.UNCHANGED)
+                && !shutdownApplication;
     }
 
     @Override

@@ -70,6 +70,9 @@ public record TopicCatalogue(SortedMap<String, Knowledge> topics) {
 
     /** A catalogue in which {@code updates} replace what was known before. */
     public TopicCatalogue with(Map<String, Knowledge> updates) {
+        if (updates.isEmpty()) {
+            return this;
+        }
         TreeMap<String, Knowledge> merged = new TreeMap<>(topics);
         merged.putAll(updates);
         return new TopicCatalogue(merged);

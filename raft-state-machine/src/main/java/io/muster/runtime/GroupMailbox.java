@@ -24,6 +24,7 @@ final class GroupMailbox {
 
     private SortedSet<String> topicsNeeded = Collections.emptySortedSet();
     private @Nullable Group group;
+    private SortedSet<String> groupTopics = Collections.emptySortedSet();
     private Token token = Token.NONE;
     private LeaderMemory memory = LeaderMemory.UNKNOWN;
     /** Whether the last decision was a part's, without what waited then. */
@@ -55,6 +56,7 @@ final class GroupMailbox {
      */
     void load(Group loaded, Token loadedToken, long leadsSinceMillis, long nowMillis) {
         group = loaded;
+        groupTopics = loaded.typed().topicsOfInterest();
         token = loadedToken;
         memory = LeaderMemory.UNKNOWN.withConnections(
                 CommitConnections.completeSince(forgotten ? nowMillis : leadsSinceMillis));
@@ -63,6 +65,7 @@ final class GroupMailbox {
     /** Forgets what is known of the group; it is loaded again before the next decision. */
     void forget() {
         group = null;
+        groupTopics = Collections.emptySortedSet();
         token = Token.NONE;
         memory = LeaderMemory.UNKNOWN;
         doubted = false;
@@ -91,6 +94,7 @@ final class GroupMailbox {
     /** The decision's records are applied. */
     void applied(Decision decision, Token next) {
         group = decision.after();
+        groupTopics = group.typed().topicsOfInterest();
         token = next;
         memory = decision.memory();
     }
@@ -208,10 +212,11 @@ final class GroupMailbox {
 
     /** The topics that the group and its waiting commands need to know about. */
     SortedSet<String> interest() {
-        SortedSet<String> interest = new TreeSet<>(topicsNeeded);
-        if (group != null) {
-            interest.addAll(group.typed().topicsOfInterest());
+        if (topicsNeeded.isEmpty()) {
+            return groupTopics;
         }
+        SortedSet<String> interest = new TreeSet<>(topicsNeeded);
+        interest.addAll(groupTopics);
         return interest;
     }
 

@@ -17,6 +17,8 @@ final class TopicInterest {
     boolean set(String groupId, SortedSet<String> topics) {
         SortedSet<String> before = topicsByGroup.getOrDefault(groupId, Collections.emptySortedSet());
         if (before.equals(topics)) {
+            // Keeping this instance makes the next comparison one of references.
+            topicsByGroup.replace(groupId, topics);
             return false;
         }
         boolean changed = false;

@@ -39,6 +39,7 @@ public final class GroupStory {
     private final TreeMap<String, TopicCatalogue.Knowledge> topics = new TreeMap<>();
     private final Deque<TargetComputation> computations = new ArrayDeque<>();
     private CoordinatorConfig config = CoordinatorConfig.defaults("blue");
+    private TopicCatalogue catalogue = TopicCatalogue.EMPTY;
     private Group group = Group.absent(GROUP);
     private LeaderMemory memory = LeaderMemory.UNKNOWN;
     private long nowMillis = 1_000_000;
@@ -189,17 +190,12 @@ public final class GroupStory {
     private Scene once(List<? extends Command> commands) {
         List<Arrival> arrivals = new ArrayList<>(waiting);
         commands.forEach(command -> arrivals.add(new Arrival(command, nowMillis, "fresh", true)));
-        DecisionContext context = new DecisionContext(
-                nowMillis,
-                nowMillis + wallAheadMillis,
-                topicsCreatedAtMillis,
-                new TopicCatalogue(topics),
-                config,
-                memory,
-                FeatureLevel.SUPPORTED,
-                ShardTime.NONE);
-        Decision decision = engine.decide(group, arrivals, context);
+        if (!catalogue.topics().equals(topics)) {
+            catalogue = new TopicCatalogue(topics);
+        }
+        Decision decision = engine.decide(group, arrivals, context(memory));
         checkFolds(decision);
+        checkDerivedValues(arrivals, decision);
         group = decision.after();
         memory = decision.memory();
         waiting.clear();
@@ -207,6 +203,30 @@ public final class GroupStory {
         decision.timers().forEach(this::change);
         decision.effects().forEach(this::start);
         return new Scene(arrivals, decision);
+    }
+
+    private DecisionContext context(LeaderMemory remembered) {
+        return new DecisionContext(
+                nowMillis,
+                nowMillis + wallAheadMillis,
+                topicsCreatedAtMillis,
+                catalogue,
+                config,
+                remembered,
+                FeatureLevel.SUPPORTED,
+                ShardTime.NONE);
+    }
+
+    /** Decides on the command, and discards the outcome. */
+    Decision preview(Command command) {
+        return engine.decide(group, List.of(new Arrival(command, nowMillis, "", true)), context(memory));
+    }
+
+    private void checkDerivedValues(List<Arrival> arrivals, Decision decision) {
+        Decision fresh = engine.decide(group, arrivals, context(memory.withDerived(Derivation.Results.NONE)));
+        if (!fresh.records().equals(decision.records()) || !fresh.replies().equals(decision.replies())) {
+            throw new AssertionError("a derived value is stale: " + arrivals);
+        }
     }
 
     private void start(Effect effect) {

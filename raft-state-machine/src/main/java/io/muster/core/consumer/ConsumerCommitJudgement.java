@@ -34,7 +34,7 @@ final class ConsumerCommitJudgement {
         return member.epoch() == group.assignmentEpoch()
                 || commit.partitions().stream()
                         .allMatch(partition -> holds(whole, member, partition)
-                                || !group.members().subscribedTopics().contains(partition.topic()));
+                                || !group.members().subscribeTo(partition.topic()));
     }
 
     private static boolean holds(Group whole, ConsumerMember member, TopicPartition partition) {

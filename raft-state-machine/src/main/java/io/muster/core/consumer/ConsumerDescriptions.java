@@ -5,6 +5,8 @@ import io.muster.core.Group;
 import io.muster.core.GroupDescription;
 import io.muster.core.TopicCatalogue;
 import io.muster.core.TopicInfo;
+import java.util.HashSet;
+import java.util.Set;
 import java.util.SortedMap;
 import java.util.TreeMap;
 import java.util.UUID;
@@ -33,10 +35,21 @@ final class ConsumerDescriptions {
      * gone: as in Kafka, what members have of them is left out at once.
      */
     private static SortedMap<UUID, String> topicNames(Group group, TopicCatalogue topics) {
-        TreeMap<UUID, String> names = new TreeMap<>(topics.names());
+        TreeMap<UUID, String> names = new TreeMap<>();
         group.topicBasis().values().stream()
                 .filter(topic -> !isGone(topic, topics))
                 .forEach(topic -> names.put(topic.id(), topic.name()));
+        Set<UUID> others = new HashSet<>();
+        for (ConsumerMember member : ConsumerGroup.of(group).members().all()) {
+            others.addAll(member.held().byKey().keySet());
+            others.addAll(member.target().byKey().keySet());
+        }
+        others.removeAll(names.keySet());
+        if (!others.isEmpty()) {
+            SortedMap<UUID, String> known = topics.names();
+            known.keySet().retainAll(others);
+            names.putAll(known);
+        }
         return names;
     }
 

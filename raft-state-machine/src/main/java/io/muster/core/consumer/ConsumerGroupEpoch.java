@@ -1,6 +1,7 @@
 package io.muster.core.consumer;
 
 import io.muster.core.ConsumerGroupRecord.GroupSet;
+import io.muster.core.Derivation;
 import io.muster.core.GroupDraft;
 import io.muster.core.HistoryEntry.Reason;
 import io.muster.core.HistoryMessages;
@@ -14,6 +15,9 @@ import java.util.SortedMap;
 final class ConsumerGroupEpoch {
     /** Removal that raises the epoch. */
     static final MemberRemoval REMOVAL = new MemberRemoval(ConsumerGroupEpoch::raise);
+
+    private static final Derivation<ConsumerGroup, String> TOPIC_CHANGES = new Derivation<>(
+            (draft, group) -> HistoryMessages.difference(draft.group().topicBasis(), basis(draft, group)));
 
     private ConsumerGroupEpoch() {}
 
@@ -33,13 +37,9 @@ final class ConsumerGroupEpoch {
 
     /** Raises the epoch if the topics are not those that the last one was raised with. */
     static void raiseIfTopicsChanged(GroupDraft draft) {
-        SortedMap<String, TopicInfo> basis = basis(draft, ConsumerGroup.of(draft));
-        if (!basis.equals(draft.group().topicBasis())) {
-            raise(
-                    draft,
-                    Reason.TOPICS_CHANGED,
-                    "",
-                    HistoryMessages.difference(draft.group().topicBasis(), basis));
+        String changes = TOPIC_CHANGES.of(draft, ConsumerGroup.of(draft));
+        if (!changes.isEmpty()) {
+            raise(draft, Reason.TOPICS_CHANGED, "", changes);
         }
     }
 

@@ -93,6 +93,6 @@ public final class ConsumerGroupLogic extends MemberGroupLogic<ConsumerCommand, 
 
     @Override
     public boolean consumes(Group group, String topic) {
-        return ConsumerGroup.of(group).members().subscribedTopics().contains(topic);
+        return ConsumerGroup.of(group).members().subscribeTo(topic);
     }
 }

@@ -52,7 +52,7 @@ final class ConsumerHeartbeatAnswers {
                         heartbeat.ownedPartitions(),
                         (topic, partition) -> group.members().isHeldByOthers(topic, partition, member.id()),
                         handOvers.to(draft, member.id()),
-                        ConsumerTargetAssignments.subscribedTopics(draft.group(), member.profile()))
+                        () -> ConsumerTargetAssignments.subscribedTopics(draft.group(), member.profile()))
                 .next();
     }
 

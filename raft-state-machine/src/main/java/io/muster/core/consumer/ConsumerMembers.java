@@ -77,6 +77,11 @@ record ConsumerMembers(
         return topics;
     }
 
+    /** Whether any member subscribes to the topic, by name or by pattern. */
+    boolean subscribeTo(String topic) {
+        return subscribers.contains(topic) || patterns.values().stream().anyMatch(topics -> topics.contains(topic));
+    }
+
     /** The names that a member with this profile subscribes to, by themselves or by its pattern. */
     SortedSet<String> subscribedTopics(MemberSet profile) {
         TreeSet<String> topics = new TreeSet<>(profile.subscribedTopicNames());
@@ -109,6 +114,13 @@ record ConsumerMembers(
     }
 
     ConsumerMembers with(CurrentSet set) {
+        boolean samePartitions = index.current(set.memberId())
+                .filter(old -> old.assigned().equals(set.assigned())
+                        && old.pendingRevocation().equals(set.pendingRevocation()))
+                .isPresent();
+        if (samePartitions) {
+            return with(index.withCurrent(set), holders);
+        }
         PersistentMap<HeldPartition, String> held = holdersWithout(set.memberId());
         for (HeldPartition partition : heldBy(set)) {
             held = held.with(partition, set.memberId());

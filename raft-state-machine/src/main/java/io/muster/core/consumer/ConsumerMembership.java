@@ -34,6 +34,10 @@ final class ConsumerMembership {
     }
 
     void accept(GroupDraft draft, int index, Arrival arrival, ConsumerHeartbeat heartbeat) {
+        if (GroupValidation.unchangedSender(ConsumerGroup.of(draft).members(), heartbeat)
+                .isPresent()) {
+            return;
+        }
         Optional<Refused> refusal = ConsumerHeartbeatValidation.refusal(heartbeat)
                 .or(() -> GroupValidation.refusal(draft, heartbeat))
                 .or(() -> ConsumerHeartbeatValidation.patternRefusal(heartbeat));

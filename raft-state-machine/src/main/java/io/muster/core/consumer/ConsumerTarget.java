@@ -9,6 +9,7 @@ import io.muster.core.TopicInfo;
 import io.muster.core.assignor.PartitionAssignor;
 import io.muster.core.group.LargeTargets;
 import java.util.HashMap;
+import java.util.List;
 import java.util.Map;
 import java.util.Optional;
 import java.util.SortedMap;
@@ -32,20 +33,26 @@ record ConsumerTarget(Group computedFor, SortedMap<String, Partitions<UUID>> byM
                     .values()
                     .forEach(topic ->
                             topics.put(topic.id(), new PartitionAssignor.Topic(topic.partitions(), topic.racks())));
-            TreeMap<String, Partitions<UUID>> target = new TreeMap<>();
-            consumers.members().all().forEach(member -> target.put(member.id(), Partitions.none()));
-            target.putAll(ConsumerTargetAssignments.assignorOf(consumers).assign(assignable(group, consumers), topics));
+            SortedMap<String, PartitionAssignor.Member> members = assignable(group, consumers);
+            TreeMap<String, Partitions<UUID>> target = new TreeMap<>(
+                    ConsumerTargetAssignments.assignorOf(consumers).assign(members, topics));
+            if (target.size() < members.size()) {
+                members.keySet().forEach(id -> target.putIfAbsent(id, Partitions.none()));
+            }
             return new ConsumerTarget(group, target);
         }
 
         private static SortedMap<String, PartitionAssignor.Member> assignable(Group group, ConsumerGroup consumers) {
             Map<SortedSet<UUID>, PartitionAssignor.Subscription> subscriptions = new HashMap<>();
+            Map<Map.Entry<List<String>, String>, PartitionAssignor.Subscription> byRequest = new HashMap<>();
             TreeMap<String, PartitionAssignor.Member> members = new TreeMap<>();
             for (ConsumerMember member : consumers.members().all()) {
-                SortedSet<UUID> topics = ConsumerTargetAssignments.subscribedTopics(group, member.profile());
-                PartitionAssignor.Subscription subscription =
-                        subscriptions.computeIfAbsent(topics, PartitionAssignor.Subscription::new);
                 MemberSet profile = member.profile();
+                PartitionAssignor.Subscription subscription = byRequest.computeIfAbsent(
+                        Map.entry(profile.subscribedTopicNames(), profile.subscribedTopicRegex()),
+                        request -> subscriptions.computeIfAbsent(
+                                ConsumerTargetAssignments.subscribedTopics(group, profile),
+                                PartitionAssignor.Subscription::new));
                 members.put(
                         member.id(),
                         new PartitionAssignor.Member(

@@ -32,8 +32,7 @@ final class ConsumerTargetAssignments {
         ConsumerGroup group = ConsumerGroup.of(draft);
         if (group.assignmentEpoch() < group.groupEpoch() && intervalIsOver(draft, group)) {
             ConsumerTarget.Computation computation = new ConsumerTarget.Computation(draft.group());
-            int members = group.members().size();
-            if (!LargeTargets.areComputedAside(draft, members, computation.partitions(), computation)) {
+            if (!LargeTargets.areComputedAside(draft, computation.partitions(), () -> computation)) {
                 adopt(draft, computation.compute());
             }
         }

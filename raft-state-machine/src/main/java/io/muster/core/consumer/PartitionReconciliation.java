@@ -7,6 +7,7 @@ import java.util.SortedMap;
 import java.util.TreeMap;
 import java.util.UUID;
 import java.util.function.BiPredicate;
+import java.util.function.Supplier;
 import org.jspecify.annotations.Nullable;
 
 /**
@@ -29,7 +30,7 @@ record PartitionReconciliation(
         @Nullable Partitions<UUID> owned,
         BiPredicate<UUID, Integer> heldByOthers,
         BiPredicate<UUID, Integer> mayTake,
-        Set<UUID> subscribed) {
+        Supplier<Set<UUID>> subscribed) {
     /**
      * Where the member stands after the step.
      *
@@ -47,7 +48,8 @@ record PartitionReconciliation(
 
     /** Of what it has beside, a member that is giving up partitions also gives up what it does not subscribe to any more. */
     private CurrentSet revokingUnsubscribed() {
-        Partitions<UUID> lost = current.assigned().filter((topic, partition) -> !subscribed.contains(topic));
+        Set<UUID> topics = subscribed.get();
+        Partitions<UUID> lost = current.assigned().filter((topic, partition) -> !topics.contains(topic));
         if (lost.isEmpty()) {
             return current;
         }

@@ -4,6 +4,7 @@ import io.muster.core.CurrentAssignment;
 import io.muster.core.GroupDraft;
 import io.muster.core.GroupError;
 import io.muster.core.GroupMember;
+import io.muster.core.GroupMembers;
 import io.muster.core.GroupType;
 import io.muster.core.MemberHeartbeat;
 import io.muster.core.NoGroup;
@@ -33,6 +34,19 @@ public final class GroupValidation {
         return heartbeat.leaves()
                 ? refused(GroupError.GROUP_ID_NOT_FOUND, "Group " + id + " not found.")
                 : Optional.of(notFound(draft, type));
+    }
+
+    /** Finds the sender of a keep-alive whose epoch and client are as recorded. Such a heartbeat is valid and changes no profile. */
+    public static <M extends GroupMember> Optional<M> unchangedSender(
+            GroupMembers<M> members, MemberHeartbeat heartbeat) {
+        if (!heartbeat.isKeepAlive()) {
+            return Optional.empty();
+        }
+        String instanceId = heartbeat.instanceId();
+        Optional<M> sender = instanceId == null ? members.find(heartbeat.memberId()) : members.findStatic(instanceId);
+        return sender.filter(member -> member.id().equals(heartbeat.memberId())
+                && member.epoch() == heartbeat.memberEpoch()
+                && member.profile().client().equals(heartbeat.client()));
     }
 
     /** The group of a heartbeat is not there. */

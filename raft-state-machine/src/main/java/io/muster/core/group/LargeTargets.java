@@ -12,10 +12,17 @@ import java.util.Map;
 import java.util.Optional;
 import java.util.SortedMap;
 import java.util.TreeMap;
+import java.util.function.Supplier;
 
 /** Has large targets computed aside, one at a time for each group, and takes in what comes back. */
 public final class LargeTargets {
     private LargeTargets() {}
+
+    /** Whether assigning this many partitions or tasks would hold up the shard's thread. */
+    public static boolean isLarge(GroupDraft draft, long shares) {
+        return draft.group().typed().members().size() * shares
+                > draft.context().config().largeTargetSize();
+    }
 
     /**
      * Whether the target is too large to be computed within the decision; it is being computed aside then, unless this group epoch's
@@ -23,15 +30,16 @@ public final class LargeTargets {
      *
      * @param shares how many partitions or tasks there are to be shared out
      */
-    public static boolean areComputedAside(GroupDraft draft, int members, long shares, TargetComputation computation) {
-        if (members * shares <= draft.context().config().largeTargetSize()) {
+    public static boolean areComputedAside(
+            GroupDraft draft, long shares, Supplier<? extends TargetComputation> computation) {
+        if (!isLarge(draft, shares)) {
             return false;
         }
         int groupEpoch = draft.group().typed().groupEpoch();
         LargeTarget target = draft.memory().largeTarget();
         if (target.underWay() == 0 && target.givenUp() != groupEpoch) {
             draft.remember(draft.memory().withLargeTarget(new LargeTarget(groupEpoch, 0)));
-            draft.effect(new Effect.ComputeTarget(draft.group().id(), computation));
+            draft.effect(new Effect.ComputeTarget(draft.group().id(), computation.get()));
         }
         return true;
     }
@@ -57,6 +65,9 @@ public final class LargeTargets {
      */
     public static <T> Optional<SortedMap<String, T>> fitted(
             SortedMap<String, T> byMember, TypedGroup computedFor, TypedGroup now) {
+        if (computedFor.members() == now.members()) {
+            return Optional.of(byMember);
+        }
         TreeMap<String, T> fitted = new TreeMap<>();
         for (Map.Entry<String, T> entry : byMember.entrySet()) {
             Optional<String> heir = heirOf(entry.getKey(), computedFor, now);

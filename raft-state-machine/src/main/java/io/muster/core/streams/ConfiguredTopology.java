@@ -62,6 +62,10 @@ record ConfiguredTopology(
         return sentence.endsWith(".") ? sentence.substring(0, sentence.length() - 1) : sentence;
     }
 
+    long taskCount() {
+        return taskCounts.values().stream().mapToLong(Integer::longValue).sum();
+    }
+
     boolean isReady() {
         return !taskCounts.isEmpty()
                 || (problem.isEmpty() && topology.subtopologies().isEmpty());

@@ -1,5 +1,6 @@
 package io.muster.core.streams;
 
+import io.muster.core.Derivation;
 import io.muster.core.GroupConfigs;
 import io.muster.core.GroupDraft;
 import io.muster.core.LeaderMemory;
@@ -31,6 +32,9 @@ final class EndOffsets {
     private static final long FIRST_BACKOFF_MILLIS = 1_000;
     private static final long LONGEST_BACKOFF_MILLIS = 60_000;
 
+    private static final Derivation<StreamsGroup, Partitions<String>> CHANGELOGS =
+            new Derivation<>((draft, group) -> changelogs(draft));
+
     private EndOffsets() {}
 
     /** The changelog partitions whose ends the gateway of a heartbeat shall read now, by topic; remembers that it was asked. */
@@ -53,7 +57,7 @@ final class EndOffsets {
         if (now < reading.notBeforeMillis() || (fresh && !reading.again())) {
             return Partitions.none();
         }
-        Partitions<String> changelogs = changelogs(draft);
+        Partitions<String> changelogs = CHANGELOGS.of(draft, StreamsGroup.of(draft));
         if (!changelogs.isEmpty()) {
             remember(draft, reading.askedAt(now));
         }

@@ -1,5 +1,6 @@
 package io.muster.core.streams;
 
+import io.muster.core.Derivation;
 import io.muster.core.GroupConfigs;
 import io.muster.core.GroupDraft;
 import io.muster.core.Response.StreamsStatus;
@@ -11,6 +12,9 @@ import java.util.List;
 
 /** What a member or its operator should know besides its tasks. */
 final class HeartbeatStatus {
+    private static final Derivation<String, List<String>> TAGS =
+            new Derivation<>((draft, groupId) -> GroupConfigs.rackAwareTags(draft.group()));
+
     private HeartbeatStatus() {}
 
     static List<StreamsStatus> of(
@@ -64,7 +68,11 @@ final class HeartbeatStatus {
     }
 
     private static void addMissingTags(List<StreamsStatus> status, GroupDraft draft, StreamsMember member) {
-        List<String> missing = GroupConfigs.rackAwareTags(draft.group()).stream()
+        List<String> required = TAGS.of(draft, draft.group().id());
+        if (required.isEmpty()) {
+            return;
+        }
+        List<String> missing = required.stream()
                 .filter(tag -> !member.profile().clientTags().containsKey(tag))
                 .toList();
         if (!missing.isEmpty()) {

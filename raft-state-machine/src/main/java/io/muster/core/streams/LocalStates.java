@@ -58,6 +58,9 @@ final class LocalStates {
 
     /** The tasks of which the member's own reports, against its own or another's end, say that it is caught up. */
     private Partitions<String> caughtUp(StreamsMember member) {
+        if (member.offsets().offsets().isEmpty()) {
+            return Partitions.none();
+        }
         Map<TaskId, Long> ends = byTask(member.offsets().endOffsets());
         TreeMap<String, TreeSet<Integer>> tasks = new TreeMap<>();
         for (TaskOffset offset : member.offsets().offsets()) {

@@ -1,6 +1,6 @@
 package io.muster.core.streams;
 
-import io.muster.core.Endpoint;
+import io.muster.core.Derivation;
 import io.muster.core.GroupDraft;
 import io.muster.core.KnownTopics;
 import io.muster.core.Partitions;
@@ -18,6 +18,9 @@ import java.util.TreeSet;
 
 /** What members learn about where interactive queries are answered (KIP-1071). */
 final class MemberEndpoints {
+    private static final Derivation<StreamsGroup, List<EndpointPartitions>> ENDPOINTS =
+            new Derivation<>(MemberEndpoints::endpoints);
+
     private MemberEndpoints() {}
 
     /**
@@ -29,7 +32,7 @@ final class MemberEndpoints {
      */
     static EndpointInformation inform(GroupDraft draft, int knownEpoch, boolean raises, boolean founding) {
         int epoch = draft.memory().streams().endpointEpoch() + (raises ? 1 : 0);
-        List<EndpointPartitions> endpoints = epoch == knownEpoch ? null : endpoints(draft);
+        List<EndpointPartitions> endpoints = epoch == knownEpoch ? null : ENDPOINTS.of(draft, StreamsGroup.of(draft));
         if (founding) {
             return new EndpointInformation(0, endpoints);
         }
@@ -39,20 +42,18 @@ final class MemberEndpoints {
         return new EndpointInformation(epoch, endpoints);
     }
 
-    private static List<EndpointPartitions> endpoints(GroupDraft draft) {
+    private static List<EndpointPartitions> endpoints(GroupDraft draft, StreamsGroup group) {
         List<EndpointPartitions> endpoints = new ArrayList<>();
-        for (StreamsMember member : StreamsGroup.of(draft).members().all()) {
-            Endpoint endpoint = member.profile().userEndpoint();
-            if (endpoint != null) {
-                Topology topology = StreamsGroup.of(draft).topologyOf(member);
-                TaskAssignment assigned = member.current().assigned();
-                endpoints.add(new EndpointPartitions(
-                        endpoint,
-                        partitions(draft, topology, assigned.active()),
-                        partitions(draft, topology, assigned.standby().plus(assigned.warmup()))));
-            }
-        }
-        return endpoints;
+        group.members().endpoints().forEach((memberId, endpoint) -> {
+            StreamsMember member = group.members().find(memberId).orElseThrow();
+            Topology topology = group.topologyOf(member);
+            TaskAssignment assigned = member.current().assigned();
+            endpoints.add(new EndpointPartitions(
+                    endpoint,
+                    partitions(draft, topology, assigned.active()),
+                    partitions(draft, topology, assigned.standby().plus(assigned.warmup()))));
+        });
+        return List.copyOf(endpoints);
     }
 
     /** The source partitions of tasks, by topic name, for each subtopology that has any. */

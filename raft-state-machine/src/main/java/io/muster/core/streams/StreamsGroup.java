@@ -47,8 +47,7 @@ record StreamsGroup(GroupSet status, Topologies topologies, StreamsMembers membe
         if (groupEpoch() > assignmentEpoch()) {
             return GroupState.ASSIGNING;
         }
-        boolean stable = members.all().stream().allMatch(member -> member.isReconciledTo(assignmentEpoch()));
-        return stable ? GroupState.STABLE : GroupState.RECONCILING;
+        return members.areReconciledTo(assignmentEpoch()) ? GroupState.STABLE : GroupState.RECONCILING;
     }
 
     @Override

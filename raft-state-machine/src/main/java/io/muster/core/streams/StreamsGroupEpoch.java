@@ -1,5 +1,6 @@
 package io.muster.core.streams;
 
+import io.muster.core.Derivation;
 import io.muster.core.FeatureLevel;
 import io.muster.core.GroupConfigs;
 import io.muster.core.GroupDraft;
@@ -8,6 +9,7 @@ import io.muster.core.HistoryMessages;
 import io.muster.core.KnownTopics;
 import io.muster.core.StreamsGroupRecord.GroupSet;
 import io.muster.core.TopicInfo;
+import io.muster.core.Topology;
 import io.muster.core.group.EpochRecords;
 import io.muster.core.group.MemberRemoval;
 import java.util.Objects;
@@ -20,6 +22,11 @@ import java.util.TreeSet;
 final class StreamsGroupEpoch {
     /** Removal that raises the epoch. */
     static final MemberRemoval REMOVAL = new MemberRemoval(StreamsGroupEpoch::raiseWithout);
+
+    private static final Derivation<Topology, Boolean> TOPICS_CHANGED =
+            new Derivation<>(StreamsGroupEpoch::topicsChanged);
+    private static final Derivation<GroupSet, String> CONFIG_CHANGES =
+            new Derivation<>(StreamsGroupEpoch::configChanges);
 
     private StreamsGroupEpoch() {}
 
@@ -77,17 +84,25 @@ final class StreamsGroupEpoch {
                     TopologyUpdates.inForceSince(epoch, topicChanges(draft, inForce)));
             return;
         }
-        SortedSet<String> required = inForce.topology().requiredTopics();
-        SortedMap<String, TopicInfo> before = basis(draft, required);
-        SortedMap<String, TopicInfo> now = KnownTopics.of(draft).existing(required);
-        boolean topicsChanged = KnownTopics.of(draft).unknownAmong(required).isEmpty() && !now.equals(before);
-        if (inForce.validatedEpoch() != status.validatedTopologyEpoch() || topicsChanged) {
+
+        if (inForce.validatedEpoch() != status.validatedTopologyEpoch()
+                || TOPICS_CHANGED.of(draft, inForce.topology())) {
             String trouble =
                     inForce.trouble().map(problem -> "; not ready: " + problem).orElse("");
-            raise(draft, Reason.TOPICS_CHANGED, "", HistoryMessages.difference(before, now) + trouble);
-        } else {
-            raiseIfConfigsChanged(draft, status);
+            raise(draft, Reason.TOPICS_CHANGED, "", topicChanges(draft, inForce) + trouble);
+            return;
         }
+        String changes = CONFIG_CHANGES.of(draft, status);
+        if (!changes.isEmpty()) {
+            raise(draft, Reason.CONFIGURATION_CHANGED, "", changes);
+        }
+    }
+
+    private static boolean topicsChanged(GroupDraft draft, Topology topology) {
+        SortedSet<String> required = topology.requiredTopics();
+        KnownTopics topics = KnownTopics.of(draft);
+        return topics.unknownAmong(required).isEmpty()
+                && !topics.existing(required).equals(basis(draft, required));
     }
 
     private static String topicChanges(GroupDraft draft, ConfiguredTopology configured) {
@@ -102,7 +117,7 @@ final class StreamsGroupEpoch {
         return basis;
     }
 
-    private static void raiseIfConfigsChanged(GroupDraft draft, GroupSet status) {
+    private static String configChanges(GroupDraft draft, GroupSet status) {
         TreeSet<String> changed = new TreeSet<>();
         if (draft.config(GroupConfigs.STREAMS_NUM_STANDBY_REPLICAS) != status.numStandbyReplicas()) {
             changed.add(told(draft, GroupConfigs.STREAMS_NUM_STANDBY_REPLICAS));
@@ -116,9 +131,7 @@ final class StreamsGroupEpoch {
                 .filter(name ->
                         name.equals(GroupConfigs.STREAMS_RACK_AWARE_TAGS) || StreamsTargetAssignments.followsLag(draft))
                 .forEach(name -> changed.add(told(draft, name)));
-        if (!changed.isEmpty()) {
-            raise(draft, Reason.CONFIGURATION_CHANGED, "", String.join(", ", changed));
-        }
+        return String.join(", ", changed);
     }
 
     /** What a config is now, in words for the history. */

@@ -2,7 +2,6 @@ package io.muster.core.streams;
 
 import io.muster.core.GroupDraft;
 import io.muster.core.GroupError;
-import io.muster.core.KnownTopics;
 import io.muster.core.Partitions;
 import io.muster.core.Response.Refused;
 import io.muster.core.StreamsHeartbeat;
@@ -21,6 +20,13 @@ import org.jspecify.annotations.Nullable;
 /** Why a group does not take a sound heartbeat; checked in Kafka's order. */
 final class StreamsGroupValidation {
     private StreamsGroupValidation() {}
+
+    /** Whether the heartbeat needs no validation and reports nothing new. */
+    static boolean isValidKeepAlive(StreamsGroup group, StreamsHeartbeat heartbeat) {
+        return GroupValidation.unchangedSender(group.members(), heartbeat)
+                .filter(member -> mayBeReady(group, member))
+                .isPresent();
+    }
 
     static Optional<Refused> refusal(GroupDraft draft, StreamsHeartbeat heartbeat) {
         StreamsGroup group = StreamsGroup.of(draft);
@@ -73,8 +79,7 @@ final class StreamsGroupValidation {
         if (heartbeat.tasks().known().isEmpty() && mayBeReady(group, member)) {
             return Optional.empty();
         }
-        ConfiguredTopology configured =
-                TopologyConfiguration.configure(group.topologyOf(member), KnownTopics.of(draft));
+        ConfiguredTopology configured = TopologyConfiguration.of(draft, group.topologyOf(member));
         return configured
                 .flaw()
                 .map(TopologyValidation::unsound)

@@ -90,15 +90,16 @@ final class StreamsHeartbeatAnswers {
             StreamsMember before,
             TopologyStanding standing,
             boolean founding) {
+        boolean changed = draft.group().typed() != draft.before().typed();
         StreamsMember member =
-                StreamsGroup.of(draft).members().find(before.id()).orElseThrow();
+                changed ? StreamsGroup.of(draft).members().find(before.id()).orElseThrow() : before;
         CurrentSet current = member.current();
         boolean tasksChanged = !current.assigned().equals(before.current().assigned());
         boolean moved = heartbeat.joins() || tasksChanged;
         Response.EndpointInformation endpoints = MemberEndpoints.inform(
                 draft,
                 heartbeat.endpointInformationEpoch(),
-                endpointChanged(draft, member)
+                (changed && endpointChanged(draft, member))
                         || (tasksChanged && member.profile().userEndpoint() != null),
                 founding);
         List<InternalTopic> topicsToCreate = InternalTopics.request(draft, standing, member);

@@ -1,5 +1,6 @@
 package io.muster.core.streams;
 
+import io.muster.core.Endpoint;
 import io.muster.core.GroupMembers;
 import io.muster.core.PersistentMap;
 import io.muster.core.StreamsGroupRecord.CurrentSet;
@@ -19,15 +20,24 @@ import java.util.Optional;
  * @param offsets the last task offsets of each member that reported any
  * @param topologyEpochs how many members have the topology of each epoch
  * @param holders who holds each task
+ * @param endpoints the user endpoint of each member that has one
+ * @param reconciled how many members have exactly their target, by member epoch
  */
 record StreamsMembers(
         MemberIndex<MemberSet, CurrentSet, TaskAssignment> index,
         PersistentMap<String, TaskOffsetsSet> offsets,
         Counts<Integer> topologyEpochs,
-        TaskHolders holders)
+        TaskHolders holders,
+        PersistentMap<String, Endpoint> endpoints,
+        Counts<Integer> reconciled)
         implements GroupMembers<StreamsMember> {
-    static final StreamsMembers NONE =
-            new StreamsMembers(MemberIndex.empty(), PersistentMap.empty(), Counts.none(), TaskHolders.NONE);
+    static final StreamsMembers NONE = new StreamsMembers(
+            MemberIndex.empty(),
+            PersistentMap.empty(),
+            Counts.none(),
+            TaskHolders.NONE,
+            PersistentMap.empty(),
+            Counts.none());
 
     @Override
     public int size() {
@@ -49,33 +59,66 @@ record StreamsMembers(
         return index.all().stream().map(this::member).toList();
     }
 
+    /** Whether every member has exactly what the target of this epoch gives it. */
+    boolean areReconciledTo(int assignmentEpoch) {
+        return reconciled.byKey().find(assignmentEpoch).orElse(0) == size();
+    }
+
     StreamsMembers with(MemberSet set) {
+        String id = set.memberId();
+        var next = index.withProfile(set);
+        Endpoint endpoint = set.userEndpoint();
         return new StreamsMembers(
-                index.withProfile(set),
+                next,
                 offsets,
-                epochsWithout(set.memberId()).plus(List.of(set.topologyEpoch())),
-                holders);
+                epochsWithout(id).plus(List.of(set.topologyEpoch())),
+                holders,
+                endpoint == null ? endpoints.without(id) : endpoints.with(id, endpoint),
+                recounted(id, next));
     }
 
     StreamsMembers with(CurrentSet set) {
-        return new StreamsMembers(
-                index.withCurrent(set),
-                offsets,
-                topologyEpochs,
-                holdersWithout(set.memberId()).with(set));
+        String id = set.memberId();
+        var next = index.withCurrent(set);
+        boolean sameTasks = index.current(id)
+                .filter(old -> old.assigned().equals(set.assigned())
+                        && old.pendingRevocation().equals(set.pendingRevocation()))
+                .isPresent();
+        TaskHolders held = sameTasks ? holders : holdersWithout(id).with(set);
+        return new StreamsMembers(next, offsets, topologyEpochs, held, endpoints, recounted(id, next));
     }
 
-    StreamsMembers withTarget(String memberId, TaskAssignment tasks) {
-        return new StreamsMembers(index.withTarget(memberId, tasks), offsets, topologyEpochs, holders);
+    StreamsMembers withTarget(String id, TaskAssignment tasks) {
+        var next = index.withTarget(id, tasks);
+        return new StreamsMembers(next, offsets, topologyEpochs, holders, endpoints, recounted(id, next));
     }
 
     StreamsMembers with(TaskOffsetsSet set) {
-        return new StreamsMembers(index, offsets.with(set.memberId(), set), topologyEpochs, holders);
+        return new StreamsMembers(
+                index, offsets.with(set.memberId(), set), topologyEpochs, holders, endpoints, reconciled);
     }
 
-    StreamsMembers without(String memberId) {
+    StreamsMembers without(String id) {
+        var next = index.without(id);
         return new StreamsMembers(
-                index.without(memberId), offsets.without(memberId), epochsWithout(memberId), holdersWithout(memberId));
+                next,
+                offsets.without(id),
+                epochsWithout(id),
+                holdersWithout(id),
+                endpoints.without(id),
+                recounted(id, next));
+    }
+
+    private Counts<Integer> recounted(String id, MemberIndex<MemberSet, CurrentSet, TaskAssignment> next) {
+        return reconciled.minus(reconciledEpoch(id, index)).plus(reconciledEpoch(id, next));
+    }
+
+    private List<Integer> reconciledEpoch(String id, MemberIndex<MemberSet, CurrentSet, TaskAssignment> in) {
+        return in.find(id)
+                .map(this::member)
+                .filter(member -> member.isReconciledTo(member.epoch()))
+                .map(member -> List.of(member.epoch()))
+                .orElse(List.of());
     }
 
     private StreamsMember member(Parts<MemberSet, CurrentSet, TaskAssignment> parts) {

@@ -37,6 +37,9 @@ final class StreamsMembership {
     }
 
     void accept(GroupDraft draft, int index, Arrival arrival, StreamsHeartbeat heartbeat) {
+        if (StreamsGroupValidation.isValidKeepAlive(StreamsGroup.of(draft), heartbeat)) {
+            return;
+        }
         Optional<Refused> refusal =
                 StreamsHeartbeatValidation.refusal(heartbeat).or(() -> groupRefusal(draft, heartbeat));
         if (refusal.isPresent()) {

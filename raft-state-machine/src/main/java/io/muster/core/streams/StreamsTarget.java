@@ -25,17 +25,11 @@ record StreamsTarget(StreamsGroup computedFor, SortedMap<String, TaskAssignment>
         @Override
         public StreamsTarget compute() {
             TreeMap<String, TaskAssignment> target = new TreeMap<>();
-            group.members().all().forEach(member -> target.put(member.id(), TaskAssignment.EMPTY));
             tasks.ifPresent(some -> target.putAll(assignor.assign(some)));
+            if (target.size() < group.members().size()) {
+                group.members().all().forEach(member -> target.putIfAbsent(member.id(), TaskAssignment.EMPTY));
+            }
             return new StreamsTarget(group, target);
-        }
-
-        /** Number of tasks that there are to be shared out. */
-        long taskCount() {
-            return tasks.stream()
-                    .flatMap(some -> some.subtopologies().stream())
-                    .mapToLong(TaskAssignor.Subtopology::taskCount)
-                    .sum();
         }
     }
 

@@ -14,6 +14,7 @@ import java.util.List;
 import java.util.Optional;
 import java.util.SortedMap;
 import java.util.TreeMap;
+import java.util.function.Supplier;
 
 /** Computes the target of a group epoch once it is due. */
 final class StreamsTargetAssignments {
@@ -50,14 +51,12 @@ final class StreamsTargetAssignments {
 
     /** Computes and records the target of the group's epoch, or has it computed aside; of a group that is not ready it is empty. */
     static void compute(GroupDraft draft, ConfiguredTopology configured) {
-        StreamsGroup group = StreamsGroup.of(draft);
-        StreamsTarget.Computation computation = new StreamsTarget.Computation(
-                group,
+        Supplier<StreamsTarget.Computation> computation = () -> new StreamsTarget.Computation(
+                StreamsGroup.of(draft),
                 assignor(draft.group()),
                 configured.isReady() ? Optional.of(tasks(draft, configured)) : Optional.empty());
-        int members = group.members().size();
-        if (!LargeTargets.areComputedAside(draft, members, computation.taskCount(), computation)) {
-            adopt(draft, computation.compute(), configured);
+        if (!LargeTargets.areComputedAside(draft, configured.taskCount(), computation)) {
+            adopt(draft, computation.get().compute(), configured);
         }
     }
 
@@ -95,11 +94,7 @@ final class StreamsTargetAssignments {
         if (!configured.isReady()) {
             return false;
         }
-        long size = (long) StreamsGroup.of(draft).members().size()
-                * configured.taskCounts().values().stream()
-                        .mapToInt(Integer::intValue)
-                        .sum();
-        if (size > draft.context().config().largeTargetSize()) {
+        if (LargeTargets.isLarge(draft, configured.taskCount())) {
             return true;
         }
         SortedMap<String, TaskAssignment> target = assignor(draft.group()).assign(tasks(draft, configured));

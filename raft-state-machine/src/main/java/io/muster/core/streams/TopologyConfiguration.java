@@ -1,5 +1,7 @@
 package io.muster.core.streams;
 
+import io.muster.core.Derivation;
+import io.muster.core.GroupDraft;
 import io.muster.core.KnownTopics;
 import io.muster.core.Response.StreamsStatus;
 import io.muster.core.Response.StreamsStatus.Code;
@@ -10,6 +12,8 @@ import io.muster.core.Topology.Subtopology;
 import java.util.Collection;
 import java.util.HashSet;
 import java.util.List;
+import java.util.Map;
+import java.util.Objects;
 import java.util.Optional;
 import java.util.SortedMap;
 import java.util.SortedSet;
@@ -24,7 +28,18 @@ import java.util.stream.Collectors;
 final class TopologyConfiguration {
     private static final int NAMES_IN_SUMMARY = 3;
 
+    private static final Derivation<Topologies, Map<Integer, ConfiguredTopology>> BY_EPOCH =
+            new Derivation<>((draft, topologies) -> topologies.byEpoch().values().stream()
+                    .collect(Collectors.toUnmodifiableMap(
+                            Topology::epoch, topology -> configure(topology, KnownTopics.of(draft)))));
+
     private TopologyConfiguration() {}
+
+    /** One of the group's own topologies, configured for the topics that are known now. */
+    static ConfiguredTopology of(GroupDraft draft, Topology topology) {
+        return Objects.requireNonNull(
+                BY_EPOCH.of(draft, StreamsGroup.of(draft).topologies()).get(topology.epoch()));
+    }
 
     /** Configures a topology; what is wrong is found in Kafka's order. */
     static ConfiguredTopology configure(Topology topology, KnownTopics topics) {

@@ -7,6 +7,7 @@ import io.muster.core.Topology;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.SortedSet;
+import java.util.function.Function;
 
 /**
  * How a group's topologies stand against the topics (KIP-1071, "Topology updates").
@@ -17,19 +18,19 @@ import java.util.SortedSet;
 record TopologyStanding(ConfiguredTopology newest, ConfiguredTopology inForce) {
     /** Of a group that has a topology. */
     static TopologyStanding of(StreamsGroup group, KnownTopics topics) {
-        Topology topology = group.topology().orElseThrow();
-        ConfiguredTopology newest = TopologyConfiguration.configure(topology, topics);
-        if (newest.isReady()) {
-            return new TopologyStanding(newest, newest);
-        }
-        return group.olderInForce()
-                .map(older -> new TopologyStanding(newest, TopologyConfiguration.configure(older, topics)))
-                .orElseGet(() -> new TopologyStanding(newest, newest));
+        return of(group, topology -> TopologyConfiguration.configure(topology, topics));
     }
 
     /** Against the topics as they are known now. */
     static TopologyStanding of(GroupDraft draft) {
-        return of(StreamsGroup.of(draft), KnownTopics.of(draft));
+        return of(StreamsGroup.of(draft), topology -> TopologyConfiguration.of(draft, topology));
+    }
+
+    private static TopologyStanding of(StreamsGroup group, Function<Topology, ConfiguredTopology> configure) {
+        ConfiguredTopology newest = configure.apply(group.topology().orElseThrow());
+        return new TopologyStanding(
+                newest,
+                newest.isReady() ? newest : group.olderInForce().map(configure).orElse(newest));
     }
 
     /** Whether an older topology is in force because the group's is not ready. */
