@@ -64,6 +64,8 @@ public final class LogEntryCodec {
             message.setDelete(wrap(delete.key()));
         } else if (change instanceof StoreBatch.DeletePrefix delete) {
             message.setDeletePrefix(wrap(delete.prefix()));
+        } else {
+            throw new IllegalArgumentException("unknown change " + change);
         }
         return message.build();
     }

@@ -3,6 +3,7 @@ package io.muster.core;
 import java.util.List;
 import java.util.SortedMap;
 import java.util.UUID;
+import java.util.function.Function;
 import org.jspecify.annotations.Nullable;
 
 /** Answers {@link GroupCommand.Describe}. */
@@ -14,6 +15,9 @@ public sealed interface GroupDescription extends Response {
     int groupEpoch();
 
     int assignmentEpoch();
+
+    /** Calls the function for this group's type, so that an unhandled type is a compile error. */
+    <T> T match(Function<Consumer, T> consumer, Function<Streams, T> streams);
 
     /** Who a member of any group type is. */
     record MemberIdentity(
@@ -57,7 +61,12 @@ public sealed interface GroupDescription extends Response {
             String assignorName,
             List<ConsumerMember> members,
             SortedMap<UUID, String> topicNames)
-            implements GroupDescription {}
+            implements GroupDescription {
+        @Override
+        public <T> T match(Function<Consumer, T> consumer, Function<Streams, T> streams) {
+            return consumer.apply(this);
+        }
+    }
 
     /** A member of a consumer group; partitions by topic id. */
     record ConsumerMember(
@@ -83,7 +92,12 @@ public sealed interface GroupDescription extends Response {
             @Nullable Topology topology,
             List<StreamsMember> members,
             Bytes topologyDescription)
-            implements GroupDescription {}
+            implements GroupDescription {
+        @Override
+        public <T> T match(Function<Consumer, T> consumer, Function<Streams, T> streams) {
+            return streams.apply(this);
+        }
+    }
 
     /** A member of a Streams group. */
     record StreamsMember(

@@ -44,6 +44,8 @@ final class StartedEffects {
             ports.timers()
                     .executeAside(() -> report.accept(
                             new InternalCommand.TargetComputed(groupId, compute(groupId, compute.computation()))));
+        } else {
+            throw new IllegalArgumentException("unknown effect " + effect);
         }
     }
 

@@ -157,11 +157,11 @@ public final class DescriptionCodec {
     public static Wire.Inspection encode(GroupInspection inspection) {
         Wire.Inspection.Builder message =
                 Wire.Inspection.newBuilder().setClaim(inspection.claim()).addAllWaiting(inspection.waiting());
-        if (inspection.description() instanceof GroupDescription.Consumer consumer) {
-            message.setConsumer(encode(consumer));
-        } else if (inspection.description() instanceof GroupDescription.Streams streams) {
-            message.setStreams(encode(streams));
-        }
+        inspection
+                .description()
+                .match(
+                        consumer -> message.setConsumer(encode(consumer)),
+                        streams -> message.setStreams(encode(streams)));
         inspection.history().forEach(entry -> message.addHistory(ValueCodec.encode(entry)));
         return message.build();
     }

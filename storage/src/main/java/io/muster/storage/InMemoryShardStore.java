@@ -93,6 +93,8 @@ public final class InMemoryShardStore implements ShardStore {
                 entries.remove(delete.key());
             } else if (change instanceof StoreBatch.DeletePrefix delete) {
                 entriesFrom(delete.prefix(), delete.prefix()).keySet().forEach(entries::remove);
+            } else {
+                throw new IllegalArgumentException("unknown change " + change);
             }
         }
         applied = next;

@@ -224,6 +224,8 @@ public final class RocksShardStore implements ShardStore {
         } else if (change instanceof StoreBatch.DeletePrefix delete) {
             byte[] from = userKey(delete.prefix());
             write.deleteRange(from, firstAfter(from));
+        } else {
+            throw new IllegalArgumentException("unknown change " + change);
         }
     }
 

@@ -8,7 +8,6 @@ import io.muster.core.HistoryEntry;
 import io.muster.core.Partitions;
 import io.muster.core.TaskAssignment;
 import java.time.Instant;
-import java.util.ArrayList;
 import java.util.LinkedHashMap;
 import java.util.List;
 import java.util.Map;
@@ -31,13 +30,14 @@ final class GroupJson {
         json.put("assignmentEpoch", group.assignmentEpoch());
         json.put("claim", inspection.claim());
         json.put("waiting", inspection.waiting());
-        List<Map<String, @Nullable Object>> members = new ArrayList<>();
-        if (group instanceof GroupDescription.Consumer consumer) {
-            consumer.members().forEach(member -> members.add(json(member, consumer.topicNames())));
-        } else if (group instanceof GroupDescription.Streams streams) {
-            streams.members().forEach(member -> members.add(json(member)));
-        }
-        json.put("members", members);
+        json.put(
+                "members",
+                group.match(
+                        consumer -> consumer.members().stream()
+                                .map(member -> json(member, consumer.topicNames()))
+                                .toList(),
+                        streams ->
+                                streams.members().stream().map(GroupJson::json).toList()));
         return json;
     }
 

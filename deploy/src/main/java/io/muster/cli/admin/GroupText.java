@@ -1,8 +1,6 @@
 package io.muster.cli.admin;
 
 import io.muster.core.GroupDescription;
-import io.muster.core.GroupDescription.ConsumerMember;
-import io.muster.core.GroupDescription.StreamsMember;
 import io.muster.core.GroupInspection;
 import io.muster.core.GroupType;
 import io.muster.core.HistoryEntry;
@@ -15,19 +13,13 @@ import java.util.List;
 import java.util.Locale;
 import java.util.SortedMap;
 import java.util.UUID;
+import java.util.stream.Stream;
 
 /** Groups as text and tables. */
 final class GroupText {
     private static final String NL = System.lineSeparator();
 
     private GroupText() {}
-
-    static String name(GroupType type) {
-        return switch (type) {
-            case CONSUMER -> "consumer";
-            case STREAMS -> "streams";
-        };
-    }
 
     static String describe(GroupInspection inspection) {
         GroupDescription group = inspection.description();
@@ -109,35 +101,34 @@ final class GroupText {
     }
 
     static String typeOf(GroupDescription group) {
-        return name(group instanceof GroupDescription.Consumer ? GroupType.CONSUMER : GroupType.STREAMS);
+        return group.match(consumer -> GroupType.CONSUMER, streams -> GroupType.STREAMS)
+                .word();
     }
 
     private static String members(GroupDescription group) {
         Table table = new Table("MEMBER", "INSTANCE", "CLIENT", "HOST", "EPOCH", "CURRENT", "TARGET");
-        if (group instanceof GroupDescription.Consumer consumer) {
-            for (ConsumerMember member : consumer.members()) {
-                table.row(
-                        member.memberId(),
-                        orDash(member.instanceId() == null ? "" : member.instanceId()),
-                        orDash(member.client().clientId()),
-                        member.client().clientHost(),
-                        member.memberEpoch(),
-                        orDash(names(member.assignment(), consumer.topicNames())),
-                        orDash(names(member.targetAssignment(), consumer.topicNames())));
-            }
-        } else if (group instanceof GroupDescription.Streams streams) {
-            for (StreamsMember member : streams.members()) {
-                table.row(
-                        member.memberId(),
-                        orDash(member.instanceId() == null ? "" : member.instanceId()),
-                        orDash(member.client().clientId()),
-                        member.client().clientHost(),
-                        member.memberEpoch(),
-                        orDash(tasks(member.assignment())),
-                        orDash(tasks(member.targetAssignment())));
-            }
-        }
+        Stream<Object[]> rows = group.match(
+                consumer -> consumer.members().stream()
+                        .map(member -> row(
+                                member,
+                                names(member.assignment(), consumer.topicNames()),
+                                names(member.targetAssignment(), consumer.topicNames()))),
+                streams -> streams.members().stream()
+                        .map(member -> row(member, tasks(member.assignment()), tasks(member.targetAssignment()))));
+        rows.forEach(table::row);
         return table.toString();
+    }
+
+    private static Object[] row(GroupDescription.DescribedMember member, String current, String target) {
+        return new Object[] {
+            member.memberId(),
+            orDash(member.instanceId() == null ? "" : member.instanceId()),
+            orDash(member.client().clientId()),
+            member.client().clientHost(),
+            member.memberEpoch(),
+            orDash(current),
+            orDash(target)
+        };
     }
 
     private static String names(Partitions<UUID> partitions, SortedMap<UUID, String> topicNames) {

@@ -92,11 +92,7 @@ public final class GroupsCommand {
                 .toList();
         Table table = new Table("GROUP", "TYPE", "STATE", "EPOCH", "MEMBERS");
         groups.forEach(group -> table.row(
-                group.groupId(),
-                GroupText.name(group.type()),
-                group.state().kafkaName(),
-                group.groupEpoch(),
-                group.members()));
+                group.groupId(), group.type().word(), group.state().kafkaName(), group.groupEpoch(), group.members()));
         String text = table.toString();
         if (response.getMissingShardsCount() > 0) {
             text += System.lineSeparator() + "Not shown: the groups of shard(s) " + response.getMissingShardsList()
@@ -108,7 +104,7 @@ public final class GroupsCommand {
                 groups.stream()
                         .map(group -> Map.of(
                                 "groupId", group.groupId(),
-                                "type", GroupText.name(group.type()),
+                                "type", group.type().word(),
                                 "state", group.state().kafkaName(),
                                 "groupEpoch", group.groupEpoch(),
                                 "members", group.members()))
