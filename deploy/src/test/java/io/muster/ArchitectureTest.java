@@ -7,10 +7,13 @@ import static com.tngtech.archunit.lang.syntax.ArchRuleDefinition.classes;
 import static com.tngtech.archunit.lang.syntax.ArchRuleDefinition.noClasses;
 import static com.tngtech.archunit.library.dependencies.SlicesRuleDefinition.slices;
 
+import com.tngtech.archunit.base.DescribedPredicate;
+import com.tngtech.archunit.core.domain.JavaClass;
 import com.tngtech.archunit.core.importer.ImportOption;
 import com.tngtech.archunit.junit.AnalyzeClasses;
 import com.tngtech.archunit.junit.ArchTest;
 import com.tngtech.archunit.lang.ArchRule;
+import com.tngtech.archunit.lang.conditions.ArchConditions;
 import io.muster.codec.ValueCodec;
 import io.muster.rpc.RpcLoop;
 import java.util.Random;
@@ -28,6 +31,14 @@ final class ArchitectureTest {
     private static final String NODE = "io.muster.node..";
     private static final String GATEWAY = "io.muster.gateway..";
     private static final String CLI = "io.muster.cli..";
+
+    @ArchTest
+    static final ArchRule records_haveAtMostEightComponents = classes()
+            .that()
+            .areRecords()
+            .should(ArchConditions.have(DescribedPredicate.describe(
+                    "at most eight components",
+                    (JavaClass record) -> record.reflect().getRecordComponents().length <= 8)));
 
     @ArchTest
     static final ArchRule core_knowsJdkValuesOnly = classes()

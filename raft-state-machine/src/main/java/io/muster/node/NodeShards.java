@@ -81,8 +81,7 @@ public final class NodeShards implements LocalShards, LocalNode, AutoCloseable {
                     new ShardPorts(
                             raft.log(shard),
                             raft.appliedGroups(shard),
-                            gateways.upstreamClaims(),
-                            gateways.topicWatch(shard),
+                            new ShardPorts.UpstreamPorts(gateways.upstreamClaims(), gateways.topicWatch(shard)),
                             gateways,
                             thread,
                             clock,
@@ -170,9 +169,7 @@ public final class NodeShards implements LocalShards, LocalNode, AutoCloseable {
                     status.role(),
                     status.leaderId(),
                     status.term(),
-                    status.appliedIndex(),
-                    status.commitIndex(),
-                    status.snapshotIndex(),
+                    new LogPositions(status.appliedIndex(), status.commitIndex(), status.snapshotIndex()),
                     raft.appliedGroups(shard).featureLevel(),
                     status.leaderChanges()));
         }

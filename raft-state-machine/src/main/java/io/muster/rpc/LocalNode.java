@@ -35,7 +35,6 @@ public interface LocalNode {
      *
      * @param role LEADER, FOLLOWER, CANDIDATE or LISTENER
      * @param leaderId empty if unknown
-     * @param snapshotIndex log index of the newest snapshot, -1 if there is none
      * @param leaderChanges how often this node has heard of a new leader since it started
      */
     record ShardState(
@@ -43,9 +42,10 @@ public interface LocalNode {
             String role,
             String leaderId,
             long term,
-            long appliedIndex,
-            long commitIndex,
-            long snapshotIndex,
+            LogPositions log,
             int featureLevel,
             long leaderChanges) {}
+
+    /** @param snapshotIndex log index of the newest snapshot, -1 if there is none */
+    record LogPositions(long appliedIndex, long commitIndex, long snapshotIndex) {}
 }

@@ -95,9 +95,9 @@ final class NodeStates implements AutoCloseable {
                 .setRole(state.role())
                 .setLeaderId(state.leaderId())
                 .setTerm(state.term())
-                .setAppliedIndex(state.appliedIndex())
-                .setCommitIndex(state.commitIndex())
-                .setSnapshotIndex(state.snapshotIndex())
+                .setAppliedIndex(state.log().appliedIndex())
+                .setCommitIndex(state.log().commitIndex())
+                .setSnapshotIndex(state.log().snapshotIndex())
                 .setLeaderChanges(state.leaderChanges())
                 .setFeatureLevel(state.featureLevel())
                 .build();

@@ -32,6 +32,10 @@ final class ShardInbox {
         }
     }
 
+    int shard() {
+        return shard;
+    }
+
     /** Has the shard do what it does after tasks, though there are none. */
     void wakeUp() {
         put(() -> {});

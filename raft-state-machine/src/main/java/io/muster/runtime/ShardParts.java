@@ -6,7 +6,6 @@ import java.util.concurrent.CompletableFuture;
 
 /** What the parts of a shard's leader share. Confined to the shard's thread, but for the ports and the counters. */
 record ShardParts(
-        int shard,
         ShardPorts ports,
         ShardInbox inbox,
         GroupReader reader,
@@ -21,15 +20,18 @@ record ShardParts(
         ShardCounters counters = new ShardCounters();
         ShardInbox inbox = new ShardInbox(shard, ports.timers(), counters, afterTasks);
         return new ShardParts(
-                shard,
                 ports,
                 inbox,
                 new GroupReader(shard, engine, ports),
                 new GroupMailboxes(),
                 new GroupTimers(ports.clock(), ports.timers(), inbox::wakeUp),
-                new ShardTopics(ports.topics()),
+                new ShardTopics(ports.upstream().topics()),
                 new AdmissionClock(shard, ports.announcements()::connectionRecorded),
                 counters);
+    }
+
+    int shard() {
+        return inbox.shard();
     }
 
     /** Puts a command of the leader's own into its group's mailbox. */

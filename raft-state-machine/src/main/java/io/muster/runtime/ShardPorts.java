@@ -8,10 +8,12 @@ package io.muster.runtime;
 public record ShardPorts(
         ReplicatedLog log,
         AppliedGroups groups,
-        UpstreamClaims claims,
-        TopicWatch topics,
+        UpstreamPorts upstream,
         ShardAnnouncements announcements,
         TimerService timers,
         Clock clock,
         IdSource ids,
-        ClusterIdentity founding) {}
+        ClusterIdentity founding) {
+    /** The ways to the upstream cluster, both through a gateway. */
+    public record UpstreamPorts(UpstreamClaims claims, TopicWatch topics) {}
+}

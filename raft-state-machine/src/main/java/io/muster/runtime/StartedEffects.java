@@ -33,7 +33,8 @@ final class StartedEffects {
     void start(long term, Effect effect) {
         Consumer<InternalCommand> report = outcome -> outcomes.take(term, outcome);
         if (effect instanceof Effect.ClaimUpstream claim) {
-            ports.claims()
+            ports.upstream()
+                    .claims()
                     .start(
                             claim.groupId(),
                             claim.operation(),

@@ -82,8 +82,9 @@ final class ShardProcess implements ReplicatedLog, TimerService, ShardAnnounceme
         ShardPorts ports = new ShardPorts(
                 this,
                 new StoredGroups(machine::store),
-                (groupId, operation, report) -> cluster.startClaim(this, groupId, operation, report),
-                names -> cluster.topics().watch(this, names),
+                new ShardPorts.UpstreamPorts(
+                        (groupId, operation, report) -> cluster.startClaim(this, groupId, operation, report),
+                        names -> cluster.topics().watch(this, names)),
                 this,
                 this,
                 node.clock(),
