@@ -30,11 +30,11 @@ public final class FeatureLevel {
         if (record instanceof CommonRecord.CommitConnectionSet) {
             return COMMIT_CONNECTIONS;
         }
-        boolean tellsRacks = record instanceof CommonRecord.TopicBasisSet basis
+        boolean hasRacks = record instanceof CommonRecord.TopicBasisSet basis
                 && basis.topics().values().stream()
                         .anyMatch(topic -> topic.racks().isKnown());
-        boolean tellsConfigs = record instanceof StreamsGroupRecord.GroupSet set
+        boolean hasConfigs = record instanceof StreamsGroupRecord.GroupSet set
                 && !set.assignmentConfigs().isEmpty();
-        return tellsRacks ? PARTITION_RACKS : tellsConfigs ? ASSIGNMENT_CONFIGS : FIRST;
+        return hasRacks ? PARTITION_RACKS : hasConfigs ? ASSIGNMENT_CONFIGS : FIRST;
     }
 }

@@ -106,10 +106,10 @@ public final class HistoryMessages {
     public static List<String> partitions(Partitions<UUID> partitions, SortedMap<String, TopicInfo> topics) {
         Map<UUID, String> names =
                 topics.values().stream().collect(Collectors.toMap(TopicInfo::id, TopicInfo::name, (one, other) -> one));
-        List<String> words = new ArrayList<>();
-        partitions.forEach((id, partition) -> words.add(names.getOrDefault(id, id.toString()) + "-" + partition));
-        Collections.sort(words);
-        return words;
+        List<String> labels = new ArrayList<>();
+        partitions.forEach((id, partition) -> labels.add(names.getOrDefault(id, id.toString()) + "-" + partition));
+        Collections.sort(labels);
+        return labels;
     }
 
     /** Some of the names, and how many more there are. */

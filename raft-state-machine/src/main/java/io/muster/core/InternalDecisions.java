@@ -11,7 +11,7 @@ record InternalDecisions(GroupTypes types, ClaimRules claims, DraftedArrival dra
     public Optional<GroupLogic<?, ?>> on(InternalCommand.TimerFired fired) {
         return switch (fired.timer().kind()) {
             case CLAIM_HEARTBEAT, CLAIM_RETRY, CLAIM_RELEASE, CLAIM_HASTEN, CLAIM_SETTLE -> claim();
-            case SESSION, REBALANCE, INITIAL_DELAY, ASSIGNMENT_INTERVAL, INTERNAL_TOPICS ->
+            case SESSION, REBALANCE, INITIAL_DELAY, INTERNAL_TOPICS ->
                 typed(logic -> logic.timerFired(drafted.draft(), fired));
             case PATIENCE -> Optional.empty();
         };

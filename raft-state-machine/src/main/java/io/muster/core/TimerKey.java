@@ -11,7 +11,6 @@ public record TimerKey(Kind kind, String subject) {
         SESSION,
         REBALANCE,
         INITIAL_DELAY,
-        ASSIGNMENT_INTERVAL,
         INTERNAL_TOPICS,
         CLAIM_HEARTBEAT,
         CLAIM_RETRY,

@@ -75,7 +75,7 @@ public final class ConnectedGateways implements ShardAnnouncements {
         return time == null ? leadership : leadership.at(time);
     }
 
-    private void tellLeaderships(ConnectedGateway gateway) {
+    private void sendLeaderships(ConnectedGateway gateway) {
         for (int shard = 0; shard < shards.count(); shard++) {
             gateway.leadership(leadership(shard));
         }
@@ -127,7 +127,7 @@ public final class ConnectedGateways implements ShardAnnouncements {
     void add(ConnectedGateway gateway) {
         LOG.atInfo().addKeyValue("gatewayId", gateway.gatewayId()).log("a gateway connected");
         connected.add(gateway);
-        tellLeaderships(gateway);
+        sendLeaderships(gateway);
         owned.sendAll(gateway);
         topics.leaseAll();
     }
@@ -146,7 +146,7 @@ public final class ConnectedGateways implements ShardAnnouncements {
 
     void readyAgain(ConnectedGateway gateway) {
         if (behind.remove(gateway)) {
-            tellLeaderships(gateway);
+            sendLeaderships(gateway);
         }
         owned.readyAgain(gateway);
         topics.readyAgain(gateway);

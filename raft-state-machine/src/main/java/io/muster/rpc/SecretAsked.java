@@ -18,7 +18,7 @@ final class SecretAsked implements ServerInterceptor {
     private static final String HEALTH = "grpc.health.v1.Health";
 
     private final @Nullable ClusterSecret secret;
-    private final AtomicBoolean told = new AtomicBoolean();
+    private final AtomicBoolean logged = new AtomicBoolean();
 
     /** @param secret null if everybody who reaches the port is let in */
     SecretAsked(@Nullable ClusterSecret secret) {
@@ -33,7 +33,7 @@ final class SecretAsked implements ServerInterceptor {
             return next.startCall(call, headers);
         }
         if (!known.accepts(ClusterSecret.Port.RPC, headers.get(RpcHeaders.TOKEN))) {
-            if (!told.getAndSet(true)) {
+            if (!logged.getAndSet(true)) {
                 LOG.atWarn()
                         .addKeyValue("method", call.getMethodDescriptor().getFullMethodName())
                         .log("calls without the cluster's secret are refused");

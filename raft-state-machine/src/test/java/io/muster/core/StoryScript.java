@@ -19,9 +19,9 @@ public abstract class StoryScript {
     private final StoryText text;
     private final GroupType type;
 
-    protected StoryScript(GroupType type, StoryText.Words words) {
+    protected StoryScript(GroupType type, StoryText.TypeFormat format) {
         this.type = type;
-        this.text = new StoryText(words);
+        this.text = new StoryText(format);
     }
 
     /** A heartbeat as {@code join|beat|leave|away MEMBER} begins, at this epoch. */

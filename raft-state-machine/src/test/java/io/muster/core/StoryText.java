@@ -10,7 +10,7 @@ import java.util.Optional;
 /** Writes down what a decision did, briefly; remembers the epochs that members were told. */
 public final class StoryText {
     /** How what only groups of one type have is written. */
-    public interface Words {
+    public interface TypeFormat {
         /** Empty for a record that is written as it is. */
         Optional<String> record(GroupRecord record);
 
@@ -19,10 +19,10 @@ public final class StoryText {
     }
 
     private final Map<String, Integer> epochs = new HashMap<>();
-    private final Words words;
+    private final TypeFormat format;
 
-    public StoryText(Words words) {
-        this.words = words;
+    public StoryText(TypeFormat format) {
+        this.format = format;
     }
 
     /** The epoch that a member was told last; 1 if none was. */
@@ -98,7 +98,7 @@ public final class StoryText {
                                     + (topic.racks().isKnown() ? " in " + topic.racks() : ""))
                             .toList();
         }
-        return words.record(record).orElseGet(record::toString);
+        return format.record(record).orElseGet(record::toString);
     }
 
     private String response(Response response, Command command) {
@@ -119,6 +119,6 @@ public final class StoryText {
         } else if (response instanceof Response.StreamsHeartbeatAnswer answer) {
             epochs.put(answer.memberId(), answer.memberEpoch());
         }
-        return words.response(response, command).orElse("done");
+        return format.response(response, command).orElse("done");
     }
 }

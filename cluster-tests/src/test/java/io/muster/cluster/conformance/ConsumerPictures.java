@@ -61,7 +61,7 @@ final class ConsumerPictures {
     }
 
     /** The answer to a heartbeat. */
-    static Words words(JsonNode answer, RandomTarget target) {
+    static AnswerSummary words(JsonNode answer, RandomTarget target) {
         TreeMap<String, Integer> assigned = new TreeMap<>();
         ArrayNode none = RandomTarget.NODES.arrayNode();
         JsonNode topics =
@@ -69,9 +69,9 @@ final class ConsumerPictures {
         topics.forEach(topic -> assigned.put(
                 target.stable(topic.path("topicId").asText()),
                 topic.path("partitions").size()));
-        return new Words(
+        return new AnswerSummary(
                 answer.path("errorCode").asText(),
-                answer.path("assignment").isNull() ? Words.AS_BEFORE : assigned.toString(),
+                answer.path("assignment").isNull() ? AnswerSummary.AS_BEFORE : assigned.toString(),
                 "member %s, epoch %s, interval %s"
                         .formatted(
                                 target.stable(answer.path("memberId").asText()),

@@ -42,7 +42,7 @@ enum Explanation {
         boolean explains(RandomReply kafka, RandomReply muster) {
             return kafka.picture().equals(muster.picture())
                     && kafka.words().rest().equals(muster.words().rest())
-                    && kafka.words().told().equals(Words.AS_BEFORE);
+                    && kafka.words().told().equals(AnswerSummary.AS_BEFORE);
         }
     },
     /**

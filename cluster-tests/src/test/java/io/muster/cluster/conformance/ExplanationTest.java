@@ -41,8 +41,8 @@ class ExplanationTest {
     void otherErrors_areNotExplainedByJoins() {
         RandomReply kafka = reply(TWO_JOINS, 3, 4, 4);
         RandomReply muster = reply(TWO_JOINS, 4, 4, 4);
-        RandomReply refused =
-                new RandomReply(new Words("[UNKNOWN_MEMBER_ID]", muster.words().rest()), muster.picture());
+        RandomReply refused = new RandomReply(
+                new AnswerSummary("[UNKNOWN_MEMBER_ID]", muster.words().rest()), muster.picture());
 
         assertThat(Explanation.of(kafka, refused)).isEmpty();
     }
@@ -90,20 +90,21 @@ class ExplanationTest {
         moves.put("standbyTasks for m1", 0);
         GroupPicture picture =
                 new GroupPicture("the same", state, new TreeMap<>(), false, true, shares, moves, List.of());
-        return new RandomReply(new Words("[NONE]", "[]"), picture);
+        return new RandomReply(new AnswerSummary("[NONE]", "[]"), picture);
     }
 
     /** Answers in a group at epoch 5. */
     private static RandomReply commits(int memberEpoch, String errors) {
         RandomReply reply = reply("[]", memberEpoch, 5, 5);
-        return new RandomReply(new Words(errors, reply.words().rest()), reply.picture());
+        return new RandomReply(new AnswerSummary(errors, reply.words().rest()), reply.picture());
     }
 
     private static RandomReply reply(String items, int first, int second, int group) {
         SortedMap<String, Integer> epochs = new TreeMap<>();
         epochs.put("m0", first);
         epochs.put("m2", second);
-        Words words = new Words("[NONE, NONE]", items + " [epoch " + first + ", epoch " + second + "], {}{}");
+        AnswerSummary words =
+                new AnswerSummary("[NONE, NONE]", items + " [epoch " + first + ", epoch " + second + "], {}{}");
         String facts = "error 0, group epoch " + group + ", assignment epoch " + group + ", uniform";
         return new RandomReply(
                 words,

@@ -15,7 +15,7 @@ import org.apache.kafka.common.message.ApiMessageType;
 record GroupQuestions(RandomTarget target, String type) {
     private static final int OFFSET_FETCH_BY_NAME = 9;
 
-    Words fetch(String memberId, int epoch) throws IOException {
+    AnswerSummary fetch(String memberId, int epoch) throws IOException {
         ObjectNode body = RandomTarget.NODES.objectNode();
         ObjectNode group = body.putArray("groups").addObject().put("groupId", target.unique("g"));
         group.put("memberId", memberId).put("memberEpoch", epoch);
@@ -27,7 +27,7 @@ record GroupQuestions(RandomTarget target, String type) {
         JsonNode answer = target.call(ApiMessageType.OFFSET_FETCH, OFFSET_FETCH_BY_NAME, body)
                 .path("groups")
                 .path(0);
-        return new Words(answer.path("errorCode").asText(), errors(answer.path("topics")));
+        return new AnswerSummary(answer.path("errorCode").asText(), errors(answer.path("topics")));
     }
 
     /** The error of each partition, in order. */
@@ -42,7 +42,7 @@ record GroupQuestions(RandomTarget target, String type) {
     }
 
     /** @param modern the heartbeat of another modern kind of group */
-    Words otherProtocol(String memberId, ApiMessageType modern, RandomStep step) throws IOException {
+    AnswerSummary otherProtocol(String memberId, ApiMessageType modern, RandomStep step) throws IOException {
         ObjectNode body = RandomTarget.NODES.objectNode().put("groupId", target.unique("g"));
         return switch (step.oneOf(4)) {
             case 0 ->
@@ -56,19 +56,20 @@ record GroupQuestions(RandomTarget target, String type) {
             default -> {
                 body.putArray("members").addObject().put("memberId", "classic").putNull("groupInstanceId");
                 JsonNode answer = target.call(ApiMessageType.LEAVE_GROUP, 5, body);
-                yield new Words(
+                yield new AnswerSummary(
                         answer.path("errorCode").asText(),
                         answer.path("members").path(0).path("errorCode").asText());
             }
         };
     }
 
-    private Words error(ApiMessageType api, int version, ObjectNode body) throws IOException {
-        return new Words(target.call(api, version, body).path("errorCode").asText(), "");
+    private AnswerSummary error(ApiMessageType api, int version, ObjectNode body) throws IOException {
+        return new AnswerSummary(
+                target.call(api, version, body).path("errorCode").asText(), "");
     }
 
     /** @param modern describes another modern kind of group */
-    Words look(ApiMessageType modern, RandomStep step) throws IOException {
+    AnswerSummary look(ApiMessageType modern, RandomStep step) throws IOException {
         return switch (step.oneOf(5)) {
             case 0 -> described(ApiMessageType.DESCRIBE_GROUPS, 6, "groups");
             case 1 -> described(ApiMessageType.DESCRIBE_GROUPS, 5, "groups");
@@ -78,20 +79,20 @@ record GroupQuestions(RandomTarget target, String type) {
         };
     }
 
-    private Words described(ApiMessageType api, int version, String field) throws IOException {
+    private AnswerSummary described(ApiMessageType api, int version, String field) throws IOException {
         ObjectNode body = RandomTarget.NODES.objectNode();
         body.putArray(field).add(target.unique("g"));
         JsonNode group = target.call(api, version, body).path("groups").path(0);
-        return new Words(
+        return new AnswerSummary(
                 group.path("errorCode").asText(), group.path("groupState").asText());
     }
 
-    private Words listed() throws IOException {
+    private AnswerSummary listed() throws IOException {
         ObjectNode body = RandomTarget.NODES.objectNode();
         body.putArray("statesFilter");
         body.putArray("typesFilter").add(type);
         JsonNode answer = target.call(ApiMessageType.LIST_GROUPS, 5, body);
-        return new Words(answer.path("errorCode").asText(), found(answer, target));
+        return new AnswerSummary(answer.path("errorCode").asText(), found(answer, target));
     }
 
     /** What a listing says of the group. */
@@ -109,10 +110,11 @@ record GroupQuestions(RandomTarget target, String type) {
         return found.toString();
     }
 
-    Words deleteGroup() throws IOException {
+    AnswerSummary deleteGroup() throws IOException {
         ObjectNode body = RandomTarget.NODES.objectNode();
         body.putArray("groupsNames").add(target.unique("g"));
         JsonNode answer = target.call(ApiMessageType.DELETE_GROUPS, 2, body);
-        return new Words(answer.path("results").path(0).path("errorCode").asText(), "");
+        return new AnswerSummary(
+                answer.path("results").path(0).path("errorCode").asText(), "");
     }
 }

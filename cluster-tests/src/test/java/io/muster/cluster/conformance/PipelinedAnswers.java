@@ -11,7 +11,7 @@ import org.apache.kafka.common.protocol.Errors;
 /** Answers to pipelined requests, in what is the same whichever partitions a member has. */
 record PipelinedAnswers(PipelinedRequests requests, Pipeline pipeline) {
     /** All answers in their order, and what the group's offsets are in the end. */
-    Words of(List<PipelinedRequest> sent, List<JsonNode> answers, String end) {
+    AnswerSummary of(List<PipelinedRequest> sent, List<JsonNode> answers, String end) {
         List<String> errors = new ArrayList<>();
         List<String> rest = new ArrayList<>();
         for (int i = 0; i < sent.size(); i++) {
@@ -20,7 +20,7 @@ record PipelinedAnswers(PipelinedRequests requests, Pipeline pipeline) {
             errors.add(api.name + errors(answer));
             rest.add(rest(api, answer));
         }
-        return new Words(errors.toString(), pipeline.items() + " " + rest + ", " + end);
+        return new AnswerSummary(errors.toString(), pipeline.items() + " " + rest + ", " + end);
     }
 
     /** Each error once: how many partitions a member commits depends on how many it has. */

@@ -70,7 +70,7 @@ final class PipelinedGroup<M extends RandomMember> implements RandomGroup {
             }
         }
         transaction.commit();
-        Words words = new PipelinedAnswers(requests, pipeline).of(sent, answers, offsets(pipeline));
+        AnswerSummary words = new PipelinedAnswers(requests, pipeline).of(sent, answers, offsets(pipeline));
         return new RandomReply(words, members.picture());
     }
 
@@ -108,7 +108,7 @@ final class PipelinedGroup<M extends RandomMember> implements RandomGroup {
 
     private RandomReply seen(Pipeline pipeline) throws IOException {
         String marked = requests.isMarked(pipeline) ? "all carried out" : "the last request was not carried out";
-        return new RandomReply(new Words(marked, pipeline.items() + offsets(pipeline)), members.picture());
+        return new RandomReply(new AnswerSummary(marked, pipeline.items() + offsets(pipeline)), members.picture());
     }
 
     @Override

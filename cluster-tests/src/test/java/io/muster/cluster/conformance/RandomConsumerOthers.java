@@ -47,7 +47,7 @@ final class RandomConsumerOthers extends RandomOthers<RandomConsumer> {
 
     /** Commits all that the member was assigned. */
     @Override
-    Words commit(RandomConsumer member, RandomStep step) throws IOException {
+    AnswerSummary commit(RandomConsumer member, RandomStep step) throws IOException {
         ObjectNode body = committing(member, step);
         ArrayNode topics = body.putArray("topics");
         for (JsonNode topic : member.assigned()) {
@@ -63,10 +63,10 @@ final class RandomConsumerOthers extends RandomOthers<RandomConsumer> {
                             .put("committedMetadata", ""));
         }
         if (topics.isEmpty()) {
-            return Words.NOTHING;
+            return AnswerSummary.NOTHING;
         }
         JsonNode answer = target.call(ApiMessageType.OFFSET_COMMIT, OFFSET_COMMIT_BY_ID, body);
-        return new Words(GroupQuestions.errors(answer.path("topics")), "");
+        return new AnswerSummary(GroupQuestions.errors(answer.path("topics")), "");
     }
 
     @Override

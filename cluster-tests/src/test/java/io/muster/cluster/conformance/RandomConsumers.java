@@ -57,7 +57,7 @@ final class RandomConsumers extends RandomMembers<RandomConsumer> {
     }
 
     @Override
-    Words playOwn(RandomConsumer member, RandomStep step) throws IOException {
+    AnswerSummary playOwn(RandomConsumer member, RandomStep step) throws IOException {
         return switch (step.action()) {
             case FULL_HEARTBEAT -> taken(member, member.full(member.assigned()));
             case SUBSCRIBE -> {
@@ -78,21 +78,21 @@ final class RandomConsumers extends RandomMembers<RandomConsumer> {
     }
 
     @Override
-    Words join(RandomConsumer member, RandomStep step) throws IOException {
+    AnswerSummary join(RandomConsumer member, RandomStep step) throws IOException {
         member.subscribe(step.choice());
         return super.join(member, step);
     }
 
     /** The old process may still say something. */
     @Override
-    Words swap(RandomConsumer member, RandomStep step) throws IOException {
+    AnswerSummary swap(RandomConsumer member, RandomStep step) throws IOException {
         ObjectNode old = member.heartbeat();
         if (step.oneOf(3) > 0) {
             send(member.heartbeat().put("memberEpoch", -2), 1);
         }
-        Words words = words(replaced(member));
-        Words ofOld = words(send(old, 1));
-        return new Words(
+        AnswerSummary words = words(replaced(member));
+        AnswerSummary ofOld = words(send(old, 1));
+        return new AnswerSummary(
                 words.errors() + ", " + ofOld.errors(),
                 words.told(),
                 words.rest() + ", " + ofOld.told() + ofOld.rest());
@@ -150,7 +150,7 @@ final class RandomConsumers extends RandomMembers<RandomConsumer> {
     }
 
     @Override
-    Words words(JsonNode answer) {
+    AnswerSummary words(JsonNode answer) {
         return ConsumerPictures.words(answer, target);
     }
 }

@@ -42,10 +42,10 @@ abstract class RandomMembers<M extends RandomMember> implements RandomGroup {
     }
 
     /** What only this kind of members does. */
-    abstract Words playOwn(M member, RandomStep step) throws IOException;
+    abstract AnswerSummary playOwn(M member, RandomStep step) throws IOException;
 
     /** Another process with the same instance id. */
-    abstract Words swap(M member, RandomStep step) throws IOException;
+    abstract AnswerSummary swap(M member, RandomStep step) throws IOException;
 
     /** Lets the members go on until each has what it shall have. */
     abstract void bringTogether() throws IOException;
@@ -54,7 +54,7 @@ abstract class RandomMembers<M extends RandomMember> implements RandomGroup {
     abstract boolean reads(String topic);
 
     /** What an answer to a heartbeat says. */
-    abstract Words words(JsonNode answer);
+    abstract AnswerSummary words(JsonNode answer);
 
     abstract GroupPicture picture() throws IOException;
 
@@ -67,19 +67,19 @@ abstract class RandomMembers<M extends RandomMember> implements RandomGroup {
         return new RandomReply(words(members.get(step.member()), step), picture());
     }
 
-    private Words words(M member, RandomStep step) throws IOException {
+    private AnswerSummary words(M member, RandomStep step) throws IOException {
         return switch (step.action()) {
             case JOIN -> join(member, step);
             case HEARTBEAT -> taken(member, member.heartbeat());
             case ACKNOWLEDGE -> taken(member, member.heartbeat(member.assigned()));
             case KEEP_OWNING -> taken(member, member.heartbeat(member.before()));
             case LOST_REPLY -> lost(member, step);
-            case RESEND -> last.isEmpty() ? Words.NOTHING : words(send(last, 1));
+            case RESEND -> last.isEmpty() ? AnswerSummary.NOTHING : words(send(last, 1));
             case PARTIAL_OWNERSHIP -> words(send(member.heartbeat(member.partly()), 1));
             case STALE_EPOCH -> stale(member, step);
             case EPOCH_AHEAD -> words(send(member.heartbeat().put("memberEpoch", member.epoch() + 1), 1));
             case LEAVE -> leave(member, step);
-            case SWAP_STATIC -> member.isStatic() ? swap(member, step) : Words.NOTHING;
+            case SWAP_STATIC -> member.isStatic() ? swap(member, step) : AnswerSummary.NOTHING;
             case STRANGER -> words(send(others.stranger(member, step), 1));
             case INVALID -> words(send(others.invalid(member, step), 1));
             case OLD_VERSION -> takenIn(member, member.heartbeat(member.assigned()), 0);
@@ -94,11 +94,11 @@ abstract class RandomMembers<M extends RandomMember> implements RandomGroup {
         };
     }
 
-    Words join(M member, RandomStep step) throws IOException {
+    AnswerSummary join(M member, RandomStep step) throws IOException {
         return taken(member, member.asJoining());
     }
 
-    private Words lost(M member, RandomStep step) throws IOException {
+    private AnswerSummary lost(M member, RandomStep step) throws IOException {
         return words(
                 switch (step.oneOf(4)) {
                     case 0 -> send(member.heartbeat(), 1);
@@ -107,9 +107,9 @@ abstract class RandomMembers<M extends RandomMember> implements RandomGroup {
                 });
     }
 
-    private Words stale(M member, RandomStep step) throws IOException {
+    private AnswerSummary stale(M member, RandomStep step) throws IOException {
         if (member.isSettled()) {
-            return Words.NOTHING;
+            return AnswerSummary.NOTHING;
         }
         ObjectNode body = switch (step.oneOf(4)) {
             case 0 -> member.heartbeat();
@@ -120,7 +120,7 @@ abstract class RandomMembers<M extends RandomMember> implements RandomGroup {
         return words(send(body.put("memberEpoch", Math.max(1, member.epoch() - 1)), 1));
     }
 
-    private Words leave(M member, RandomStep step) throws IOException {
+    private AnswerSummary leave(M member, RandomStep step) throws IOException {
         boolean forAWhile = member.isStatic() ? step.oneOf(3) > 0 : step.oneOf(6) == 0;
         return taken(member, member.heartbeat().put("memberEpoch", forAWhile ? -2 : -1));
     }
@@ -137,9 +137,9 @@ abstract class RandomMembers<M extends RandomMember> implements RandomGroup {
         return joined;
     }
 
-    private Words grow() throws IOException {
+    private AnswerSummary grow() throws IOException {
         if (partitionsOfFoo >= LARGEST_TOPIC || !reads("foo")) {
-            return Words.NOTHING;
+            return AnswerSummary.NOTHING;
         }
         int epoch = settledEpoch();
         partitionsOfFoo++;
@@ -147,9 +147,9 @@ abstract class RandomMembers<M extends RandomMember> implements RandomGroup {
         return movedOn(epoch);
     }
 
-    private Words createOrDelete() throws IOException {
+    private AnswerSummary createOrDelete() throws IOException {
         if (!reads("baz")) {
-            return Words.NOTHING;
+            return AnswerSummary.NOTHING;
         }
         int epoch = settledEpoch();
         if (bazExists) {
@@ -162,12 +162,12 @@ abstract class RandomMembers<M extends RandomMember> implements RandomGroup {
     }
 
     /** Lets the members go on until the coordinator has seen that topics changed. */
-    private Words movedOn(int epoch) throws IOException {
+    private AnswerSummary movedOn(int epoch) throws IOException {
         Deadline deadline = Deadline.in(LIMIT);
         while (settledEpoch() <= epoch && !deadline.isPast()) {
             Deadline.pass(SEEN_MILLIS);
         }
-        return new Words("", settledEpoch() <= epoch ? "the epoch stays" : "the epoch moves on");
+        return new AnswerSummary("", settledEpoch() <= epoch ? "the epoch stays" : "the epoch moves on");
     }
 
     private int settledEpoch() throws IOException {
@@ -217,11 +217,11 @@ abstract class RandomMembers<M extends RandomMember> implements RandomGroup {
         return target.call(describe, 1, body).path("groups").path(0);
     }
 
-    Words taken(M member, ObjectNode body) throws IOException {
+    AnswerSummary taken(M member, ObjectNode body) throws IOException {
         return takenIn(member, body, 1);
     }
 
-    private Words takenIn(M member, ObjectNode body, int version) throws IOException {
+    private AnswerSummary takenIn(M member, ObjectNode body, int version) throws IOException {
         JsonNode answer = send(body, version);
         member.take(answer);
         return words(answer);

@@ -33,7 +33,7 @@ abstract class RandomOthers<M extends RandomMember> {
     /** A heartbeat of somebody who is not in the group, or takes the name of one who is. */
     abstract ObjectNode stranger(M member, RandomStep step);
 
-    abstract Words commit(M member, RandomStep step) throws IOException;
+    abstract AnswerSummary commit(M member, RandomStep step) throws IOException;
 
     /** The epoch with which offsets are committed or fetched. */
     abstract int epochOf(M member, RandomStep step);
@@ -45,19 +45,19 @@ abstract class RandomOthers<M extends RandomMember> {
         return body.put("generationIdOrMemberEpoch", epochOf(member, step));
     }
 
-    Words fetch(M member, RandomStep step) throws IOException {
+    AnswerSummary fetch(M member, RandomStep step) throws IOException {
         return questions.fetch(member.id(), epochOf(member, step));
     }
 
-    Words otherProtocol(M member, RandomStep step) throws IOException {
+    AnswerSummary otherProtocol(M member, RandomStep step) throws IOException {
         return questions.otherProtocol(member.id(), otherHeartbeat, step);
     }
 
-    Words look(RandomStep step) throws IOException {
+    AnswerSummary look(RandomStep step) throws IOException {
         return questions.look(otherDescribe, step);
     }
 
-    Words deleteGroup() throws IOException {
+    AnswerSummary deleteGroup() throws IOException {
         return questions.deleteGroup();
     }
 }

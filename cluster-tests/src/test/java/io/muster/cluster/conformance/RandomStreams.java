@@ -84,21 +84,21 @@ final class RandomStreams extends RandomMembers<RandomInstance> {
     }
 
     @Override
-    Words playOwn(RandomInstance member, RandomStep step) throws IOException {
+    AnswerSummary playOwn(RandomInstance member, RandomStep step) throws IOException {
         return switch (step.action()) {
             case UNKNOWN_TASKS -> words(send(others.unknownTasks(member, step), 1));
             case TELL, PROCESS, TAGS, RACK, ENDPOINT -> tell(member, step);
             case TASK_OFFSETS -> words(send(others.taskOffsets(member, step), 1));
             case SHUT_DOWN ->
                 step.oneOf(4) > 0
-                        ? Words.NOTHING
+                        ? AnswerSummary.NOTHING
                         : taken(member, member.heartbeat(member.assigned()).put("shutdownApplication", true));
             case STANDBYS -> standbys(step);
             default -> throw new IllegalArgumentException(step.toString());
         };
     }
 
-    private Words tell(RandomInstance member, RandomStep step) throws IOException {
+    private AnswerSummary tell(RandomInstance member, RandomStep step) throws IOException {
         switch (step.action()) {
             case PROCESS -> member.moveTo("p" + step.oneOf(4));
             case TAGS -> member.tag("zone-" + step.oneOf(3));
@@ -106,7 +106,7 @@ final class RandomStreams extends RandomMembers<RandomInstance> {
             case ENDPOINT -> {
                 // Kafka fails on an endpoint while topics are missing
                 if (topology == RandomTopology.WAITING) {
-                    return Words.NOTHING;
+                    return AnswerSummary.NOTHING;
                 }
                 member.listenOn(1_000 + step.oneOf(3));
             }
@@ -121,15 +121,15 @@ final class RandomStreams extends RandomMembers<RandomInstance> {
      * entry of its cache of targets before it looks who asks) and raises the group epoch once it notices.
      */
     @Override
-    Words swap(RandomInstance member, RandomStep step) throws IOException {
+    AnswerSummary swap(RandomInstance member, RandomStep step) throws IOException {
         send(member.heartbeat().put("memberEpoch", -2), 1);
         return words(replaced(member));
     }
 
-    private Words standbys(RandomStep step) throws IOException {
+    private AnswerSummary standbys(RandomStep step) throws IOException {
         String number = Integer.toString(step.oneOf(3));
         target.setGroupConfigs("g", RandomTarget.NODES.objectNode().put("streams.num.standby.replicas", number));
-        return new Words("", number);
+        return new AnswerSummary("", number);
     }
 
     @Override
@@ -187,7 +187,7 @@ final class RandomStreams extends RandomMembers<RandomInstance> {
     }
 
     @Override
-    Words words(JsonNode answer) {
+    AnswerSummary words(JsonNode answer) {
         return StreamsPictures.words(answer, sentEndpointEpoch, target);
     }
 }

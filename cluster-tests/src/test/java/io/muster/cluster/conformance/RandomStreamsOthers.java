@@ -71,7 +71,7 @@ final class RandomStreamsOthers extends RandomOthers<RandomInstance> {
     }
 
     @Override
-    Words commit(RandomInstance member, RandomStep step) throws IOException {
+    AnswerSummary commit(RandomInstance member, RandomStep step) throws IOException {
         ObjectNode body = committing(member, step);
         ArrayNode topics = body.putArray("topics");
         topics.addObject()
@@ -82,7 +82,7 @@ final class RandomStreamsOthers extends RandomOthers<RandomInstance> {
                 .put("committedOffset", 0)
                 .put("committedMetadata", "");
         JsonNode answer = target.call(ApiMessageType.OFFSET_COMMIT, OFFSET_COMMIT_BY_NAME, body);
-        return new Words(GroupQuestions.errors(answer.path("topics")), "");
+        return new AnswerSummary(GroupQuestions.errors(answer.path("topics")), "");
     }
 
     @Override

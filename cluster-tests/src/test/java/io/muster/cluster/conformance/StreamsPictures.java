@@ -76,7 +76,7 @@ final class StreamsPictures {
      *
      * @param endpointEpoch that the member knew of
      */
-    static Words words(JsonNode answer, int endpointEpoch, RandomTarget target) {
+    static AnswerSummary words(JsonNode answer, int endpointEpoch, RandomTarget target) {
         TreeSet<Integer> status = new TreeSet<>();
         answer.path("status").forEach(each -> status.add(each.path("statusCode").asInt()));
         List<String> endpoints = new ArrayList<>();
@@ -95,7 +95,7 @@ final class StreamsPictures {
                                 answer.path("endpointInformationEpoch").asInt() == endpointEpoch ? "known" : "new",
                                 endpoints,
                                 answer.path("topologyDescriptionRequired").asText());
-        return new Words(answer.path("errorCode").asText(), told(answer), rest);
+        return new AnswerSummary(answer.path("errorCode").asText(), told(answer), rest);
     }
 
     private static String told(JsonNode answer) {
@@ -105,7 +105,7 @@ final class StreamsPictures {
                                 counts(answer.path("activeTasks")),
                                 counts(answer.path("standbyTasks")),
                                 counts(answer.path("warmupTasks")))
-                : Words.AS_BEFORE;
+                : AnswerSummary.AS_BEFORE;
     }
 
     private static String counts(JsonNode tasks) {

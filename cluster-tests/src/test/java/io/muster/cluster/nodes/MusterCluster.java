@@ -42,10 +42,10 @@ public final class MusterCluster implements AutoCloseable {
     /**
      * Starts nodes that find each other's services at other ports than their own.
      *
-     * @param rpcRoads from the port where a node serves gateways, the one where the others find it
+     * @param rpcProxies from the port where a node serves gateways, the one where the others find it
      */
-    public static MusterCluster start(KafkaBrokers upstream, String extra, IntUnaryOperator rpcRoads) {
-        return start(MusterLayout.of(NODES, upstream, extra, rpcRoads), upstream);
+    public static MusterCluster start(KafkaBrokers upstream, String extra, IntUnaryOperator rpcProxies) {
+        return start(MusterLayout.of(NODES, upstream, extra, rpcProxies), upstream);
     }
 
     /** Starts a cluster of a single node, for what does not depend on their number. */

@@ -18,9 +18,9 @@ import java.util.stream.Collectors;
  *
  * @param upstream {@code host:port} of the brokers, separated by commas
  * @param extra more sections of every node's configuration
- * @param rpcRoads from the port where a node serves gateways, the one where the other nodes find it
+ * @param rpcProxies from the port where a node serves gateways, the one where the other nodes find it
  */
-record MusterLayout(List<Place> places, String upstream, String extra, IntUnaryOperator rpcRoads) {
+record MusterLayout(List<Place> places, String upstream, String extra, IntUnaryOperator rpcProxies) {
     static final String SECRET = "known to the test's cluster only";
 
     MusterLayout {
@@ -65,12 +65,12 @@ record MusterLayout(List<Place> places, String upstream, String extra, IntUnaryO
     }
 
     /** Places nodes on free ports of this machine, each gateway with a port for every broker. */
-    static MusterLayout of(int nodes, KafkaBrokers upstream, String extra, IntUnaryOperator rpcRoads) {
-        return of(Collections.nCopies(nodes, NodeHost.LOCAL), upstream, extra, rpcRoads);
+    static MusterLayout of(int nodes, KafkaBrokers upstream, String extra, IntUnaryOperator rpcProxies) {
+        return of(Collections.nCopies(nodes, NodeHost.LOCAL), upstream, extra, rpcProxies);
     }
 
     /** Places one node on each of the hosts. */
-    static MusterLayout of(List<NodeHost> hosts, KafkaBrokers upstream, String extra, IntUnaryOperator rpcRoads) {
+    static MusterLayout of(List<NodeHost> hosts, KafkaBrokers upstream, String extra, IntUnaryOperator rpcProxies) {
         int nodes = hosts.size();
         int brokers = upstream.count();
         Path directory = newDirectory();
@@ -86,7 +86,7 @@ record MusterLayout(List<Place> places, String upstream, String extra, IntUnaryO
                     gateways + i * brokers,
                     directory));
         }
-        return new MusterLayout(places, upstream.bootstrap(), extra, rpcRoads);
+        return new MusterLayout(places, upstream.bootstrap(), extra, rpcProxies);
     }
 
     /** The file that holds the cluster's secret. */
@@ -136,7 +136,7 @@ record MusterLayout(List<Place> places, String upstream, String extra, IntUnaryO
     }
 
     private String rpcSeenBy(Place viewer, Place seen) {
-        return viewer.equals(seen) ? seen.rpc() : seen.host().address() + ":" + rpcRoads.applyAsInt(seen.rpcPort());
+        return viewer.equals(seen) ? seen.rpc() : seen.host().address() + ":" + rpcProxies.applyAsInt(seen.rpcPort());
     }
 
     private static String quoted(String servers) {

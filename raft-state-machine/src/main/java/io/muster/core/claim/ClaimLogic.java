@@ -294,7 +294,7 @@ public final class ClaimLogic implements ClaimRules {
             case CLAIM_HASTEN -> {
                 // That somebody waits for commits in flight is decided on anew with what waits.
             }
-            case SESSION, REBALANCE, INITIAL_DELAY, ASSIGNMENT_INTERVAL, INTERNAL_TOPICS, PATIENCE ->
+            case SESSION, REBALANCE, INITIAL_DELAY, INTERNAL_TOPICS, PATIENCE ->
                 throw new IllegalStateException("not a timer of a claim: " + kind);
         }
     }

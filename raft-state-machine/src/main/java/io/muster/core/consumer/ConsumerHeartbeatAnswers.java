@@ -86,14 +86,14 @@ final class ConsumerHeartbeatAnswers {
 
     private static ConsumerHeartbeatAnswer answer(
             GroupDraft draft, ConsumerHeartbeat heartbeat, ConsumerMember before, CurrentSet after) {
-        boolean told = heartbeat.joins()
+        boolean sendsAssignment = heartbeat.joins()
                 || heartbeat.isFull()
                 || !after.assigned().equals(before.current().assigned());
         return new ConsumerHeartbeatAnswer(
                 after.memberId(),
                 after.memberEpoch(),
                 draft.config(GroupConfigs.CONSUMER_HEARTBEAT_INTERVAL),
-                told ? after.assigned() : null,
+                sendsAssignment ? after.assigned() : null,
                 Patterns.toResolve(draft));
     }
 }

@@ -120,7 +120,7 @@ final class StreamsGroupEpoch {
     private static String configChanges(GroupDraft draft, GroupSet status) {
         TreeSet<String> changed = new TreeSet<>();
         if (draft.config(GroupConfigs.STREAMS_NUM_STANDBY_REPLICAS) != status.numStandbyReplicas()) {
-            changed.add(told(draft, GroupConfigs.STREAMS_NUM_STANDBY_REPLICAS));
+            changed.add(describeConfig(draft, GroupConfigs.STREAMS_NUM_STANDBY_REPLICAS));
         }
         SortedMap<String, String> now = assignmentConfigs(draft);
         TreeSet<String> names = new TreeSet<>(status.assignmentConfigs().keySet());
@@ -130,12 +130,12 @@ final class StreamsGroupEpoch {
                         now.get(name), status.assignmentConfigs().get(name)))
                 .filter(name ->
                         name.equals(GroupConfigs.STREAMS_RACK_AWARE_TAGS) || StreamsTargetAssignments.followsLag(draft))
-                .forEach(name -> changed.add(told(draft, name)));
+                .forEach(name -> changed.add(describeConfig(draft, name)));
         return String.join(", ", changed);
     }
 
     /** What a config is now, in words for the history. */
-    static String told(GroupDraft draft, String name) {
+    static String describeConfig(GroupDraft draft, String name) {
         String own = draft.group().configs().get(name);
         if (own != null) {
             return name + " is " + (own.isEmpty() ? "empty" : own);

@@ -54,7 +54,7 @@ record StreamsMember(MemberSet profile, CurrentSet current, TaskAssignment targe
 
     @Override
     public String pendingRevocation(Group group) {
-        return TaskOffsets.words(current.pendingRevocation());
+        return TaskOffsets.describe(current.pendingRevocation());
     }
 
     @Override

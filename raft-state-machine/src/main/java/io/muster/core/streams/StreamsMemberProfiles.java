@@ -49,20 +49,20 @@ final class StreamsMemberProfiles {
         List<String> changed = new ArrayList<>();
         add(changed, "instance id is", before.instanceId(), after.instanceId());
         add(changed, "rack id is", before.rackId(), after.rackId());
-        add(changed, "client is", words(before.client()), words(after.client()));
+        add(changed, "client is", describe(before.client()), describe(after.client()));
         add(changed, "rebalance timeout is", before.rebalanceTimeoutMillis(), after.rebalanceTimeoutMillis());
         add(changed, "topology epoch is", before.topologyEpoch(), after.topologyEpoch());
         add(changed, "process id is", before.processId(), after.processId());
-        add(changed, "user endpoint is", words(before.userEndpoint()), words(after.userEndpoint()));
+        add(changed, "user endpoint is", describe(before.userEndpoint()), describe(after.userEndpoint()));
         add(changed, "client tags are", before.clientTags(), after.clientTags());
         return String.join(", ", changed);
     }
 
-    private static String words(ClientInfo client) {
+    private static String describe(ClientInfo client) {
         return client.clientId() + " at " + client.clientHost();
     }
 
-    private static @Nullable String words(@Nullable Endpoint endpoint) {
+    private static @Nullable String describe(@Nullable Endpoint endpoint) {
         return endpoint == null ? null : endpoint.host() + ":" + endpoint.port();
     }
 

@@ -31,8 +31,8 @@ final class StreamsTargetAssignments {
         boolean isOther =
                 !assignor(draft.group()).name().equals(assignor(draft.before()).name());
         if (isOther && !StreamsGroup.of(draft).isEmpty()) {
-            String told = StreamsGroupEpoch.told(draft, GroupConfigs.STREAMS_ASSIGNOR_NAME);
-            draft.history(Reason.CONFIGURATION_CHANGED, "", told + "; it counts from the next rebalance on");
+            String setting = StreamsGroupEpoch.describeConfig(draft, GroupConfigs.STREAMS_ASSIGNOR_NAME);
+            draft.history(Reason.CONFIGURATION_CHANGED, "", setting + "; it counts from the next rebalance on");
         }
     }
 

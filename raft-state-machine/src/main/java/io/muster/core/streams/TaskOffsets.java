@@ -64,15 +64,15 @@ final class TaskOffsets {
             }
         });
         if (!gained.isEmpty() && (isBehind || StreamsTargetAssignments.wouldMoveActive(draft))) {
-            gained.forEach((id, tasks) -> recordCaughtUp(draft, id, words(tasks)));
+            gained.forEach((id, tasks) -> recordCaughtUp(draft, id, describe(tasks)));
         }
     }
 
-    private static void recordCaughtUp(GroupDraft draft, String memberId, String words) {
+    private static void recordCaughtUp(GroupDraft draft, String memberId, String detail) {
         if (StreamsTargetAssignments.isBehind(draft)) {
-            EpochRecords.note(draft, Reason.TASKS_CAUGHT_UP, memberId, words);
+            EpochRecords.note(draft, Reason.TASKS_CAUGHT_UP, memberId, detail);
         } else {
-            StreamsGroupEpoch.raise(draft, Reason.TASKS_CAUGHT_UP, memberId, words);
+            StreamsGroupEpoch.raise(draft, Reason.TASKS_CAUGHT_UP, memberId, detail);
         }
     }
 
@@ -83,11 +83,11 @@ final class TaskOffsets {
     }
 
     /** Tasks of all roles, for people. */
-    static String words(TaskAssignment tasks) {
-        return words(tasks.active().plus(tasks.standby()).plus(tasks.warmup()));
+    static String describe(TaskAssignment tasks) {
+        return describe(tasks.active().plus(tasks.standby()).plus(tasks.warmup()));
     }
 
-    private static String words(Partitions<String> tasks) {
+    private static String describe(Partitions<String> tasks) {
         return "tasks "
                 + HistoryMessages.some(
                         TaskId.of(tasks).stream().map(TaskId::toString).toList());

@@ -24,7 +24,7 @@ import org.jspecify.annotations.Nullable;
  */
 final class ConsumerStoryScript extends StoryScript {
     ConsumerStoryScript() {
-        super(GroupType.CONSUMER, new ConsumerStoryWords());
+        super(GroupType.CONSUMER, new ConsumerStoryFormat());
     }
 
     @Override

@@ -33,7 +33,7 @@ final class StreamsStoryScript extends StoryScript {
     private final Map<String, Topology> topologies = new HashMap<>();
 
     StreamsStoryScript() {
-        super(GroupType.STREAMS, new StreamsStoryWords());
+        super(GroupType.STREAMS, new StreamsStoryFormat());
     }
 
     @Override

@@ -48,7 +48,7 @@ final class ClientConnection extends ChannelInboundHandlerAdapter implements Cli
     private final BackPressure pressure;
     private final RequestOrder order;
     private final Authentication authentication;
-    private final HandshakeTurn turns = new HandshakeTurn();
+    private final HandshakeQueue turns = new HandshakeQueue();
     private final SilenceWatch silence;
     private final UntakenReplies pending;
     private final LoopThread thread;

@@ -37,8 +37,6 @@ import java.util.concurrent.CopyOnWriteArrayList;
 import java.util.concurrent.Executors;
 import java.util.concurrent.ScheduledExecutorService;
 import java.util.concurrent.atomic.AtomicInteger;
-import java.util.function.BooleanSupplier;
-import java.util.function.Consumer;
 import java.util.stream.IntStream;
 import org.junit.jupiter.api.AfterEach;
 import org.junit.jupiter.api.BeforeEach;
@@ -475,38 +473,5 @@ abstract class ClusterCoordinatorContract {
         public void topicsReported(int shard, TopicReport report) {
             reports.add(report);
         }
-    }
-
-    static final class ClaimRecorder implements ClaimExecutor {
-        private final List<Task> tasks = new CopyOnWriteArrayList<>();
-        final List<BooleanSupplier> givenUp = new CopyOnWriteArrayList<>();
-
-        @Override
-        public void start(Task task, BooleanSupplier wanted, Consumer<ClaimOutcome> report) {
-            tasks.add(task);
-            givenUp.add(wanted);
-            report.accept(new ClaimOutcome.Locked());
-            report.accept(new ClaimOutcome.Joined(new ClaimIdentity("m", 1), 1_000));
-        }
-    }
-
-    private static final class WatcherRecorder implements TopicWatcher {
-        private final List<Set<String>> names = new CopyOnWriteArrayList<>();
-        private final List<Set<String>> looks = new CopyOnWriteArrayList<>();
-        private final List<Consumer<TopicReport>> reports = new CopyOnWriteArrayList<>();
-
-        @Override
-        public void watch(TopicLease lease, Set<String> watched, Consumer<TopicReport> report) {
-            names.add(watched);
-            reports.add(report);
-        }
-
-        @Override
-        public void look(TopicLease lease, Set<String> some, Set<String> deleted) {
-            looks.add(some);
-        }
-
-        @Override
-        public void end(TopicLease lease) {}
     }
 }

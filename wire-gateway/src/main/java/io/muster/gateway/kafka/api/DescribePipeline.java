@@ -79,7 +79,7 @@ final class DescribePipeline<D extends GroupDescription> {
         }
         return coordinator
                 .submit(new GroupCommand.Describe(groupId, type))
-                .thenCompose(response -> GroupsUpstream.told(response, groupId, type, upstream))
+                .thenCompose(response -> GroupsUpstream.explainNotFound(response, groupId, type, upstream))
                 .thenApply(response -> outcome(groupId, response, access));
     }
 

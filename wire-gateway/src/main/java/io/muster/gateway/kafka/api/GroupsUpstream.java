@@ -24,7 +24,7 @@ final class GroupsUpstream {
      *
      * @param type of the group that was asked for
      */
-    static CompletableFuture<Response> told(
+    static CompletableFuture<Response> explainNotFound(
             Response response, String groupId, GroupType type, ClientUpstream upstream) {
         boolean unknown =
                 response instanceof Response.Refused refused && refused.error() == GroupError.GROUP_ID_NOT_FOUND;

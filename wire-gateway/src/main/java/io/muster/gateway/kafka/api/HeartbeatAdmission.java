@@ -47,7 +47,8 @@ final class HeartbeatAdmission {
                 .thenCombine(
                         session.permissions().undescribableAsKnown(heartbeat.topics()), HeartbeatAdmission::verdict)
                 .orTimeout(Answers.PERMISSION_MILLIS, TimeUnit.MILLISECONDS)
-                .exceptionally(unknown -> new Verdict(Errors.COORDINATOR_NOT_AVAILABLE, hasAPlace(session, heartbeat)));
+                .exceptionally(
+                        unknown -> new Verdict(Errors.COORDINATOR_NOT_AVAILABLE, isKnownMember(session, heartbeat)));
     }
 
     private static Verdict verdict(boolean read, Set<String> hidden) {
@@ -58,7 +59,7 @@ final class HeartbeatAdmission {
     }
 
     /** A member that was answered on an allowed connection; of clients that have to say who they are, on this very connection. */
-    private boolean hasAPlace(ClientSession session, GroupHeartbeat heartbeat) {
+    private boolean isKnownMember(ClientSession session, GroupHeartbeat heartbeat) {
         String groupId = heartbeat.command().groupId();
         if (heartbeat.command().memberEpoch() <= 0) {
             return false;

@@ -69,7 +69,8 @@ final class HeartbeatPipeline {
         if (answer instanceof Response.Refused) {
             return heartbeat.command().joins() || coordinator.owns(groupId)
                     ? CompletableFuture.completedFuture(answer)
-                    : GroupsUpstream.told(answer, groupId, heartbeat.command().groupType(), session.upstream());
+                    : GroupsUpstream.explainNotFound(
+                            answer, groupId, heartbeat.command().groupType(), session.upstream());
         }
         Optional<String> live = heartbeat.liveMemberId(answer);
         if (live.isPresent()) {

@@ -11,28 +11,28 @@ import java.util.function.LongSupplier;
  */
 public final class RememberedMembers {
     private final int maxMembers;
-    private final long turnNanos;
+    private final long generationNanos;
     private final LongSupplier nanoClock;
-    private volatile Turns turns;
+    private volatile Generations generations;
 
     private record Member(String groupId, String memberId) {}
 
     /** Members heard of since the last turn, and in the one before. */
-    private record Turns(Map<Member, ClientInfo> current, Map<Member, ClientInfo> before, long sinceNanos) {}
+    private record Generations(Map<Member, ClientInfo> current, Map<Member, ClientInfo> before, long sinceNanos) {}
 
     /**
      * @param maxMembers no more than these are remembered of each turn
-     * @param turnNanos a member is remembered for this long at least, for twice as long at most
+     * @param generationNanos a member is remembered for this long at least, for twice as long at most
      */
-    public RememberedMembers(int maxMembers, long turnNanos, LongSupplier nanoClock) {
+    public RememberedMembers(int maxMembers, long generationNanos, LongSupplier nanoClock) {
         this.maxMembers = maxMembers;
-        this.turnNanos = turnNanos;
+        this.generationNanos = generationNanos;
         this.nanoClock = nanoClock;
-        this.turns = new Turns(new ConcurrentHashMap<>(), Map.of(), nanoClock.getAsLong());
+        this.generations = new Generations(new ConcurrentHashMap<>(), Map.of(), nanoClock.getAsLong());
     }
 
     public void add(String groupId, String memberId, ClientInfo client) {
-        Map<Member, ClientInfo> current = turns().current();
+        Map<Member, ClientInfo> current = generations().current();
         Member member = new Member(groupId, memberId);
         if (!client.equals(current.get(member)) && (current.size() < maxMembers || current.containsKey(member))) {
             current.put(member, client);
@@ -41,7 +41,7 @@ public final class RememberedMembers {
 
     public void remove(String groupId, String memberId) {
         Member member = new Member(groupId, memberId);
-        Turns both = turns();
+        Generations both = generations();
         both.current().remove(member);
         if (both.before().containsKey(member)) {
             both.before().remove(member);
@@ -51,23 +51,23 @@ public final class RememberedMembers {
     /** Whether a client of this id and host held the member when it was answered last. */
     public boolean contains(String groupId, String memberId, ClientInfo client) {
         Member member = new Member(groupId, memberId);
-        Turns both = turns();
+        Generations both = generations();
         ClientInfo holder = both.current().get(member);
         return client.equals(holder == null ? both.before().get(member) : holder);
     }
 
-    private Turns turns() {
-        Turns now = turns;
-        return nanoClock.getAsLong() - now.sinceNanos() < turnNanos ? now : turned();
+    private Generations generations() {
+        Generations now = generations;
+        return nanoClock.getAsLong() - now.sinceNanos() < generationNanos ? now : rotate();
     }
 
-    private synchronized Turns turned() {
+    private synchronized Generations rotate() {
         long now = nanoClock.getAsLong();
-        long age = now - turns.sinceNanos();
-        if (age >= turnNanos) {
-            Map<Member, ClientInfo> before = age < 2 * turnNanos ? turns.current() : Map.of();
-            turns = new Turns(new ConcurrentHashMap<>(), before, now);
+        long age = now - generations.sinceNanos();
+        if (age >= generationNanos) {
+            Map<Member, ClientInfo> before = age < 2 * generationNanos ? generations.current() : Map.of();
+            generations = new Generations(new ConcurrentHashMap<>(), before, now);
         }
-        return turns;
+        return generations;
     }
 }

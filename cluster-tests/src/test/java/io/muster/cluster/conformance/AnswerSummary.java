@@ -7,11 +7,11 @@ package io.muster.cluster.conformance;
  * @param told how much of what the member shall have, or that nothing changed
  * @param rest what else it says
  */
-record Words(String errors, String told, String rest) {
+record AnswerSummary(String errors, String told, String rest) {
     static final String AS_BEFORE = "as before";
-    static final Words NOTHING = new Words("", "nothing to do");
+    static final AnswerSummary NOTHING = new AnswerSummary("", "nothing to do");
 
-    Words(String errors, String rest) {
+    AnswerSummary(String errors, String rest) {
         this(errors, AS_BEFORE, rest);
     }
 }

@@ -11,7 +11,7 @@ import org.apache.kafka.common.protocol.ApiKeys;
  * Lets a client begin to say who it is only when all that it sent before is answered, as a broker does: what Muster still has to ask
  * for those requests must not come between. Used on the client's event loop only.
  */
-final class HandshakeTurn {
+final class HandshakeQueue {
     private final Deque<Parked> parked = new ArrayDeque<>();
 
     private record Parked(ByteBuf frame, long arrivedNanos) {}

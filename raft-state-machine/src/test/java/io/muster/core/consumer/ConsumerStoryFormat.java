@@ -14,7 +14,7 @@ import java.util.Optional;
 import java.util.UUID;
 
 /** How what only consumer groups have is written in stories. */
-final class ConsumerStoryWords implements StoryText.Words {
+final class ConsumerStoryFormat implements StoryText.TypeFormat {
     private static final List<String> TOPICS = List.of("foo", "bar", "baz");
 
     @Override

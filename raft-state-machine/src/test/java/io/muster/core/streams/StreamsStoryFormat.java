@@ -16,7 +16,7 @@ import java.util.Optional;
 import java.util.stream.Collectors;
 
 /** How what only Streams groups have is written in stories. */
-final class StreamsStoryWords implements StoryText.Words {
+final class StreamsStoryFormat implements StoryText.TypeFormat {
     @Override
     public Optional<String> record(GroupRecord record) {
         if (record instanceof StreamsGroupRecord.GroupSet set) {
@@ -88,7 +88,7 @@ final class StreamsStoryWords implements StoryText.Words {
                                     endpoint.active().isEmpty()
                                             ? "nothing"
                                             : endpoint.active().stream()
-                                                    .map(StreamsStoryWords::partitions)
+                                                    .map(StreamsStoryFormat::partitions)
                                                     .collect(Collectors.joining(" and "))));
         }
         return line.toString();
