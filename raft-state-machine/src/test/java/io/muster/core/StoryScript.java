@@ -41,9 +41,8 @@ public abstract class StoryScript {
         for (String line : script.split("\n")) {
             if (line.startsWith("> ")) {
                 out.append(line).append('\n');
-                step(line.substring(2))
-                        .forEach(scene -> text.lines(scene)
-                                .forEach(shown -> out.append("  ").append(shown).append('\n')));
+                text.briefLines(step(line.substring(2)))
+                        .forEach(shown -> out.append("  ").append(shown).append('\n'));
             } else if (line.startsWith("#") || line.isBlank() || define(line)) {
                 out.append(line).append('\n');
             }

@@ -6,6 +6,8 @@ import java.util.HashMap;
 import java.util.List;
 import java.util.Map;
 import java.util.Optional;
+import java.util.regex.Pattern;
+import java.util.stream.Collectors;
 
 /** Writes down what a decision did, briefly; remembers the epochs that members were told. */
 public final class StoryText {
@@ -17,6 +19,9 @@ public final class StoryText {
         /** Empty for a response of another type. */
         Optional<String> response(Response response, Command command);
     }
+
+    private static final Pattern CLAIM_PRELUDE =
+            Pattern.compile("^! Join\n((?:\\S* waits\n)+(?:needs .*\n)?)\\+ claim: Held\n\\1");
 
     private final Map<String, Integer> epochs = new HashMap<>();
     private final TypeFormat format;
@@ -30,7 +35,16 @@ public final class StoryText {
         return epochs.getOrDefault(memberId, 1);
     }
 
-    public List<String> lines(Scene scene) {
+    /** The lines of one step. A claim that is taken at the first attempt, while joins wait for it, is shortened to one line. */
+    public List<String> briefLines(List<Scene> scenes) {
+        String all = scenes.stream()
+                .flatMap(scene -> lines(scene).stream())
+                .map(line -> line + "\n")
+                .collect(Collectors.joining());
+        return CLAIM_PRELUDE.matcher(all).replaceFirst("(claimed)\n").lines().toList();
+    }
+
+    private List<String> lines(Scene scene) {
         Decision decision = scene.decision();
         List<String> lines = new ArrayList<>();
         decision.records().forEach(record -> lines.add("+ " + record(record)));
@@ -61,7 +75,7 @@ public final class StoryText {
 
     private static String timer(TimerChange change) {
         String what = (change.key().kind() + " " + change.key().subject()).strip();
-        return change instanceof TimerChange.Arm arm ? what + " in " + arm.delayMillis() : what + " cancelled";
+        return change instanceof TimerChange.Arm arm ? what + " in " + arm.delayMillis() + " ms" : what + " cancelled";
     }
 
     private static String effect(Effect effect) {
@@ -85,8 +99,8 @@ public final class StoryText {
             return "gone: " + removed.memberId();
         } else if (record instanceof CommonRecord.HistoryAppended appended) {
             HistoryEntry entry = appended.entry();
-            String told = entry.groupEpoch() + " " + entry.reason() + " " + entry.memberId() + " " + entry.detail();
-            return "history: " + told.strip();
+            String text = entry.groupEpoch() + " " + entry.reason() + " " + entry.memberId() + " " + entry.detail();
+            return "history: epoch " + text.strip();
         } else if (record instanceof CommonRecord.ClaimSet set) {
             return "claim: " + set.claim().getClass().getSimpleName();
         } else if (record instanceof CommonRecord.CommitConnectionSet set) {

@@ -20,7 +20,7 @@ final class ConsumerStoryFormat implements StoryText.TypeFormat {
     @Override
     public Optional<String> record(GroupRecord record) {
         if (record instanceof ConsumerGroupRecord.GroupSet set) {
-            return Optional.of("group: epoch " + set.groupEpoch() + ", assignment " + set.assignmentEpoch());
+            return Optional.of("group: epoch " + set.groupEpoch() + ", assignment epoch " + set.assignmentEpoch());
         } else if (record instanceof ConsumerGroupRecord.MemberSet set) {
             return Optional.of("member: " + set.memberId() + (set.instanceId() == null ? "" : " as " + set.instanceId())
                     + " reads " + set.subscribedTopicNames());
@@ -29,7 +29,7 @@ final class ConsumerStoryFormat implements StoryText.TypeFormat {
         } else if (record instanceof ConsumerGroupRecord.CurrentSet set) {
             String revoking =
                     set.pendingRevocation().isEmpty() ? "" : ", gives up " + partitions(set.pendingRevocation());
-            return Optional.of("current: " + set.memberId() + " epoch " + set.memberEpoch() + " after "
+            return Optional.of("current: " + set.memberId() + " epoch " + set.memberEpoch() + ", previous epoch "
                     + set.previousMemberEpoch() + ", " + partitions(set.assigned()) + revoking);
         }
         return Optional.empty();
@@ -51,9 +51,9 @@ final class ConsumerStoryFormat implements StoryText.TypeFormat {
     private static String description(GroupDescription.Consumer description) {
         List<String> members = description.members().stream()
                 .map(member -> member.memberId() + " epoch " + member.memberEpoch() + " has "
-                        + partitions(member.assignment()) + " of " + partitions(member.targetAssignment()))
+                        + partitions(member.assignment()) + ", target " + partitions(member.targetAssignment()))
                 .toList();
-        return description.state().kafkaName() + ", epoch " + description.groupEpoch() + ", assignment "
+        return description.state().kafkaName() + ", epoch " + description.groupEpoch() + ", assignment epoch "
                 + description.assignmentEpoch() + ", " + description.assignorName() + ", " + members;
     }
 

@@ -21,8 +21,8 @@ final class StreamsStoryFormat implements StoryText.TypeFormat {
     public Optional<String> record(GroupRecord record) {
         if (record instanceof StreamsGroupRecord.GroupSet set) {
             String shutdown = set.shutdownMemberId().isEmpty() ? "" : ", shutdown by " + set.shutdownMemberId();
-            return Optional.of("group: epoch " + set.groupEpoch() + ", assignment " + set.assignmentEpoch()
-                    + ", topology " + set.validatedTopologyEpoch() + shutdown);
+            return Optional.of("group: epoch " + set.groupEpoch() + ", assignment epoch " + set.assignmentEpoch()
+                    + ", validated topology epoch " + set.validatedTopologyEpoch() + shutdown);
         } else if (record instanceof StreamsGroupRecord.TopologySet set) {
             return Optional.of("topology: epoch " + set.topology().epoch());
         } else if (record instanceof StreamsGroupRecord.MemberSet set) {
@@ -32,7 +32,7 @@ final class StreamsStoryFormat implements StoryText.TypeFormat {
             return Optional.of("target: " + set.memberId() + " " + tasks(set.tasks()));
         } else if (record instanceof StreamsGroupRecord.CurrentSet set) {
             String revoking = set.pendingRevocation().isEmpty() ? "" : ", gives up " + tasks(set.pendingRevocation());
-            return Optional.of("current: " + set.memberId() + " epoch " + set.memberEpoch() + " after "
+            return Optional.of("current: " + set.memberId() + " epoch " + set.memberEpoch() + ", previous epoch "
                     + set.previousMemberEpoch() + ", " + tasks(set.assigned()) + revoking);
         }
         return Optional.empty();
@@ -76,7 +76,7 @@ final class StreamsStoryFormat implements StoryText.TypeFormat {
                             .toList());
         }
         if (answer.endpointInformation().epoch() != heartbeat.endpointInformationEpoch()) {
-            line.append(", endpoints ").append(answer.endpointInformation().epoch());
+            line.append(", endpoint epoch ").append(answer.endpointInformation().epoch());
         }
         if (answer.endpointInformation().endpoints() != null) {
             answer.endpointInformation()
@@ -97,10 +97,10 @@ final class StreamsStoryFormat implements StoryText.TypeFormat {
     private static String description(GroupDescription.Streams description) {
         String members = description.members().stream()
                 .map(member -> member.memberId() + " epoch " + member.memberEpoch() + " has "
-                        + tasks(member.assignment()) + " of " + tasks(member.targetAssignment()))
+                        + tasks(member.assignment()) + ", target " + tasks(member.targetAssignment()))
                 .toList()
                 .toString();
-        return description.state().kafkaName() + ", epoch " + description.groupEpoch() + ", assignment "
+        return description.state().kafkaName() + ", epoch " + description.groupEpoch() + ", assignment epoch "
                 + description.assignmentEpoch() + ", " + members + described(description);
     }
 
