@@ -94,6 +94,15 @@ public final class GroupConfigs {
         };
     }
 
+    /** Whether the group's large targets may be computed in the background. */
+    public static boolean offloadsAssignor(Group group) {
+        String name = switch (group.typed().type().orElseThrow()) {
+            case CONSUMER -> CONSUMER_ASSIGNOR_OFFLOAD;
+            case STREAMS -> STREAMS_ASSIGNOR_OFFLOAD;
+        };
+        return Boolean.parseBoolean(text(group, name));
+    }
+
     /** The types of values, as Kafka names them. */
     public enum ValueType {
         INT,

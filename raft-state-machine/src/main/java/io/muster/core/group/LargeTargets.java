@@ -1,6 +1,7 @@
 package io.muster.core.group;
 
 import io.muster.core.Effect;
+import io.muster.core.GroupConfigs;
 import io.muster.core.GroupDraft;
 import io.muster.core.GroupMember;
 import io.muster.core.InternalCommand;
@@ -32,7 +33,7 @@ public final class LargeTargets {
      */
     public static boolean areComputedAside(
             GroupDraft draft, long shares, Supplier<? extends TargetComputation> computation) {
-        if (!isLarge(draft, shares)) {
+        if (!isLarge(draft, shares) || !GroupConfigs.offloadsAssignor(draft.group())) {
             return false;
         }
         int groupEpoch = draft.group().typed().groupEpoch();
