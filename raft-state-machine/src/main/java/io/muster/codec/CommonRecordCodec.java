@@ -14,7 +14,7 @@ import java.util.TreeMap;
 final class CommonRecordCodec implements CommonRecord.Handler<StoreBatch> {
     private final StoreBatch writes;
 
-    /** @param writes gets what a record changes, under keys within its group */
+    /** @param writes receives a record's writes, with keys relative to its group */
     CommonRecordCodec(StoreBatch writes) {
         this.writes = writes;
     }
@@ -37,7 +37,7 @@ final class CommonRecordCodec implements CommonRecord.Handler<StoreBatch> {
         return put(Section.CLAIM.key(), record().setClaimSet(encode(set.claim())));
     }
 
-    /** The entry that is too old then goes. */
+    /** Also deletes the entry that falls out of the history's limit. */
     @Override
     public StoreBatch on(CommonRecord.HistoryAppended appended) {
         long sequence = appended.entry().sequence();

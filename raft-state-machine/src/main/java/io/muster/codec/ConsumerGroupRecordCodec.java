@@ -12,7 +12,7 @@ import java.util.UUID;
 final class ConsumerGroupRecordCodec implements ConsumerGroupRecord.Handler<StoreBatch> {
     private final StoreBatch writes;
 
-    /** @param writes gets what a record changes, under keys within its group */
+    /** @param writes receives a record's writes, with keys relative to its group */
     ConsumerGroupRecordCodec(StoreBatch writes) {
         this.writes = writes;
     }

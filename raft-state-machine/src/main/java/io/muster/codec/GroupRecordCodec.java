@@ -10,13 +10,13 @@ import io.muster.storage.StoreBatch;
 import java.util.TreeSet;
 
 /**
- * Says what a record changes in the store, which is also what the log carries of it: most set the value of a key, some remove keys. Equal
- * records have equal bytes.
+ * Translates records into store writes, which the log carries unchanged. Most records set a key; some delete keys. Equal records have
+ * equal bytes.
  */
 public final class GroupRecordCodec {
     private GroupRecordCodec() {}
 
-    /** Adds what the record changes, under keys within its group. */
+    /** Adds the record's writes, with keys relative to its group. */
     static void encode(GroupRecord record, StoreBatch writes) {
         record.accept(new GroupRecord.Handler<StoreBatch>() {
             @Override

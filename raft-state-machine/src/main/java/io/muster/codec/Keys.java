@@ -10,16 +10,16 @@ final class Keys {
     /** The prefix of everything that is stored of groups. */
     static final byte[] GROUPS = {'g'};
 
-    /** Where the token of the shard's last entry lies. */
+    /** The key of the token of the shard's last entry. */
     static final byte[] LAST_ENTRY = {'s', 'e'};
 
-    /** Where the shard's feature level lies. */
+    /** The key of the shard's feature level. */
     static final byte[] FEATURE_LEVEL = {'s', 'f'};
 
-    /** Where lies what the cluster was founded with. */
+    /** The key of the cluster's identity. */
     static final byte[] IDENTITY = {'s', 'i'};
 
-    /** Where the marks of the shard's leaderships lie. */
+    /** The key of the shard's claim marks. */
     static final byte[] CLAIM_MARKS = {'s', 'm'};
 
     private Keys() {}

@@ -12,11 +12,11 @@ import io.muster.runtime.ShardChange;
 import io.muster.runtime.Token;
 import io.muster.storage.StoreBatch;
 
-/** Translates what a leader decided to an entry's bytes, and these to what a node writes. Only the leader encodes records. */
+/** Encodes a leader's decisions as a log entry, and decodes an entry into store writes. Only the leader encodes records. */
 public final class LogEntryCodec {
     private LogEntryCodec() {}
 
-    /** The bytes of what a leader decided. */
+    /** Encodes a leader's decisions. */
     public static byte[] encode(LogEntry entry) {
         ShardChange change = entry.change();
         Records.Entry.Builder message = Records.Entry.newBuilder()
@@ -75,9 +75,9 @@ public final class LogEntryCodec {
     }
 
     /**
-     * What an entry of these bytes writes; the values are not looked into.
+     * Decodes the writes of an entry without parsing their values.
      *
-     * @throws UnknownRecordException if the bytes are no entry
+     * @throws UnknownRecordException if the bytes are not an entry
      */
     public static WrittenEntry decode(byte[] bytes) {
         try {

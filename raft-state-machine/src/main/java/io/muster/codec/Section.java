@@ -5,9 +5,8 @@ import java.nio.charset.StandardCharsets;
 import java.util.Arrays;
 
 /**
- * A part of a group's keys: its code, and within it a member id or a number. What goes with the group lies under one prefix. The codes
- * never change, and their order is one in which a group can be folded: the whole group before its members, a member before what is
- * said of it.
+ * A range of a group's keys: a section code, followed by a member id or a number. Everything that is deleted with the group shares one
+ * prefix. The codes never change, and they sort in replay order: the group before its members, a member before its other records.
  */
 enum Section {
     CONFIGS(10),
@@ -29,7 +28,7 @@ enum Section {
     private static final Section[] ALL = values();
     private static final Section[] OF_A_MEMBER = {MEMBER, TASK_OFFSETS, TARGET, CURRENT, COMMIT_CONNECTION};
 
-    /** Of the codes of all sections with texts. */
+    /** The code length of all sections that are keyed by text. */
     private static final int LENGTH = 2;
 
     private final int first;
@@ -50,12 +49,12 @@ enum Section {
         return GONE_WITH_THE_GROUP.clone();
     }
 
-    /** What is kept of each member under its id. */
+    /** The sections that are keyed by member id. */
     static Section[] ofAMember() {
         return OF_A_MEMBER.clone();
     }
 
-    /** Whether a key, or a prefix of keys, within a group lies in a section that is known here, or is that of several. */
+    /** Whether a group-relative key or prefix belongs to a known section, or is the common prefix of several. */
     static boolean isKnown(byte[] key) {
         for (Section section : ALL) {
             if (Keys.startsWith(key, section.key())) {
@@ -74,7 +73,7 @@ enum Section {
         return Keys.join(key(), text.getBytes(StandardCharsets.UTF_8));
     }
 
-    /** What {@link #key(String)} was made of. */
+    /** The inverse of {@link #key(String)}. */
     static String textOf(byte[] key) {
         return new String(key, LENGTH, key.length - LENGTH, StandardCharsets.UTF_8);
     }

@@ -20,8 +20,8 @@ import java.util.Optional;
 import java.util.function.Consumer;
 
 /**
- * Reads what the store keeps of groups and of the shard, and writes what the guard keeps there. A key is {@code 'g'}, the group id (length
- * first) and a key within the group, see {@link Section}.
+ * Reads groups and shard metadata from the store, and writes the guard's state. A key is {@code 'g'}, the length-prefixed group id and
+ * a key within the group, see {@link Section}.
  */
 public final class StoredRecords {
     private static final int CLAIM_MARKS_KEPT = 100;
@@ -75,12 +75,12 @@ public final class StoredRecords {
         }
     }
 
-    /** Adds what the cluster was founded with. */
+    /** Adds the cluster's identity. */
     public static void setIdentity(StoreBatch batch, ClusterIdentity identity) {
         batch.put(Keys.IDENTITY, ValueCodec.encode(identity).toByteArray());
     }
 
-    /** What the cluster was founded with; empty before the shard's first entry. */
+    /** The cluster's identity; empty before the shard's first entry. */
     public static Optional<ClusterIdentity> identity(ShardStore store) {
         return store.get(Keys.IDENTITY).map(bytes -> {
             try {
@@ -91,7 +91,7 @@ public final class StoredRecords {
         });
     }
 
-    /** Adds the mark of a further leadership; of the oldest ones no claim is left that its group does not know by itself. */
+    /** Adds the mark of a new leadership. The oldest marks can be dropped: their remaining claims are recorded in their groups. */
     public static void addClaimMark(ShardStore store, StoreBatch batch, String mark) {
         List<String> marks = new ArrayList<>(claimMarks(store));
         marks.add(mark);
@@ -114,7 +114,7 @@ public final class StoredRecords {
         }
     }
 
-    /** All that is stored of a group, in an order in which it can be folded. */
+    /** All stored records of a group, in replay order. */
     public static StoredGroup load(ShardStore store, String groupId) {
         byte[] prefix = Keys.group(groupId);
         byte[] tokenKey = Section.TOKEN.of(groupId);
@@ -140,7 +140,7 @@ public final class StoredRecords {
         }
     }
 
-    /** Whether the group exists; of a deleted one only history and configs are left. */
+    /** Whether the group exists. A deleted group leaves only its history and configs. */
     public static boolean exists(ShardStore store, String groupId) {
         return store.get(Section.GROUP.of(groupId)).isPresent();
     }

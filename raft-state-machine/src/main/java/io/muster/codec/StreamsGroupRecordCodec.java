@@ -9,7 +9,7 @@ import io.muster.storage.StoreBatch;
 final class StreamsGroupRecordCodec implements StreamsGroupRecord.Handler<StoreBatch> {
     private final StoreBatch writes;
 
-    /** @param writes gets what a record changes, under keys within its group */
+    /** @param writes receives a record's writes, with keys relative to its group */
     StreamsGroupRecordCodec(StoreBatch writes) {
         this.writes = writes;
     }

@@ -151,7 +151,7 @@ public final class ValueCodec {
         return new ShardTime(message.getShard(), message.getTerm(), message.getNumber());
     }
 
-    /** The message of a topic. */
+    /** Encodes a topic. */
     public static Values.TopicInfo encode(TopicInfo topic) {
         return Values.TopicInfo.newBuilder()
                 .setName(topic.name())
@@ -166,7 +166,7 @@ public final class ValueCodec {
                 .build();
     }
 
-    /** The topic of a message. */
+    /** Decodes a topic. */
     public static TopicInfo decode(Values.TopicInfo message) {
         return new TopicInfo(
                 message.getName(),
@@ -179,7 +179,7 @@ public final class ValueCodec {
                         message.getRackSetOfPartitionList()));
     }
 
-    /** The message of a line of history. */
+    /** Encodes a history entry. */
     public static Values.HistoryEntry encode(HistoryEntry entry) {
         return Values.HistoryEntry.newBuilder()
                 .setSequence(entry.sequence())
@@ -191,7 +191,7 @@ public final class ValueCodec {
                 .build();
     }
 
-    /** The line of history of a message; {@link UnknownRecordException} if this version does not know its reason. */
+    /** Decodes a history entry; throws {@link UnknownRecordException} for an unknown reason. */
     public static HistoryEntry decode(Values.HistoryEntry message) {
         return new HistoryEntry(
                 message.getSequence(),
@@ -211,7 +211,7 @@ public final class ValueCodec {
         throw new UnknownRecordException("a reason that is not known here: " + name);
     }
 
-    /** The message of what a cluster was founded with. */
+    /** Encodes a cluster's identity. */
     public static Values.ClusterIdentity encode(ClusterIdentity identity) {
         return Values.ClusterIdentity.newBuilder()
                 .setClusterName(identity.clusterName())
@@ -221,7 +221,7 @@ public final class ValueCodec {
                 .build();
     }
 
-    /** What a cluster was founded with, of a message. */
+    /** Decodes a cluster's identity. */
     public static ClusterIdentity decode(Values.ClusterIdentity message) {
         return new ClusterIdentity(
                 message.getClusterName(), message.getIncarnation(), message.getShards(), message.getNodeIdsList());

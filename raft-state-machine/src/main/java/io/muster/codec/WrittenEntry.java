@@ -6,12 +6,12 @@ import io.muster.storage.StoreBatch;
 import java.util.List;
 
 /**
- * A log entry as a node applies it: what it writes under which guard. What the writes mean nobody has to know.
+ * A log entry as a node applies it: opaque writes and their guard.
  *
  * @param evalTerm the Raft term in which it was decided; in an entry of any other term it is a no-op
  * @param sequence rises with each proposal of a leadership
- * @param featureLevel what a node has to know to hold what this entry writes
- * @param change what changes of the shard itself
+ * @param featureLevel the level that a node must support to store these writes
+ * @param change the change to the shard's own metadata
  */
 public record WrittenEntry(
         long evalTerm, long sequence, int featureLevel, List<WrittenBatch> batches, ShardChange change) {
@@ -24,11 +24,11 @@ public record WrittenEntry(
     }
 
     /**
-     * What one decision writes of one group.
+     * The writes of one decision on one group.
      *
      * @param base the group's token that the decision was made on
      * @param next the group's token afterwards
-     * @param writes under keys of the store, all of this group
+     * @param writes with full store keys, all belonging to this group
      */
     public record WrittenBatch(String groupId, Token base, Token next, List<StoreBatch.Change> writes) {
         public WrittenBatch {

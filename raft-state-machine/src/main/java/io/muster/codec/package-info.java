@@ -1,10 +1,9 @@
 /**
- * Says what a record writes in the store, under which keys and as versioned protobuf, and reads it back. A log entry carries the same
- * bytes: the leader encodes records once, and a node that applies an entry copies what it writes. The values that records are made of
- * have one protobuf form, which {@code io.muster.wire} uses as well.
+ * Translates records to and from store keys and versioned protobuf values. A log entry carries the same bytes: the leader encodes
+ * records once, and applying an entry copies them. Shared values have one protobuf form, which {@code io.muster.wire} also uses.
  *
- * <p>May depend on {@code io.muster.core}, on the values of {@code io.muster.runtime} and {@code io.muster.storage} that it
- * translates, and on protobuf.
+ * <p>May depend on {@code io.muster.core}, on the values of {@code io.muster.runtime} and {@code io.muster.storage} that it translates,
+ * and on protobuf.
  */
 @NullMarked
 package io.muster.codec;

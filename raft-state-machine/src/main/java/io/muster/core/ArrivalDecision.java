@@ -2,7 +2,7 @@ package io.muster.core;
 
 import java.util.Optional;
 
-/** Decides on one arrival as far as it goes without a new target; gives the logic that has to conclude the decision, if any. */
+/** Handles one arrival up to the point where it needs a new target. Returns the logic that must conclude the decision, if any. */
 record ArrivalDecision(GroupTypes types, ClaimRules claims, DraftedArrival drafted)
         implements Command.Handler<Optional<GroupLogic<?, ?>>> {
     @Override

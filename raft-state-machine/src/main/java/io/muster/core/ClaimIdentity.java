@@ -1,7 +1,7 @@
 package io.muster.core;
 
 /**
- * Who Muster's member is upstream at the moment: what a commit must carry to be taken.
+ * The current identity of Muster's upstream member. A commit must carry it to be accepted.
  *
  * @param generation the classic group's generation
  */

@@ -3,9 +3,9 @@ package io.muster.core;
 import java.util.List;
 
 /**
- * How a cluster tells its own claims upstream from those of another cluster of the same name: of one that was founded anew, cloned,
- * or restored from a backup. Each leadership of a shard puts a mark of its own into the log before it claims anything, and its
- * claims carry that mark. A mark that the log does not know was made by somebody else.
+ * How a cluster tells its own claims upstream from those of another cluster of the same name: of one that was founded again, cloned, or
+ * restored from a backup. Each leadership of a shard puts a mark of its own into the log before it claims anything, and its claims
+ * carry that mark. A mark that the log does not know was made by somebody else.
  *
  * @param current goes into the claims that are made now; empty while the shard has none, and then nothing is told apart
  * @param known the marks of this leadership and of those before it, oldest first

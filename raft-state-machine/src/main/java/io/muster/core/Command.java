@@ -3,7 +3,7 @@ package io.muster.core;
 /** Something that a client, an operator or Muster itself asks of one group. */
 public sealed interface Command
         permits ConsumerCommand, StreamsCommand, MemberHeartbeat, GroupCommand, CommitCommand, InternalCommand {
-    /** Does something for each family of commands; a new family does not compile until everybody does. */
+    /** One method per command family, so that an unhandled family is a compile error. */
     interface Handler<T> {
         T on(ConsumerCommand command);
 
@@ -19,6 +19,6 @@ public sealed interface Command
     /** The group that this is about; may be empty when a client sent it so. */
     String groupId();
 
-    /** Hands the command to the method of its family. */
+    /** Calls the handler's method for this command's family. */
     <T> T accept(Handler<T> handler);
 }

@@ -5,7 +5,7 @@ import java.util.Set;
 
 /** What an offset request of an owned group needs from its coordinator before it goes upstream under the claim. */
 public sealed interface CommitCommand extends Command {
-    /** Does something for each kind; a new kind does not compile until everybody does. */
+    /** One method per kind, so that an unhandled kind is a compile error. */
     interface Handler<T> {
         T on(Admit command);
 
@@ -16,7 +16,7 @@ public sealed interface CommitCommand extends Command {
         T on(AdmitDelete command);
     }
 
-    /** Hands the command to the method of its kind. */
+    /** Calls the handler's method for this command. */
     <T> T accept(Handler<T> handler);
 
     @Override

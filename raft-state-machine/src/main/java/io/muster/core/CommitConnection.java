@@ -1,7 +1,7 @@
 package io.muster.core;
 
 /**
- * The connection by which a member has committed last.
+ * The connection on which a member last committed.
  *
  * @param id see {@link CommitCommand.Connection}
  * @param recordedAt the logical time of its first commit: a connection that was opened after it is newer

@@ -6,7 +6,7 @@ import java.util.TreeMap;
 
 /** Facts that groups of every type share. */
 public sealed interface CommonRecord extends GroupRecord {
-    /** Does something for each kind; a new kind does not compile until everybody does. */
+    /** One method per kind, so that an unhandled kind is a compile error. */
     interface Handler<T> {
         T on(GroupDeleted record);
 
@@ -23,7 +23,7 @@ public sealed interface CommonRecord extends GroupRecord {
         T on(CommitConnectionSet record);
     }
 
-    /** Hands the record to the method of its kind. */
+    /** Calls the handler's method for this record. */
     <T> T accept(Handler<T> handler);
 
     @Override
@@ -31,7 +31,7 @@ public sealed interface CommonRecord extends GroupRecord {
         return handler.on(this);
     }
 
-    /** The group is gone: all its records but history and configs. */
+    /** Deletes all records of the group except its history and configs. */
     record GroupDeleted() implements CommonRecord {
         @Override
         public <T> T accept(Handler<T> handler) {
@@ -39,7 +39,7 @@ public sealed interface CommonRecord extends GroupRecord {
         }
     }
 
-    /** The group's claim is this now. */
+    /** Replaces the group's claim. */
     record ClaimSet(Claim claim) implements CommonRecord {
         @Override
         public <T> T accept(Handler<T> handler) {
@@ -47,7 +47,7 @@ public sealed interface CommonRecord extends GroupRecord {
         }
     }
 
-    /** One more line of history; the entry {@link HistoryEntry#LIMIT} before it falls away. */
+    /** Appends a history entry. Only the last {@link HistoryEntry#LIMIT} entries are kept. */
     record HistoryAppended(HistoryEntry entry) implements CommonRecord {
         @Override
         public <T> T accept(Handler<T> handler) {
@@ -55,7 +55,7 @@ public sealed interface CommonRecord extends GroupRecord {
         }
     }
 
-    /** Of a group that is gone nothing is left but its configs. */
+    /** Deletes the history of a deleted group, leaving only its configs. */
     record HistoryForgotten() implements CommonRecord {
         @Override
         public <T> T accept(Handler<T> handler) {
@@ -63,7 +63,7 @@ public sealed interface CommonRecord extends GroupRecord {
         }
     }
 
-    /** The group's own configs are these now; outlive the group. */
+    /** Replaces the group's config overrides, which outlive the group. */
     record ConfigsSet(SortedMap<String, String> configs) implements CommonRecord {
         public ConfigsSet {
             configs = Collections.unmodifiableSortedMap(new TreeMap<>(configs));
@@ -75,7 +75,7 @@ public sealed interface CommonRecord extends GroupRecord {
         }
     }
 
-    /** What the last target assignment was computed on: topics by name. */
+    /** The topics, by name, from which the target of the current group epoch is computed. */
     record TopicBasisSet(SortedMap<String, TopicInfo> topics) implements CommonRecord {
         public TopicBasisSet {
             topics = Collections.unmodifiableSortedMap(new TreeMap<>(topics));

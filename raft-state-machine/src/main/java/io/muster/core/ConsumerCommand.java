@@ -3,16 +3,16 @@ package io.muster.core;
 import java.util.SortedMap;
 import java.util.SortedSet;
 
-/** What only consumer groups are asked. */
+/** Commands that apply only to consumer groups. */
 public sealed interface ConsumerCommand extends Command permits ConsumerHeartbeat, ConsumerCommand.PatternsResolved {
-    /** Does something for each kind; a new kind does not compile until everybody does. */
+    /** One method per kind, so that an unhandled kind is a compile error. */
     interface Handler<T> {
         T on(ConsumerHeartbeat heartbeat);
 
         T on(PatternsResolved found);
     }
 
-    /** Hands the command to the method of its kind. */
+    /** Calls the handler's method for this command. */
     <T> T accept(Handler<T> handler);
 
     @Override
@@ -21,7 +21,7 @@ public sealed interface ConsumerCommand extends Command permits ConsumerHeartbea
     }
 
     /**
-     * What a gateway found for the patterns of a group on the connection of one of its members.
+     * The topics that match a group's patterns, as a gateway resolved them on a member's connection.
      *
      * @param topics the names that match, by pattern
      */

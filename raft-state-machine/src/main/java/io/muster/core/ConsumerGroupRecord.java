@@ -13,7 +13,7 @@ import org.jspecify.annotations.Nullable;
 
 /** Facts about a consumer group. */
 public sealed interface ConsumerGroupRecord extends GroupRecord {
-    /** Does something for each kind; a new kind does not compile until everybody does. */
+    /** One method per kind, so that an unhandled kind is a compile error. */
     interface Handler<T> {
         T on(GroupSet record);
 
@@ -30,7 +30,7 @@ public sealed interface ConsumerGroupRecord extends GroupRecord {
         T on(CurrentSet record);
     }
 
-    /** Hands the record to the method of its kind. */
+    /** Calls the handler's method for this record. */
     <T> T accept(Handler<T> handler);
 
     @Override
@@ -46,7 +46,7 @@ public sealed interface ConsumerGroupRecord extends GroupRecord {
         }
     }
 
-    /** What a member told about itself. */
+    /** The metadata that a member reported. */
     record MemberSet(
             Details details,
             List<String> subscribedTopicNames,
@@ -76,7 +76,7 @@ public sealed interface ConsumerGroupRecord extends GroupRecord {
         }
     }
 
-    /** The topics that a pattern matches, as far as the member that it was resolved for may describe them. */
+    /** The topics that match a pattern and that the resolving member is allowed to describe. */
     record PatternResolved(String pattern, SortedSet<String> topics) implements ConsumerGroupRecord {
         public PatternResolved {
             topics = Collections.unmodifiableSortedSet(new TreeSet<>(topics));
@@ -96,7 +96,7 @@ public sealed interface ConsumerGroupRecord extends GroupRecord {
         }
     }
 
-    /** What the member shall have. */
+    /** The member's target assignment. */
     record TargetSet(String memberId, Partitions<UUID> partitions) implements ConsumerGroupRecord {
         @Override
         public <T> T accept(Handler<T> handler) {
@@ -105,9 +105,9 @@ public sealed interface ConsumerGroupRecord extends GroupRecord {
     }
 
     /**
-     * Where the member stands on its way to its target.
+     * The member's epoch and current assignment.
      *
-     * @param heldSince what it has or shall give up, by the member epoch at which it got it (KIP-1251)
+     * @param heldSince its assigned and revoking partitions, by the member epoch at which it received them (KIP-1251)
      */
     record CurrentSet(
             String memberId,
@@ -121,7 +121,7 @@ public sealed interface ConsumerGroupRecord extends GroupRecord {
             heldSince = Collections.unmodifiableSortedMap(new TreeMap<>(heldSince));
         }
 
-        /** A member that joins: it has nothing. */
+        /** The empty assignment of a joining member. */
         public static CurrentSet atJoin(String memberId) {
             return new CurrentSet(memberId, 0, 0, Partitions.none(), Partitions.none(), new TreeMap<>());
         }

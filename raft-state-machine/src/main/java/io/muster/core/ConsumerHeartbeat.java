@@ -30,7 +30,7 @@ public record ConsumerHeartbeat(
         return GroupType.CONSUMER;
     }
 
-    /** Whether the request tells everything, so that its answer must too. */
+    /** Whether this is a full request, which requires a full response. */
     public boolean isFull() {
         return rebalanceTimeoutMillis() != -1
                 && (subscribedTopicNames != null || subscribedTopicRegex != null)

@@ -1,11 +1,11 @@
 package io.muster.core;
 
 /**
- * Defaults and limits of the whole cluster; a group's own configs go over them where Kafka allows it. Times are milliseconds.
+ * Cluster-wide defaults and limits. Group configs override them where Kafka allows it. Times are in milliseconds.
  *
  * @param clusterName names the claims of this Muster cluster upstream
  * @param onlyStreams what only Streams groups have
- * @param patternRefreshMillis how often a group's patterns are resolved anew
+ * @param patternRefreshMillis how often a group's patterns are resolved again
  * @param patienceMillis how long a command may wait for topics or a claim before it is answered without them
  * @param largeTargetSize members times partitions (or tasks) of a group above which its target is computed on a thread of its own
  */
@@ -30,7 +30,7 @@ public record CoordinatorConfig(
             int maxHeartbeatIntervalMillis,
             int assignmentIntervalMillis,
             int maxSize) {
-        /** Kafka 4.4's defaults, but for the assignment interval, which is 0. */
+        /** Kafka 4.4's defaults, except that the assignment interval is 0. */
         public static final TypeDefaults KAFKA =
                 new TypeDefaults(45_000, 45_000, 60_000, 5_000, 5_000, 15_000, 0, Integer.MAX_VALUE);
     }

@@ -1,17 +1,17 @@
 package io.muster.core;
 
-/** Where a member stands on its way to its target assignment. */
+/** A member's progress towards its target assignment. */
 public interface CurrentAssignment {
     String memberId();
 
     int memberEpoch();
 
-    /** The member epoch before, which a member may still have that missed an answer. */
+    /** The previous member epoch. A member that missed a response may still use it. */
     int previousMemberEpoch();
 
     /** Whether the member has something to give up. */
     boolean isRevoking();
 
-    /** The record that the member has left for a while: it keeps what it has, and has nothing to give up. */
+    /** The record for a temporary leave: the member keeps its assignment and has no pending revocation. */
     GroupRecord away();
 }

@@ -6,11 +6,11 @@ import java.util.SortedSet;
 import java.util.TreeSet;
 
 /**
- * What follows from some commands: facts to log, then (once they are applied) replies, timers and effects.
+ * The result of some commands: records to log and, once they are applied, replies, timers and effects.
  *
- * @param waiting indices of arrivals that stay in the mailbox until the group, its topics or its claim change, or until their
- *     patience ends; no record was emitted on their behalf
- * @param topicsNeeded names that waiting arrivals need to be known
+ * @param waiting indices of arrivals that stay in the mailbox until the group, its topics or its claim change, or until their patience
+ *     ends; no record was emitted on their behalf
+ * @param topicsNeeded the topics that waiting arrivals need metadata for
  * @param after the group with all records folded in
  * @param memory what the leadership remembers from now on
  */

@@ -3,11 +3,10 @@ package io.muster.core;
 /**
  * All that a decision may know besides the group and the commands.
  *
- * @param nowMillis the leader's monotonic clock, milliseconds from an arbitrary origin: for all that one leadership remembers and
- *     compares
- * @param wallMillis milliseconds since 1970; may jump and differs from node to node: for people, and for what is stored
- * @param topicsCreatedAtMillis when a gateway last saw topics being created, by the monotonic clock; {@link LeaderMemory#NEVER} if
- *     none did
+ * @param nowMillis the leader's monotonic clock, in milliseconds from an arbitrary origin; valid within one leadership
+ * @param wallMillis milliseconds since 1970, for display and storage; may jump, and differs between nodes
+ * @param topicsCreatedAtMillis when a gateway last saw topics being created, by the monotonic clock; {@link LeaderMemory#NEVER} if none
+ *     did
  * @param topics what is known of the upstream topics
  * @param config the cluster's defaults and limits
  * @param memory what this leadership remembers of the group
@@ -23,7 +22,7 @@ public record DecisionContext(
         LeaderMemory memory,
         int featureLevel,
         ShardTime time) {
-    /** A context at the highest level that this version knows, both of whose clocks show the same. */
+    /** A context at the highest supported feature level, with both clocks at the same time. */
     public DecisionContext(long nowMillis, TopicCatalogue topics, CoordinatorConfig config, LeaderMemory memory) {
         this(nowMillis, nowMillis, LeaderMemory.NEVER, topics, config, memory, FeatureLevel.SUPPORTED, ShardTime.NONE);
     }

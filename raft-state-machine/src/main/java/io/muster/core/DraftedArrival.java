@@ -1,7 +1,7 @@
 package io.muster.core;
 
 /**
- * An arrival that is decided on.
+ * An arrival and the draft in which it is being decided.
  *
  * @param index its place among the arrivals of the decision
  */
@@ -23,7 +23,7 @@ record DraftedArrival(GroupDraft draft, int index, Arrival arrival) {
         refuse(GroupError.GROUP_ID_NOT_FOUND, "Group " + group().id() + " not found.");
     }
 
-    /** Refuses it since the group is of another type than this. */
+    /** Refuses it because the group is not of this type. */
     void refuseOther(GroupType type) {
         refuse(GroupError.GROUP_ID_NOT_FOUND, "Group " + group().id() + " is not a " + type.word() + " group.");
     }

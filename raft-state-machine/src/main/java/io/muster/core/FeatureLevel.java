@@ -1,11 +1,11 @@
 package io.muster.core;
 
 /**
- * What a cluster has agreed to write. It is kept in each shard's log and only ever rises, when an operator says that every node
- * runs a version that reads the next level: until then no record of a newer kind is written that an older node would stop at.
+ * The record format that a cluster has agreed to write. Each shard's log stores it, and it never falls. An operator raises it once
+ * every node can read the next level, so no node meets a record that it cannot read.
  *
- * <p>A new kind of record, or a new value in one, raises {@link #SUPPORTED}, gets its level in {@link #of}, and decisions that
- * would write it ask {@link DecisionContext#featureLevel} first.
+ * <p>A new kind of record, or a new value in one, raises {@link #SUPPORTED}, gets its level in {@link #of}, and decisions that would
+ * write it ask {@link DecisionContext#featureLevel} first.
  */
 public final class FeatureLevel {
     /** The level of a shard that was never raised; a shard that is new starts at that of its first leader. */
@@ -17,7 +17,7 @@ public final class FeatureLevel {
     /** The level from which a Streams group keeps the configs that its last target was computed on. */
     public static final int ASSIGNMENT_CONFIGS = 2;
 
-    /** The level from which a group keeps by which connection each member commits. */
+    /** The level from which a group stores each member's commit connection. */
     public static final int COMMIT_CONNECTIONS = 3;
 
     /** The highest level that this version reads. */

@@ -1,4 +1,4 @@
 package io.muster.core;
 
-/** The outcome of what a heartbeat's answer asked of a gateway. The group may be gone meanwhile: then it is of no use. */
+/** The result of work that a heartbeat response asked a gateway to do. Ignored if the group no longer exists. */
 public interface GatewayReport {}

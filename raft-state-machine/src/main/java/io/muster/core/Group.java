@@ -5,12 +5,12 @@ import java.util.List;
 import java.util.SortedMap;
 
 /**
- * All that Muster knows of a group. A deleted group keeps its history and configs. Holds immutable values only, as the records of
- * groups do, and copies none of them: each record makes another group.
+ * The replicated state of a group. A deleted group keeps its history and configs. All components are immutable, so none is copied;
+ * applying a record creates a new instance.
  *
  * @param history oldest first, at most {@link HistoryEntry#LIMIT}
  * @param configs the group's own configs by Kafka's names
- * @param topicBasis what the last target assignment was computed on, by topic name
+ * @param topicBasis the topics, by name, from which the target of the current group epoch is computed
  * @param commitConnections by member id: the newest connection that it has committed by
  */
 public record Group(

@@ -4,9 +4,9 @@ import java.util.List;
 import java.util.Optional;
 import java.util.SortedMap;
 
-/** What clients and operators ask of a group besides heartbeats and offsets. */
+/** Requests from clients and operators other than heartbeats and offset requests. */
 public sealed interface GroupCommand extends Command {
-    /** Does something for each kind; a new kind does not compile until everybody does. */
+    /** One method per kind, so that an unhandled kind is a compile error. */
     interface Handler<T> {
         T on(Describe command);
 
@@ -27,7 +27,7 @@ public sealed interface GroupCommand extends Command {
         T on(DescribeConfigs command);
     }
 
-    /** Hands the command to the method of its kind. */
+    /** Calls the handler's method for this command. */
     <T> T accept(Handler<T> handler);
 
     @Override
@@ -51,7 +51,7 @@ public sealed interface GroupCommand extends Command {
         }
     }
 
-    /** Asks why the group rebalanced, also after it is gone; answered with {@link Response.GroupHistory}. */
+    /** Asks why the group rebalanced, even after its deletion; answered with {@link Response.GroupHistory}. */
     record History(String groupId) implements GroupCommand {
         @Override
         public <T> T accept(Handler<T> handler) {
@@ -76,9 +76,9 @@ public sealed interface GroupCommand extends Command {
     }
 
     /**
-     * Removes members (LeaveGroup of consumer groups, and the operator's removal). Answered with one result a member.
+     * Removes members, for LeaveGroup on a consumer group or for an operator. Answered with one result per member.
      *
-     * @param byOperator whether it is the operator's removal, which knows every group type
+     * @param byOperator whether an operator asked; operators can remove members of any group type
      */
     record RemoveMembers(String groupId, List<MemberKey> members, boolean byOperator) implements GroupCommand {
         public RemoveMembers {
@@ -92,8 +92,8 @@ public sealed interface GroupCommand extends Command {
     }
 
     /**
-     * Has a member's session end after two heartbeat intervals at most unless a heartbeat of it arrives: a leave that may be lost is
-     * repeated so, since the member may have come back meanwhile. Answered with UNKNOWN_MEMBER_ID if there is no such member.
+     * Expires a member's session within two heartbeat intervals unless it sends a heartbeat. This is how a possibly lost leave is
+     * retried, because the member may have rejoined since. Answered with UNKNOWN_MEMBER_ID if there is no such member.
      */
     record ShortenSession(String groupId, String memberId) implements GroupCommand {
         @Override

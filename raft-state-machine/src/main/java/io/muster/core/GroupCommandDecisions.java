@@ -5,7 +5,7 @@ import java.util.SortedMap;
 import java.util.TreeMap;
 import java.util.function.Consumer;
 
-/** Decides on what clients and operators ask of groups of any type; gives the logic that has to conclude the decision, if any. */
+/** Handles the commands common to all group types. Returns the logic that must conclude the decision, if any. */
 record GroupCommandDecisions(GroupTypes types, ClaimRules claims, DraftedArrival drafted)
         implements GroupCommand.Handler<Optional<GroupLogic<?, ?>>> {
     @Override
@@ -67,7 +67,7 @@ record GroupCommandDecisions(GroupTypes types, ClaimRules claims, DraftedArrival
         return concluded(logic -> logic.shortenSession(drafted.draft(), drafted.index(), shorten));
     }
 
-    /** Writes the group's configs; the group type then sees to their effect on a live group. */
+    /** Writes the group's configs, then notifies the group type's logic. */
     @Override
     public Optional<GroupLogic<?, ?>> on(GroupCommand.AlterConfigs alter) {
         GroupDraft draft = drafted.draft();
@@ -98,14 +98,14 @@ record GroupCommandDecisions(GroupTypes types, ClaimRules claims, DraftedArrival
         return Optional.empty();
     }
 
-    /** Does something for a group that exists, and refuses the command if it does not. */
+    /** Runs the step if the group exists; otherwise refuses the command. */
     private Optional<GroupLogic<?, ?>> concluded(Consumer<GroupLogic<?, ?>> step) {
         Optional<GroupLogic<?, ?>> logic = types.of(drafted.group());
         logic.ifPresentOrElse(step, drafted::refuseNotFound);
         return logic;
     }
 
-    /** The same, if that is all there is to do. */
+    /** Like {@link #concluded}, for a step that leaves nothing to conclude. */
     private Optional<GroupLogic<?, ?>> done(Consumer<GroupLogic<?, ?>> step) {
         concluded(step);
         return Optional.empty();

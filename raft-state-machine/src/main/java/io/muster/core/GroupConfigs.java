@@ -30,7 +30,7 @@ public final class GroupConfigs {
     public static final String STREAMS_ASSIGNOR_OFFLOAD = "streams.assignor.offload.enable";
     public static final String STREAMS_RACK_AWARE_TAGS = "streams.rack.aware.assignment.tags";
 
-    /** The names of all task assignors, the standard one first, which is the only one that Kafka has too. */
+    /** The names of all task assignors. The first is the default, and the only one that Kafka also has. */
     public static final List<String> TASK_ASSIGNORS = List.of("sticky", "highly_available");
 
     /** All names that Muster keeps itself and whose values are numbers. */
@@ -59,7 +59,7 @@ public final class GroupConfigs {
                     STREAMS_RACK_AWARE_TAGS,
                     "")));
 
-    /** Those that Kafka describes only where they are set. */
+    /** Configs that Kafka describes only when they are set. */
     private static final Set<String> INTERNAL = Set.of(
             STREAMS_NUM_WARMUP_REPLICAS,
             STREAMS_TASK_OFFSET_INTERVAL,
@@ -67,10 +67,10 @@ public final class GroupConfigs {
             STREAMS_ASSIGNOR_OFFLOAD,
             CONSUMER_ASSIGNOR_OFFLOAD);
 
-    /** Kafka's upper bound of the assignment interval, milliseconds. */
+    /** Kafka's upper bound of the assignment interval, in milliseconds. */
     private static final int MAX_ASSIGNMENT_INTERVAL_MILLIS = 15_000;
 
-    /** Kafka's lower bound of the task offset interval, milliseconds. */
+    /** Kafka's lower bound of the task offset interval, in milliseconds. */
     private static final int MIN_TASK_OFFSET_INTERVAL_MILLIS = 15_000;
 
     private static final int WARMUP_REPLICAS = 2;
@@ -112,7 +112,7 @@ public final class GroupConfigs {
         LIST
     }
 
-    /** Whether Muster keeps this config, rather than the upstream brokers: also names that nobody knows. */
+    /** Whether this name, known or not, belongs to Muster rather than to the upstream brokers. */
     public static boolean isKept(String name) {
         return name.startsWith("consumer.") || name.startsWith("streams.");
     }
@@ -124,7 +124,7 @@ public final class GroupConfigs {
         return names;
     }
 
-    /** The names of the configs that are described of a group: as in Kafka, some only if the group has them. */
+    /** The configs to describe for a group. As in Kafka, internal ones appear only when they are set. */
     public static SortedSet<String> described(Set<String> own) {
         SortedSet<String> names = all();
         names.removeIf(name -> INTERNAL.contains(name) && !own.contains(name));
@@ -141,12 +141,12 @@ public final class GroupConfigs {
         };
     }
 
-    /** The broker's config that gives groups without an own value theirs, as Kafka names it. */
+    /** Kafka's name for the broker config that supplies this config's default. */
     public static String brokerName(String name) {
         return name.equals(STREAMS_ASSIGNOR_NAME) ? "group.streams.assignors" : "group." + name;
     }
 
-    /** The value of a config for groups that have no own one, as it is described. */
+    /** The default value of a config, as DescribeConfigs shows it. */
     public static String defaultText(String name, CoordinatorConfig config) {
         String text = TEXT_DEFAULTS.get(name);
         return text == null ? String.valueOf(defaultOf(name, config)) : text;
@@ -167,10 +167,7 @@ public final class GroupConfigs {
         return effectiveLong(group, STREAMS_ACCEPTABLE_RECOVERY_LAG, config);
     }
 
-    /**
-     * The group's own values of those configs, beside the number of standby replicas, that say how tasks are assigned, if they are
-     * not the defaults: a change makes a new target due.
-     */
+    /** The non-default configs that affect task assignment, except the number of standby replicas. Changing one requires a new target. */
     public static SortedMap<String, String> ofAssignment(Group group, CoordinatorConfig config) {
         TreeMap<String, String> values = new TreeMap<>(group.configs());
         values.keySet()
@@ -207,7 +204,7 @@ public final class GroupConfigs {
         };
     }
 
-    /** Why the changes must not be made, in Kafka's words; empty if they may. */
+    /** Kafka's error message for invalid changes; empty if they are valid. */
     public static Optional<String> complaint(Map<String, Optional<String>> changes, CoordinatorConfig config) {
         for (Map.Entry<String, Optional<String>> change : changes.entrySet()) {
             if (!NAMES.contains(change.getKey()) && !TEXT_DEFAULTS.containsKey(change.getKey())) {
@@ -230,7 +227,7 @@ public final class GroupConfigs {
         };
     }
 
-    /** Says it in Kafka's words, which name Kafka's own assignor; the documentation names all of them. */
+    /** Uses Kafka's message, which lists only Kafka's own assignor. The documentation lists all of them. */
     private static Optional<String> assignorComplaint(String value) {
         return TASK_ASSIGNORS.contains(value.trim())
                 ? Optional.empty()

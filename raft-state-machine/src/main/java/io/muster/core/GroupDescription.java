@@ -19,7 +19,7 @@ public sealed interface GroupDescription extends Response {
     /** Calls the function for this group's type, so that an unhandled type is a compile error. */
     <T> T match(Function<Consumer, T> consumer, Function<Streams, T> streams);
 
-    /** Who a member of any group type is. */
+    /** Identifies a member of any group type. */
     record MemberIdentity(
             String memberId,
             @Nullable String instanceId,

@@ -119,7 +119,7 @@ public final class GroupDraft {
     /**
      * Deletes the group, and says so in its history if it existed.
      *
-     * @param detail for people; may be empty
+     * @param detail free text for the history; may be empty
      */
     public void delete(String detail) {
         if (group.exists()) {
@@ -130,9 +130,9 @@ public final class GroupDraft {
     }
 
     /**
-     * What the decision comes to.
+     * Finishes the draft.
      *
-     * @param arrivals all that it was to decide on
+     * @param arrivals all arrivals of this decision
      * @throws IllegalStateException unless each of them is either answered or left to wait
      */
     public Decision decision(List<Arrival> arrivals) {

@@ -21,7 +21,7 @@ public final class GroupEngine {
         this.claims = claims;
     }
 
-    /** Decides on all that a group's mailbox holds, in order, with at most one new target for all of it. */
+    /** Decides on all arrivals in order, computing at most one new target. */
     public Decision decide(Group group, List<Arrival> arrivals, DecisionContext context) {
         GroupDraft draft = new GroupDraft(group, context, this::evolve);
         Map<GroupType, SortedMap<Integer, Arrival>> accepted = new EnumMap<>(GroupType.class);
@@ -55,14 +55,14 @@ public final class GroupEngine {
                 : next;
     }
 
-    /** Whether the command only looks at the group; it then sees the group as the decision leaves it, nothing in between. */
+    /** Whether the command is read-only. Such commands see the group's final state, never an intermediate one. */
     private static boolean reads(Command command) {
         return command instanceof GroupCommand.Describe
                 || command instanceof GroupCommand.Inspect
                 || command instanceof GroupCommand.History;
     }
 
-    /** @param reading whether those arrivals are meant that only look at the group */
+    /** @param reading true to handle the read-only arrivals, false to handle the others */
     private void accept(
             GroupDraft draft,
             List<Arrival> arrivals,

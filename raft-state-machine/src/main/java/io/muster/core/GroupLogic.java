@@ -5,18 +5,18 @@ import java.util.Optional;
 import java.util.SortedMap;
 
 /**
- * What a group type knows: the decisions and the evolution of its part of a group. One implementation per {@link GroupType}.
+ * Decides on and evolves the type-specific part of a group. One implementation per {@link GroupType}.
  *
- * @param <C> the commands that only groups of this type are asked
+ * @param <C> the commands specific to this type
  * @param <R> the records of this type
  */
 public interface GroupLogic<C extends Command, R extends GroupRecord> {
     GroupType type();
 
     /**
-     * Handles a command of this type as far as it goes without a new target: validates, changes members, or leaves it to wait.
-     * Heartbeats may be for any group, all else is for one of this type. Replies that depend on the assignment are given in
-     * {@link #conclude}.
+     * Handles a command up to the point where it needs a new target: validates it, changes members, or defers it. A heartbeat may
+     * address a group of any type; other commands always address one of this type. {@link #conclude} sends the replies that depend on
+     * the assignment.
      */
     void accept(GroupDraft draft, int index, Arrival arrival, C command);
 
@@ -32,7 +32,7 @@ public interface GroupLogic<C extends Command, R extends GroupRecord> {
     /** A timer of the group fired, which may be out of date; members whose time is up are removed in {@link #conclude}. */
     default void timerFired(GroupDraft draft, InternalCommand.TimerFired fired) {}
 
-    /** A target that was computed aside is there. */
+    /** A background computation of the target has finished. */
     void targetComputed(GroupDraft draft, InternalCommand.TargetComputed computed);
 
     /** A new leader loaded the group: arms its timers. */
@@ -44,7 +44,7 @@ public interface GroupLogic<C extends Command, R extends GroupRecord> {
      */
     void conclude(GroupDraft draft, SortedMap<Integer, Arrival> accepted);
 
-    /** Removes all members: others may have had the group, so they have to come back and read offsets anew. */
+    /** Removes all members. Someone else may have owned the group, so they must rejoin and fetch offsets again. */
     void removeAll(GroupDraft draft, String detail);
 
     /** The group's part after this record. */

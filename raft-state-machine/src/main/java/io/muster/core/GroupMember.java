@@ -1,6 +1,6 @@
 package io.muster.core;
 
-/** All that a group knows of one member, as what all group types share sees it. */
+/** The view of a member that is common to all group types. */
 public interface GroupMember {
     MemberProfile profile();
 
@@ -14,15 +14,15 @@ public interface GroupMember {
         return current().memberEpoch();
     }
 
-    /** Whether the heartbeat says that the member owns nothing that it was not given: it may have missed an answer then. */
+    /** Whether the heartbeat reports owning only a subset of the member's assignment. */
     boolean ownsOnlyAssigned(MemberHeartbeat heartbeat);
 
-    /** Whether the heartbeat says that the member owns nothing any more of what it shall give up. */
+    /** Whether the heartbeat acknowledges the member's pending revocation. */
     boolean gaveUp(MemberHeartbeat heartbeat);
 
-    /** What the member shall give up, for people. */
+    /** Describes the member's pending revocation, for the history. */
     String pendingRevocation(Group group);
 
-    /** The record that the member is gone. */
+    /** The record that removes this member. */
     GroupRecord removal();
 }

@@ -2,7 +2,7 @@ package io.muster.core;
 
 /** A fact about one group: the only thing that changes it, kept in the log and, under its key, in the store. */
 public sealed interface GroupRecord permits CommonRecord, ConsumerGroupRecord, StreamsGroupRecord {
-    /** Does something for each family of records. */
+    /** One method per record family. */
     interface Handler<T> {
         T on(CommonRecord record);
 
@@ -11,11 +11,11 @@ public sealed interface GroupRecord permits CommonRecord, ConsumerGroupRecord, S
         T on(StreamsGroupRecord record);
     }
 
-    /** The record of any family that a member is gone. */
+    /** A record that removes a member, in any group type. */
     interface OfRemoval {
         String memberId();
     }
 
-    /** Hands the record to the method of its family. */
+    /** Calls the handler's method for this record's family. */
     <T> T accept(Handler<T> handler);
 }

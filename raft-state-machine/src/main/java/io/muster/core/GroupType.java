@@ -13,7 +13,7 @@ public enum GroupType {
         this.word = word;
     }
 
-    /** What Kafka calls such a group within its messages. */
+    /** The type's name in Kafka's error messages. */
     public String word() {
         return word;
     }

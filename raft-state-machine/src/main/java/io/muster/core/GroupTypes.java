@@ -13,7 +13,7 @@ record GroupTypes(
         };
     }
 
-    /** Of the type that the group is of; empty if it does not exist. */
+    /** The logic for this group's type; empty if the group does not exist. */
     Optional<GroupLogic<?, ?>> of(Group group) {
         return group.typed().type().map(this::of);
     }

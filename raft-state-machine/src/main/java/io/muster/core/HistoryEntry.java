@@ -3,10 +3,10 @@ package io.muster.core;
 /**
  * Why a group's epoch changed, or why the group is gone.
  *
- * @param sequence rises by one with each entry of the group, also over its deletion
+ * @param sequence increases by one with each entry, even across a deletion of the group
  * @param atMillis milliseconds since 1970, the deciding leader's clock
  * @param memberId the member that caused it, empty if none did
- * @param detail for people, for example the topics that changed; may be empty
+ * @param detail free text, for example the topics that changed; may be empty
  */
 public record HistoryEntry(
         long sequence, long atMillis, int groupEpoch, Reason reason, String memberId, String detail) {
@@ -25,7 +25,7 @@ public record HistoryEntry(
         MEMBER_CHANGED,
         TOPICS_CHANGED,
         TOPOLOGY_CHANGED,
-        /** The target leaves tasks without an owner, for want of a member that may take them, or does so no longer. */
+        /** Tasks became, or stopped being, unassigned because no member is eligible to run them. */
         TASKS_ORPHANED,
         CONFIGURATION_CHANGED,
         /** Copies of tasks have caught up, so that their tasks can move to them. */

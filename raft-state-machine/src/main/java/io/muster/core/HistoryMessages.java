@@ -14,7 +14,7 @@ import java.util.UUID;
 import java.util.stream.Collectors;
 import org.jspecify.annotations.Nullable;
 
-/** Details of a group's history, in words for people. */
+/** Formats the details of history entries. */
 public final class HistoryMessages {
     private static final int NAMED = 10;
 
@@ -28,12 +28,12 @@ public final class HistoryMessages {
 
     private HistoryMessages() {}
 
-    /** What happened to so many members at once, the first of which is named elsewhere. */
+    /** Appends how many members besides the first were affected. */
     public static String withOthers(String detail, int members) {
         return members == 1 ? detail : detail + ", with " + (members - 1) + " more";
     }
 
-    /** What became of topics, as in {@code orders has 6 partitions instead of 3, events is gone}. */
+    /** Describes topic changes, as in {@code orders has 6 partitions instead of 3, events is gone}. */
     public static String difference(SortedMap<String, TopicInfo> before, SortedMap<String, TopicInfo> after) {
         TreeSet<String> names = new TreeSet<>(before.keySet());
         names.addAll(after.keySet());
@@ -68,8 +68,8 @@ public final class HistoryMessages {
     }
 
     /**
-     * Says who a member is that came or went, since no description tells of it any more once it is gone; of others it names the
-     * static ones. What else there is to say comes after it.
+     * Prefixes the detail with the member's instance id, if any. Joins and removals also get the client id and host, because describe
+     * no longer shows a member that has left.
      */
     public static String ofMember(Reason reason, MemberProfile member, String detail) {
         List<String> who = new ArrayList<>();
@@ -84,7 +84,7 @@ public final class HistoryMessages {
         return name + (name.isEmpty() || detail.isEmpty() ? "" : ": ") + detail;
     }
 
-    /** What a member joined, if that was no group with other members. */
+    /** The detail for a join into a new or empty group. */
     public static String ofFirst(boolean founds, boolean wasEmpty) {
         if (founds) {
             return "founds the group";
@@ -97,12 +97,12 @@ public final class HistoryMessages {
         return wasAway ? "did not come back within the session timeout" : "no heartbeat within the session timeout";
     }
 
-    /** What a member did not give up in time, and how long it had, milliseconds. */
+    /** The detail for a revocation that timed out. */
     public static String ofRevocation(String kept, int timeoutMillis) {
         return kept + " not given up within " + timeoutMillis + " ms";
     }
 
-    /** Names of topic partitions, as in {@code orders-3}; of topics that are known by their ids only, the ids. */
+    /** Formats partitions as in {@code orders-3}, using the topic id where the name is unknown. */
     public static List<String> partitions(Partitions<UUID> partitions, SortedMap<String, TopicInfo> topics) {
         Map<UUID, String> names =
                 topics.values().stream().collect(Collectors.toMap(TopicInfo::id, TopicInfo::name, (one, other) -> one));

@@ -2,9 +2,9 @@ package io.muster.core;
 
 import java.util.Optional;
 
-/** What Muster tells a group itself: timers, topics, outcomes of effects. */
+/** Commands that Muster generates itself: timers, topic changes and the outcomes of effects. */
 public sealed interface InternalCommand extends Command {
-    /** Does something for each kind; a new kind does not compile until everybody does. */
+    /** One method per kind, so that an unhandled kind is a compile error. */
     interface Handler<T> {
         T on(TimerFired command);
 
@@ -19,7 +19,7 @@ public sealed interface InternalCommand extends Command {
         T on(Loaded command);
     }
 
-    /** Hands the command to the method of its kind. */
+    /** Calls the handler's method for this command. */
     <T> T accept(Handler<T> handler);
 
     @Override
@@ -62,7 +62,7 @@ public sealed interface InternalCommand extends Command {
     /**
      * The outcome of an {@link Effect.ComputeTarget}.
      *
-     * @param target empty if the computation failed, or the log cannot hold what it found
+     * @param target empty if the computation failed or its result is too large for the log
      */
     record TargetComputed(String groupId, Optional<TargetComputation.ComputedTarget> target)
             implements InternalCommand {
@@ -72,7 +72,7 @@ public sealed interface InternalCommand extends Command {
         }
     }
 
-    /** The history of a group that is gone may be older than it is kept. */
+    /** The history of a deleted group may have passed its retention. */
     record HistoryOutlived(String groupId) implements InternalCommand {
         @Override
         public <T> T accept(Handler<T> handler) {

@@ -4,7 +4,7 @@ import java.util.List;
 import java.util.Optional;
 import java.util.function.Consumer;
 
-/** Decides on what Muster tells a group itself; gives the logic that has to conclude the decision, if any. */
+/** Handles internal commands. Returns the logic that must conclude the decision, if any. */
 record InternalDecisions(GroupTypes types, ClaimRules claims, DraftedArrival drafted)
         implements InternalCommand.Handler<Optional<GroupLogic<?, ?>>> {
     @Override
@@ -39,7 +39,7 @@ record InternalDecisions(GroupTypes types, ClaimRules claims, DraftedArrival dra
         return typed(logic -> logic.loaded(drafted.draft()));
     }
 
-    /** Only the leader's clock decides that the time is up; what follows is a record like any other. */
+    /** Only the leader checks the retention against its clock; replicas just apply the record. */
     @Override
     public Optional<GroupLogic<?, ?>> on(InternalCommand.HistoryOutlived outlived) {
         Group group = drafted.group();

@@ -7,10 +7,10 @@ import java.util.TreeMap;
 import java.util.TreeSet;
 
 /**
- * Topics as a group may believe in them: as the catalogue knows them, or else as the last target was computed on. A topic of
- * which neither knows anything is unknown, which is never the same as absent. So it is with the racks of a topic.
+ * A group's view of the topics: the catalogue, falling back to the group's stored topic basis. A topic in neither is unknown, which is
+ * not the same as absent. Racks fall back in the same way.
  *
- * @param withRacks whether racks may be told: not before all nodes keep them
+ * @param withRacks whether to include racks; false until all nodes can store them
  */
 public record KnownTopics(TopicCatalogue catalogue, SortedMap<String, TopicInfo> basis, boolean withRacks) {
     public static KnownTopics of(GroupDraft draft) {

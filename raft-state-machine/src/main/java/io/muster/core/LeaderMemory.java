@@ -8,14 +8,14 @@ import java.util.SortedMap;
 import java.util.TreeMap;
 
 /**
- * What one leadership remembers of a group and the log does not keep: emptied when the leadership ends and whenever an outcome
- * is unknown. All its times are the leader's monotonic milliseconds.
+ * What one leadership remembers of a group and the log does not keep: emptied when the leadership ends and whenever an outcome is
+ * unknown. All its times are the leader's monotonic milliseconds.
  *
  * @param commits commits admitted and not heard back
  * @param connections the connections by which members commit, as far as this leadership has heard of them
  * @param claim the claim operation that is under way
  * @param streams what the streams logic remembers
- * @param largeTarget how the target that is computed aside stands
+ * @param largeTarget how the target that is computed in the background stands
  * @param patterns how the look-up of the group's patterns stands
  * @param derived values computed from the topics and configs
  */
@@ -27,12 +27,12 @@ public record LeaderMemory(
         PatternLookUp patterns,
         LargeTarget largeTarget,
         Derivation.Results derived) {
-    /** Long before anything that a clock shows, and far from the end of all numbers. */
+    /** A time before any clock reading, far enough from the minimum to avoid overflow. */
     public static final long NEVER = Long.MIN_VALUE / 2;
 
     /**
      * Nothing is remembered. As long as the commits in flight are not known, no partition changes hands; a fence, or a claim that is
-     * taken anew, makes them known.
+     * taken again, makes them known.
      */
     public static final LeaderMemory UNKNOWN = new LeaderMemory(
             CommitLedger.UNKNOWN,
@@ -72,7 +72,7 @@ public record LeaderMemory(
     }
 
     /**
-     * How a target that is computed aside stands.
+     * The state of a target computation in the background.
      *
      * @param underWay the group epoch for which it is being computed; 0 if none is
      * @param givenUp the group epoch whose target could not be computed, or not be stored; 0 if there is none
@@ -82,7 +82,7 @@ public record LeaderMemory(
     }
 
     /**
-     * How the look-up of a group's patterns stands.
+     * The state of the look-up of a group's patterns.
      *
      * @param askedAtMillis when a gateway was last asked; {@link #NEVER} if none was
      * @param answered whether it answered
@@ -225,12 +225,12 @@ public record LeaderMemory(
     /**
      * What the streams logic remembers.
      *
-     * @param creation how the creation of internal topics stands
+     * @param creation the state of internal topic creation
      * @param endpointEpoch the group's endpoint information epoch
      * @param delayEndsAtMillis when the initial rebalance delay is over; {@link #NEVER} if none runs
      * @param descriptionAskedAtMillis when a member was last asked to describe the topology; {@link #NEVER} if none was
-     * @param reading how the reading of changelogs' ends stands
-     * @param justFounded whether the group had no heartbeat but the one that founded it: describe shows no partition counts then
+     * @param reading the state of reading changelog end offsets
+     * @param justFounded whether the group has had only its first heartbeat; describe shows no partition counts until the second
      */
     public record StreamsMemory(
             TopicCreation creation,
@@ -271,11 +271,11 @@ public record LeaderMemory(
     }
 
     /**
-     * How the creation of a group's internal topics stands.
+     * The state of creating a group's internal topics.
      *
      * @param inFlight whether a gateway was asked to create topics and did not report yet
      * @param failures message by topic of the last report
-     * @param tries requests in a row after which topics were missing still, for back-off
+     * @param tries consecutive requests after which topics were still missing, for back-off
      * @param notBeforeMillis no further request before this time
      */
     public record TopicCreation(boolean inFlight, SortedMap<String, String> failures, int tries, long notBeforeMillis) {
@@ -287,11 +287,11 @@ public record LeaderMemory(
     }
 
     /**
-     * How the reading of changelogs' ends stands.
+     * The state of reading changelog end offsets.
      *
-     * @param askedAtMillis when a gateway was asked that did not answer yet; {@link #NEVER} if none is
+     * @param askedAtMillis when the pending request was sent; {@link #NEVER} if none is pending
      * @param again whether members reported other offsets since a gateway was asked
-     * @param failures answers in a row that were not whole, for back-off
+     * @param failures consecutive incomplete answers, for back-off
      * @param notBeforeMillis no further request before this time
      * @param readAtMillis time of the last answer; {@link #NEVER} if there was none
      * @param ends the sums of ends by task in that answer

@@ -2,7 +2,7 @@ package io.muster.core;
 
 import org.jspecify.annotations.Nullable;
 
-/** A heartbeat of a member, whatever type its group is of. A null field did not change since the last heartbeat. */
+/** A heartbeat for any group type. A null field has not changed since the last heartbeat. */
 public sealed interface MemberHeartbeat extends Command permits ConsumerHeartbeat, StreamsHeartbeat {
     /** Member epoch of a request that joins. */
     int JOIN_EPOCH = 0;
@@ -14,9 +14,9 @@ public sealed interface MemberHeartbeat extends Command permits ConsumerHeartbea
     int TEMPORARY_LEAVE_EPOCH = -2;
 
     /**
-     * What members of all group types say.
+     * The heartbeat fields common to all group types.
      *
-     * @param memberId empty if the coordinator shall name the member
+     * @param memberId empty if the coordinator is to generate it
      * @param memberEpoch 0 joins, -1 leaves, -2 leaves for a while (static members)
      * @param rebalanceTimeoutMillis milliseconds, -1 if unchanged
      * @param apiVersion version of the request, 0 or 1
@@ -30,12 +30,12 @@ public sealed interface MemberHeartbeat extends Command permits ConsumerHeartbea
             int rebalanceTimeoutMillis,
             ClientInfo client,
             int apiVersion) {
-        /** The same sender, which says nothing new of itself. */
+        /** The same sender without its rack and rebalance timeout. */
         public Sender unchanged() {
             return new Sender(groupId, memberId, memberEpoch, instanceId, null, -1, client, apiVersion);
         }
 
-        /** Whether the sender says nothing new of itself. */
+        /** Whether the rack and the rebalance timeout are omitted. */
         public boolean isUnchanged() {
             return rackId == null && rebalanceTimeoutMillis == -1;
         }
@@ -48,13 +48,13 @@ public sealed interface MemberHeartbeat extends Command permits ConsumerHeartbea
 
     Sender sender();
 
-    /** The type of group that the sender takes it for. */
+    /** The group type that the sender expects. */
     GroupType groupType();
 
-    /** Whether a live member says nothing but that it is alive. */
+    /** Whether this heartbeat only renews a live member's session. */
     boolean isKeepAlive();
 
-    /** A heartbeat of the same live member that says nothing but that it is alive. */
+    /** This heartbeat, reduced to a keep-alive. */
     MemberHeartbeat asKeepAlive();
 
     @Override

@@ -2,12 +2,12 @@ package io.muster.core;
 
 import org.jspecify.annotations.Nullable;
 
-/** What a member told about itself. */
+/** The metadata that a member reported. */
 public interface MemberProfile {
     /**
-     * What members of all group types tell.
+     * The member metadata common to all group types.
      *
-     * @param instanceId the instance id of a static member; null of any other
+     * @param instanceId the instance id of a static member; otherwise null
      * @param rebalanceTimeoutMillis how long the member may take to give something up, milliseconds; -1 if it did not say
      */
     record Details(
@@ -16,7 +16,7 @@ public interface MemberProfile {
             @Nullable String rackId,
             ClientInfo client,
             int rebalanceTimeoutMillis) {
-        /** Of a member that joins with this heartbeat. */
+        /** The details of a member that joins with this heartbeat. */
         public static Details of(MemberHeartbeat heartbeat) {
             return new Details(heartbeat.memberId(), null, null, heartbeat.client(), -1).updatedBy(heartbeat);
         }
@@ -61,7 +61,7 @@ public interface MemberProfile {
         return details().rebalanceTimeoutMillis();
     }
 
-    /** What was sent, or else what was known before. */
+    /** The value that was sent, or else the previous one. */
     static <T> @Nullable T latest(@Nullable T sent, @Nullable T known) {
         return sent == null ? known : sent;
     }

@@ -16,14 +16,14 @@ public final class PartitionNumbers extends AbstractSet<Integer> implements Sort
     private final int from;
     private final int to;
 
-    /** Takes the array over. */
+    /** Takes ownership of the array. */
     private PartitionNumbers(int[] numbers, int from, int to) {
         this.numbers = numbers;
         this.from = from;
         this.to = to;
     }
 
-    /** Copies any collection; duplicates fall together. */
+    /** Copies any collection, dropping duplicates. */
     public static PartitionNumbers copyOf(Collection<Integer> numbers) {
         if (numbers instanceof PartitionNumbers same) {
             return same;
@@ -33,7 +33,7 @@ public final class PartitionNumbers extends AbstractSet<Integer> implements Sort
         return new PartitionNumbers(sorted, 0, sorted.length);
     }
 
-    /** The first {@code count} numbers of an array in which they stand in ascending order, none twice. */
+    /** Copies the first {@code count} numbers of a strictly ascending array. */
     public static PartitionNumbers ofAscending(int[] numbers, int count) {
         for (int i = 1; i < count; i++) {
             if (numbers[i - 1] >= numbers[i]) {
@@ -43,7 +43,7 @@ public final class PartitionNumbers extends AbstractSet<Integer> implements Sort
         return new PartitionNumbers(Arrays.copyOf(numbers, count), 0, count);
     }
 
-    /** The numbers from 0 on, below {@code end}. */
+    /** The numbers from 0 (inclusive) to {@code end} (exclusive). */
     public static PartitionNumbers below(int end) {
         int[] numbers = new int[end];
         for (int number = 0; number < end; number++) {
@@ -52,13 +52,13 @@ public final class PartitionNumbers extends AbstractSet<Integer> implements Sort
         return new PartitionNumbers(numbers, 0, end);
     }
 
-    /** The numbers at the places from {@code first} on, before {@code end}; shares the array. */
+    /** A view from index {@code first} (inclusive) to {@code end} (exclusive). */
     public PartitionNumbers slice(int first, int end) {
         Objects.checkFromToIndex(first, end, size());
         return new PartitionNumbers(numbers, from + first, from + end);
     }
 
-    /** The number at a place from 0 to {@link #size()} - 1, in ascending order. */
+    /** The number at an index from 0 to {@link #size()} - 1. */
     public int at(int place) {
         return numbers[from + place];
     }

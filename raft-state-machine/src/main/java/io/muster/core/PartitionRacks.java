@@ -12,11 +12,11 @@ import java.util.SortedSet;
 import java.util.TreeSet;
 
 /**
- * The racks in which each partition of a topic has replicas. Most partitions share their racks with others, so each set of racks
- * is held once. Knowing of no rack at all is the same as not knowing.
+ * The racks in which each partition of a topic has replicas. Most partitions share their racks with others, so each set of racks is
+ * stored once. A topic without any racks counts as unknown.
  */
 public final class PartitionRacks {
-    /** Of no partition is a rack known. */
+    /** No rack is known for any partition. */
     public static final PartitionRacks UNKNOWN = new PartitionRacks(List.of(), new int[0]);
 
     private final List<SortedSet<String>> sets;
@@ -43,7 +43,7 @@ public final class PartitionRacks {
     }
 
     /**
-     * What {@link #sets} and {@link #setOf} tell.
+     * Rebuilds the value from its {@link #sets} and {@link #setOf}.
      *
      * @throws IllegalArgumentException if a partition names a set that is not there
      */
@@ -73,7 +73,7 @@ public final class PartitionRacks {
         return sets;
     }
 
-    /** For each partition the place of its racks among {@link #sets}. */
+    /** For each partition, the index of its racks in {@link #sets}. */
     public List<Integer> setOf() {
         return Arrays.stream(setOf).boxed().toList();
     }

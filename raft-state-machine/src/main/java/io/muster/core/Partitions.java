@@ -34,7 +34,7 @@ public record Partitions<K extends Comparable<? super K>>(SortedMap<K, SortedSet
         }
     }
 
-    /** Takes keys in ascending order, none twice, and the numbers of each, which must not be empty. */
+    /** Takes strictly ascending keys and a non-empty set of numbers for each. */
     public static <K extends Comparable<? super K>> Partitions<K> ofAscending(
             List<K> keys, List<PartitionNumbers> numbers) {
         for (PartitionNumbers some : numbers) {
@@ -54,7 +54,7 @@ public record Partitions<K extends Comparable<? super K>>(SortedMap<K, SortedSet
         return copyOf(Map.of(key, List.of(numbers)));
     }
 
-    /** Copies any map of collections; duplicates fall together. */
+    /** Copies any map of collections, dropping duplicates. */
     public static <K extends Comparable<? super K>> Partitions<K> copyOf(Map<K, ? extends Collection<Integer>> map) {
         TreeMap<K, SortedSet<Integer>> sorted = new TreeMap<>();
         map.forEach((key, numbers) -> sorted.put(key, PartitionNumbers.copyOf(numbers)));

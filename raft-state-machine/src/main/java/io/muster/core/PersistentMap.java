@@ -7,10 +7,7 @@ import java.util.Optional;
 import java.util.function.BiConsumer;
 import org.jspecify.annotations.Nullable;
 
-/**
- * An immutable map, ordered by key, that shares what it can with the maps it came from: a change costs the logarithm of the size.
- * For what large groups keep by member. A balanced tree (AVL) inside.
- */
+/** An immutable sorted map with structural sharing (an AVL tree): a change costs O(log n). Holds the per-member state of large groups. */
 public final class PersistentMap<K extends Comparable<? super K>, V> {
     private final @Nullable Node<K, V> root;
     private final int size;

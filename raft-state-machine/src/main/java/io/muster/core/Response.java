@@ -6,7 +6,7 @@ import java.util.SortedSet;
 import java.util.UUID;
 import org.jspecify.annotations.Nullable;
 
-/** What a command is answered with. */
+/** The answer to a command. */
 public sealed interface Response
         permits Response.Refused,
                 Response.Done,
@@ -20,10 +20,10 @@ public sealed interface Response
                 Response.CommitRefused,
                 GroupDescription,
                 GroupInspection {
-    /** Not done, for this reason. */
+    /** The command was refused. */
     record Refused(GroupError error, String message) implements Response {}
 
-    /** Done, and there is no more to say. */
+    /** The command succeeded and has no result. */
     record Done() implements Response {}
 
     /**
@@ -41,10 +41,10 @@ public sealed interface Response
             implements Response {}
 
     /**
-     * @param settings what the member follows from now on
+     * @param settings the configs that the member must use
      * @param status what the member or the operator should know, in Kafka's order of codes; empty if nothing
      * @param assignment null if it did not change
-     * @param followUps what is to be done for the group
+     * @param followUps work for the member or its gateway
      */
     record StreamsHeartbeatAnswer(
             String memberId,
@@ -55,7 +55,7 @@ public sealed interface Response
             EndpointInformation endpointInformation,
             FollowUps followUps)
             implements Response {
-        /** Of a heartbeat that leaves. */
+        /** The answer to a leave. */
         public static StreamsHeartbeatAnswer left(String memberId, int memberEpoch) {
             return new StreamsHeartbeatAnswer(
                     memberId,
@@ -75,7 +75,7 @@ public sealed interface Response
 
     /** The group's configs that a member of a Streams group follows; times are milliseconds. */
     record MemberSettings(int heartbeatIntervalMillis, int taskOffsetIntervalMillis, long acceptableRecoveryLag) {
-        /** Of who is no member. */
+        /** The settings sent to a member that has left. */
         public static final MemberSettings NONE = new MemberSettings(0, 0, -1);
     }
 
@@ -88,9 +88,9 @@ public sealed interface Response
     record EndpointInformation(int epoch, @Nullable List<EndpointPartitions> endpoints) {}
 
     /**
-     * What a heartbeat's answer asks for.
+     * Work that a heartbeat response requests.
      *
-     * @param topologyDescriptionRequired whether the member shall push the description of its topology
+     * @param topologyDescriptionRequired whether the member should push the description of its topology
      * @param topicsToCreate internal topics that the gateway creates on the client's own connection, with final partition counts
      * @param endOffsetsToRead partitions by topic whose ends the gateway reads and reports
      */

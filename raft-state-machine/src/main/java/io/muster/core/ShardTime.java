@@ -1,10 +1,10 @@
 package io.muster.core;
 
 /**
- * A logical time of one shard: each admission of commits has a later one than all that its leaders decided before. Whoever has heard of
- * a time from a leader knows that what happened up to it is past, whatever any clock says.
+ * A logical time of one shard. Each admission of commits is later than all earlier decisions of the shard's leaders. A gateway that has
+ * received a time knows that everything up to it has happened, regardless of any clock.
  *
- * @param shard the shard's number; times of different shards say nothing of each other
+ * @param shard the shard's number; times of different shards are not comparable
  * @param term Raft term of the leader
  * @param number counts within the term
  */
@@ -12,7 +12,7 @@ public record ShardTime(int shard, long term, long number) {
     /** Before everything. */
     public static final ShardTime NONE = new ShardTime(0, 0, 0);
 
-    /** Whether this is the time of another one of the same shard, or later. */
+    /** Whether this time belongs to the same shard as the other and is not earlier. */
     public boolean hasReached(ShardTime other) {
         return shard == other.shard && (term > other.term || (term == other.term && number >= other.number));
     }

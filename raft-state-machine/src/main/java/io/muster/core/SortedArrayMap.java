@@ -16,13 +16,13 @@ final class SortedArrayMap<K extends Comparable<? super K>, V> extends AbstractM
     private final List<K> keys;
     private final List<V> values;
 
-    /** Takes lists that nobody changes any more: keys in ascending order, none twice, and the value of each. */
+    /** Takes immutable lists: strictly ascending keys, and their values. */
     private SortedArrayMap(List<K> keys, List<V> values) {
         this.keys = keys;
         this.values = values;
     }
 
-    /** Takes keys in ascending order, none twice, and the value of each. */
+    /** Takes strictly ascending keys and their values. */
     static <K extends Comparable<? super K>, V> SortedArrayMap<K, V> ofAscending(List<K> keys, List<V> values) {
         if (keys.size() != values.size()) {
             throw new IllegalArgumentException(keys.size() + " keys, but " + values.size() + " values");

@@ -3,14 +3,14 @@ package io.muster.core;
 import java.util.List;
 import java.util.SortedMap;
 
-/** What only Streams groups are asked. */
+/** Commands that apply only to Streams groups. */
 public sealed interface StreamsCommand extends Command
         permits StreamsHeartbeat,
                 StreamsCommand.ResetTopology,
                 StreamsCommand.UpdateTopologyDescription,
                 StreamsCommand.InternalTopicsReported,
                 StreamsCommand.EndOffsetsRead {
-    /** Does something for each kind; a new kind does not compile until everybody does. */
+    /** One method per kind, so that an unhandled kind is a compile error. */
     interface Handler<T> {
         T on(StreamsHeartbeat heartbeat);
 
@@ -23,7 +23,7 @@ public sealed interface StreamsCommand extends Command
         T on(EndOffsetsRead read);
     }
 
-    /** Hands the command to the method of its kind. */
+    /** Calls the handler's method for this command. */
     <T> T accept(Handler<T> handler);
 
     @Override
@@ -72,9 +72,7 @@ public sealed interface StreamsCommand extends Command
         }
     }
 
-    /**
-     * What a gateway read of the ends of changelogs; those that it could not read are left out.
-     */
+    /** The changelog end offsets that a gateway read. Unreadable partitions are omitted. */
     record EndOffsetsRead(String groupId, List<PartitionEnd> ends) implements StreamsCommand, GatewayReport {
         public EndOffsetsRead {
             ends = List.copyOf(ends);

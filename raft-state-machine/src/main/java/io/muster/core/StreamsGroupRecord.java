@@ -8,7 +8,7 @@ import org.jspecify.annotations.Nullable;
 
 /** Facts about a Streams group. */
 public sealed interface StreamsGroupRecord extends GroupRecord {
-    /** Does something for each kind; a new kind does not compile until everybody does. */
+    /** One method per kind, so that an unhandled kind is a compile error. */
     interface Handler<T> {
         T on(GroupSet record);
 
@@ -29,7 +29,7 @@ public sealed interface StreamsGroupRecord extends GroupRecord {
         T on(CurrentSet record);
     }
 
-    /** Hands the record to the method of its kind. */
+    /** Calls the handler's method for this record. */
     <T> T accept(Handler<T> handler);
 
     @Override
@@ -38,15 +38,15 @@ public sealed interface StreamsGroupRecord extends GroupRecord {
     }
 
     /**
-     * The group exists and stands here.
+     * The group's epochs and other group-wide state.
      *
      * @param assignedAtMillis when the last target was computed, milliseconds since 1970; 0 if the next one need not wait
      * @param validatedTopologyEpoch epoch of the topology in force if it fits the topics, -1 if it does not
-     * @param topologyInForce epoch of the topology that the tasks follow: an older one than the group's until the group's fits
-     *     the topics; -1 if the group had no member since it was founded
+     * @param topologyInForce the epoch of the topology that tasks are assigned from, which is an older one until the newest is ready;
+     *     -1 before the first member joins
      * @param numStandbyReplicas the number of standby replicas that the group epoch was raised with
-     * @param assignmentConfigs other configs of the assignment that the group epoch was raised with, see {@link
-     *     GroupConfigs#ofAssignment}
+     * @param assignmentConfigs other configs of the assignment that the group epoch was raised with, see
+     *     {@link GroupConfigs#ofAssignment}
      * @param shutdownMemberId the member that asked all to shut down, empty if none did since the group was empty
      */
     record GroupSet(
@@ -107,7 +107,7 @@ public sealed interface StreamsGroupRecord extends GroupRecord {
         }
     }
 
-    /** A topology as members of its epoch send it; that of the highest epoch is the group's. */
+    /** A topology as its members sent it. The one with the highest epoch is the group's topology. */
     record TopologySet(Topology topology) implements StreamsGroupRecord {
         @Override
         public <T> T accept(Handler<T> handler) {
@@ -115,7 +115,7 @@ public sealed interface StreamsGroupRecord extends GroupRecord {
         }
     }
 
-    /** Nothing needs the topology of this epoch any more, nor its description. */
+    /** Deletes an unused topology and its description. */
     record TopologyForgotten(int topologyEpoch) implements StreamsGroupRecord {
         @Override
         public <T> T accept(Handler<T> handler) {
@@ -131,7 +131,7 @@ public sealed interface StreamsGroupRecord extends GroupRecord {
         }
     }
 
-    /** What a member told about itself. */
+    /** The metadata that a member reported. */
     record MemberSet(
             Details details,
             int topologyEpoch,
@@ -162,7 +162,7 @@ public sealed interface StreamsGroupRecord extends GroupRecord {
             endOffsets = List.copyOf(endOffsets);
         }
 
-        /** Of a member that told none. */
+        /** The offsets of a member that has reported none. */
         public static TaskOffsetsSet none(String memberId) {
             return new TaskOffsetsSet(memberId, List.of(), List.of());
         }
@@ -181,7 +181,7 @@ public sealed interface StreamsGroupRecord extends GroupRecord {
         }
     }
 
-    /** What the member shall have. */
+    /** The member's target assignment. */
     record TargetSet(String memberId, TaskAssignment tasks) implements StreamsGroupRecord {
         @Override
         public <T> T accept(Handler<T> handler) {
@@ -189,7 +189,7 @@ public sealed interface StreamsGroupRecord extends GroupRecord {
         }
     }
 
-    /** Where the member stands on its way to its target. */
+    /** The member's epoch and current assignment. */
     record CurrentSet(
             String memberId,
             int memberEpoch,
@@ -197,7 +197,7 @@ public sealed interface StreamsGroupRecord extends GroupRecord {
             TaskAssignment assigned,
             TaskAssignment pendingRevocation)
             implements StreamsGroupRecord, CurrentAssignment {
-        /** A member that joins: it has nothing. */
+        /** The empty assignment of a joining member. */
         public static CurrentSet atJoin(String memberId) {
             return new CurrentSet(memberId, 0, 0, TaskAssignment.EMPTY, TaskAssignment.EMPTY);
         }

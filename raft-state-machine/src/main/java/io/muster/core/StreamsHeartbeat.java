@@ -19,7 +19,7 @@ public record StreamsHeartbeat(
         OffsetReport offsets,
         boolean shutdownApplication)
         implements StreamsCommand, MemberHeartbeat {
-    /** What the member says of the process that it runs in. */
+    /** The member's report about its process. */
     public record ProcessDetails(
             @Nullable String processId,
             @Nullable Endpoint userEndpoint,
@@ -27,7 +27,7 @@ public record StreamsHeartbeat(
         public static final ProcessDetails UNCHANGED = new ProcessDetails(null, null, null);
     }
 
-    /** How far the member's copies of tasks are, and the ends of their changelogs, as sums by task. */
+    /** The member's changelog offsets and end offsets, summed by task. */
     public record OffsetReport(
             @Nullable List<TaskOffset> offsets, @Nullable List<TaskOffset> endOffsets) {
         public static final OffsetReport UNCHANGED = new OffsetReport(null, null);

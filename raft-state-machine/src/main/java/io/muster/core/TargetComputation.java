@@ -1,13 +1,11 @@
 package io.muster.core;
 
-/**
- * A target that takes too long to be computed while others wait. Pure and immutable, so that any thread may run it.
- */
+/** A target computation that is too slow for the shard's thread. Pure and immutable, so any thread may run it. */
 public interface TargetComputation {
-    /** The target of the group as it was when the computation was made up. */
+    /** Computes the target for the group as it was when this computation was created. */
     ComputedTarget compute();
 
-    /** What a computation found; one kind a group type. */
+    /** The result of a computation; one implementation per group type. */
     interface ComputedTarget {
         /** The group epoch that it was computed for. */
         int groupEpoch();

@@ -2,7 +2,7 @@ package io.muster.core;
 
 import java.util.function.BinaryOperator;
 
-/** Tasks of one Streams member by role; a task stands in one role at most. */
+/** The tasks of one Streams member, by role. */
 public record TaskAssignment(Partitions<String> active, Partitions<String> standby, Partitions<String> warmup) {
     public static final TaskAssignment EMPTY =
             new TaskAssignment(Partitions.none(), Partitions.none(), Partitions.none());

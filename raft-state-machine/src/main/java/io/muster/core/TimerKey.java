@@ -19,7 +19,7 @@ public record TimerKey(Kind kind, String subject) {
         CLAIM_HASTEN,
         /** Commits in flight may never be heard of. */
         CLAIM_SETTLE,
-        /** The patience of commands that wait: the runtime's own, never armed by a decision. */
+        /** The deadline of waiting commands. Only the runtime arms it. */
         PATIENCE
     }
 }

@@ -23,7 +23,7 @@ public record TopicCatalogue(SortedMap<String, Knowledge> topics) {
     /** The topic does not exist. */
     public record Absent() implements Knowledge {}
 
-    /** Nobody looks at the topic any more: what it was called is all that is still known of it. */
+    /** The topic is no longer watched. Only its name and id are still used. */
     public record Former(TopicInfo topic) implements Knowledge {}
 
     public static final TopicCatalogue EMPTY = new TopicCatalogue(new TreeMap<>());
@@ -42,7 +42,7 @@ public record TopicCatalogue(SortedMap<String, Knowledge> topics) {
         return topics.get(name) instanceof Present present ? Optional.of(present.topic()) : Optional.empty();
     }
 
-    /** The names of all topics by their ids, also of those that nobody looks at any more. */
+    /** The names of all topics by id, including those no longer watched. */
     public SortedMap<UUID, String> names() {
         TreeMap<UUID, String> names = new TreeMap<>();
         topics.values().forEach(knowledge -> {
@@ -55,7 +55,7 @@ public record TopicCatalogue(SortedMap<String, Knowledge> topics) {
         return names;
     }
 
-    /** A catalogue that no longer claims to know other topics than these. */
+    /** A catalogue in which all topics except these are unknown. */
     public TopicCatalogue watching(Set<String> names) {
         TreeMap<String, Knowledge> watched = new TreeMap<>();
         topics.forEach((name, knowledge) -> {

@@ -10,7 +10,7 @@ import java.util.UUID;
  * @param racks where the partitions have replicas, as far as is known
  */
 public record TopicInfo(String name, UUID id, int partitions, PartitionRacks racks) {
-    /** A topic of whose replicas nothing is known. */
+    /** A topic with unknown racks. */
     public TopicInfo(String name, UUID id, int partitions) {
         this(name, id, partitions, PartitionRacks.UNKNOWN);
     }
@@ -19,7 +19,7 @@ public record TopicInfo(String name, UUID id, int partitions, PartitionRacks rac
         return new TopicInfo(name, id, partitions, next);
     }
 
-    /** This topic; if nothing is known of its replicas, they are where they were when it was known as {@code before}. */
+    /** This topic, with the racks of {@code before} if its own are unknown and the id is the same. */
     public TopicInfo orRacksOf(TopicInfo before) {
         return racks.isKnown() || !id.equals(before.id) ? this : withRacks(before.racks);
     }

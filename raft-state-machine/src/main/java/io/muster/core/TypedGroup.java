@@ -3,7 +3,7 @@ package io.muster.core;
 import java.util.Optional;
 import java.util.SortedSet;
 
-/** The part of a group that its type knows about; one immutable class per group type, and {@link NoGroup}. */
+/** The type-specific part of a group: one immutable class per group type, and {@link NoGroup}. */
 public interface TypedGroup {
     /** Empty for {@link NoGroup} only. */
     Optional<GroupType> type();

@@ -1,7 +1,7 @@
 /**
  * The language of the domain: commands, groups, records, responses, and the engine that decides and evolves.
  *
- * <p>Pure values and functions: no clock, no random, no logging, no I/O. May depend on JDK values only.
+ * <p>Pure values and functions: no clock, no randomness, no logging, no I/O. May depend only on JDK values and RE2/J.
  */
 @NullMarked
 package io.muster.core;

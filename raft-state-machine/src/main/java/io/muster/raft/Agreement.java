@@ -1,11 +1,11 @@
 package io.muster.raft;
 
-/** What a leader says of an entry that another member has applied. */
+/** A leader's verdict on an entry that another member has applied. */
 enum Agreement {
     /** It does not lead, or has purged that part of its log. */
     UNKNOWN,
     /** Its log holds the same entry. */
     AGREES,
-    /** Its log holds another entry there, or ends before it: never so while each disk keeps what it has acknowledged. */
+    /** Its log has a different entry there, or is shorter. This happens only if a disk lost acknowledged writes. */
     CONTRADICTS
 }

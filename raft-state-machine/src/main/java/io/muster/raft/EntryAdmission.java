@@ -12,8 +12,8 @@ import org.apache.ratis.thirdparty.com.google.protobuf.ByteString;
 import org.apache.ratis.thirdparty.com.google.protobuf.UnsafeByteOperations;
 
 /**
- * What may enter a shard's log, and what in it is passed over. An entry that is committed and that no node can apply would stop them
- * all, at each start again: so only what this process's own leader proposes is appended, and only after it was read once.
+ * Controls which entries enter a shard's log and which are skipped. A committed entry that cannot be applied would stop every node at
+ * every start. So only this process's own proposals are appended, and only after they have been parsed.
  */
 final class EntryAdmission {
     /** Changes nothing, whoever appends it: a node that needs an entry to be caught up with asks the leader for one. */

@@ -65,7 +65,7 @@ public final class EntryApplier {
         return verdicts;
     }
 
-    /** A level never falls, and a cluster is founded once: an entry that asks for less is no news. */
+    /** The feature level never falls and the identity is set once; other changes are ignored. */
     private void changeShard(ShardChange change, StoreBatch changes) {
         if (change.featureLevel() > StoredRecords.featureLevel(store)) {
             StoredRecords.setFeatureLevel(changes, change.featureLevel());

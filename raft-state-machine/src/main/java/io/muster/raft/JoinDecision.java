@@ -9,8 +9,8 @@ import java.util.Set;
 import java.util.TreeSet;
 
 /**
- * What a node does that has forgotten something of a shard: all that it held, or only its term and vote. It may have acknowledged
- * entries and given votes; docs/adr/0007 says why what is decided here is safe all the same.
+ * How a node recovers after losing a shard's data, or only its term and vote. It may already have acknowledged entries and voted;
+ * docs/adr/0007 explains why this is still safe.
  */
 sealed interface JoinDecision {
     /** Begin with an empty log. No vote up to this term. */
@@ -25,7 +25,7 @@ sealed interface JoinDecision {
     /** Ask again. */
     record Wait(String reason) implements JoinDecision {}
 
-    /** More terms than can have come and gone without any log, or any member that remembers, knowing one of them. */
+    /** An upper bound on the terms that can pass without a trace in any log or any member's memory. */
     long FORGOTTEN_TERMS = 1_000_000;
 
     /**

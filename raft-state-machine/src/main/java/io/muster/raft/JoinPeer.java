@@ -114,7 +114,7 @@ final class JoinPeer implements AutoCloseable {
         return Optional.of(index);
     }
 
-    /** The copy is complete: whether the other member knows that it may delete its own is no matter here. */
+    /** The copy is complete, so it does not matter whether this call reaches the peer. */
     private void end(String copyId) {
         try {
             call(JoinCalls.END, EndRequest.newBuilder().setCopyId(copyId).build(), COPY_MILLIS);

@@ -23,13 +23,13 @@ import org.slf4j.Logger;
 import org.slf4j.LoggerFactory;
 
 /**
- * Gives a node that holds nothing of a shard what it begins with: an empty log if nobody has one, else a copy of the leader's state.
- * And gives one that has lost its term and vote a term in which it cannot vote twice.
+ * Initializes a missing shard: with an empty log if no member has one, otherwise with a copy of the leader's state. Also finds a safe
+ * term for a node that has lost its term and vote.
  */
 final class Joining implements AutoCloseable {
     private static final Logger LOG = LoggerFactory.getLogger(Joining.class);
 
-    /** A node that starts later asks this one, and so wakes it; this is for those that were up and did not know. */
+    /** A peer that starts later wakes this node by calling it. Polling covers peers that were up but had no answer. */
     private static final long PERIOD_MILLIS = 200;
 
     private static final Executor THREADS = task -> {
@@ -184,7 +184,7 @@ final class Joining implements AutoCloseable {
         }
     }
 
-    /** Once for each reason: this may last. */
+    /** Logs each reason once, because the wait may be long. */
     private void say(int shard, String message, String reason) {
         if (!reason.equals(lastReason)) {
             lastReason = reason;

@@ -18,9 +18,8 @@ import org.apache.ratis.thirdparty.io.grpc.MethodDescriptor;
 import org.jspecify.annotations.Nullable;
 
 /**
- * Adds to the calls of Ratis's channels who is meant and that the caller knows the secret. Ratis builds its channels by itself and
- * lets nobody near them; its gRPC, which only it uses, takes one configurator for the whole process. So the headers are kept for the
- * process too, by the address that a channel leads to.
+ * Adds the intended recipient and proof of the secret to Ratis's calls. Ratis does not expose its channels, but its shaded gRPC accepts
+ * one configurator per process. So the headers are also kept per process, by target address.
  */
 final class RaftCallHeaders {
     static final Metadata.Key<String> TOKEN = key("muster-token");

@@ -11,9 +11,9 @@ import java.util.UUID;
 import org.apache.ratis.protocol.RaftGroupId;
 import org.apache.ratis.server.protocol.TermIndex;
 
-/** Where a shard lies on this node's disk. Ratis's part of it appears at once and complete, or not at all. */
+/** A shard's directories on this node. Ratis's part is created atomically. */
 final class ShardPlace {
-    /** Ratis's file of metadata, and its words there. */
+    /** Ratis's metadata file and its keys. */
     private static final String METADATA = "raft-meta";
 
     /** Marks a shard of which a leader has other entries. */
@@ -22,7 +22,7 @@ final class ShardPlace {
     private static final String TERM = "term";
 
     private static final String VOTED_FOR = "votedFor";
-    /** Holds a vote that can be given to nobody else any more. */
+    /** A placeholder candidate that uses up the node's vote. */
     private static final String NOBODY = "nobody";
 
     private final UUID group;
@@ -152,8 +152,7 @@ final class ShardPlace {
             number++;
         }
         Path target = Files.createDirectories(setAside.resolve(name + "-" + number));
-        // The log first: a store without its log is seen for what it is at the next start, and a log without its store
-        // is not.
+        // Move the log first: the next start detects a store without a log, but not a log without a store.
         if (all && Files.exists(raft)) {
             Files.move(raft, target.resolve("raft"));
         }

@@ -306,7 +306,7 @@ final class ShardStateMachine extends BaseStateMachine {
         }
     }
 
-    /** A linearizable read asks nothing of the store: that it was answered is the answer. */
+    /** A linearizable read only confirms the leadership; it reads nothing from the store. */
     @Override
     public CompletableFuture<Message> query(Message request) {
         return CompletableFuture.completedFuture(Message.EMPTY);

@@ -1,7 +1,7 @@
 package io.muster.raft;
 
 /**
- * Where a member of a shard's Raft group stands, as it says itself.
+ * The state that a member of a shard's Raft group reports about itself.
  *
  * @param term its current one; of one that has lost it, the last that its log knows
  * @param lastIndex of its log or snapshot, -1 if it has neither

@@ -11,8 +11,8 @@ import java.util.stream.Stream;
 import org.apache.ratis.server.protocol.TermIndex;
 
 /**
- * Holds what a shard left on the disk against itself before Ratis opens it. The store must stand at an index that the log knows, in
- * the same term: a store of another history, or a log that was put back, would go unnoticed otherwise.
+ * Checks a shard's files for consistency before Ratis opens them. The log must contain the store's applied index in the same term; this
+ * detects a foreign store or a restored log.
  */
 final class StoreCheck {
     /** What was found, and why if something is wrong. */

@@ -25,7 +25,7 @@ final class StoreDirectory {
         return path;
     }
 
-    /** Ends what a crash interrupted: the new store counts from the moment at which the old one has lost its name. */
+    /** Finishes an interrupted replacement. The new store counts once the old one has been renamed. */
     void recover() throws IOException {
         if (!Files.exists(path) && Files.exists(replaced) && Files.exists(unfinished)) {
             Files.move(unfinished, path);

@@ -7,11 +7,11 @@ import io.muster.core.GroupError;
 import io.muster.core.Response;
 import org.jspecify.annotations.Nullable;
 
-/** Turns refusals and failures into gRPC's statuses, with a sentence for people. */
+/** Turns refusals and failures into gRPC statuses with readable messages. */
 final class AdminErrors {
     private AdminErrors() {}
 
-    /** The response if it is none of refusal; throws the refusal's status. */
+    /** Returns the response, or throws its status if it is a refusal. */
     static Response requireDone(Response response) {
         if (response instanceof Response.Refused refused) {
             throw statusOf(refused.error(), refused.message()).asRuntimeException();

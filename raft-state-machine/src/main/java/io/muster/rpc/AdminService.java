@@ -24,7 +24,7 @@ import java.util.concurrent.ExecutorService;
 import java.util.concurrent.Executors;
 import java.util.function.Function;
 
-/** Answers operators for the whole cluster: what belongs to another node is asked there. */
+/** Answers operators for the whole cluster, forwarding requests to other nodes where needed. */
 public final class AdminService implements BindableService, AutoCloseable {
     private final NodeIdentity self;
     private final LocalShards shards;
@@ -139,7 +139,7 @@ public final class AdminService implements BindableService, AutoCloseable {
                 : states.ofAll(false).thenCompose(all -> raiseEveryShard(request, all));
     }
 
-    /** Raises every shard, if all nodes are there to say that they read the level. */
+    /** Raises every shard's feature level, provided that all nodes confirm that they support it. */
     private CompletableFuture<AdminWire.RaiseFeatureLevelResponse> raiseEveryShard(
             AdminWire.RaiseFeatureLevelRequest request, List<AdminWire.NodeState> nodes) {
         Optional<String> obstacle = FeatureLevels.obstacle(nodes, request.getLevel());

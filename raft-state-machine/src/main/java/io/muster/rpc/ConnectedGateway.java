@@ -6,14 +6,14 @@ import java.util.List;
 import java.util.Set;
 
 /**
- * A gateway as the node sees it to which it is connected: what the node tells it, whether it is in another process or in the same.
- * What it is told arrives in order. Any thread; nothing blocks, and nothing calls the node back before it returns.
+ * A node's view of a connected gateway, local or remote. Messages arrive in order. Thread-safe; no method blocks or calls back into the
+ * node.
  */
 public interface ConnectedGateway {
     /** Unique over the life of the gateway's process. */
     String gatewayId();
 
-    /** Whether what it is told now would not pile up. */
+    /** Whether the gateway can take more messages without queueing. */
     boolean isReady();
 
     /** Who leads a shard: for every shard at the start, then on each change. */
@@ -21,17 +21,17 @@ public interface ConnectedGateway {
 
     void ownedGroups(OwnedChange change);
 
-    /** Has the gateway execute a claim operation. */
+    /** Asks the gateway to execute a claim operation. */
     void claim(ClaimTask task);
 
-    /** The gateway watches topics for a shard from now on, or no longer. */
+    /** Starts, changes or ends the gateway's topic watch for a shard. */
     void topics(LeasedWatch watch);
 
-    /** Some topics that the gateway watches may have changed just now: it looks at once. */
+    /** Asks the gateway to refresh some watched topics immediately. */
     void look(TopicLook look);
 
     /**
-     * Groups that a shard's leader owns. The part that is first begins a snapshot, which replaces what was known once it is complete.
+     * The groups that a shard's leader owns. A snapshot may have several parts, and replaces the gateway's set once it is complete.
      *
      * @param snapshot whether it is part of a snapshot, else a change
      */

@@ -14,7 +14,7 @@ import java.util.concurrent.ScheduledExecutorService;
 import org.slf4j.Logger;
 import org.slf4j.LoggerFactory;
 
-/** All gateways that are connected to this node: tells them of leadership and of owned groups, and works through them. */
+/** The gateways connected to this node. Sends them leaderships and owned groups, and delegates upstream work to them. */
 public final class ConnectedGateways implements ShardAnnouncements {
     private static final Logger LOG = LoggerFactory.getLogger(ConnectedGateways.class);
 
@@ -22,7 +22,7 @@ public final class ConnectedGateways implements ShardAnnouncements {
     private final Map<ConnectedGateway, List<String>> troubles = new ConcurrentHashMap<>();
     /** The latest time at which each shard's leader here recorded a connection. */
     private final Map<Integer, ShardTime> recorded = new ConcurrentHashMap<>();
-    /** Gateways that read too slowly for the times; they hear the latest ones when they have caught up. */
+    /** Slow gateways that missed logical times. They get the latest ones once they catch up. */
     private final Set<ConnectedGateway> behind = ConcurrentHashMap.newKeySet();
 
     private final LocalShards shards;
@@ -96,7 +96,7 @@ public final class ConnectedGateways implements ShardAnnouncements {
         owned.change(shard, Set.of(), Set.of(groupId), connected);
     }
 
-    /** What operators should know of the gateways that are connected now, each with its id. */
+    /** The problems reported by connected gateways, each with the gateway's id. */
     public List<String> troubles() {
         return connected.stream()
                 .flatMap(gateway -> troubles.getOrDefault(gateway, List.of()).stream()

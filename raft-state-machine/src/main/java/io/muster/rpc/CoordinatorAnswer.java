@@ -4,9 +4,9 @@ import io.muster.core.Response;
 import io.muster.runtime.GroupSummary;
 import java.util.List;
 
-/** What a node answers to a gateway. */
+/** A node's answer to a gateway. */
 public sealed interface CoordinatorAnswer {
-    /** Whether a heartbeat was decided; what a gateway does with that is short. */
+    /** Whether this answers a heartbeat, which is cheap for the gateway to process. */
     default boolean isToHeartbeat() {
         return this instanceof Decided decided
                 && (decided.response() instanceof Response.ConsumerHeartbeatAnswer

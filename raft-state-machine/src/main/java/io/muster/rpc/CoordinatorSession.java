@@ -14,8 +14,8 @@ import org.slf4j.Logger;
 import org.slf4j.LoggerFactory;
 
 /**
- * What one gateway asks of this node and reports to it, be it by way of gRPC or in the same process. Any thread; nothing blocks. From
- * its opening to its end the node tells the gateway of leadership and owned groups, and works through it.
+ * Handles one gateway's requests and reports, over gRPC or in process. While the session is open, the gateway receives leaderships,
+ * owned groups and upstream work. Thread-safe and non-blocking.
  */
 public final class CoordinatorSession implements AutoCloseable {
     /** How many requests of one gateway may be unanswered. */
@@ -35,14 +35,14 @@ public final class CoordinatorSession implements AutoCloseable {
         this.router = new ShardRouter(shards.count());
     }
 
-    /** Opens the session of a gateway, which hears of what is known before this returns. */
+    /** Opens a session, and sends the gateway the current state before returning. */
     static CoordinatorSession open(ConnectedGateway gateway, ConnectedGateways gateways, LocalShards shards) {
         CoordinatorSession session = new CoordinatorSession(gateway, gateways, shards);
         gateways.add(gateway);
         return session;
     }
 
-    /** Has a command decided; the answer comes once, on any thread, maybe before this returns. */
+    /** Submits a command. The answer comes once, on any thread, possibly before this returns. */
     public void submit(Command command, Consumer<CoordinatorAnswer> answer) {
         ShardLeadership leadership = shards.leadership(router.shardOf(command.groupId()));
         if (!leadership.here()) {
@@ -87,7 +87,7 @@ public final class CoordinatorSession implements AutoCloseable {
         gateways.claims().reported(gateway, operationId, outcome);
     }
 
-    /** What the gateway found out about topics under a lease. */
+    /** Receives the gateway's topic report under a lease. */
     public void topicsReported(int shard, long lease, TopicReport report) {
         gateways.topics().reported(gateway, shard, lease, report);
     }
@@ -97,7 +97,7 @@ public final class CoordinatorSession implements AutoCloseable {
         gateways.topics().touched(names, deleted);
     }
 
-    /** What operators should know of the gateway, instead of what it said before. */
+    /** Replaces the gateway's list of problems for operators. */
     public void troubles(List<String> lines) {
         gateways.troubles(gateway, lines);
     }
@@ -107,7 +107,7 @@ public final class CoordinatorSession implements AutoCloseable {
         gateways.readyAgain(gateway);
     }
 
-    /** Ends the session; what the gateway was to do is given to others. */
+    /** Ends the session and reassigns the gateway's work. */
     @Override
     public void close() {
         gateways.remove(gateway);

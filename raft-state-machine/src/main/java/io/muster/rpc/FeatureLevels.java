@@ -5,7 +5,7 @@ import io.muster.rpc.proto.AdminWire;
 import java.util.List;
 import java.util.Optional;
 
-/** What the nodes of a cluster can agree to write. */
+/** Finds the feature level that all nodes support. */
 final class FeatureLevels {
     private FeatureLevels() {}
 
@@ -32,7 +32,7 @@ final class FeatureLevels {
         return Optional.empty();
     }
 
-    /** Nodes of the first version do not say. */
+    /** Nodes of the first version report no level. */
     private static int supported(AdminWire.NodeState node) {
         return Math.max(FeatureLevel.FIRST, node.getSupportedFeatureLevel());
     }

@@ -22,20 +22,19 @@ import org.slf4j.Logger;
 import org.slf4j.LoggerFactory;
 
 /**
- * The node's end of the stream to one gateway: decodes what comes for its {@link CoordinatorSession}, and encodes what goes; the
- * replies to all that was decided meanwhile go in one frame. Reads on only while the gateway keeps up with reading and has not too
- * many requests unanswered, so neither side's memory grows with the other's slowness.
+ * The node's end of a gateway's stream. Decodes requests for its {@link CoordinatorSession}, and batches replies into frames. Reading
+ * pauses while the gateway is slow or has too many requests in flight, which bounds memory on both sides.
  */
 final class GatewayStream implements StreamObserver<Wire.GatewayFrame>, ConnectedGateway {
-    /** Room for reports, so that they never stand behind requests that wait for them. */
+    /** Extra capacity for reports, so they never queue behind requests that wait for them. */
     private static final int REPORTS_AHEAD = 256;
 
     private static final int MOST_UNANSWERED = CoordinatorSession.MAX_IN_FLIGHT + REPORTS_AHEAD;
 
-    /** A frame of replies is sent once it has as many bytes. */
+    /** A frame of replies is sent once it reaches this size. */
     private static final int FULL_FRAME_BYTES = 256 * 1024;
 
-    /** What a frame holds beside the last reply. */
+    /** The largest reply, leaving room for the others in its frame. */
     private static final int MOST_REPLY_BYTES = Limits.DEFAULT.answerBytes() - 2 * FULL_FRAME_BYTES;
 
     private static final Logger LOG = LoggerFactory.getLogger(GatewayStream.class);
@@ -112,7 +111,7 @@ final class GatewayStream implements StreamObserver<Wire.GatewayFrame>, Connecte
         send(Wire.NodeFrame.newBuilder().setTopicLook(NodeFrames.encode(look)).build());
     }
 
-    /** What was decided before is replied to before. */
+    /** Sends pending replies first, to keep the order. */
     private synchronized void send(Wire.NodeFrame frame) {
         writeReplies();
         write(frame);
@@ -274,7 +273,7 @@ final class GatewayStream implements StreamObserver<Wire.GatewayFrame>, Connecte
         }
     }
 
-    /** A frame that is too large would end the stream, and with it what all other clients wait for. */
+    /** An oversized frame would end the stream and fail the requests of all other clients. */
     private static Wire.Reply encode(Answered answered) {
         Wire.Reply reply = encode(answered.answer())
                 .setCorrelationId(answered.correlationId())

@@ -8,7 +8,7 @@ import java.util.concurrent.CompletableFuture;
 import java.util.function.Function;
 import java.util.function.ToIntFunction;
 
-/** Has requests of operators answered by the node that leads their shard: this one, or another that is asked. */
+/** Routes an operator's request to the leader of its shard, which may be this node. */
 final class LeaderCalls {
     private static final long TIMEOUT_MILLIS = 15_000;
 
@@ -26,7 +26,7 @@ final class LeaderCalls {
     }
 
     /**
-     * What answers a method at the leader of the request's shard.
+     * Builds a handler that runs at the leader of the request's shard.
      *
      * @param here answers where this node leads
      */

@@ -1,8 +1,8 @@
 package io.muster.rpc;
 
-/** The node of this process, for the gateway of this process: what gRPC carries for all others is called directly. */
+/** Lets a gateway call the node in its own process directly, without gRPC. */
 public record LocalCoordinator(ConnectedGateways gateways, LocalShards shards, NodeIdentity node) {
-    /** Connects the gateway, which hears of what is known before this returns. */
+    /** Connects the gateway, and sends it the current state before returning. */
     public CoordinatorSession connect(ConnectedGateway gateway) {
         return CoordinatorSession.open(gateway, gateways, shards);
     }

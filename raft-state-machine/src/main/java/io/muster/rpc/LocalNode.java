@@ -3,7 +3,7 @@ package io.muster.rpc;
 import java.io.IOException;
 import java.util.List;
 
-/** What operators ask of this node itself. Any thread; every method may take seconds. */
+/** Admin operations on this node. Thread-safe; every method may take seconds. */
 public interface LocalNode {
     /** The shards as this node sees them, in order. */
     List<ShardState> shardStates();

@@ -8,7 +8,7 @@ import io.muster.runtime.TopicReport;
 import java.util.List;
 import java.util.concurrent.CompletableFuture;
 
-/** The shards as they stand on this node: what the services need of it. Any thread; nothing blocks. */
+/** The services' view of this node's shards. Thread-safe and non-blocking. */
 public interface LocalShards {
     /** Number of shards of the cluster, 1 or more. */
     int count();
@@ -25,10 +25,10 @@ public interface LocalShards {
     /** Raises a shard that this node leads to a feature level; completes with the answer. */
     CompletableFuture<Response> raiseFeatureLevel(int shard, int level);
 
-    /** By what this node tells the shard's claims upstream from those of another cluster of the same name. */
+    /** The marks that distinguish this shard's claims from those of another cluster with the same name. */
     ClaimMarks claimMarks(int shard);
 
-    /** What a gateway found out about topics that the shard watches. */
+    /** Receives a gateway's report on the topics that the shard watches. */
     void topicsReported(int shard, TopicReport report);
 
     /** A gateway saw topics being created. */

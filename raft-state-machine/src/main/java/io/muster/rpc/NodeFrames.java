@@ -9,7 +9,7 @@ import io.muster.wire.ClaimCodec;
 import java.util.Set;
 import java.util.TreeSet;
 
-/** Translates what a node tells a gateway. */
+/** Translates the messages from a node to a gateway. */
 public final class NodeFrames {
     private NodeFrames() {}
 

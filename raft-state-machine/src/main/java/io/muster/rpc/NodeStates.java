@@ -12,7 +12,7 @@ import java.util.concurrent.Executor;
 import java.util.concurrent.ExecutorService;
 import java.util.concurrent.Executors;
 
-/** How the nodes are: this one by itself, the others by asking them. */
+/** Collects the status of this node and its peers. */
 final class NodeStates implements AutoCloseable {
     private static final long STATUS_TIMEOUT_MILLIS = 3_000;
     private static final long DIGEST_TIMEOUT_MILLIS = 600_000;
@@ -23,7 +23,7 @@ final class NodeStates implements AutoCloseable {
     private final ConnectedGateways gateways;
     private final Executor threads;
 
-    /** Reads whole stores, one after the other, and holds up no other question. */
+    /** Computes store digests one at a time, without delaying other requests. */
     private final ExecutorService digesting = Executors.newSingleThreadExecutor(DaemonThreads.named("admin-digest"));
 
     NodeStates(NodeIdentity self, LocalNode node, AdminPeers peers, ConnectedGateways gateways, Executor threads) {
@@ -34,7 +34,7 @@ final class NodeStates implements AutoCloseable {
         this.threads = threads;
     }
 
-    /** Of all nodes, in the order of their ids; one that does not answer is marked so. */
+    /** The status of all nodes, ordered by id. A node that does not answer is marked as unreachable. */
     CompletableFuture<List<AdminWire.NodeState>> ofAll(boolean digests) {
         List<CompletableFuture<AdminWire.NodeState>> states =
                 peers.all().stream().map(peer -> ofPeer(peer, digests)).toList();
@@ -62,7 +62,7 @@ final class NodeStates implements AutoCloseable {
                         .build());
     }
 
-    /** Of this node. */
+    /** The status of this node. */
     CompletableFuture<AdminWire.NodeState> ofThis(boolean digests) {
         return digests
                 ? CompletableFuture.supplyAsync(this::stateWithDigests, digesting)

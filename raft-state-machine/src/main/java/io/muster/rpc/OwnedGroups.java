@@ -8,10 +8,7 @@ import java.util.Map;
 import java.util.Set;
 import java.util.TreeSet;
 
-/**
- * The ids of the groups of those shards that this node leads, as gateways watch them. A gateway that reads too slowly for the
- * changes gets the whole again when it has caught up.
- */
+/** Publishes the group ids of the shards that this node leads. A gateway that falls behind gets a full snapshot once it catches up. */
 final class OwnedGroups {
     private static final int IDS_PER_FRAME = 2_000;
 

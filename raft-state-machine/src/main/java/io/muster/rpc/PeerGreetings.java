@@ -48,7 +48,7 @@ public final class PeerGreetings {
         /** Nobody answered there, or nobody who knows the secret. */
         record Silent(String nodeId, String reason) implements Answer {}
 
-        /** It belongs to another cluster, is another node, or finds that of us. */
+        /** The peer is not the expected node of this cluster, or it rejects our identity. */
         record Stranger(String nodeId, String reason) implements Answer {}
     }
 

@@ -2,7 +2,7 @@ package io.muster.rpc;
 
 import io.grpc.Metadata;
 
-/** What proves the cluster's secret on a call: the caller's token and nonce, and the listener's answer to the nonce. */
+/** The headers that prove the cluster's secret: the caller's token and nonce, and the server's answer to the nonce. */
 final class RpcHeaders {
     static final Metadata.Key<String> TOKEN = key("muster-token");
     static final Metadata.Key<String> NONCE = key("muster-nonce");

@@ -42,7 +42,7 @@ public final class RpcLoop implements Executor, AutoCloseable {
                 .channelType(NioServerSocketChannel.class);
     }
 
-    /** Runs a task after what the thread has to do already; nothing happens once it is closed. */
+    /** Queues a task. Does nothing once the loop is closed. */
     @Override
     public void execute(Runnable task) {
         try {

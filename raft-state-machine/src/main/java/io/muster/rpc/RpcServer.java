@@ -68,7 +68,7 @@ public final class RpcServer implements AutoCloseable {
         }
     }
 
-    /** Serves this too from now on; until {@link #setServing}, callers of what is missing are told that the node is starting. */
+    /** Adds a service. Until {@link #setServing}, calls to missing services are told that the node is starting. */
     public void add(BindableService service) {
         more.add(service);
     }
@@ -110,7 +110,7 @@ public final class RpcServer implements AutoCloseable {
         loop.close();
     }
 
-    /** What comes on the gateways' streams is taken on the thread that read it: nothing blocks there. */
+    /** Gateway streams never block, so they are handled on the thread that reads them. */
     private static final class StreamsOnTheLoop implements ServerCallExecutorSupplier {
         @Override
         public <Q, A> @Nullable Executor getExecutor(ServerCall<Q, A> call, Metadata metadata) {

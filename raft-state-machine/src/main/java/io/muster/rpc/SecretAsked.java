@@ -12,7 +12,7 @@ import org.jspecify.annotations.Nullable;
 import org.slf4j.Logger;
 import org.slf4j.LoggerFactory;
 
-/** Lets in only who proves the cluster's secret, tells all others nothing, and proves it in its turn. Health is everybody's. */
+/** Admits only callers that prove the cluster's secret, and proves it back to them. Health checks need no secret. */
 final class SecretAsked implements ServerInterceptor {
     private static final Logger LOG = LoggerFactory.getLogger(SecretAsked.class);
     private static final String HEALTH = "grpc.health.v1.Health";

@@ -13,7 +13,7 @@ import io.muster.runtime.ClusterSecret;
 import java.util.UUID;
 import org.jspecify.annotations.Nullable;
 
-/** Proves the cluster's secret to a node on each call, and believes nothing of a node that does not prove it in its turn. */
+/** Proves the cluster's secret on each call, and rejects answers from a node that does not prove it back. */
 public final class SecretProved implements ClientInterceptor {
     private static final String IMPOSTOR = "the node does not prove that it knows the cluster's secret";
 

@@ -7,8 +7,8 @@ import java.util.concurrent.atomic.AtomicBoolean;
 import org.jspecify.annotations.Nullable;
 
 /**
- * What many threads have for one stream. The stream's thread sends it as soon as it gets to it, and all that has come meanwhile at
- * once: the busier the stream, the fewer its frames.
+ * Collects items from many threads for one stream. The stream's thread sends everything queued at once, so a busier stream gets larger
+ * batches.
  */
 public final class SendQueue<T> {
     private final Queue<T> items = new ConcurrentLinkedQueue<>();
@@ -22,7 +22,7 @@ public final class SendQueue<T> {
         this.sendAll = sendAll;
     }
 
-    /** Has an item sent soon. Any thread; an item that one thread adds before another is sent before it. */
+    /** Queues an item. Thread-safe; items from one thread keep their order. */
     public void add(T item) {
         items.add(item);
         if (!scheduled.get() && scheduled.compareAndSet(false, true)) {

@@ -17,7 +17,7 @@ public record ShardLeadership(int shard, long term, String leaderId, boolean her
         this(shard, term, leaderId, here, 0);
     }
 
-    /** What a leader knows to be past: all that earlier terms recorded, and this one up to now. Other nodes know of no time. */
+    /** The leader's logical time, which covers everything recorded so far. Other nodes have none. */
     public Optional<ShardTime> time() {
         return here ? Optional.of(new ShardTime(shard, term, recordedAt)) : Optional.empty();
     }

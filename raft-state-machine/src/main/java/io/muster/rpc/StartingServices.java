@@ -15,7 +15,7 @@ import java.io.InputStream;
 import java.io.UncheckedIOException;
 import org.jspecify.annotations.Nullable;
 
-/** Services that come while the server listens already: until all are there, callers of what is missing are told to try again. */
+/** Holds services that are added while the server is listening. Until all are added, calls to missing ones are told to retry. */
 final class StartingServices extends HandlerRegistry {
     private static final String STARTING = "the node is starting";
 

@@ -11,7 +11,7 @@ import java.util.Set;
 import java.util.TreeSet;
 import org.jspecify.annotations.Nullable;
 
-/** Which gateway watches the topics of which shard. A report counts only under the shard's lease of the moment. */
+/** Tracks which gateway watches each shard's topics. Only reports under the current lease count. */
 final class TopicLeases {
     private final List<ConnectedGateway> gateways;
     private final LocalShards shards;
@@ -23,10 +23,10 @@ final class TopicLeases {
         this.shards = shards;
     }
 
-    /** What a shard needs, and who has the lease: nobody while no gateway is connected. */
+    /** A shard's topics and the lease holder, if any gateway is connected. */
     private static final class Lease {
         private TreeSet<String> names = new TreeSet<>();
-        /** Names that the holder was sent last and that were not wanted at some time since. */
+        /** Names last sent to the holder that have been dropped at some point since. */
         private final TreeSet<String> dropped = new TreeSet<>();
 
         private TreeSet<String> sentNames = new TreeSet<>();
@@ -52,7 +52,7 @@ final class TopicLeases {
         }
     }
 
-    /** Gives leases that nobody holds to somebody. */
+    /** Assigns the leases that have no holder. */
     synchronized void leaseAll() {
         leases.forEach(this::send);
     }
@@ -73,7 +73,7 @@ final class TopicLeases {
         });
     }
 
-    /** A gateway saw topics change: each shard that needs one of them has its holder look at once. */
+    /** Asks the lease holders of all interested shards to refresh topics that a gateway saw change. */
     synchronized void touched(Set<String> touched, Set<String> deletedOnes) {
         if (!deletedOnes.containsAll(touched)) {
             shards.topicsCreated();
@@ -112,7 +112,7 @@ final class TopicLeases {
         }
         lease.sent = true;
         lease.holder.topics(new LeasedWatch(shard, lease.number, lease.version, lease.names, false));
-        // What was dropped and is wanted again is no news to the holder, but what it reported was forgotten here.
+        // The holder sees no change in a topic that was dropped and added again, but the shard forgot its report.
         lease.dropped.retainAll(lease.names);
         if (!lease.dropped.isEmpty()) {
             lease.holder.look(new TopicLook(shard, lease.number, lease.dropped, Set.of()));

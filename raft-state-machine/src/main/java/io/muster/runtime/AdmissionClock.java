@@ -39,7 +39,7 @@ final class AdmissionClock {
         return now;
     }
 
-    /** A decision was made. Its times are past from now on, even if nothing of it is ever applied. */
+    /** Notes a decision. Its times count as past, even if it is never applied. */
     void decided(List<GroupRecord> records) {
         records.forEach(record -> {
             if (record instanceof CommonRecord.CommitConnectionSet set) {
@@ -49,7 +49,7 @@ final class AdmissionClock {
         });
     }
 
-    /** Announces the latest time at which a connection was recorded, if it is news. */
+    /** Announces the latest time at which a connection was recorded, if it changed. */
     void publish() {
         if (!recorded.equals(announced)) {
             announced = recorded;

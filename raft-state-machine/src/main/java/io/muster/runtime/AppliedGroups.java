@@ -8,13 +8,13 @@ import java.util.function.Consumer;
 
 /** The groups of a shard as they are applied on this node. Any thread. */
 public interface AppliedGroups {
-    /** The records that are in force for a group, in an order in which they can be folded; none if nothing is known of it. */
+    /** The current records of a group, in replay order; empty for an unknown group. */
     StoredGroup load(String groupId);
 
     /** The shard's feature level, see {@link io.muster.core.FeatureLevel}. */
     int featureLevel();
 
-    /** What the cluster was founded with; empty before the shard's first entry. */
+    /** The cluster's identity; empty before the shard's first entry. */
     Optional<ClusterIdentity> identity();
 
     /** The marks of the shard's leaderships, oldest first; see {@link io.muster.core.ClaimMarks}. */

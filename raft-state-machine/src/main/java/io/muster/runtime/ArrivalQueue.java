@@ -11,9 +11,8 @@ import java.util.List;
 import java.util.Map;
 
 /**
- * The commands of one group that no decision has seen, and timers that fired, in the order in which they came. A timer so stands
- * behind every heartbeat that it has to yield to, and what comes later does not put it off. Commands that are too large together are
- * taken in parts. Confined to the shard's thread.
+ * A group's undecided commands and fired timers, in arrival order. A timer therefore yields to earlier heartbeats, and later commands
+ * cannot postpone it. Oversized batches are taken in parts. Confined to the shard's thread.
  */
 final class ArrivalQueue {
     private final Deque<PendingCommand> commands = new ArrayDeque<>();
@@ -47,7 +46,7 @@ final class ArrivalQueue {
         toSplit += isSplit() ? taken.size() : 0;
     }
 
-    /** Puts commands back that are too large together: from now on they are taken in parts, the first one half of them. */
+    /** Puts an oversized batch back, to be taken in parts, starting with half of it. */
     void split(List<PendingCommand> tooLarge) {
         boolean wasSplit = isSplit();
         putBack(tooLarge);
@@ -60,7 +59,7 @@ final class ArrivalQueue {
         return toSplit > 0;
     }
 
-    /** A timer that was armed anew, or cancelled, has not fired: what is decided on it later would be decided on the old one. */
+    /** Drops a fired timer that has since been re-armed or cancelled. */
     void withdraw(TimerKey timer) {
         PendingCommand withdrawn = fired.remove(timer);
         if (withdrawn != null) {
@@ -69,8 +68,8 @@ final class ArrivalQueue {
     }
 
     /**
-     * Takes the next part of commands that were too large together, and nothing that came after them. Each part may be twice as large
-     * as the one before, so that a timer is not decided later than about two decisions for each command before it, whatever comes meanwhile.
+     * Takes the next part of an oversized batch, without later arrivals. Each part may be twice as large as the last, so a timer waits
+     * at most about two decisions per command ahead of it.
      */
     List<PendingCommand> takePart() {
         int most = Math.min(mostInPart, toSplit);

@@ -4,11 +4,11 @@ import java.util.List;
 import java.util.Optional;
 
 /**
- * What a cluster was founded with. None of it can be changed later by editing a configuration.
+ * The identity that a cluster gets when it is created. Editing the configuration does not change it.
  *
  * @param clusterName the configured name
- * @param incarnation random, made at the founding: tells this cluster from every other one of the same name. That of shard 0 is the
- *     cluster's. Empty in what a configuration says
+ * @param incarnation a random id that distinguishes clusters with the same name; shard 0's is the cluster's. Empty in a configured
+ *     identity
  * @param shards number of shards, 1 or more
  * @param nodeIds the ids of all nodes, sorted
  */
@@ -23,8 +23,8 @@ public record ClusterIdentity(String clusterName, String incarnation, int shards
     }
 
     /**
-     * In what another identity differs from this one, as the end of a sentence that begins with what is at variance; empty if in
-     * nothing. Incarnations are compared where both are known.
+     * Describes how another identity differs, as the end of a sentence; empty if it does not. Incarnations are compared only if both
+     * are known.
      */
     public Optional<String> differenceTo(ClusterIdentity other) {
         if (!clusterName.equals(other.clusterName)) {

@@ -10,10 +10,7 @@ import javax.crypto.Mac;
 import javax.crypto.spec.SecretKeySpec;
 import org.jspecify.annotations.Nullable;
 
-/**
- * What the nodes, gateways and operators of a cluster share and nobody else knows. It never leaves the process: what travels are
- * tokens made from it.
- */
+/** The secret shared by a cluster's nodes, gateways and operators. Only tokens derived from it leave the process. */
 public final class ClusterSecret {
     /** Fewer characters could be guessed. */
     public static final int LEAST_CHARACTERS = 16;
@@ -30,7 +27,7 @@ public final class ClusterSecret {
         this.key = new SecretKeySpec(secret.getBytes(UTF_8), ALGORITHM);
     }
 
-    /** Which port a token opens: none opens another. */
+    /** The port for which a token is valid. */
     public enum Port {
         RAFT,
         RPC
@@ -41,7 +38,7 @@ public final class ClusterSecret {
         return sign("token of port " + port);
     }
 
-    /** Whether a token proves the secret. Takes the same time whatever is wrong with it. */
+    /** Checks a token in constant time. */
     public boolean accepts(Port port, @Nullable String token) {
         return matches(token(port), token);
     }
@@ -70,7 +67,7 @@ public final class ClusterSecret {
         }
     }
 
-    /** Nothing of the secret, wherever it is printed. */
+    /** Never reveals the secret. */
     @Override
     public String toString() {
         return "ClusterSecret";

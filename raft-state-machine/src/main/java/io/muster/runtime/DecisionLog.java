@@ -6,7 +6,7 @@ import io.muster.core.HistoryEntry;
 import org.slf4j.Logger;
 import org.slf4j.LoggerFactory;
 
-/** Writes one structured line for each change of a group's epoch, and at debug level for every other change. */
+/** Logs one structured line for each history entry, and a debug line for any other change. */
 final class DecisionLog {
     private static final Logger LOG = LoggerFactory.getLogger(DecisionLog.class);
 

@@ -10,7 +10,7 @@ import java.util.Optional;
 import org.slf4j.Logger;
 import org.slf4j.LoggerFactory;
 
-/** What becomes of a group and its commands once a decision is applied, did not fit, or failed. Confined to the shard's thread. */
+/** Updates a group and answers its commands once a decision is applied, is too large, or fails. Confined to the shard's thread. */
 final class DecisionOutcomes implements Proposals.Steps {
     private static final String FAILED = "The coordinator failed to decide on the request; its log says why.";
     private static final Logger LOG = LoggerFactory.getLogger(DecisionOutcomes.class);
@@ -55,21 +55,18 @@ final class DecisionOutcomes implements Proposals.Steps {
         }
     }
 
-    /** Arms and cancels what a decision that counts says; what fired before is void then. */
+    /** Applies a decision's timer changes, and drops earlier firings of those timers. */
     void applyTimers(GroupMailbox mailbox, Decision decision) {
         parts.timers().apply(mailbox.groupId(), decision.timers());
         decision.timers().forEach(change -> mailbox.withdraw(change.key()));
     }
 
-    /** Answers what was decided, and starts what it asks for outside. Any thread. */
+    /** Sends a decision's replies and starts its effects. Any thread. */
     void release(long term, PendingReplies replies) {
         replies.release(effect -> effects.start(term, effect));
     }
 
-    /**
-     * What was decided for several commands together and does not fit into the log is decided in parts. One command that needs
-     * that much by itself is refused, and the group stays as it was.
-     */
+    /** Splits a batch of commands whose decision is too large for the log. A single such command is refused, and the group is unchanged. */
     @Override
     public void tooLarge(Proposals.Proposed proposed, TooLarge outcome) {
         GroupMailbox mailbox = proposed.mailbox();
@@ -78,7 +75,7 @@ final class DecisionOutcomes implements Proposals.Steps {
             mailbox.split(open);
             return;
         }
-        // If none is open, what waits brought the change about, and would again at once.
+        // If none is open, the waiting commands caused the change and would cause it again.
         List<PendingCommand> refused = open.isEmpty() ? mailbox.takeWaiting() : open;
         LOG.atWarn()
                 .addKeyValue("groupId", mailbox.groupId())
@@ -99,7 +96,7 @@ final class DecisionOutcomes implements Proposals.Steps {
                 + outcome.limitBytes() + ".";
     }
 
-    /** Something that the leader itself brought up cannot be stored. */
+    /** Handles an internal command whose decision is too large to store. */
     private void dropped(GroupMailbox mailbox, InternalCommand command) {
         if (command instanceof TargetComputed computed && computed.target().isPresent()) {
             LOG.atError()
@@ -121,7 +118,7 @@ final class DecisionOutcomes implements Proposals.Steps {
         parts.timers().cancelAll(mailbox.groupId());
     }
 
-    /** What these decisions asked of upstream was never done, though the memory says so. */
+    /** Reloads the groups, because their leader memory records effects that never started. */
     void unconfirmed(long term, List<PendingReplies> quiet) {
         if (!rounds.isIn(term)) {
             return;
@@ -138,7 +135,7 @@ final class DecisionOutcomes implements Proposals.Steps {
         }
     }
 
-    /** A defect, or a store that cannot be read. */
+    /** Handles a defect or an unreadable store. */
     @Override
     public void failed(GroupMailbox mailbox, List<PendingCommand> commands, RuntimeException cause) {
         parts.counters().failed();
@@ -155,8 +152,8 @@ final class DecisionOutcomes implements Proposals.Steps {
     }
 
     /**
-     * Refuses all that the group has in memory to do: decided again at once, it would come to the same. The group is loaded again for
-     * what comes next, and visited in a while even if nothing comes, since its timers are lost.
+     * Refuses all pending commands, because an immediate retry would fail too. The next command reloads the group. A visit is also
+     * scheduled, because the group's timers are lost.
      */
     private void giveUp(GroupMailbox mailbox) {
         poison(mailbox);

@@ -8,8 +8,8 @@ import java.util.List;
 import java.util.concurrent.CompletableFuture;
 
 /**
- * Rounds over the groups that have something to be decided: in each, one entry for all that changed, and one confirmation of the
- * leadership for all that did not and whose answers are read. Confined to the shard's thread.
+ * Decides on groups in rounds. Each round proposes one entry for all changes, and confirms the leadership once for all other replies
+ * that are awaited. Confined to the shard's thread.
  */
 final class DecisionRounds {
     private final ShardParts parts;
@@ -30,7 +30,7 @@ final class DecisionRounds {
     /**
      * Decides on all that the touched mailboxes hold.
      *
-     * @param term that is served
+     * @param term the current Raft term
      */
     void run(long term) {
         Round round = new Round(term, new ArrayList<>(), new ArrayList<>());
@@ -66,7 +66,7 @@ final class DecisionRounds {
         }
     }
 
-    /** The round takes the decision last: what it has taken is proposed or confirmed, even if something fails afterwards. */
+    /** Adds the decision to the round last, because the round proposes or confirms it even if a later step fails. */
     private void follow(GroupMailbox mailbox, PendingReplies replies, Round round) {
         Decision decision = replies.decision();
         boolean changes = !decision.records().isEmpty();
@@ -93,12 +93,12 @@ final class DecisionRounds {
         }
     }
 
-    /** Whether commands that wait for the claim, or for commits in flight, may find it otherwise now. */
+    /** Whether the claim or the commits in flight changed, so that waiting commands may proceed. */
     private static boolean movesClaim(LeaderMemory before, LeaderMemory after) {
         return !after.claim().equals(before.claim()) || !after.commits().equals(before.commits());
     }
 
-    /** After a decision: its topics are watched, its waiting commands keep an eye on the clock, an absent group is dropped. */
+    /** Updates the group's topic interest and the deadline of its waiting commands, and drops the mailbox of an absent group. */
     private void settle(GroupMailbox mailbox) {
         parts.topics().noteInterest(mailbox);
         parts.timers().followPatience(mailbox);

@@ -10,7 +10,7 @@ import io.muster.core.GroupEngine;
 import io.muster.core.InternalCommand;
 import java.util.List;
 
-/** Decides on a group's commands, on the state that was loaded and in the context of the moment. Confined to the shard's thread. */
+/** Loads a group, builds the decision context and calls the engine. Confined to the shard's thread. */
 final class GroupDecider {
     private final ShardParts parts;
     private final GroupEngine engine;
@@ -24,7 +24,7 @@ final class GroupDecider {
         this.changes = changes;
     }
 
-    /** Loads the group if it is not in memory; one that is there to be seen to gets {@link InternalCommand.Loaded} first. */
+    /** Loads the group if it is not in memory. An existing or claimed group gets {@link InternalCommand.Loaded} first. */
     void load(GroupMailbox mailbox) {
         if (mailbox.isLoaded()) {
             return;
@@ -58,7 +58,7 @@ final class GroupDecider {
         return decision;
     }
 
-    /** Nothing is written that a node of the agreed level could not read. */
+    /** Rejects records above the agreed feature level. */
     private static void requireAgreed(Decision decision, int featureLevel) {
         decision.records().forEach(record -> {
             if (FeatureLevel.of(record) > featureLevel) {

@@ -27,7 +27,7 @@ final class GroupMailbox {
     private SortedSet<String> groupTopics = Collections.emptySortedSet();
     private Token token = Token.NONE;
     private LeaderMemory memory = LeaderMemory.UNKNOWN;
-    /** Whether the last decision was a part's, without what waited then. */
+    /** Whether the last decision covered part of a split batch, without the waiting commands. */
     private boolean waitingLeftOut;
 
     private boolean inFlight;
@@ -49,10 +49,10 @@ final class GroupMailbox {
     }
 
     /**
-     * The group as its log has it.
+     * Installs the group as it was read from the store.
      *
      * @param leadsSinceMillis when this leadership began, by the leader's monotonic clock
-     * @param nowMillis the same clock now: what was remembered since it was forgotten is lost
+     * @param nowMillis the current monotonic time; if the group was dropped from memory, its connections are known only from now on
      */
     void load(Group loaded, Token loadedToken, long leadsSinceMillis, long nowMillis) {
         group = loaded;
@@ -107,12 +107,12 @@ final class GroupMailbox {
         inFlight = next;
     }
 
-    /** A decision could be made. */
+    /** Resets the failure count. */
     void decided() {
         failures = 0;
     }
 
-    /** No decision could be made; returns whether a visit has to be arranged, which none is yet. */
+    /** Counts a failed decision; returns true if no visit is scheduled yet. */
     boolean failed() {
         failures++;
         boolean arrange = !toBeVisited;
@@ -120,17 +120,17 @@ final class GroupMailbox {
         return arrange;
     }
 
-    /** Decisions in a row that could not be made. */
+    /** The number of consecutive failed decisions. */
     int failures() {
         return failures;
     }
 
-    /** A visit that was arranged takes place. */
+    /** Notes that the scheduled visit has started. */
     void visited() {
         toBeVisited = false;
     }
 
-    /** What an earlier decision asked for was not done, though the memory says so. */
+    /** Notes that the leader memory records an effect that never started. */
     void doubt() {
         doubted = true;
     }
@@ -149,19 +149,19 @@ final class GroupMailbox {
     }
 
     /**
-     * Puts commands back that are too large together, to be decided in parts. What waits is left out until all of them are decided:
-     * a part that waits would otherwise be joined with the rest, and be too large again, without end.
+     * Puts an oversized batch back, to be decided in parts. Waiting commands are excluded until it is done; otherwise a waiting part
+     * would rejoin the rest and be too large again, forever.
      */
     void split(List<PendingCommand> tooLarge) {
         arrived.split(tooLarge);
     }
 
-    /** Has a timer that fired and was armed anew, or cancelled, not be decided on. */
+    /** Drops a fired timer that has since been re-armed or cancelled. */
     void withdraw(TimerKey timer) {
         arrived.withdraw(timer);
     }
 
-    /** Whether a decision is due even if nothing else comes: on commands that none has seen, or on those that the last one left out. */
+    /** Whether there are new commands, or waiting ones that the last decision left out. */
     boolean hasMore() {
         return !arrived.isEmpty() || waitingLeftOut;
     }
@@ -178,7 +178,7 @@ final class GroupMailbox {
         return taken;
     }
 
-    /** As {@link #takeAll}, but only a part if commands that were too large together are to be decided first. */
+    /** Like {@link #takeAll}, but takes only the next part of a split batch. */
     List<PendingCommand> take() {
         if (!arrived.isSplit()) {
             return takeAll();
@@ -202,7 +202,7 @@ final class GroupMailbox {
         topicsNeeded = needed;
     }
 
-    /** When the first of the waiting commands loses its patience, monotonic milliseconds. */
+    /** The earliest deadline of the waiting commands, in monotonic milliseconds. */
     long firstPatienceEnd() {
         return waiting.stream()
                 .mapToLong(PendingCommand::patienceEndsMillis)

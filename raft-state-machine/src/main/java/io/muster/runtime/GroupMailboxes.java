@@ -25,7 +25,7 @@ final class GroupMailboxes {
         return Optional.ofNullable(byGroup.get(groupId));
     }
 
-    /** Whether the mailbox is its group's still, and not of an earlier leadership. */
+    /** Whether this is still the group's mailbox, rather than one from an earlier leadership. */
     boolean holds(GroupMailbox mailbox) {
         return byGroup.get(mailbox.groupId()) == mailbox;
     }
@@ -38,7 +38,7 @@ final class GroupMailboxes {
         byGroup.remove(mailbox.groupId());
     }
 
-    /** Has the mailbox looked at in the next round of decisions. */
+    /** Includes the mailbox in the next round of decisions. */
     void touch(GroupMailbox mailbox) {
         touched.add(mailbox);
     }

@@ -12,7 +12,7 @@ import java.util.function.Consumer;
 import org.slf4j.Logger;
 import org.slf4j.LoggerFactory;
 
-/** Reads applied groups; whole scans run aside, since they must not hold up the heartbeats. */
+/** Reads applied groups. Full scans run in the background, so they do not delay heartbeats. */
 final class GroupReader {
     private static final Logger LOG = LoggerFactory.getLogger(GroupReader.class);
 
@@ -70,15 +70,15 @@ final class GroupReader {
      * What a sweep over groups that do not exist found.
      *
      * @param claimed those that a claim is recorded for
-     * @param outlived those whose history is over its time
+     * @param outlived those whose history has passed its retention
      */
     record Remnants(List<String> claimed, List<String> outlived) {}
 
     /**
      * Gives what is left of groups that do not exist to {@code then}, or calls {@code failed}, on some other thread.
      *
-     * @param outlivedAtMillis histories that end then or before are over their time, milliseconds since 1970
-     * @param most how many of these to look for at the most
+     * @param outlivedAtMillis histories that end at or before this time have expired; milliseconds since 1970
+     * @param most the maximum number of expired histories to return
      */
     void readRemnants(long outlivedAtMillis, int most, Consumer<Remnants> then, Runnable failed) {
         service.executeAside(() -> {

@@ -5,8 +5,8 @@ import java.util.List;
 import java.util.function.Predicate;
 
 /**
- * The timers of a shard's groups against the leader's own clock. When the machine or the process stood still, every timer gets its
- * full delay again: nobody could be heard meanwhile. Confined to the shard's thread.
+ * The timers of a shard's groups, on the leader's clock. After a pause of the machine or process, every timer restarts in full, because
+ * no heartbeat could arrive. Confined to the shard's thread.
  */
 final class GroupTimers {
     private final ShardTimers timers = new ShardTimers();
@@ -16,14 +16,14 @@ final class GroupTimers {
     private int standstillsSeen;
     private long wakeUpMillis = Long.MAX_VALUE;
 
-    /** @param look has the shard look at its timers; called on any thread */
+    /** @param look makes the shard check its timers; called on any thread */
     GroupTimers(Clock clock, TimerService service, Runnable look) {
         this.clock = clock;
         this.service = service;
         this.watch = new StandstillWatch(clock, service, look);
     }
 
-    /** The clock is watched from now on. */
+    /** Starts watching for pauses. */
     void begin() {
         standstillsSeen = watch.standstills();
         watch.start();
@@ -61,7 +61,7 @@ final class GroupTimers {
         }
     }
 
-    /** Keeps an eye on the patience of the group's waiting commands. */
+    /** Arms a timer for the earliest deadline of the group's waiting commands. */
     void followPatience(GroupMailbox mailbox) {
         TimerId patience = TimerId.patience(mailbox.groupId());
         timers.cancel(patience);
@@ -75,7 +75,7 @@ final class GroupTimers {
         timers.cancelAll(groupId);
     }
 
-    /** Has {@code look} run when the next timer is due. */
+    /** Schedules {@code look} for when the next timer is due. */
     void scheduleLook(Runnable look) {
         long now = clock.monotonicMillis();
         long soonest = watch.isDoubtful(now) ? now + StandstillWatch.TICK_MILLIS : now + 1;

@@ -1,6 +1,6 @@
 package io.muster.runtime;
 
-/** Makes ids that nobody else has; from a seed in the simulation. */
+/** Generates unique ids; seeded in the simulation. */
 @FunctionalInterface
 public interface IdSource {
     /** 22 URL-safe characters. */

@@ -9,9 +9,8 @@ import java.util.function.Consumer;
 import java.util.function.UnaryOperator;
 
 /**
- * The rounds that a leader makes over its shard, so that what nobody asks for is seen to as well: groups whose clients died,
- * claims without a group, histories that are older than they are kept. Each leadership begins anew. Confined to the shard's
- * thread.
+ * Background passes over a shard that handle what no request would: groups whose clients died, claims without a group, and expired
+ * histories. They restart with each leadership. Confined to the shard's thread.
  */
 final class LeaderRounds {
     static final long RETRY_MILLIS = 1_000;
@@ -21,10 +20,10 @@ final class LeaderRounds {
     private static final int FORGOTTEN_AT_ONCE = 500;
 
     /**
-     * What the leader does where its rounds take it.
+     * The leader's callbacks for these passes.
      *
      * @param begin takes the groups that the store holds at the start; returns those to visit
-     * @param visit sees to a group, be it in memory or not
+     * @param visit processes a group, loading it if necessary
      * @param deliver hands a command to its group
      */
     record Visits(UnaryOperator<SortedSet<String>> begin, Consumer<String> visit, Consumer<InternalCommand> deliver) {}
@@ -60,12 +59,12 @@ final class LeaderRounds {
         return ofTerm != 0 && term == ofTerm;
     }
 
-    /** Visits a group again after a while. Not at once: while the leadership cannot be confirmed it would go round and round. */
+    /** Visits a group after a delay, to avoid a busy loop while the leadership cannot be confirmed. */
     void visitLater(String groupId) {
         later(RETRY_MILLIS, () -> visits.visit().accept(groupId));
     }
 
-    /** Visits a group again on which no decision could be made, the later the more often that was so in a row. */
+    /** Retries a group whose decision failed, with back-off. */
     void visitAgain(String groupId, int failures) {
         long delay = RETRY_MILLIS << Math.min(failures - 1, MOST_DOUBLINGS);
         later(delay, () -> visits.visit().accept(groupId));
@@ -91,7 +90,7 @@ final class LeaderRounds {
         }
     }
 
-    /** Looks through what is left of groups that are gone. */
+    /** Scans the remnants of deleted groups. */
     private void sweep(long ofTerm) {
         long outlived = ports.clock().wallMillis() - config.retention().historyMillis();
         reader.readRemnants(

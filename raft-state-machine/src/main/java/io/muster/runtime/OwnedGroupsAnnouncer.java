@@ -7,8 +7,8 @@ import java.util.SortedSet;
 import java.util.TreeSet;
 
 /**
- * Tells which groups the shard owns: all of them once the store was read, then each that comes and goes. Those that come or go
- * while the store is read are put right. Confined to the shard's thread.
+ * Announces the shard's groups: all of them after the store is scanned, then each creation and deletion. Changes during the scan are
+ * merged in. Confined to the shard's thread.
  */
 final class OwnedGroupsAnnouncer {
     private final int shard;
@@ -24,7 +24,7 @@ final class OwnedGroupsAnnouncer {
         goneMeanwhile.clear();
     }
 
-    /** Announces all groups: those that were read and those in memory, but for those that went meanwhile; returns them. */
+    /** Announces and returns the scanned and in-memory groups, except those deleted since. */
     SortedSet<String> start(long term, SortedSet<String> read, Collection<GroupMailbox> inMemory) {
         SortedSet<String> owned = new TreeSet<>(read);
         owned.removeAll(goneMeanwhile);

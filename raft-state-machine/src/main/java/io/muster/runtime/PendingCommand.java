@@ -25,7 +25,7 @@ record PendingCommand(
         return new Arrival(command, arrivedAtMillis, freshId, monotonicMillis < patienceEndsMillis);
     }
 
-    /** Whether who sent it goes by the answer: what Muster tells a group itself is not heard of again. */
+    /** Whether the sender uses the answer. Answers to internal commands are ignored. */
     boolean isAnswerRead() {
         return !(command instanceof InternalCommand || command instanceof CommitCommand.Settled);
     }

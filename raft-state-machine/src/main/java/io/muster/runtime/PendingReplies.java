@@ -16,18 +16,18 @@ import java.util.function.Consumer;
 record PendingReplies(Decision decision, List<PendingCommand> commands) {
     private static final String OUTCOME_UNKNOWN = "The leadership changed while the request was under way.";
 
-    /** Answers all that was not left to wait, and starts what the decision asks for outside of it. */
+    /** Sends the replies and starts the effects. */
     void release(Consumer<Effect> start) {
         decision.replies().forEach(reply -> commands.get(reply.arrival()).answer(reply.response()));
         decision.effects().forEach(start);
     }
 
-    /** Whether the decision counts is not known: who asked has to ask again. */
+    /** Tells the senders to retry, because the decision's outcome is unknown. */
     void refuse() {
         open().forEach(command -> command.refuse(GroupError.NOT_COORDINATOR, OUTCOME_UNKNOWN));
     }
 
-    /** The commands that the decision did not leave to wait: nothing of it was applied, so they are as good as new. */
+    /** The commands that the decision did not defer. They can be decided again if it was not applied. */
     List<PendingCommand> open() {
         Set<Integer> waiting = new HashSet<>(decision.waiting());
         List<PendingCommand> open = new ArrayList<>();
@@ -39,7 +39,7 @@ record PendingReplies(Decision decision, List<PendingCommand> commands) {
         return open;
     }
 
-    /** Whether nothing outside comes of it: nobody reads an answer, and nothing is started. */
+    /** Whether the decision has no effects and no reply that anyone reads. */
     boolean areUnread() {
         return decision.effects().isEmpty() && open().stream().noneMatch(PendingCommand::isAnswerRead);
     }

@@ -2,9 +2,9 @@ package io.muster.runtime;
 
 import java.util.List;
 
-/** What became of a proposal. What was appended is known only after the entry was applied here. */
+/** The outcome of a proposal. For an appended entry it is known only after this node has applied it. */
 public sealed interface ProposalOutcome {
-    /** The entry was applied; each batch, in order, was or was not. */
+    /** The entry was applied, with one verdict per batch, in order. */
     record Judged(List<Verdict> verdicts) implements ProposalOutcome {
         public Judged {
             verdicts = List.copyOf(verdicts);
@@ -22,10 +22,10 @@ public sealed interface ProposalOutcome {
      */
     record TooLarge(int bytes, int limitBytes) implements ProposalOutcome {}
 
-    /** What the guard said to one batch. */
+    /** The guard's verdict on one batch. */
     enum Verdict {
         APPLIED,
-        /** The batch was made on a state that was not the group's any more; it changed nothing. */
+        /** The batch was decided on stale state and changed nothing. */
         CONFLICT
     }
 }

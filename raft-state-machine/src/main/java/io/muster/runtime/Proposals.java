@@ -9,25 +9,25 @@ import java.util.concurrent.CompletableFuture;
 import java.util.concurrent.Executor;
 
 /**
- * What a leader has in flight: numbers its entries, and sees each decision to its end, be it applied, refused by the guard, or
- * unknown. Confined to the shard's thread.
+ * Numbers a leader's entries and tracks each decision until it is applied, rejected by the guard, or of unknown outcome. Confined to
+ * the shard's thread.
  */
 final class Proposals {
     /** A decision whose records are in flight. */
     record Proposed(GroupMailbox mailbox, PendingReplies replies, RecordBatch batch) {}
 
-    /** What the leader does about an end. */
+    /** The leader's callbacks for each outcome. */
     interface Steps {
-        /** Whether the mailbox is the group's still, and not of an earlier leadership. */
+        /** Whether this is still the group's mailbox, rather than one from an earlier leadership. */
         boolean isOurs(GroupMailbox mailbox);
 
         /** @param token the token of the entry that carried it */
         void applied(Proposed proposed, Token token);
 
-        /** The log cannot hold what was decided; nothing of it was proposed. */
+        /** The decision is too large for the log and was not proposed. */
         void tooLarge(Proposed proposed, TooLarge outcome);
 
-        /** What is known of the group is wrong or doubtful. */
+        /** The group's in-memory state may be wrong. */
         void poison(GroupMailbox mailbox);
 
         /** Nothing of the group is in flight any more. */
@@ -69,8 +69,8 @@ final class Proposals {
     }
 
     /**
-     * Proposes one entry for all of them, or several if the log cannot hold that one: at once, since decisions that fit would
-     * otherwise wait for the next ones on those that do not.
+     * Proposes one entry for all decisions. An oversized entry is split immediately, so decisions that fit do not wait for those that
+     * do not.
      */
     void propose(List<Proposed> proposed) {
         LogEntry entry = nextEntry(proposed.stream().map(Proposed::batch).toList());
@@ -84,7 +84,7 @@ final class Proposals {
                 outcome.thenAccept(end -> shardThread.execute(() -> conclude(entry, proposed, end)));
     }
 
-    /** Never completes exceptionally: a log that fails has an unknown outcome, as one that is silent has. */
+    /** Never completes exceptionally: a failure or timeout is an unknown outcome. */
     private CompletableFuture<ProposalOutcome> proposal(LogEntry entry) {
         try {
             return ports.log().propose(entry).exceptionally(failure -> new Unknown(String.valueOf(failure)));
@@ -160,8 +160,8 @@ final class Proposals {
     }
 
     /**
-     * An entry whose outcome is unknown may be applied yet. Once a later one is, the guard lets it through no more: only then is
-     * what the store says of these groups final, and they may be loaded again.
+     * An entry with an unknown outcome may still be applied, until the guard has passed a later one. Only then is the stored state of
+     * these groups final and safe to reload.
      */
     private void settle(long unsettledTerm, List<GroupMailbox> unsettled) {
         if (term != unsettledTerm) {

@@ -8,7 +8,7 @@ public interface ShardAnnouncements {
     /** All groups of the shard, when this node begins to lead it. */
     void ownedAtStart(int shard, long term, SortedSet<String> groupIds);
 
-    /** A group came into being. */
+    /** A group was created. */
     void owned(int shard, long term, String groupId);
 
     /** A group is gone. */

@@ -3,11 +3,11 @@ package io.muster.runtime;
 import org.jspecify.annotations.Nullable;
 
 /**
- * What an entry changes of the shard as a whole, beside its groups.
+ * An entry's changes to the shard's own metadata.
  *
  * @param featureLevel the level that the shard is raised to; 0 if it is not
  * @param claimMark what this leadership's claims upstream carry from now on; empty if that does not change
- * @param identity what the cluster was founded with; null but in the shard's first entry. A shard that has one keeps it
+ * @param identity the cluster's identity; null except in the shard's first entry. An existing identity is never replaced
  */
 public record ShardChange(
         int featureLevel, String claimMark, @Nullable ClusterIdentity identity) {

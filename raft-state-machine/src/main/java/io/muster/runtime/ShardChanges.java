@@ -5,13 +5,13 @@ import io.muster.core.GroupError;
 import io.muster.core.Response;
 import java.util.concurrent.CompletableFuture;
 
-/** Changes the shard itself, beside its groups, and knows the feature level that is agreed on. Confined to the shard's thread. */
+/** Proposes changes to the shard's own metadata, and caches its feature level. Confined to the shard's thread. */
 final class ShardChanges {
     private static final String NOT_RAISED = "The feature level is not raised yet; it may be later.";
 
     private final AppliedGroups groups;
     private final Proposals proposals;
-    /** What the cluster has agreed to write; 0 if it has to be read first. */
+    /** The cached feature level; 0 if it must be read from the store. */
     private int featureLevel;
 
     ShardChanges(AppliedGroups groups, Proposals proposals) {
@@ -36,7 +36,7 @@ final class ShardChanges {
         });
     }
 
-    /** Raises the shard to a level; a refusal as a value if that cannot be. Never completes exceptionally. */
+    /** Raises the shard's feature level, or answers with a refusal. Never completes exceptionally. */
     CompletableFuture<Response> raise(int level) {
         if (level < FeatureLevel.FIRST || level > FeatureLevel.SUPPORTED) {
             return CompletableFuture.completedFuture(new Response.Refused(

@@ -20,7 +20,7 @@ public final class ShardCounters {
      * @param changingDecisions decisions with records
      * @param entries log entries proposed
      * @param conflicts decisions that the guard refused
-     * @param unknownOutcomes decisions of which nobody knows whether they were applied
+     * @param unknownOutcomes decisions whose outcome is unknown
      * @param failures decisions that ended in an exception
      */
     public record Counts(

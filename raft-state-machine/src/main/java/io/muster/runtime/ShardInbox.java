@@ -6,7 +6,7 @@ import java.util.concurrent.atomic.AtomicBoolean;
 import org.slf4j.Logger;
 import org.slf4j.LoggerFactory;
 
-/** Carries tasks from any thread to the shard's, and runs all that have come in one go. */
+/** Passes tasks from any thread to the shard's thread, which runs them in batches. */
 final class ShardInbox {
     private static final Logger LOG = LoggerFactory.getLogger(ShardInbox.class);
 
@@ -17,7 +17,7 @@ final class ShardInbox {
     private final Queue<Runnable> tasks = new ConcurrentLinkedQueue<>();
     private final AtomicBoolean scheduled = new AtomicBoolean();
 
-    /** @param afterTasks what the shard does once the tasks that came together are run */
+    /** @param afterTasks runs after each batch of tasks */
     ShardInbox(int shard, TimerService service, ShardCounters counters, Runnable afterTasks) {
         this.shard = shard;
         this.service = service;
@@ -36,7 +36,7 @@ final class ShardInbox {
         return shard;
     }
 
-    /** Has the shard do what it does after tasks, though there are none. */
+    /** Triggers the after-tasks step even if no task is queued. */
     void wakeUp() {
         put(() -> {});
     }
@@ -49,7 +49,7 @@ final class ShardInbox {
         runSafely(afterTasks);
     }
 
-    /** A task that fails must not take the tasks after it along. */
+    /** Keeps a failing task from affecting later ones. */
     void runSafely(Runnable task) {
         try {
             task.run();

@@ -74,7 +74,7 @@ public final class ShardLeader implements LeadershipListener {
         return pending.answer();
     }
 
-    /** Only a member without a name needs a random id, which takes some time to make. */
+    /** Random ids are slow to generate, and only a heartbeat without a member id needs one. */
     private static boolean needsName(Command command) {
         return command instanceof MemberHeartbeat heartbeat
                 && heartbeat.memberId().isEmpty();
@@ -104,8 +104,8 @@ public final class ShardLeader implements LeadershipListener {
     }
 
     /**
-     * Raises the shard to a feature level that every node knows; answered with {@link Response.Done} once it is applied, also if
-     * the level was there already. Never completes exceptionally.
+     * Raises the shard to a feature level that every node knows; answered with {@link Response.Done} once it is applied, even if the
+     * level was there already. Never completes exceptionally.
      */
     public CompletableFuture<Response> raiseFeatureLevel(int level) {
         CompletableFuture<Response> answer = new CompletableFuture<>();
@@ -124,7 +124,7 @@ public final class ShardLeader implements LeadershipListener {
         return term;
     }
 
-    /** The group as it is in memory; empty if it is not, or a change of it is on its way. On the shard's thread. */
+    /** The in-memory group; empty if it is not loaded or a change is in flight. On the shard's thread. */
     Optional<Group> settledGroup(String groupId) {
         return parts.mailboxes()
                 .find(groupId)
@@ -173,7 +173,7 @@ public final class ShardLeader implements LeadershipListener {
         parts.mailboxes().touch(mailbox);
     }
 
-    /** Takes the outcome of what a decision started outside; any thread. */
+    /** Receives the outcome of an effect. Any thread. */
     private void report(long decidedTerm, InternalCommand outcome) {
         enqueue(() -> {
             if (rounds.isIn(decidedTerm)) {
@@ -196,8 +196,8 @@ public final class ShardLeader implements LeadershipListener {
     }
 
     /**
-     * Nothing is decided, and nothing asked of upstream, before this is applied: until then what arrives waits, and if it fails it is
-     * refused, and this is tried again.
+     * No decision or upstream call happens before this change is applied. Commands wait for it; if it fails, they are refused and it is
+     * retried.
      */
     private void proposeFirstChange(long ofTerm) {
         if (!rounds.isIn(ofTerm)) {
@@ -222,7 +222,7 @@ public final class ShardLeader implements LeadershipListener {
         });
     }
 
-    /** Stands in the log before everything that this leadership decides, so that no claim carries a mark that could be lost. */
+    /** Precedes all decisions of this leadership in the log, so no claim carries a mark that could be lost. */
     private ShardChange firstChange() {
         return new ShardChange(
                 ports.groups().isNew() ? FeatureLevel.SUPPORTED : 0,
@@ -275,8 +275,8 @@ public final class ShardLeader implements LeadershipListener {
     }
 
     /**
-     * What is in flight may prolong a session. What has arrived is no reason to wait: it is decided together with the timer, and
-     * a group that always has arrivals would expire nobody.
+     * Timers wait for a proposal in flight, which may extend a session. They do not wait for queued commands, or a busy group would
+     * never expire a member.
      */
     private boolean isBusy(TimerId timer) {
         return parts.mailboxes()
@@ -287,7 +287,7 @@ public final class ShardLeader implements LeadershipListener {
 
     // ---- lists
 
-    /** Groups that are not in memory are read aside: a list must not hold up the heartbeats. */
+    /** Groups that are not in memory are read in the background: a list must not hold up the heartbeats. */
     private void list(CompletableFuture<List<GroupSummary>> answer) {
         long askedTerm = term;
         if (askedTerm == 0) {

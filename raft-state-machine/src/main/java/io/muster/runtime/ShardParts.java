@@ -4,7 +4,7 @@ import io.muster.core.GroupEngine;
 import io.muster.core.InternalCommand;
 import java.util.concurrent.CompletableFuture;
 
-/** What the parts of a shard's leader share. Confined to the shard's thread, but for the ports and the counters. */
+/** The state shared by the parts of a shard's leader. Confined to the shard's thread, except for the ports and counters. */
 record ShardParts(
         ShardPorts ports,
         ShardInbox inbox,
@@ -15,7 +15,7 @@ record ShardParts(
         AdmissionClock admissions,
         ShardCounters counters) {
 
-    /** @param afterTasks what the shard does once the tasks that came together are run */
+    /** @param afterTasks runs after each batch of tasks */
     static ShardParts of(int shard, GroupEngine engine, ShardPorts ports, Runnable afterTasks) {
         ShardCounters counters = new ShardCounters();
         ShardInbox inbox = new ShardInbox(shard, ports.timers(), counters, afterTasks);
@@ -34,14 +34,14 @@ record ShardParts(
         return inbox.shard();
     }
 
-    /** Puts a command of the leader's own into its group's mailbox. */
+    /** Puts an internal command into its group's mailbox. */
     void deliver(InternalCommand command) {
         GroupMailbox mailbox = mailboxes.of(command.groupId());
         mailbox.add(pending(command));
         mailboxes.touch(mailbox);
     }
 
-    /** A command of the leader's own, which nobody waits for. */
+    /** Wraps an internal command, whose answer is ignored. */
     PendingCommand pending(InternalCommand command) {
         long now = ports.clock().monotonicMillis();
         return new PendingCommand(command, now, now, "", new CompletableFuture<>());

@@ -1,7 +1,7 @@
 package io.muster.runtime;
 
 /**
- * The outside of a shard's leader.
+ * The external dependencies of a shard's leader.
  *
  * @param founding what a shard that has no identity yet is founded with
  */

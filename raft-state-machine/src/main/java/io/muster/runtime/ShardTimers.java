@@ -22,7 +22,7 @@ final class ShardTimers {
         private final long order;
         private long dueMillis;
         private boolean cancelled;
-        /** Where it stands in the queue; at or before {@link #dueMillis}. */
+        /** Its sort key in the queue; at or before {@link #dueMillis}. */
         private long queuedMillis;
 
         Armed(TimerId id, int epoch, long delayMillis, long order, long dueMillis) {
@@ -43,7 +43,7 @@ final class ShardTimers {
             Comparator.<Armed>comparingLong(timer -> timer.queuedMillis).thenComparingLong(timer -> timer.order));
     private long lastOrder;
 
-    /** Arms a timer, or arms it anew. */
+    /** Arms a timer, or arms it again. */
     void arm(TimerId id, long nowMillis, long delayMillis, int epoch) {
         long due = nowMillis + delayMillis;
         Map<TimerKey, Armed> ofGroup = armed.computeIfAbsent(id.groupId(), groupId -> new HashMap<>());

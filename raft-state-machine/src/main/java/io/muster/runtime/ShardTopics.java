@@ -5,7 +5,7 @@ import io.muster.core.TopicCatalogue;
 import java.util.SortedSet;
 import java.util.TreeSet;
 
-/** What is known of topics, and who cares. Confined to the shard's thread. */
+/** The shard's topic catalogue and each group's interest in it. Confined to the shard's thread. */
 final class ShardTopics {
     private final TopicRegistry registry = new TopicRegistry();
     private final TopicInterest interest = new TopicInterest();
@@ -32,14 +32,13 @@ final class ShardTopics {
         return createdAtMillis;
     }
 
-    /** Takes in a report; returns the groups for which something else is known now. */
+    /** Applies a report; returns the groups whose topics changed. */
     SortedSet<String> apply(TopicReport report, long nowMillis) {
         SortedSet<String> groupIds = new TreeSet<>();
         SortedSet<String> changed = registry.apply(report, nowMillis);
         changed.forEach(name -> groupIds.addAll(interest.groupsInterestedIn(name)));
         if (!watched.containsAll(changed)) {
-            // A late report. What the watch was told of stays known until it is told otherwise: it reports nothing
-            // twice.
+            // A late report. Keep the topics that are still watched, because the watch reports nothing twice.
             registry.watchOnly(watched);
         }
         return groupIds;
@@ -49,7 +48,7 @@ final class ShardTopics {
         interestChanged |= interest.set(mailbox.groupId(), mailbox.interest());
     }
 
-    /** While a decision is on its way, its group keeps its interest: what it needs afterwards is known then. */
+    /** Keeps the group's interest while its decision is in flight. It is recomputed afterwards. */
     void keepInterest(GroupMailbox mailbox) {
         interestChanged |= interest.add(mailbox.groupId(), mailbox.interest());
     }

@@ -1,8 +1,8 @@
 package io.muster.runtime;
 
 /**
- * Sees when the machine or the process stood still, by ticks of a thread that does nothing else: a thread that is busy is no
- * machine that slept. Any thread.
+ * Detects pauses of the machine or process. Ticks come from a dedicated thread, so a busy shard is not mistaken for a pause.
+ * Thread-safe.
  */
 final class StandstillWatch {
     static final long TICK_MILLIS = 500;
@@ -34,15 +34,12 @@ final class StandstillWatch {
         run++;
     }
 
-    /**
-     * Whether so long no tick came that the machine may have stood still: what the clock shows is not to be acted on before the
-     * next tick has told.
-     */
+    /** Whether a tick is so overdue that the machine may have paused. Callers must not act on the clock until the next tick. */
     synchronized boolean isDoubtful(long nowMillis) {
         return nowMillis - lastTickMillis > TICK_MILLIS + STANDSTILL_MILLIS;
     }
 
-    /** How many standstills were seen so far; counts once {@link #isDoubtful} is false. */
+    /** The number of pauses so far; valid while {@link #isDoubtful} is false. */
     synchronized int standstills() {
         return standstills;
     }

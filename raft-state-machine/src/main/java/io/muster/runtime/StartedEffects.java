@@ -9,7 +9,7 @@ import java.util.function.Consumer;
 import org.slf4j.Logger;
 import org.slf4j.LoggerFactory;
 
-/** Starts what decisions ask for outside of them, and brings the outcomes back as commands to the leadership that decided. */
+/** Starts the effects of decisions, and returns their outcomes as commands to the leadership that started them. */
 final class StartedEffects {
     private static final Logger LOG = LoggerFactory.getLogger(StartedEffects.class);
 

@@ -17,40 +17,39 @@ import java.util.TreeSet;
 import java.util.UUID;
 
 /**
- * Turns reports into a catalogue. Answers of different brokers have no order, so a known topic is gone only after two agreeing
- * answers or an observed DeleteTopics, a smaller partition count under the same id is ignored. An id that gave way to another
- * comes back only by two agreeing answers: a broker that lags behind must not bring it back. Replicas are in other racks only
- * after two agreeing answers, too. Confined to the shard's thread.
+ * Builds a catalogue from reports. Answers from different brokers are unordered, so some changes need two agreeing answers: a deletion
+ * (unless DeleteTopics was observed), the return of a replaced topic id, and a change of racks. A lower partition count under the same
+ * id is ignored. Confined to the shard's thread.
  */
 final class TopicRegistry {
-    /** Two answers that a topic is gone count as two if they are this far apart. */
+    /** The minimum time between two answers that confirm each other. */
     private static final long AGREEMENT_GAP_MILLIS = 2_000;
 
-    /** How many ids that gave way to others are remembered: a broker lags by few of them. */
+    /** How many replaced topic ids are remembered. A broker lags by only a few. */
     static final int PAST_IDS_KEPT = 1_000;
 
-    /** Known topics that answers call absent, since when. */
+    /** When each known topic was first reported absent. */
     private final Map<String, Long> absentSinceMillis = new HashMap<>();
-    /** Former ids that answers name again. */
+    /** Replaced ids that are being reported again. */
     private final Map<String, Return> returns = new HashMap<>();
 
-    /** Ids that gave way to others, oldest first. */
+    /** Replaced topic ids, oldest first. */
     private final Set<UUID> pastIds = new LinkedHashSet<>();
 
     private final Map<String, Movement> movements = new HashMap<>();
     private TopicCatalogue catalogue = TopicCatalogue.EMPTY;
 
-    /** A former id, since when answers name it again. */
+    /** A replaced id and when it first reappeared. */
     private record Return(UUID id, long sinceMillis) {}
 
-    /** Other racks than those that are believed in, since when answers name them. */
+    /** Unconfirmed new racks and when they were first reported. */
     private record Movement(PartitionRacks racks, long sinceMillis) {}
 
     TopicCatalogue catalogue() {
         return catalogue;
     }
 
-    /** Applies a report; returns the names of which something else is known now. */
+    /** Applies a report; returns the names of the topics that changed. */
     SortedSet<String> apply(TopicReport report, long nowMillis) {
         Map<String, Knowledge> changes = new TreeMap<>();
         for (TopicInfo topic : report.present()) {
@@ -80,7 +79,7 @@ final class TopicRegistry {
         return new TreeSet<>(changes.keySet());
     }
 
-    /** Forgets what was reported of other topics than these: from now on, nobody hears what becomes of them. */
+    /** Forgets all other topics, because they will get no more updates. */
     void watchOnly(Set<String> names) {
         catalogue = catalogue.watching(names);
         absentSinceMillis.keySet().retainAll(names);
@@ -92,7 +91,7 @@ final class TopicRegistry {
         if (!pastIds.contains(topic.id())) {
             return true;
         }
-        // Whoever names an id does not call the topic absent.
+        // A report with any id contradicts an earlier report of absence.
         absentSinceMillis.remove(topic.name());
         Return seen = returns.get(topic.name());
         if (seen == null || !seen.id().equals(topic.id())) {

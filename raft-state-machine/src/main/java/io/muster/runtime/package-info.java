@@ -1,5 +1,5 @@
 /**
- * Runs the core: one thread of decisions a shard, a mailbox a group, and the ports to the log, the store and the outside.
+ * Runs the core: one decision thread per shard, one mailbox per group, and the ports to the log, the store and the gateways.
  *
  * <p>May depend on {@code io.muster.core} and on nothing else of Muster.
  */

@@ -18,13 +18,13 @@ import java.util.TreeSet;
 public final class CommandCodec {
     private CommandCodec() {}
 
-    /** The message of a command; {@link IllegalArgumentException} for one that does not travel. */
+    /** Encodes a command; throws {@link IllegalArgumentException} for one that gateways never send. */
     public static Wire.Command encode(Command command) {
         return command.accept(new CommandEncoder(Wire.Command.newBuilder().setGroupId(command.groupId())))
                 .build();
     }
 
-    /** The command of a message; {@link InvalidFrameException} if it is none that this version knows. */
+    /** Decodes a command; throws {@link InvalidFrameException} for an unknown kind. */
     public static Command decode(Wire.Command message) {
         String groupId = message.getGroupId();
         return switch (message.getCommandCase()) {

@@ -15,7 +15,7 @@ import java.util.SortedMap;
 import java.util.TreeMap;
 import java.util.TreeSet;
 
-/** Puts what a command says, besides its group, into its message. */
+/** Encodes the fields of a command other than its group id. */
 record CommandEncoder(Wire.Command.Builder message) implements Command.Handler<Wire.Command.Builder> {
     private static final Wire.Nothing NOTHING = Wire.Nothing.getDefaultInstance();
 

@@ -153,7 +153,7 @@ public final class DescriptionCodec {
                 ValueCodec.decode(message.getTargetAssignment()));
     }
 
-    /** The message of an inspection. */
+    /** Encodes an inspection. */
     public static Wire.Inspection encode(GroupInspection inspection) {
         Wire.Inspection.Builder message =
                 Wire.Inspection.newBuilder().setClaim(inspection.claim()).addAllWaiting(inspection.waiting());
@@ -166,7 +166,7 @@ public final class DescriptionCodec {
         return message.build();
     }
 
-    /** The inspection of a message; {@link InvalidFrameException} if it holds what this version does not know. */
+    /** Decodes an inspection; throws {@link InvalidFrameException} for unknown content. */
     public static GroupInspection decode(Wire.Inspection message) {
         GroupDescription description = switch (message.getDescriptionCase()) {
             case CONSUMER -> decode(message.getConsumer());
@@ -177,7 +177,7 @@ public final class DescriptionCodec {
                 description, message.getClaim(), message.getWaitingList(), history(message.getHistoryList()));
     }
 
-    /** The message of a history. */
+    /** Encodes a history. */
     public static Wire.GroupHistory encode(Response.GroupHistory history) {
         return Wire.GroupHistory.newBuilder()
                 .addAllEntries(
@@ -185,7 +185,7 @@ public final class DescriptionCodec {
                 .build();
     }
 
-    /** The history of a message; {@link InvalidFrameException} if it holds what this version does not know. */
+    /** Decodes a history; throws {@link InvalidFrameException} for unknown content. */
     public static Response.GroupHistory decode(Wire.GroupHistory message) {
         return new Response.GroupHistory(history(message.getEntriesList()));
     }

@@ -1,6 +1,6 @@
 package io.muster.wire;
 
-/** A message that is well-formed protobuf and means nothing to this version; the sender's fault, so the stream ends. */
+/** A well-formed protobuf message that this version cannot interpret. It ends the sender's stream. */
 public final class InvalidFrameException extends RuntimeException {
     public InvalidFrameException(String message) {
         super(message);

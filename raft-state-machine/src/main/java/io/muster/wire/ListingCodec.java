@@ -8,7 +8,7 @@ import java.util.List;
 public final class ListingCodec {
     private ListingCodec() {}
 
-    /** The message of some groups. */
+    /** Encodes a list of groups. */
     public static Wire.GroupListings encode(List<GroupSummary> groups) {
         Wire.GroupListings.Builder message = Wire.GroupListings.newBuilder();
         groups.forEach(group -> message.addGroups(Wire.GroupListing.newBuilder()
@@ -20,7 +20,7 @@ public final class ListingCodec {
         return message.build();
     }
 
-    /** The groups of a message; {@link InvalidFrameException} if it holds what this version does not know. */
+    /** Decodes a list of groups; throws {@link InvalidFrameException} for unknown content. */
     public static List<GroupSummary> decode(List<Wire.GroupListing> messages) {
         return messages.stream()
                 .map(message -> new GroupSummary(

@@ -5,11 +5,11 @@ import io.muster.core.GroupState;
 import io.muster.core.GroupType;
 import io.muster.rpc.proto.Wire;
 
-/** Translates what travels by name. */
+/** Translates enum values. */
 final class NameCodec {
     private NameCodec() {}
 
-    /** The message of a group type. */
+    /** Encodes a group type. */
     static Wire.GroupType encode(GroupType type) {
         return switch (type) {
             case CONSUMER -> Wire.GroupType.GROUP_TYPE_CONSUMER;
@@ -17,7 +17,7 @@ final class NameCodec {
         };
     }
 
-    /** The group type of a message; {@link InvalidFrameException} if there is none. */
+    /** Decodes a group type; throws {@link InvalidFrameException} for an unknown one. */
     static GroupType decode(Wire.GroupType message) {
         return switch (message) {
             case GROUP_TYPE_CONSUMER -> GroupType.CONSUMER;
@@ -26,7 +26,7 @@ final class NameCodec {
         };
     }
 
-    /** Errors travel by name; one that a newer node knows and we do not is COORDINATOR_NOT_AVAILABLE, which is tried again. */
+    /** Decodes an error by name. An unknown error from a newer node becomes the retriable COORDINATOR_NOT_AVAILABLE. */
     static GroupError decodeError(String name) {
         for (GroupError error : GroupError.values()) {
             if (error.name().equals(name)) {

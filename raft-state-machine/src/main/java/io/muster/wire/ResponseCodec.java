@@ -15,11 +15,11 @@ import java.util.List;
 import java.util.TreeSet;
 import org.jspecify.annotations.Nullable;
 
-/** Translates what commands are answered with. */
+/** Translates responses. */
 public final class ResponseCodec {
     private ResponseCodec() {}
 
-    /** The message of a response. */
+    /** Encodes a response. */
     public static Wire.Response encode(Response response) {
         Wire.Response.Builder message = Wire.Response.newBuilder();
         if (response instanceof Response.ConsumerHeartbeatAnswer answer) {
@@ -59,7 +59,7 @@ public final class ResponseCodec {
         return message.build();
     }
 
-    /** The response of a message; {@link InvalidFrameException} if it is none that this version knows. */
+    /** Decodes a response; throws {@link InvalidFrameException} for an unknown kind. */
     public static Response decode(Wire.Response message) {
         return switch (message.getResponseCase()) {
             case REFUSED ->

@@ -15,8 +15,7 @@ final class RocksLibrary {
     private RocksLibrary() {}
 
     /**
-     * Loads the library, unless it is loaded, and deletes its file at once: RocksDB itself would do so when the process ends, which a killed one never
-     * does.
+     * Loads the library once and deletes its file immediately. RocksDB deletes it only on a clean exit.
      *
      * @throws StoreException if the file cannot be written or loaded
      */

@@ -29,7 +29,7 @@ public final class RocksShardStore implements ShardStore {
     /** What this version writes; a store of a higher version is not opened. */
     private static final int FORMAT_VERSION = 1;
 
-    /** Everything of the store's own; user keys get {@link #USER} in front. */
+    /** The prefix of the store's internal keys; user keys are prefixed with {@link #USER}. */
     private static final byte OWN = 0;
 
     private static final byte USER = 1;
@@ -44,7 +44,7 @@ public final class RocksShardStore implements ShardStore {
     private final Options options;
     private final WriteOptions writeOptions;
     private final RocksDB db;
-    /** Readers and the writer share it; closing takes it alone, so native code never meets a closed database. */
+    /** Shared by readers and the writer. Closing takes it exclusively, so native code never sees a closed database. */
     private final ReentrantReadWriteLock lock = new ReentrantReadWriteLock();
 
     /** Taken after {@link #lock}: a checkpoint holds exactly what was applied up to the index that it is named after. */
@@ -83,7 +83,7 @@ public final class RocksShardStore implements ShardStore {
         return open(directory, WRITE_BUFFER_BYTES);
     }
 
-    /** @param writeBufferBytes what is in memory at most before it is flushed */
+    /** @param writeBufferBytes how many bytes may be buffered in memory before a flush */
     static RocksShardStore open(Path directory, long writeBufferBytes) {
         RocksLibrary.load();
         try {

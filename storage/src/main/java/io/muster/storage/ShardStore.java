@@ -43,9 +43,9 @@ public interface ShardStore extends AutoCloseable {
     AppliedIndex checkpoint(Path directory);
 
     /**
-     * Begins to write to the disk what is only in memory, so that a checkpoint costs little, and does not wait for it.
+     * Starts an asynchronous flush, so that the next checkpoint is cheap.
      *
-     * @return whether everything that an earlier call began, if there was one, is written
+     * @return whether the flush started by an earlier call, if any, has finished
      */
     default boolean flushAhead() {
         return true;

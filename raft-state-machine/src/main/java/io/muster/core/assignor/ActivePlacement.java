@@ -2,7 +2,7 @@ package io.muster.core.assignor;
 
 import java.util.function.IntPredicate;
 
-/** Gives active tasks to whom had them or a standby copy, within even shares, and the rest to the least loaded. */
+/** Gives each active task to its previous owner or a standby, within even shares, and the rest to the least loaded members. */
 final class ActivePlacement {
     private final TaskPlan plan;
     private final TaskHistory before;

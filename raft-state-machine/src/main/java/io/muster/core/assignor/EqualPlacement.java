@@ -9,9 +9,8 @@ import java.util.PriorityQueue;
 import java.util.Set;
 
 /**
- * Places partitions among members that all subscribe to the same topics: members keep what they have up to their even share, the
- * rest goes to who has room, first to members in a rack of one of the partition's replicas. Who has too much gives up first what
- * it reads from another rack.
+ * Places partitions among members with identical subscriptions. Members keep their partitions up to an even share. The rest go to
+ * members with room, preferably in a replica's rack. An overloaded member gives up cross-rack partitions first.
  */
 final class EqualPlacement {
     private final PartitionTable table;
@@ -35,7 +34,7 @@ final class EqualPlacement {
         }
     }
 
-    /** Some may keep one more than the share, as many as the division leaves over. */
+    /** As many members as the remainder of the division may keep one extra partition. */
     private boolean mayKeep(Reader reader, int partition) {
         if (reader.load < share) {
             return true;
@@ -54,7 +53,7 @@ final class EqualPlacement {
         table.give(reader, partition);
     }
 
-    /** Gives partitions to members in their racks, those first that have the least choice; answers what is left. */
+    /** Gives partitions to members in their racks, most constrained partitions first; returns the rest. */
     private List<Integer> giveNear(List<Integer> open) {
         Map<String, PriorityQueue<Reader>> byRack = new HashMap<>();
         for (Reader reader : table.readers) {

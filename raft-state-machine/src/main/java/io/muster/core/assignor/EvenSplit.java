@@ -6,8 +6,8 @@ import java.util.List;
 import java.util.function.ToIntFunction;
 
 /**
- * An even split of a number of tasks: all members get equal shares, and some one more, as many as the division leaves over. What
- * members that take nothing new leave of their shares goes to the others; if all take nothing new, each keeps what it has.
+ * Splits tasks evenly: all members get equal shares, and the remainder is spread one each. Members that accept no new tasks pass their
+ * unused share to the others. If no member accepts new tasks, each keeps its own.
  */
 final class EvenSplit {
     private final boolean[] settled;
@@ -16,7 +16,7 @@ final class EvenSplit {
 
     /**
      * @param total the tasks to split
-     * @param had how many of them a member had, all that it can get if it takes nothing new
+     * @param had how many of them a member had, which is its limit if it accepts no new tasks
      */
     EvenSplit(int total, List<Seat> seats, ToIntFunction<Seat> had) {
         settled = new boolean[seats.size()];
@@ -41,7 +41,7 @@ final class EvenSplit {
         larger = left % open;
     }
 
-    /** Whether the member has its share whatever it keeps, since it had no more than that and takes nothing new. */
+    /** Whether the member accepts no new tasks and had no more than its share. */
     boolean isSettled(Seat seat) {
         return settled[seat.index];
     }

@@ -8,10 +8,11 @@ import java.util.TreeMap;
 import org.jspecify.annotations.Nullable;
 
 /**
- * Leaves stateful tasks with members that are caught up (KIP-441, KIP-1071): who shall have them for the sake of balance warms up
- * a copy first, a few at a time, and becomes their owner once it is caught up. Tasks without state are spread evenly around that.
+ * Keeps stateful tasks on members that are caught up (KIP-441, KIP-1071). When balance requires a move, the new owner warms up a copy
+ * and takes over once it has caught up; only a few copies warm up at a time. Stateless tasks even out the load.
  *
- * <p>Who runs a task now counts as caught up, unknown does not. A task of which nobody is caught up may go anywhere.
+ * <p>The member that runs a task counts as caught up; one with unknown lag does not. If no member is caught up, the task may go
+ * anywhere.
  */
 public final class HighlyAvailableTaskAssignor implements TaskAssignor {
     private static final int ROUNDS = 5;
@@ -27,8 +28,8 @@ public final class HighlyAvailableTaskAssignor implements TaskAssignor {
     }
 
     /**
-     * While tasks have to wait for copies, assigns until doing it again on the outcome would change nothing: standby copies that one
-     * round places may serve as warm-ups in the next, and nothing should move at the next rebalance for that alone.
+     * While tasks wait for copies, repeats the assignment until it is stable. Standbys placed in one round may serve as warm-ups in the
+     * next, and that alone should not move tasks at the next rebalance.
      */
     @Override
     public SortedMap<String, TaskAssignment> assign(Tasks tasks) {
@@ -45,7 +46,7 @@ public final class HighlyAvailableTaskAssignor implements TaskAssignor {
         return last;
     }
 
-    /** What there is to assign once all members have what they were assigned. */
+    /** The assignor's input once all members have reached this assignment. */
     private static Tasks after(Tasks tasks, SortedMap<String, TaskAssignment> assigned) {
         TreeMap<String, Member> members = new TreeMap<>(tasks.members());
         members.replaceAll((id, member) -> {

@@ -12,9 +12,9 @@ import java.util.stream.IntStream;
 import org.jspecify.annotations.Nullable;
 
 /**
- * Places partitions among members that subscribe to different topics: members keep all they have, open partitions go to who has
- * least (of equals to one in a rack of the partition's), those first that few subscribe to, and then partitions move as long as that
- * makes two members more even.
+ * Places partitions among members with different subscriptions. Members first keep their partitions. Unassigned ones go to the least
+ * loaded member, starting with topics that have few subscribers; racks break ties. Partitions then move while that improves the
+ * balance.
  */
 final class MixedPlacement {
     private final PartitionTable table;
@@ -93,7 +93,7 @@ final class MixedPlacement {
         return Collections.min(subscribersByTopic.get(topic)).least();
     }
 
-    /** One of the least loaded, in a rack of the partition's if there is any. */
+    /** One of the least loaded members, preferably in one of the partition's racks. */
     private Reader nearest(int topic, int partition) {
         Reader least = leastLoaded(topic);
         if (table.isNear(least, partition)) {
@@ -122,7 +122,7 @@ final class MixedPlacement {
         return table.readers.stream().anyMatch(reader -> reader.load >= least + 2);
     }
 
-    /** Moves partitions from the most loaded on to members that have two less; answers whether there was any. */
+    /** Moves partitions from the most loaded members to those with at least two fewer; returns whether any moved. */
     private boolean level() {
         Map<Reader, List<Integer>> held = new HashMap<>();
         for (int partition = table.size() - 1; partition >= 0; partition--) {

@@ -29,7 +29,7 @@ public interface PartitionAssignor {
      * @param racks where the partitions have replicas, as far as is known
      */
     record Topic(int partitions, PartitionRacks racks) {
-        /** A topic of whose replicas nothing is known. */
+        /** A topic with unknown racks. */
         public Topic(int partitions) {
             this(partitions, PartitionRacks.UNKNOWN);
         }
@@ -54,7 +54,7 @@ public interface PartitionAssignor {
     /**
      * What an assignor may know of a member.
      *
-     * @param before its target up to now
+     * @param before its previous target
      * @param instanceId null unless it is a static member
      * @param rackId null if it did not say
      */

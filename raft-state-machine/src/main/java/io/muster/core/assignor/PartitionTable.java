@@ -22,7 +22,7 @@ import java.util.TreeSet;
 import java.util.UUID;
 import org.jspecify.annotations.Nullable;
 
-/** All partitions that anybody subscribes to, numbered from 0 in the order of topic id and partition, and who has them so far. */
+/** All subscribed partitions, numbered from 0 in order of topic id and partition, and their owners so far. */
 final class PartitionTable {
     private static final int NOBODY = -1;
 
@@ -64,7 +64,7 @@ final class PartitionTable {
         Arrays.fill(owner, NOBODY);
     }
 
-    /** The different subscriptions; most are shared, so they are told apart by identity first. */
+    /** The distinct subscriptions. Most instances are shared, so they are compared by identity first. */
     private Set<Subscription> subscriptions() {
         Set<Subscription> shared = Collections.newSetFromMap(new IdentityHashMap<>());
         readers.forEach(reader -> shared.add(reader.member.subscription()));
@@ -92,7 +92,7 @@ final class PartitionTable {
         return topicOf[partition];
     }
 
-    /** The topics that exist of those that a subscription names. */
+    /** The existing topics of a subscription. */
     List<Integer> topicsOf(Subscription subscription) {
         return subscription.topics().stream()
                 .map(topicById::get)
@@ -114,7 +114,7 @@ final class PartitionTable {
         return topics.get(topicOf[partition]).racksOf(numberOf(partition));
     }
 
-    /** Whether it is known of any partition where it has replicas, and of any member where it is. */
+    /** Whether at least one partition and one member have a known rack. */
     boolean knowsRacks() {
         return knowsRacks;
     }
@@ -138,7 +138,7 @@ final class PartitionTable {
         return readers.stream().mapToInt(reader -> reader.load).sum() < owner.length;
     }
 
-    /** The partitions that nobody has. */
+    /** The unassigned partitions. */
     List<Integer> open() {
         List<Integer> open = new ArrayList<>();
         for (int partition = 0; partition < owner.length; partition++) {
@@ -160,12 +160,12 @@ final class PartitionTable {
         reader.changed = true;
     }
 
-    /** What may be kept of what a member had, unless another one has it. */
+    /** Decides whether a member may keep a previous partition that is still free. */
     interface Keeper {
         boolean mayKeep(Reader reader, int partition);
     }
 
-    /** Leaves members what they had, as far as they subscribe to it still and the keeper agrees. */
+    /** Lets members keep their previous partitions if they still subscribe to them and the keeper agrees. */
     void keep(Keeper keeper) {
         for (Reader reader : readers) {
             int[] had = {0};
@@ -192,7 +192,7 @@ final class PartitionTable {
         }
     }
 
-    /** The target of every member; of those for whom nothing changed, the very value of before. */
+    /** The target of every member. An unchanged target is the same instance as before. */
     SortedMap<String, Partitions<UUID>> targets() {
         for (int partition = 0; partition < owner.length; partition++) {
             if (owner[partition] != NOBODY && readers.get(owner[partition]).changed) {

@@ -13,9 +13,9 @@ import java.util.TreeMap;
 import java.util.UUID;
 
 /**
- * Cuts each topic into one range a subscriber, so that members with equal subscriptions get the same numbers of topics with equal
- * partition counts. Static members come first, in the order of their instance ids, so that a restart under another member id
- * moves nothing; then the others in the order of member ids.
+ * Cuts each topic into one range per subscriber, so members with equal subscriptions get the same partition numbers from topics of
+ * equal size. Static members come first, ordered by instance id, so a restart under a new member id moves nothing. The others follow,
+ * ordered by member id.
  */
 final class RangePartitionAssignor implements PartitionAssignor {
     private static final Comparator<Map.Entry<String, Member>> ORDER = Comparator.comparing(
@@ -43,7 +43,7 @@ final class RangePartitionAssignor implements PartitionAssignor {
         }
     }
 
-    /** The topics that exist of a subscription, in the order of their ids. */
+    /** The existing topics of a subscription, ordered by id. */
     private record Cuts(List<UUID> topics, List<Cut> cuts) {}
 
     @Override

@@ -10,7 +10,7 @@ import java.util.UUID;
 
 /** A member of a consumer group while partitions are assigned. */
 final class Reader {
-    /** The least loaded first, of equals the first by member id. */
+    /** Orders by load, then by member id. */
     static final Comparator<Reader> BY_LOAD =
             Comparator.<Reader>comparingInt(reader -> reader.load).thenComparingInt(reader -> reader.index);
 
@@ -23,7 +23,7 @@ final class Reader {
     /** How many partitions it has so far. */
     int load;
 
-    /** Whether it has anything else than before. */
+    /** Whether its partitions differ from its previous target. */
     boolean changed;
 
     private int[] partitions = {};
@@ -35,7 +35,7 @@ final class Reader {
         this.member = member;
     }
 
-    /** Takes the partition into its target; in the order of their numbers. */
+    /** Adds the partition to its target. Partitions must be added in ascending order. */
     void add(int partition) {
         if (size == partitions.length) {
             partitions = Arrays.copyOf(partitions, Math.max(load, 2 * size));
@@ -43,7 +43,7 @@ final class Reader {
         partitions[size++] = partition;
     }
 
-    /** What was added. */
+    /** The partitions that were added. */
     Partitions<UUID> target(PartitionTable table) {
         List<UUID> topics = new ArrayList<>();
         List<PartitionNumbers> numbers = new ArrayList<>();

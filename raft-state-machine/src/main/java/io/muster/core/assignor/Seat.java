@@ -8,9 +8,9 @@ import java.util.SortedSet;
 import java.util.TreeSet;
 import org.jspecify.annotations.Nullable;
 
-/** A member's place in its process while an assignment is made. */
+/** A Streams member while tasks are being assigned. */
 final class Seat {
-    /** The least loaded first, of equals the first by member id. */
+    /** Orders by load, then by member id. */
     static final Comparator<Seat> BY_LOAD =
             Comparator.<Seat>comparingInt(seat -> seat.load).thenComparingInt(seat -> seat.index);
 
@@ -32,7 +32,7 @@ final class Seat {
         host.join(this);
     }
 
-    /** A process: what all its members have together. */
+    /** A process and the combined load of its members. */
     static final class Host {
         /** A member's load comes first, so that no member gets more than its share; then that of its process. */
         static final Comparator<Host> BY_LOAD = (one, other) -> {
@@ -49,7 +49,7 @@ final class Seat {
         final SortedMap<String, String> tags;
         int load;
         private boolean hasTakers;
-        /** Kept only once it is asked for. */
+        /** Built on first use. */
         private @Nullable TreeSet<Seat> takersByLoad;
 
         Host(SortedMap<String, String> tags) {

@@ -2,7 +2,7 @@ package io.muster.core.assignor;
 
 import java.util.List;
 
-/** Whose even share of the tasks is not used up while tasks are given. */
+/** Tracks which members have not yet used up their even share of tasks. */
 final class Shares {
     private final EvenSplit split;
     private int larger;
@@ -18,12 +18,12 @@ final class Shares {
         }
     }
 
-    /** Whether the member may have one more than its load. */
+    /** Whether the member may take one more task. */
     boolean isLeft(Seat seat) {
         return split.isSettled(seat) || seat.load < split.share() || (seat.load == split.share() && larger > 0);
     }
 
-    /** Counts that the member is about to get one more. */
+    /** Records that the member is about to get one more task. */
     void take(Seat seat) {
         if (!split.isSettled(seat) && seat.load == split.share()) {
             larger--;

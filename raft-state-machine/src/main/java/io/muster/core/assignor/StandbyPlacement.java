@@ -8,8 +8,8 @@ import java.util.Objects;
 import java.util.Optional;
 
 /**
- * Places the standby copies of stateful tasks once the active tasks are given: never two copies of a task in one process; as
- * different as can be in the configured client tags (KIP-708, KIP-925); where copies are already; evenly.
+ * Places the standbys of stateful tasks after the active tasks. In order of priority: no two copies of a task share a process; copies
+ * differ in the configured client tags (KIP-708, KIP-925); copies stay where they are; loads are even.
  */
 final class StandbyPlacement {
     private final TaskPlan plan;
@@ -49,7 +49,7 @@ final class StandbyPlacement {
         }
     }
 
-    /** Leaves copies where they were, if no other place differs more or the copy is about to run; answers how many. */
+    /** Keeps a copy in place if no other process has more diverse tags, or if it is about to become active; returns how many were kept. */
     private int keep(int task) {
         List<Seat> had = new ArrayList<>(before.standbys(task));
         Seat next = plan.runsElsewhere(task) ? plan.owner(task) : null;
@@ -88,7 +88,7 @@ final class StandbyPlacement {
         }
     }
 
-    /** A member whose process has the task's state, if there is no more different place. */
+    /** A member whose process has the task's state, unless another process has more diverse tags. */
     private Optional<Seat> withState(int task) {
         return state.of(task).stream()
                 .filter(seat ->
@@ -138,7 +138,7 @@ final class StandbyPlacement {
         return count;
     }
 
-    /** Moves copies to members that have two less, or answers that no move makes the loads more even. */
+    /** Moves copies to members with at least two fewer; returns false if no move improves the balance. */
     private boolean level() {
         boolean moved = false;
         for (int task = plan.table.size() - 1; task >= 0; task--) {

@@ -9,10 +9,10 @@ import java.util.function.Supplier;
 import org.jspecify.annotations.Nullable;
 
 /**
- * Gives stateful tasks an owner each, so that loads are even, and lets them run where they are caught up until the owner is.
+ * Gives each stateful task an owner so that loads are even. A task runs on a caught-up member until its owner has caught up.
  *
- * <p>It starts from where every task may run at once, and then takes tasks from who has more than its share, those first whose
- * new owner needs to restore least.
+ * <p>Starts with every task where it can run immediately, then moves tasks off overloaded members, preferring moves that need the least
+ * restoration.
  */
 final class StatefulPlacement {
     private final TaskPlan plan;
@@ -32,9 +32,7 @@ final class StatefulPlacement {
         }
     }
 
-    /**
-     * @param warmups most copies to warm up
-     */
+    /** @param warmups the maximum number of warm-up copies */
     void place(int warmups) {
         for (int task : stateful) {
             Seat home = home(task);
@@ -53,7 +51,7 @@ final class StatefulPlacement {
         stateful.forEach(plan::loadRunner);
     }
 
-    /** Where the task shall run or runs, if it may go on there. */
+    /** The task's target or current member, if the task may stay there. */
     private @Nullable Seat home(int task) {
         Seat planned = before.active(task);
         Seat runner = states.runner(task);
@@ -120,7 +118,7 @@ final class StatefulPlacement {
                 : plan.leastLoadedSeat(surplus::mayTake);
     }
 
-    /** A member whose standby copy needs no warm-up beside it. */
+    /** A member whose standby copy makes a warm-up unnecessary. */
     private Optional<Seat> restoringTaker(Surplus surplus, int task) {
         return leastLoaded(before.standbys(task), surplus::mayTake);
     }
@@ -146,7 +144,7 @@ final class StatefulPlacement {
     }
 
     /**
-     * Gives a task of somebody who has too many to another member, if there is one with room.
+     * Moves a task from an overloaded member to one with room, if there is one.
      *
      * @param atOnce whether the new owner may run it at once
      */

@@ -31,7 +31,7 @@ public final class StickyTaskAssignor implements TaskAssignor {
         return plan.assignment();
     }
 
-    /** Who ran the task has its state still. */
+    /** The member that ran the task still has its state. */
     private static List<Seat> some(@Nullable Seat seat) {
         return seat == null ? List.of() : List.of(seat);
     }

@@ -3,7 +3,7 @@ package io.muster.core.assignor;
 import java.util.List;
 import org.jspecify.annotations.Nullable;
 
-/** Who has more tasks than its even share, and who has room; some may have one more, first those who have more already. */
+/** Tracks which members exceed their even share and which have room. The remainder goes first to members that already have more. */
 final class Surplus {
     private final EvenSplit split;
     private final boolean[] mayHaveMore;
@@ -30,7 +30,7 @@ final class Surplus {
         return seat.member.takesNew() && (seat.load < split.share() || (seat.load == split.share() && larger > 0));
     }
 
-    /** Counts that the seat is about to get one more. */
+    /** Records that the member is about to get one more task. */
     void take(Seat seat) {
         if (seat.load == split.share()) {
             mayHaveMore[seat.index] = true;

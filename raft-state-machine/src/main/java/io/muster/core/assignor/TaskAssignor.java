@@ -13,7 +13,7 @@ public interface TaskAssignor {
     /** The name that users see, for example {@code sticky}. */
     String name();
 
-    /** Whether the assignment depends on how far copies are behind, so that it is worth another look when copies catch up. */
+    /** Whether the assignment depends on lag, and should be recomputed when copies catch up. */
     boolean followsLag();
 
     /**
@@ -23,7 +23,7 @@ public interface TaskAssignor {
     SortedMap<String, TaskAssignment> assign(Tasks tasks);
 
     /**
-     * What is to be assigned to whom.
+     * The assignor's input.
      *
      * @param members by member id; not empty
      */
@@ -42,7 +42,7 @@ public interface TaskAssignor {
      * The copies that the group's config asks for.
      *
      * @param standbys wanted copies of each stateful task, 0 or more
-     * @param warmups most copies, over all tasks, that are being made ready to become active; 0 or more
+     * @param warmups the maximum number of warm-up copies across all tasks; 0 or more
      * @param rackAwareTags the client tags in which the copies of a task should differ
      */
     record Copies(int standbys, int warmups, List<String> rackAwareTags) {
@@ -57,8 +57,8 @@ public interface TaskAssignor {
      * @param processId members of one process share its state directory and fail together
      * @param previous its last target
      * @param clientTags its client tags
-     * @param takesNew whether it may get tasks, in whatever role, that it does not have in that role already; a member of another
-     *     topology epoch than the group's may not (KIP-1071), and keeps what it has up to its share
+     * @param takesNew whether it may get new tasks or new roles; a member on another topology epoch may not (KIP-1071), and keeps its
+     *     tasks up to its share
      * @param state what is known of its process's copies
      */
     record Member(
@@ -82,9 +82,9 @@ public interface TaskAssignor {
     }
 
     /**
-     * The state that lies with a member.
+     * A member's local state.
      *
-     * @param running the tasks that it runs as active now, or shall give up and did not yet
+     * @param running its active tasks, including those pending revocation
      * @param caughtUp the tasks of which its copy is within the acceptable recovery lag
      * @param offsets the sums of changelog offsets that it reported
      * @param reports whether it reports task offsets at all, so that it can be seen to catch up

@@ -3,7 +3,7 @@ package io.muster.core.assignor;
 import java.util.List;
 import java.util.Optional;
 
-/** All task assignors, the standard one first; their names stand in {@code GroupConfigs.TASK_ASSIGNORS} too. */
+/** All task assignors, the default first. {@code GroupConfigs.TASK_ASSIGNORS} repeats their names. */
 public final class TaskAssignors {
     private static final List<TaskAssignor> ALL = List.of(new StickyTaskAssignor(), new HighlyAvailableTaskAssignor());
 

@@ -36,12 +36,12 @@ final class TaskHistory {
         }
     }
 
-    /** How many tasks, of those that exist, the member ran. */
+    /** How many of the existing tasks the member ran. */
     int activeCount(Seat seat) {
         return activeCounts[seat.index];
     }
 
-    /** How many tasks without state, of those that exist, the member ran. */
+    /** How many of the existing stateless tasks the member ran. */
     int statelessCount(Seat seat) {
         return statelessCounts[seat.index];
     }

@@ -16,7 +16,7 @@ import java.util.function.Predicate;
 import org.jspecify.annotations.Nullable;
 
 /**
- * Who gets what while an assignment is made; ordered by ids wherever an order shows.
+ * An assignment under construction. Wherever order affects the result, it is by id.
  *
  * <p>A task may have an owner and run elsewhere for the time being, until the owner's copy is ready.
  */
@@ -75,7 +75,7 @@ final class TaskPlan {
         shift(seat, 1);
     }
 
-    /** Counts the task with the member that runs it from now on, not with its owner. */
+    /** Counts the task towards the load of the member that runs it instead of its owner. */
     void loadRunner(int task) {
         Seat carrier = owner[task];
         Seat running = runner[task];
@@ -186,7 +186,7 @@ final class TaskPlan {
         return false;
     }
 
-    /** Whether the task runs with another member than its owner. */
+    /** Whether the task runs on a member other than its owner. */
     boolean runsElsewhere(int task) {
         return owner[task] != runner[task];
     }
@@ -203,7 +203,7 @@ final class TaskPlan {
         }
     }
 
-    /** Before many loads change: the order is made anew once it is needed. */
+    /** Drops the load order before a bulk change; it is rebuilt on demand. */
     void forgetOrder() {
         byLoad = null;
         hosts.forEach(Host::forgetOrder);

@@ -7,7 +7,7 @@ import java.util.ArrayList;
 import java.util.List;
 import org.jspecify.annotations.Nullable;
 
-/** Where the state of each task lies, for all that is known. */
+/** The known locations of each task's state. */
 final class TaskStates {
     private final @Nullable Seat[] runners;
     private final @Nullable Seat[] mostState;
@@ -74,7 +74,7 @@ final class TaskStates {
         return some != null && some.contains(host);
     }
 
-    /** Of each process that has the task's state within the acceptable lag, the least loaded member that takes new tasks. */
+    /** For each process that is caught up on the task, its least loaded member that accepts new tasks. */
     List<Seat> readySeats(int task) {
         List<Host> some = ready.get(task);
         if (some == null) {

@@ -11,7 +11,7 @@ import java.util.function.IntConsumer;
 
 /** All tasks of a group, numbered from 0 in the order of subtopology id and partition. */
 final class TaskTable {
-    /** What {@link #find} answers for a task that is not there any more. */
+    /** Returned by {@link #find} for a task that no longer exists. */
     static final int NONE = -1;
 
     private final List<Subtopology> subtopologies;
@@ -51,7 +51,7 @@ final class TaskTable {
         return count == null || first == null || partition >= count ? NONE : first + partition;
     }
 
-    /** Visits those of the tasks that are there still. */
+    /** Visits the given tasks that still exist. */
     void forEach(Partitions<String> tasks, IntConsumer visitor) {
         tasks.byKey().forEach((subtopologyId, partitions) -> {
             Integer count = countBySubtopology.get(subtopologyId);
@@ -78,7 +78,7 @@ final class TaskTable {
         return stateful[task];
     }
 
-    /** All tasks partition by partition, so that tasks of equal number stand together. */
+    /** All tasks, ordered by partition number. */
     int[] byPartition() {
         int most = subtopologies.stream().mapToInt(Subtopology::taskCount).max().orElse(0);
         int[] order = new int[size()];

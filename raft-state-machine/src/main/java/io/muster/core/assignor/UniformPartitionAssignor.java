@@ -5,8 +5,8 @@ import java.util.SortedMap;
 import java.util.UUID;
 
 /**
- * Spreads partitions evenly, whatever their topic, and leaves as many as it can where they are. If all members subscribe to the
- * same topics, no member has two more than another; else, no partition could go to a member that has two less.
+ * Spreads partitions evenly across topics and moves as few as possible. With identical subscriptions, loads differ by at most one.
+ * Otherwise, no partition could move to a member that has two fewer.
  */
 final class UniformPartitionAssignor implements PartitionAssignor {
     @Override

@@ -26,9 +26,8 @@ final class ConsumerCommitJudgement {
     }
 
     /**
-     * Unlike Kafka: a member that is on its way to the target assignment may have given partitions up under the epoch that it has
-     * still. A commit of these that comes late, by a connection that the member has left, would overwrite the next owner's. What no
-     * member reads has no next owner.
+     * Stricter than Kafka: a reconciling member may have released partitions without changing its epoch. A late commit for them on an
+     * old connection would overwrite the next owner's offset. Topics without subscribers have no next owner and are exempt.
      */
     private static boolean mayCommitNow(Group whole, ConsumerGroup group, ConsumerMember member, Admit commit) {
         return member.epoch() == group.assignmentEpoch()

@@ -30,10 +30,7 @@ final class ConsumerDescriptions {
                 names);
     }
 
-    /**
-     * Also of topics that nobody subscribes to any more: members may be on their way of giving them up. Not of those that are
-     * gone: as in Kafka, what members have of them is left out at once.
-     */
+    /** Includes unsubscribed topics that members are still revoking. Excludes deleted topics, whose partitions Kafka hides immediately. */
     private static SortedMap<UUID, String> topicNames(Group group, TopicCatalogue topics) {
         TreeMap<UUID, String> names = new TreeMap<>();
         group.topicBasis().values().stream()

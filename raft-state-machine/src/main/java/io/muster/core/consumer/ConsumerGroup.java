@@ -15,7 +15,7 @@ import java.util.SortedSet;
  * @param status its epochs
  */
 record ConsumerGroup(GroupSet status, ConsumerMembers members) implements TypedGroup {
-    /** A group of which no record is folded in yet. */
+    /** The state before the first record. */
     static final ConsumerGroup NEW = new ConsumerGroup(new GroupSet(0, 0, 0), ConsumerMembers.NONE);
 
     /** The group as drafted so far; new if there is none. */
@@ -44,7 +44,7 @@ record ConsumerGroup(GroupSet status, ConsumerMembers members) implements TypedG
         return stable ? GroupState.STABLE : GroupState.RECONCILING;
     }
 
-    /** A member whose pattern is not resolved yet has nothing to wait for but that. */
+    /** A member that waits only for its pattern to be resolved counts as reconciled. */
     private boolean isReconciled(ConsumerMember member) {
         boolean onlyAwaitsPattern = members.awaitsPattern(member.profile())
                 && member.epoch() == assignmentEpoch()

@@ -35,7 +35,7 @@ final class ConsumerGroupEpoch {
         EpochRecords.note(draft, reason, memberId, detail);
     }
 
-    /** Raises the epoch if the topics are not those that the last one was raised with. */
+    /** Raises the epoch if the topics have changed since it was last raised. */
     static void raiseIfTopicsChanged(GroupDraft draft) {
         String changes = TOPIC_CHANGES.of(draft, ConsumerGroup.of(draft));
         if (!changes.isEmpty()) {

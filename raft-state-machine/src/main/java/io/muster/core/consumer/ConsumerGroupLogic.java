@@ -52,7 +52,7 @@ public final class ConsumerGroupLogic extends MemberGroupLogic<ConsumerCommand, 
         ConsumerTargetAssignments.take(draft, computed);
     }
 
-    /** In version 0 the coordinator names new members. */
+    /** In version 0 the coordinator generates the member id. */
     private static ConsumerHeartbeat identified(ConsumerHeartbeat heartbeat, Arrival arrival) {
         return heartbeat.apiVersion() == 0
                         && heartbeat.joins()

@@ -16,7 +16,7 @@ record ConsumerHandOvers(ClaimRules claims) {
             new Derivation<>((draft, basis) -> basis.values().stream()
                     .collect(Collectors.toUnmodifiableMap(TopicInfo::id, TopicInfo::name, (first, last) -> last)));
 
-    /** Tells for a partition, by topic id and number, whether this member may have it. */
+    /** Tests, by topic id and partition number, whether this member may take a partition. */
     BiPredicate<UUID, Integer> to(GroupDraft draft, String memberId) {
         Map<UUID, String> names = NAMES.of(draft, draft.group().topicBasis());
         return (topicId, partition) -> {

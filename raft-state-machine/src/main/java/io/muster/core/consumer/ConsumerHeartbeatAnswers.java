@@ -56,7 +56,7 @@ final class ConsumerHeartbeatAnswers {
                 .next();
     }
 
-    /** The member with what it shall have as things stand. */
+    /** The member with its effective target. */
     private ConsumerMember due(GroupDraft draft, ConsumerMember member) {
         if (!claims.mayKeep(draft)) {
             return new ConsumerMember(member.profile(), member.current(), Partitions.none());
@@ -67,7 +67,7 @@ final class ConsumerHeartbeatAnswers {
                 : member;
     }
 
-    /** The member with that part of its target which it subscribes to still. */
+    /** The member with its target limited to its current subscription. */
     private static ConsumerMember asSubscribed(GroupDraft draft, ConsumerMember member) {
         Set<UUID> subscribed = ConsumerTargetAssignments.subscribedTopics(draft.group(), member.profile());
         Partitions<UUID> target = member.target().filter((topic, partition) -> subscribed.contains(topic));

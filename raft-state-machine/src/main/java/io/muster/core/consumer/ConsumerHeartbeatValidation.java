@@ -12,7 +12,7 @@ import io.muster.core.group.HeartbeatValidation;
 import java.util.Optional;
 import org.jspecify.annotations.Nullable;
 
-/** What is wrong with a heartbeat itself, whatever group it is for; checked in Kafka's order. */
+/** Validates a heartbeat's own fields, in the same order as Kafka. */
 final class ConsumerHeartbeatValidation {
     private ConsumerHeartbeatValidation() {}
 
@@ -44,7 +44,7 @@ final class ConsumerHeartbeatValidation {
                         + String.join(", ", PartitionAssignors.names()) + "."));
     }
 
-    /** What is wrong with the pattern of a heartbeat; Kafka looks at it only once the group takes all else. */
+    /** Validates the heartbeat's pattern. Kafka does this after all other checks. */
     static Optional<Refused> patternRefusal(ConsumerHeartbeat heartbeat) {
         String regex = heartbeat.subscribedTopicRegex();
         if (heartbeat.leaves() || regex == null || regex.isEmpty()) {

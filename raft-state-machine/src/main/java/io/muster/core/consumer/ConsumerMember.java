@@ -14,11 +14,11 @@ import java.util.Optional;
 import java.util.UUID;
 
 /**
- * All that a group knows of one member.
+ * The state of one member.
  *
- * @param profile what it told about itself
- * @param current where it stands
- * @param target what it shall have
+ * @param profile the metadata that it reported
+ * @param current its epoch and current assignment
+ * @param target its target assignment
  */
 record ConsumerMember(MemberSet profile, CurrentSet current, Partitions<UUID> target) implements GroupMember {
     /** Whether it has exactly what the target of this epoch gives it. */
@@ -28,7 +28,7 @@ record ConsumerMember(MemberSet profile, CurrentSet current, Partitions<UUID> ta
                 && current.assigned().equals(target);
     }
 
-    /** All that nobody else may have now: its partitions and those that it shall give up. */
+    /** Its assigned partitions and those pending revocation. No other member may have them. */
     Partitions<UUID> held() {
         return current.assigned().plus(current.pendingRevocation());
     }

@@ -8,7 +8,7 @@ import java.util.ArrayList;
 import java.util.List;
 import java.util.function.Predicate;
 
-/** What members tell about themselves, heartbeat by heartbeat. */
+/** Builds member profiles from heartbeats. */
 final class ConsumerMemberProfiles {
     private ConsumerMemberProfiles() {}
 
@@ -29,10 +29,7 @@ final class ConsumerMemberProfiles {
                 MemberProfile.latest(heartbeat.serverAssignor(), before.serverAssignor()));
     }
 
-    /**
-     * What differs between two profiles so that a new target is due, in words; empty if nothing does. A pattern does not count
-     * before it is resolved.
-     */
+    /** Describes the changes that require a new target; empty if there are none. An unresolved pattern does not count. */
     static String targetDifference(MemberSet before, MemberSet after, Predicate<String> isResolved) {
         List<String> changed = new ArrayList<>();
         if (!before.subscribedTopicNames().equals(after.subscribedTopicNames())) {

@@ -17,7 +17,7 @@ import java.util.TreeSet;
 import java.util.UUID;
 
 /**
- * The members of a consumer group, and what follows from what is recorded of them.
+ * The members of a consumer group, with indexes derived from their records.
  *
  * @param subscribers how many members subscribe to each topic name
  * @param patternUsers how many members subscribe by each pattern
@@ -70,7 +70,7 @@ record ConsumerMembers(
         return index.all().stream().map(ConsumerMembers::member).toList();
     }
 
-    /** The names that any member subscribes to, by themselves or by a pattern. */
+    /** The topics that any member subscribes to, by name or by pattern. */
     SortedSet<String> subscribedTopics() {
         TreeSet<String> topics = new TreeSet<>(subscribers.byKey().keys());
         patterns.values().forEach(topics::addAll);
@@ -82,14 +82,14 @@ record ConsumerMembers(
         return subscribers.contains(topic) || patterns.values().stream().anyMatch(topics -> topics.contains(topic));
     }
 
-    /** The names that a member with this profile subscribes to, by themselves or by its pattern. */
+    /** The topics that this profile subscribes to, by name or by pattern. */
     SortedSet<String> subscribedTopics(MemberSet profile) {
         TreeSet<String> topics = new TreeSet<>(profile.subscribedTopicNames());
         patterns.find(profile.subscribedTopicRegex()).ifPresent(topics::addAll);
         return topics;
     }
 
-    /** Whether it is not known yet which topics the member's pattern matches: until it is, it matches none, as in Kafka. */
+    /** Whether the member's pattern is still unresolved. As in Kafka, it matches nothing until then. */
     boolean awaitsPattern(MemberSet profile) {
         return !patternOf(profile).isEmpty()
                 && patterns.find(profile.subscribedTopicRegex()).isEmpty();
@@ -163,7 +163,7 @@ record ConsumerMembers(
                 target == null ? Partitions.none() : target);
     }
 
-    /** The same members, but for that nothing which this one told is counted. */
+    /** The same members, with this member's subscription and vote removed from the counts. */
     private ConsumerMembers uncounted(String memberId) {
         return index.profile(memberId)
                 .map(profile -> new ConsumerMembers(

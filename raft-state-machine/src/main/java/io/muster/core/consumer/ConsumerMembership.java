@@ -23,7 +23,7 @@ import java.util.Optional;
 import java.util.TreeSet;
 import java.util.UUID;
 
-/** Takes heartbeats in: members join, tell what changed, and leave. What they get is answered later. */
+/** Applies the joins, updates and leaves in heartbeats. Assignments are answered in a later step. */
 final class ConsumerMembership {
     private final ClaimRules claims;
     private final ConsumerHandOvers handOvers;
@@ -54,7 +54,7 @@ final class ConsumerMembership {
         }
     }
 
-    /** Asks for the claim and for the topics at once, and waits until both are there. */
+    /** Requests the claim and the topic metadata together, and waits for both. */
     private boolean mayGoOn(GroupDraft draft, int index, Arrival arrival, ConsumerHeartbeat heartbeat) {
         List<String> names = heartbeat.subscribedTopicNames();
         TreeSet<String> subscribed = new TreeSet<>(names == null ? List.of() : names);
@@ -64,7 +64,7 @@ final class ConsumerMembership {
             return false;
         }
         if (arrival.mayWait() && !(admitted && unknown.isEmpty())) {
-            // Known topics are waited for, too: what nobody needs is forgotten, and the claim may come late.
+            // Ask for the known topics too, or they could be dropped from the catalogue while the claim is pending.
             draft.awaitTopics(index, subscribed);
             return false;
         }
@@ -82,7 +82,7 @@ final class ConsumerMembership {
         }
     }
 
-    /** Lets a new member in, or a known one again. */
+    /** Adds a new member, or lets a known one rejoin. */
     private static void enter(GroupDraft draft, ConsumerHeartbeat heartbeat) {
         boolean founds = !draft.group().exists();
         boolean wasEmpty = ConsumerGroup.of(draft).isEmpty();
@@ -114,7 +114,7 @@ final class ConsumerMembership {
         }
     }
 
-    /** A static member comes back under a new member id and takes over what is known to be safe. */
+    /** Replaces a static member that rejoins under a new member id. It inherits what is safe to hand over. */
     private void replace(
             GroupDraft draft, int index, Arrival arrival, ConsumerHeartbeat heartbeat, ConsumerMember predecessor) {
         Partitions<UUID> assigned = predecessor.current().assigned();
@@ -133,7 +133,7 @@ final class ConsumerMembership {
         change(draft, renamed, ConsumerMemberProfiles.updated(renamed, heartbeat));
     }
 
-    /** A static member that is back with these of the partitions that it left with. */
+    /** The assignment of a returning static member that keeps these partitions. */
     private static CurrentSet atJoin(String memberId, CurrentSet left, Partitions<UUID> kept) {
         return new CurrentSet(memberId, 0, 0, kept, Partitions.none(), left.heldSince());
     }

@@ -18,7 +18,7 @@ import java.util.TreeMap;
 import java.util.UUID;
 
 /**
- * What each member of a group shall have.
+ * The target assignment of a consumer group.
  *
  * @param computedFor the group that it was computed for
  */
@@ -61,7 +61,7 @@ record ConsumerTarget(Group computedFor, SortedMap<String, Partitions<UUID>> byM
             return members;
         }
 
-        /** Number of partitions that there are to be shared out. */
+        /** The number of partitions to assign. */
         long partitions() {
             return group.topicBasis().values().stream()
                     .mapToLong(TopicInfo::partitions)
@@ -74,7 +74,7 @@ record ConsumerTarget(Group computedFor, SortedMap<String, Partitions<UUID>> byM
         return computedFor.typed().groupEpoch();
     }
 
-    /** The target for the group as it has become; empty if a member is gone. */
+    /** Maps the target onto the group's current members; empty if one has left. */
     Optional<SortedMap<String, Partitions<UUID>>> fittedTo(ConsumerGroup now) {
         return LargeTargets.fitted(byMember, computedFor.typed(), now);
     }

@@ -25,8 +25,8 @@ final class ConsumerTargetAssignments {
     private ConsumerTargetAssignments() {}
 
     /**
-     * Computes and records the target of the group's epoch, if there is none yet and the assignment interval is over; has it
-     * computed aside if it is large.
+     * Computes and records the target if it is out of date and the assignment interval has passed. Large targets are computed in the
+     * background.
      */
     static void computeIfDue(GroupDraft draft) {
         ConsumerGroup group = ConsumerGroup.of(draft);
@@ -44,7 +44,7 @@ final class ConsumerTargetAssignments {
                         group.status().assignedAtMillis(), draft.config(GroupConfigs.CONSUMER_ASSIGNMENT_INTERVAL));
     }
 
-    /** Takes in a target that was computed aside; if it does not fit the group any more, the next heartbeat asks anew. */
+    /** Adopts a target from the background. If it no longer fits the group, the next heartbeat requests another. */
     static void take(GroupDraft draft, InternalCommand.TargetComputed command) {
         if (LargeTargets.take(draft, command).orElse(null) instanceof ConsumerTarget target) {
             adopt(draft, target);
@@ -75,7 +75,7 @@ final class ConsumerTargetAssignments {
                 .collect(Collectors.toCollection(TreeSet::new));
     }
 
-    /** The assignor that most members ask for; the standard one if none does, and of equals the last by name, as in Kafka. */
+    /** The assignor with the most votes, or the default if there are none. As in Kafka, the last name wins a tie. */
     static PartitionAssignor assignorOf(ConsumerGroup group) {
         PersistentMap<String, Integer> votes = group.members().votes().byKey();
         return votes.keys().stream()

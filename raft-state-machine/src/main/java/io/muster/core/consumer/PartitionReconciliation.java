@@ -11,12 +11,11 @@ import java.util.function.Supplier;
 import org.jspecify.annotations.Nullable;
 
 /**
- * Moves a member one step towards its target (KIP-848): first it gives up what it shall not have, then it gets what nobody else
- * has any more. Each step makes the epoch before it the previous one, also if both are equal: a client may have missed one step, not
- * two.
+ * Moves a member one step towards its target (KIP-848): it first revokes surplus partitions, then receives those that others have
+ * released. Every step sets the previous epoch, even if the epoch stays the same, because a client may miss one step but not two.
  *
- * @param current where the member stands
- * @param target what it shall have
+ * @param current the member's current assignment
+ * @param target its target assignment
  * @param targetEpoch epoch of the target
  * @param owned what the member says it owns, null if it did not say
  * @param heldByOthers whether somebody else still has the partition
@@ -32,9 +31,9 @@ record PartitionReconciliation(
         BiPredicate<UUID, Integer> mayTake,
         Supplier<Set<UUID>> subscribed) {
     /**
-     * Where the member stands after the step.
+     * The member's assignment after the step.
      *
-     * @param withheld whether a partition that is free was not given, since others might commit it still
+     * @param withheld whether a free partition was withheld because someone else might still commit it
      */
     record Step(CurrentSet current, boolean withheld) {}
 
@@ -46,7 +45,7 @@ record PartitionReconciliation(
         return advance();
     }
 
-    /** Of what it has beside, a member that is giving up partitions also gives up what it does not subscribe to any more. */
+    /** Adds the partitions of unsubscribed topics to a revocation in progress. */
     private CurrentSet revokingUnsubscribed() {
         Set<UUID> topics = subscribed.get();
         Partitions<UUID> lost = current.assigned().filter((topic, partition) -> !topics.contains(topic));
@@ -62,7 +61,7 @@ record PartitionReconciliation(
                 current.heldSince());
     }
 
-    /** Whether the member owns any of the partitions, for all we know. */
+    /** Whether the member may still own any of the partitions. */
     private boolean ownsAnyOf(Partitions<UUID> partitions) {
         return owned == null || !owned.intersect(partitions).isEmpty();
     }

@@ -15,23 +15,22 @@ import java.util.SortedSet;
 import java.util.TreeSet;
 
 /**
- * Subscriptions by pattern. Which topics a pattern matches is looked up by a gateway, on the connection of a member that sent a
- * heartbeat, so that the member's permissions decide; the answer comes back as a command and counts for the whole group, as in
- * Kafka.
+ * Pattern subscriptions. A gateway resolves patterns on a heartbeating member's connection, so that member's permissions apply. The
+ * result comes back as a command and, as in Kafka, applies to the whole group.
  */
 final class Patterns {
     /** As in Kafka, a group's patterns are looked up no more often than this once any of them is resolved. */
     private static final long MIN_INTERVAL_MILLIS = 10_000;
 
-    /** As soon as this, once topics were created: one look serves those that are created together. */
+    /** The shorter interval after topics were created. One look-up covers topics that are created together. */
     private static final long NEWS_INTERVAL_MILLIS = 1_000;
 
-    /** How long a gateway may take to answer, milliseconds. */
+    /** How long a gateway may take to answer, in milliseconds. */
     private static final long ANSWER_MILLIS = 10_000;
 
     private Patterns() {}
 
-    /** The patterns that the gateway shall look up now; none if it was asked lately. Remembers that it was asked. */
+    /** The patterns for the gateway to resolve now; none if a look-up was requested recently. Records the request. */
     static SortedSet<String> toResolve(GroupDraft draft) {
         ConsumerMembers members = ConsumerGroup.of(draft).members();
         if (members.patternUsers().byKey().isEmpty()) {
@@ -44,7 +43,7 @@ final class Patterns {
         long now = draft.context().nowMillis();
         PatternLookUp last = draft.memory().patterns();
         if (last.equals(PatternLookUp.NONE) && resolved == used.size()) {
-            // A new leader knows what its predecessor resolved: it looks again once that may be old.
+            // A new leader uses its predecessor's results for one interval.
             draft.remember(draft.memory().withPatterns(new PatternLookUp(now, true)));
             return Collections.emptySortedSet();
         }
@@ -56,7 +55,7 @@ final class Patterns {
         return used;
     }
 
-    /** How long a look-up counts: not long while a pattern is not resolved, or once topics were created. */
+    /** How long a look-up stays valid. */
     private static long interval(GroupDraft draft, boolean allResolved) {
         if (!allResolved) {
             return MIN_INTERVAL_MILLIS;
@@ -66,7 +65,7 @@ final class Patterns {
         return news ? NEWS_INTERVAL_MILLIS : draft.context().config().patternRefreshMillis();
     }
 
-    /** Takes in what a gateway found. Waits until the topics are known that it names. */
+    /** Applies a gateway's result once the metadata of its topics is known. */
     static void resolved(GroupDraft draft, int index, boolean mayWait, PatternsResolved found) {
         TreeSet<String> matched = new TreeSet<>();
         found.topics().values().forEach(matched::addAll);
@@ -89,7 +88,7 @@ final class Patterns {
         draft.reply(index, new Response.Done());
     }
 
-    /** Records what a pattern matches if that is news; returns whether the group subscribes to other topics for it. */
+    /** Records a pattern's matches if they changed; returns whether that changes the group's subscription. */
     private static boolean resolve(GroupDraft draft, String pattern, SortedSet<String> topics) {
         ConsumerMembers members = ConsumerGroup.of(draft).members();
         SortedSet<String> before = members.patterns().find(pattern).orElse(null);
@@ -100,7 +99,7 @@ final class Patterns {
         return before != null || !topics.isEmpty() || anybodyHasMore(draft, pattern);
     }
 
-    /** Whether a member came from another subscription and has a target still that this one does not give it. */
+    /** Whether a member that switched to this pattern still has unsubscribed topics in its target. */
     private static boolean anybodyHasMore(GroupDraft draft, String pattern) {
         return ConsumerGroup.of(draft).members().all().stream()
                 .filter(member -> member.profile().subscribedTopicRegex().equals(pattern))
@@ -113,7 +112,7 @@ final class Patterns {
                 && ConsumerGroup.of(draft).members().patterns().find(pattern).isPresent();
     }
 
-    /** Forgets what patterns match that nobody subscribes by any more. */
+    /** Deletes the matches of unused patterns. */
     static void forgetUnused(GroupDraft draft) {
         ConsumerMembers members = ConsumerGroup.of(draft).members();
         for (String pattern : new TreeSet<>(members.patterns().keys())) {

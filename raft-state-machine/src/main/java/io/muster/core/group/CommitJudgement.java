@@ -21,7 +21,7 @@ public final class CommitJudgement {
     /**
      * Why a commit may not be admitted; empty if it may.
      *
-     * @param isCurrent whether the member, which is one of the group, may commit these partitions at the epoch that it says
+     * @param isCurrent whether the member, which is known to exist, may commit these partitions at the request's epoch
      */
     public static Optional<GroupError> judge(TypedGroup group, Admit commit, BooleanSupplier isCurrent) {
         if (commit.memberEpoch() < 0 && group.isEmpty()) {

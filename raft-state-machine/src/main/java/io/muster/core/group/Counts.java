@@ -3,9 +3,9 @@ package io.muster.core.group;
 import io.muster.core.PersistentMap;
 import java.util.Collection;
 
-/** How many members have something in common, such as a topic that they subscribe to. What nobody has is not counted. */
+/** Counts members by key, for example by subscribed topic. Keys with a count of zero are dropped. */
 public record Counts<K extends Comparable<? super K>>(PersistentMap<K, Integer> byKey) {
-    /** Nobody has anything. */
+    /** No counts. */
     public static <K extends Comparable<? super K>> Counts<K> none() {
         return new Counts<K>(PersistentMap.<K, Integer>empty());
     }
@@ -14,12 +14,12 @@ public record Counts<K extends Comparable<? super K>>(PersistentMap<K, Integer> 
         return byKey.containsKey(key);
     }
 
-    /** One more member has each of these, none of which is named twice. */
+    /** Increments the count of each key. The keys must be distinct. */
     public Counts<K> plus(Collection<K> keys) {
         return changed(keys, 1);
     }
 
-    /** One member fewer has each of these. */
+    /** Decrements the count of each key. */
     public Counts<K> minus(Collection<K> keys) {
         return changed(keys, -1);
     }

@@ -9,11 +9,11 @@ import io.muster.core.TopicInfo;
 import java.util.Optional;
 import java.util.SortedMap;
 
-/** What a new group epoch records, whatever the type of the group is. */
+/** Emits the records that accompany a new group epoch in any group type. */
 public final class EpochRecords {
     private EpochRecords() {}
 
-    /** Records the topics that the next target is computed on, if they are others than before. */
+    /** Records the topics for the next target, if they changed. */
     public static void setBasis(GroupDraft draft, SortedMap<String, TopicInfo> basis) {
         if (!basis.equals(draft.group().topicBasis())) {
             draft.emit(new CommonRecord.TopicBasisSet(basis));
@@ -21,9 +21,9 @@ public final class EpochRecords {
     }
 
     /**
-     * Says in the history what happened to a member, whether or not that raised the epoch.
+     * Adds a history entry about a member, whether or not the epoch was raised.
      *
-     * @param memberId may be of a member that this decision removed; empty if it is about no member
+     * @param memberId may be a member that this decision removed; empty if the entry concerns no member
      */
     public static void note(GroupDraft draft, Reason reason, String memberId, String detail) {
         Optional<GroupMember> member = draft.group()

@@ -12,7 +12,7 @@ import io.muster.core.Response.Refused;
 import io.muster.core.TypedGroup;
 import java.util.Optional;
 
-/** Why a group of any type does not take a sound heartbeat; checked in Kafka's order. */
+/** Validates a well-formed heartbeat against a group of any type, in the same order as Kafka. */
 public final class GroupValidation {
     private GroupValidation() {}
 
@@ -49,7 +49,7 @@ public final class GroupValidation {
                 && member.profile().client().equals(heartbeat.client()));
     }
 
-    /** The group of a heartbeat is not there. */
+    /** The refusal for a heartbeat whose group does not exist. */
     public static Refused notFound(GroupDraft draft, GroupType type) {
         String kind = Character.toUpperCase(type.word().charAt(0)) + type.word().substring(1);
         return new Refused(

@@ -7,11 +7,11 @@ import java.util.Optional;
 import java.util.function.Supplier;
 import org.jspecify.annotations.Nullable;
 
-/** What is wrong with a heartbeat itself, whatever group it is for; checked in Kafka's order. */
+/** Validates a heartbeat's own fields, in the same order as Kafka. */
 public final class HeartbeatValidation {
     private HeartbeatValidation() {}
 
-    /** @param memberIdNeeded whether the member names itself */
+    /** @param memberIdNeeded whether the client must supply a member id */
     public static Optional<Refused> emptyStrings(MemberHeartbeat heartbeat, boolean memberIdNeeded) {
         return unless(!memberIdNeeded || !isBlank(heartbeat.memberId()), "MemberId can't be empty.")
                 .or(() -> unless(!isBlank(heartbeat.groupId()), "GroupId can't be empty."))
@@ -22,8 +22,8 @@ public final class HeartbeatValidation {
     /**
      * Checks the member epoch and what goes with it.
      *
-     * @param ofJoin what is wrong with a heartbeat that joins, beside its rebalance timeout
-     * @param unknownEpoch what a heartbeat of an epoch without a meaning is refused with
+     * @param ofJoin further checks for a join, besides its rebalance timeout
+     * @param unknownEpoch the error message for an invalid epoch
      */
     public static Optional<Refused> epoch(
             MemberHeartbeat heartbeat, Supplier<Optional<Refused>> ofJoin, String unknownEpoch) {
@@ -39,12 +39,12 @@ public final class HeartbeatValidation {
         return unless(heartbeat.memberEpoch() > MemberHeartbeat.TEMPORARY_LEAVE_EPOCH, unknownEpoch);
     }
 
-    /** Refuses as INVALID_REQUEST what is not fine. */
+    /** Refuses with INVALID_REQUEST unless the condition holds. */
     public static Optional<Refused> unless(boolean fine, String message) {
         return fine ? Optional.empty() : Optional.of(new Refused(GroupError.INVALID_REQUEST, message));
     }
 
-    /** As Kafka trims: spaces of other scripts count as characters. */
+    /** Trims as Kafka does: non-ASCII spaces are not blank. */
     private static boolean isBlank(@Nullable String value) {
         return value != null && value.trim().isEmpty();
     }

@@ -15,7 +15,7 @@ import java.util.SortedMap;
 import java.util.TreeMap;
 import java.util.function.Supplier;
 
-/** Has large targets computed aside, one at a time for each group, and takes in what comes back. */
+/** Computes large targets in the background, one at a time per group, and checks the results. */
 public final class LargeTargets {
     private LargeTargets() {}
 
@@ -26,10 +26,10 @@ public final class LargeTargets {
     }
 
     /**
-     * Whether the target is too large to be computed within the decision; it is being computed aside then, unless this group epoch's
-     * was given up: the members keep what they have until the group changes.
+     * Returns whether the target belongs in the background, and if so starts its computation unless one is running. After a failure,
+     * members keep their targets until the group epoch changes.
      *
-     * @param shares how many partitions or tasks there are to be shared out
+     * @param shares the number of partitions or tasks to assign
      */
     public static boolean areComputedAside(
             GroupDraft draft, long shares, Supplier<? extends TargetComputation> computation) {
@@ -45,10 +45,7 @@ public final class LargeTargets {
         return true;
     }
 
-    /**
-     * The target that came back, unless it is of no use any more: a newer one is in force, or it was asked for on behalf of an
-     * earlier life of the group.
-     */
+    /** The computed target, unless it is stale: a newer one is in force, or the group has been deleted since. */
     public static Optional<ComputedTarget> take(GroupDraft draft, InternalCommand.TargetComputed command) {
         int underWay = draft.memory().largeTarget().underWay();
         TypedGroup group = draft.group().typed();
@@ -61,8 +58,8 @@ public final class LargeTargets {
     }
 
     /**
-     * A target for the group as it has become. A static member that came back under another member id takes what was meant for it.
-     * Empty if a member is gone: what it was to have would lie idle.
+     * Maps a target onto the group's current members. A static member that rejoined under a new id inherits its share. Empty if a
+     * member has left, because its share would have no owner.
      */
     public static <T> Optional<SortedMap<String, T>> fitted(
             SortedMap<String, T> byMember, TypedGroup computedFor, TypedGroup now) {
@@ -80,7 +77,7 @@ public final class LargeTargets {
         return Optional.of(fitted);
     }
 
-    /** The member of now that takes what was meant for a member: itself, or the one that a static member came back as. */
+    /** The member itself, or its replacement if it was static and rejoined. */
     private static Optional<String> heirOf(String memberId, TypedGroup before, TypedGroup now) {
         return now.find(memberId)
                 .or(() -> before.find(memberId)

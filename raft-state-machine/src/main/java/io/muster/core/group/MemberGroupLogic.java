@@ -14,7 +14,7 @@ import io.muster.core.GroupType;
 import java.util.Optional;
 import java.util.SortedMap;
 
-/** The skeleton of every group type's logic: what has to do with members whatever they share out among them. */
+/** The member handling common to all group types. */
 public abstract class MemberGroupLogic<C extends Command, R extends GroupRecord> implements GroupLogic<C, R> {
     private final GroupType type;
     private final MemberRemoval removal;
@@ -25,7 +25,7 @@ public abstract class MemberGroupLogic<C extends Command, R extends GroupRecord>
         this.removal = removal;
     }
 
-    /** Answers what is open, once members whose time was up are removed. */
+    /** Answers the open heartbeats, after expired members have been removed. */
     protected abstract void answerOpen(GroupDraft draft, SortedMap<Integer, Arrival> accepted);
 
     @Override

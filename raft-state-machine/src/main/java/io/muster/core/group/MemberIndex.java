@@ -8,18 +8,18 @@ import java.util.Optional;
 import org.jspecify.annotations.Nullable;
 
 /**
- * What is recorded under the ids of a group's members. Its parts may come in any order, so that a group can be rebuilt from its records.
+ * The records of a group's members, by member id. Records may arrive in any order, so a group can be rebuilt from the store.
  *
- * @param parts by member id, also of those that are no members yet
+ * @param parts by member id, including ids that have no profile yet
  * @param size number of members
  * @param statics the member that each instance id belongs to
  */
 public record MemberIndex<P extends MemberProfile, C extends CurrentAssignment, T>(
         PersistentMap<String, Parts<P, C, T>> parts, int size, PersistentMap<String, String> statics) {
     /**
-     * What is recorded of one member.
+     * The records of one member.
      *
-     * @param profile what the member told about itself: a member is who has a profile
+     * @param profile the member's metadata; an id counts as a member once it has a profile
      */
     public record Parts<P, C, T>(
             @Nullable P profile,
@@ -50,12 +50,12 @@ public record MemberIndex<P extends MemberProfile, C extends CurrentAssignment, 
         return parts.values().stream().filter(Parts::isMember).toList();
     }
 
-    /** What the member of this id told about itself. */
+    /** The profile of this member. */
     public Optional<P> profile(String memberId) {
         return parts.find(memberId).map(Parts::profile);
     }
 
-    /** What is assigned under this id. */
+    /** The current assignment of this member. */
     public Optional<C> current(String memberId) {
         return parts.find(memberId).map(Parts::current);
     }

@@ -24,7 +24,7 @@ import java.util.SortedMap;
 import org.jspecify.annotations.Nullable;
 
 /**
- * The ways in which members go: they leave, they are removed, their time is up.
+ * Removes members that leave, time out or are removed by request.
  *
  * @param epoch raises the group epoch once members are gone
  */
@@ -36,7 +36,7 @@ public record MemberRemoval(EpochRaise epoch) {
         void raise(GroupDraft draft, Reason reason, String memberId, String detail);
     }
 
-    /** A member leaves, for good or for a while. */
+    /** Handles a permanent or temporary leave. */
     public void leave(GroupDraft draft, MemberHeartbeat heartbeat) {
         String memberId = heartbeat.memberId();
         if (heartbeat.memberEpoch() == MemberHeartbeat.TEMPORARY_LEAVE_EPOCH) {
@@ -54,8 +54,8 @@ public record MemberRemoval(EpochRaise epoch) {
     }
 
     /**
-     * Removes all members and raises the group epoch once. Those without anything go, too: a commit of theirs from before may be on
-     * its way, and no epoch of before may be good for it.
+     * Removes all members and raises the group epoch once. This includes members without an assignment: an old commit of theirs may be
+     * in flight, and its epoch must not stay valid.
      */
     public void removeAll(GroupDraft draft, String detail) {
         removeTogether(draft, List.copyOf(draft.group().typed().members().all()), Reason.FENCED, detail);
@@ -101,7 +101,7 @@ public record MemberRemoval(EpochRaise epoch) {
         return other ? GroupError.FENCED_INSTANCE_ID : null;
     }
 
-    /** Removes the members whose time was up before any of the heartbeats that are decided on now came in. */
+    /** Removes members whose timer fired, unless a heartbeat in the same decision satisfies it. */
     public void expire(GroupDraft draft, SortedMap<Integer, Arrival> accepted) {
         Map<String, List<MemberHeartbeat>> heard = new LinkedHashMap<>();
         List<TimerFired> fired = new ArrayList<>();

@@ -7,14 +7,14 @@ import io.muster.core.GroupRecord;
 import io.muster.core.MemberHeartbeat;
 import io.muster.core.TimerKey;
 
-/** Records where members stand once they have moved on, and what follows for their timers. */
+/** Records reconciliation steps and updates the members' timers. */
 public final class MemberSteps {
     private MemberSteps() {}
 
     /**
      * Records the step that a heartbeat takes.
      *
-     * @param waits whether the heartbeat is left to wait instead, since more may be possible soon
+     * @param waits whether to defer the heartbeat instead, because a hand-over may become possible soon
      * @return whether the step is taken
      */
     public static <C extends GroupRecord & CurrentAssignment> boolean take(

@@ -18,7 +18,7 @@ public final class MemberTimers {
         armSession(draft, memberId, memberEpoch, sessionTimeoutMillis(draft));
     }
 
-    /** A member that is still there sends a heartbeat within two intervals, which arms its session in full again. */
+    /** Shortens a session to two heartbeat intervals. A live member's next heartbeat restores the full timeout. */
     public static void answer(GroupDraft draft, int index, ShortenSession command) {
         Optional<GroupMember> member = draft.group().typed().find(command.memberId());
         if (member.isEmpty()) {

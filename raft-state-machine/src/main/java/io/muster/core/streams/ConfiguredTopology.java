@@ -10,13 +10,13 @@ import java.util.SortedMap;
 import java.util.TreeMap;
 
 /**
- * A topology against the topics that exist.
+ * A topology, checked against the existing topics.
  *
  * @param topology the topology; with the partition counts of its internal topics if they could be computed
  * @param taskCounts number of tasks by subtopology id; empty unless the group is ready
- * @param problem why the group is not ready; empty if it is, and if too little is known of the topics
+ * @param problem why the group is not ready; empty if it is ready or topic metadata is missing
  * @param missing internal topics that are known to be absent, with final partition counts
- * @param flaw why the topology can never be configured; empty if it can, and if other problems come first
+ * @param flaw why the topology can never be configured; empty if it can, or if another problem comes first
  */
 record ConfiguredTopology(
         Topology topology,
@@ -53,7 +53,7 @@ record ConfiguredTopology(
                 Optional.of(TopologyValidation.structureFlaw(topology).orElseThrow()));
     }
 
-    /** What is in the way, in words; empty if nothing is known to be. */
+    /** Describes why the topology is not ready; empty if no reason is known. */
     Optional<String> trouble() {
         return problem.map(StreamsStatus::detail).or(() -> flaw).map(ConfiguredTopology::withoutStop);
     }

@@ -21,12 +21,11 @@ import java.util.TreeMap;
 import java.util.TreeSet;
 
 /**
- * Has the ends of changelogs read by a gateway: of state that lies dormant with a member, of which no member reports an end
- * (KIP-1071 has clients report none). One request in flight per group, and a back-off after those that failed; nothing waits for the
- * answer: until it is there, the state counts as not caught up.
+ * Asks a gateway for the changelog end offsets of dormant state, which clients do not report (KIP-1071). Each group has at most one
+ * request in flight, with back-off after failures. Nothing waits for the answer; until it arrives, the state counts as not caught up.
  */
 final class EndOffsets {
-    /** How long a gateway may take to answer, milliseconds. */
+    /** How long a gateway may take to answer, in milliseconds. */
     private static final long ANSWER_MILLIS = 15_000;
 
     private static final long FIRST_BACKOFF_MILLIS = 1_000;
@@ -37,7 +36,7 @@ final class EndOffsets {
 
     private EndOffsets() {}
 
-    /** The changelog partitions whose ends the gateway of a heartbeat shall read now, by topic; remembers that it was asked. */
+    /** The changelog partitions whose end offsets the heartbeat's gateway should read now. Records the request. */
     static Partitions<String> request(GroupDraft draft) {
         if (!StreamsTargetAssignments.followsLag(draft)) {
             return Partitions.none();
@@ -64,14 +63,14 @@ final class EndOffsets {
         return changelogs;
     }
 
-    /** A member reported other offsets than before: the ends are read anew. */
+    /** Schedules another read because a member's offsets changed. */
     static void readAgain(GroupDraft draft) {
         if (!reading(draft).again()) {
             remember(draft, reading(draft).toBeReadAgain());
         }
     }
 
-    /** Takes in what a gateway read, and makes a new target due if it shows that copies that matter are caught up. */
+    /** Applies a gateway's result. Raises the group epoch if newly caught-up copies would move a task. */
     static void read(GroupDraft draft, EndOffsetsRead command) {
         if (StreamsGroup.of(draft).isEmpty()) {
             return;
@@ -88,7 +87,7 @@ final class EndOffsets {
         });
     }
 
-    /** The sums of ends by task that were read lately. */
+    /** The recently read end offsets, summed by task. */
     static List<TaskOffset> known(GroupDraft draft) {
         EndOffsetReading reading = reading(draft);
         long keptMillis = 2 * intervalMillis(draft) + ANSWER_MILLIS;
@@ -96,8 +95,8 @@ final class EndOffsets {
     }
 
     /**
-     * @param sums where to put the sum of ends of each task of which all ends were read
-     * @return whether these are all tasks that were to be read
+     * @param sums receives the sum for each task whose end offsets were all read
+     * @return whether every requested task was complete
      */
     private static boolean sum(GroupDraft draft, List<PartitionEnd> ends, Map<Topology.TaskId, Long> sums) {
         Map<String, Map<Integer, Long>> byTopic = new HashMap<>();
@@ -127,7 +126,7 @@ final class EndOffsets {
         return Partitions.copyOf(partitions);
     }
 
-    /** The tasks whose state lies with a member that does not run them, and of which no member reported an end. */
+    /** The tasks with state on a member that does not run them, and with no reported end offset. */
     private static Set<Topology.TaskId> tasks(GroupDraft draft) {
         StreamsGroup group = StreamsGroup.of(draft);
         Set<Topology.TaskId> ended = new HashSet<>();

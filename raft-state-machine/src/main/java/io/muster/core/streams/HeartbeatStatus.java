@@ -10,7 +10,7 @@ import java.util.ArrayList;
 import java.util.Comparator;
 import java.util.List;
 
-/** What a member or its operator should know besides its tasks. */
+/** Builds the status list of a heartbeat response. */
 final class HeartbeatStatus {
     private static final Derivation<String, List<String>> TAGS =
             new Derivation<>((draft, groupId) -> GroupConfigs.rackAwareTags(draft.group()));

@@ -8,16 +8,13 @@ import java.util.function.BiPredicate;
 import java.util.stream.Stream;
 
 /**
- * Which tasks the members of a group hold, one member left out. While members have several topologies, what a task of one topology
- * reads may be read by another task of the other: that partition counts as held too.
+ * The tasks held by all members except one. During a topology update, different tasks of two topologies may read the same partition;
+ * that partition also counts as held.
  *
  * @param memberId the member that is left out
  */
 record Holdings(StreamsGroup group, String memberId) {
-    /**
-     * Whether a member of this process, with this topology, may not run the task as active: another runs it or reads what it reads,
-     * or its process keeps a copy.
-     */
+    /** Tests whether an active task is blocked: another member runs it or reads its partitions, or this process has a copy. */
     BiPredicate<String, Integer> blocksActive(String processId, Topology topology) {
         return (subtopology, partition) -> {
             TaskId task = new TaskId(subtopology, partition);
@@ -27,7 +24,7 @@ record Holdings(StreamsGroup group, String memberId) {
         };
     }
 
-    /** Whether a member of this process may not keep a copy of the task: the process runs or keeps it already. */
+    /** Tests whether a standby or warm-up is blocked because this process already has the task. */
     BiPredicate<String, Integer> blocksSpare(String processId) {
         return (subtopology, partition) -> {
             TaskId task = new TaskId(subtopology, partition);
@@ -53,7 +50,7 @@ record Holdings(StreamsGroup group, String memberId) {
         return members.anyMatch(member -> member.profile().processId().equals(processId));
     }
 
-    /** Whether a task that does not share these sources in this topology reads any of them in another. */
+    /** Whether a different task of another topology is reading any of this task's partitions. */
     private boolean isReadByOther(TaskId task, Topology topology) {
         return sources(topology, task.subtopologyId()).stream()
                 .anyMatch(topic -> readersElsewhere(topology, topic)

@@ -12,9 +12,9 @@ import java.util.SortedMap;
 import java.util.TreeMap;
 import java.util.stream.Collectors;
 
-/** Has missing internal topics created: one request in flight per group, and a back-off between tries. */
+/** Requests the creation of missing internal topics: one request in flight per group, with back-off between attempts. */
 final class InternalTopics {
-    /** How long a gateway may take to report, milliseconds. */
+    /** How long a gateway may take to report, in milliseconds. */
     private static final long REPORT_MILLIS = 30_000;
 
     private static final long FIRST_BACKOFF_MILLIS = 1_000;
@@ -23,7 +23,7 @@ final class InternalTopics {
 
     private InternalTopics() {}
 
-    /** The topics that the gateway of the member's heartbeat shall create now. */
+    /** The topics that the gateway of the member's heartbeat should create now. */
     static List<InternalTopic> request(GroupDraft draft, TopologyStanding standing, StreamsMember member) {
         ConfiguredTopology configured = standing.heardBy(member.profile().topologyEpoch());
         TopicCreation creation = creation(draft);
@@ -51,7 +51,7 @@ final class InternalTopics {
         backOff(draft, failures);
     }
 
-    /** Gives a request up of which nothing was heard. */
+    /** Abandons a request that timed out. */
     static void lapsed(GroupDraft draft, int tries) {
         if (creation(draft).inFlight() && creation(draft).tries() == tries) {
             backOff(draft, creation(draft).failures());

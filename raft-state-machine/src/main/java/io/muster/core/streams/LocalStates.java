@@ -13,11 +13,11 @@ import java.util.TreeMap;
 import java.util.TreeSet;
 
 /**
- * What is known of the state that lies with each member, from the sums of offsets that members report (KIP-1071).
+ * Derives each member's local state from the offset sums that members report (KIP-1071).
  *
- * <p>Clients report no offsets of their running active tasks: who runs a task counts as caught up. Of a warm-up or standby copy
- * they report the sum of its offsets and the sum of the ends, of dormant state only the former: that is held against the end that
- * another member reported, or that a gateway read. Unknown is not caught up.
+ * <p>Clients report no offsets for running active tasks, so these count as caught up. For a warm-up or standby they report offsets and
+ * end offsets. For dormant state they report only offsets, which are compared with end offsets from another member or a gateway.
+ * Unknown lag counts as not caught up.
  */
 final class LocalStates {
     private final StreamsGroup group;
@@ -56,7 +56,7 @@ final class LocalStates {
                 group.members().offsets().containsKey(member.id()));
     }
 
-    /** The tasks of which the member's own reports, against its own or another's end, say that it is caught up. */
+    /** The tasks for which the member's reported offset is within the acceptable lag. */
     private Partitions<String> caughtUp(StreamsMember member) {
         if (member.offsets().offsets().isEmpty()) {
             return Partitions.none();
@@ -74,7 +74,7 @@ final class LocalStates {
         return Partitions.copyOf(tasks);
     }
 
-    /** An offset beyond what was read afterwards is one of another changelog: nothing is known. */
+    /** An offset beyond the end belongs to a different changelog, so its lag is unknown. */
     private boolean isNearReadEnd(TaskId task, long offset) {
         Long end = readEnds.get(task);
         return end != null && end >= offset && end - offset <= acceptableLag;
@@ -86,7 +86,7 @@ final class LocalStates {
         return sums;
     }
 
-    /** The tasks of all members of which {@link #of} says that they are caught up, by member id. */
+    /** The caught-up tasks of every member, by member id. */
     Map<String, Partitions<String>> caughtUp() {
         Map<String, Partitions<String>> all = new TreeMap<>();
         group.members().all().forEach(member -> all.put(member.id(), caughtUp(member)));

@@ -16,7 +16,7 @@ import java.util.SortedSet;
 import java.util.TreeMap;
 import java.util.TreeSet;
 
-/** What members learn about where interactive queries are answered (KIP-1071). */
+/** Builds the endpoint information for interactive queries (KIP-1071). */
 final class MemberEndpoints {
     private static final Derivation<StreamsGroup, List<EndpointPartitions>> ENDPOINTS =
             new Derivation<>(MemberEndpoints::endpoints);
@@ -24,10 +24,10 @@ final class MemberEndpoints {
     private MemberEndpoints() {}
 
     /**
-     * Tells a member about the endpoints.
+     * The endpoint information for one heartbeat response.
      *
      * @param knownEpoch the epoch that the member has
-     * @param raises whether this heartbeat changed what others should know of it
+     * @param raises whether this heartbeat changed the member's endpoint or the tasks that it serves
      * @param founding whether this is the join that created the group: its epoch is 0 and stays so
      */
     static EndpointInformation inform(GroupDraft draft, int knownEpoch, boolean raises, boolean founding) {

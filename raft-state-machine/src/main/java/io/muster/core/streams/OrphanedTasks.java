@@ -16,7 +16,7 @@ final class OrphanedTasks {
 
     private OrphanedTasks() {}
 
-    /** The tasks of a ready topology that no member's target holds, as Kafka Streams names tasks. */
+    /** The names of the tasks of a ready topology that are in no member's target. */
     static SortedSet<String> of(StreamsGroup group, ConfiguredTopology configured) {
         TreeSet<String> tasks = new TreeSet<>();
         int epoch = configured.topology().epoch();
@@ -36,7 +36,7 @@ final class OrphanedTasks {
         return tasks;
     }
 
-    /** Says in the history which tasks wait since the target was computed, unless the history says so already. */
+    /** Adds a history entry if the set of orphaned tasks changed. */
     static void note(GroupDraft draft, ConfiguredTopology configured) {
         SortedSet<String> tasks = of(StreamsGroup.of(draft), configured);
         String last = draft.group().history().stream()

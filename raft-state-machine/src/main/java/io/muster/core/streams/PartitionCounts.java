@@ -32,9 +32,7 @@ final class PartitionCounts {
     private final TreeSet<String> repartition = new TreeSet<>();
     private final List<Subtopology> inKafkasOrder;
 
-    /**
-     * @param topology one all of whose external source topics exist
-     */
+    /** @param topology a topology whose external source topics all exist */
     PartitionCounts(Topology topology, KnownTopics topics) {
         this.topology = topology;
         this.topics = topics;
@@ -64,7 +62,7 @@ final class PartitionCounts {
         return Optional.empty();
     }
 
-    /** Computes the counts of changelog topics, of a topology all of whose subtopologies read something. */
+    /** Computes the counts of changelog topics. Every subtopology must have a source. */
     void decideChangelogs() {
         for (Subtopology subtopology : topology.subtopologies()) {
             int count = mostRead(subtopology).orElseThrow();
@@ -82,8 +80,8 @@ final class PartitionCounts {
     }
 
     /**
-     * The order in which Kafka looks at subtopologies, that of a hash map of their ids: a sink whose writer reads topics without a
-     * count as yet gets a count without them, and a group that moves from Kafka must find its topics right.
+     * Kafka visits subtopologies in the hash order of their ids. The order affects the result, because a sink's count ignores sources
+     * that have no count yet, and a group migrated from Kafka must get the same counts.
      */
     private static List<Subtopology> inKafkasOrder(Topology topology) {
         HashMap<String, Subtopology> byId = new HashMap<>();
@@ -110,7 +108,7 @@ final class PartitionCounts {
                 && subtopology.repartitionSourceTopics().stream().allMatch(topic -> decided.containsKey(topic.name()));
     }
 
-    /** Gives sinks the most of what is known of what their subtopology reads; returns whether any sink got its count. */
+    /** Gives each sink the largest known count among its subtopology's sources; returns whether any sink got a count. */
     private boolean decideSinks() {
         boolean progress = false;
         for (Subtopology subtopology : inKafkasOrder) {

@@ -24,9 +24,8 @@ final class StreamsCommitJudgement {
     }
 
     /**
-     * Unlike Kafka: a member that is on its way to the target assignment may have given tasks up under the epoch that it has still. A
-     * commit of these that comes late, by a connection that the member has left, would overwrite the next owner's. What no task
-     * reads has no next owner.
+     * Stricter than Kafka: a reconciling member may have released tasks without changing its epoch. A late commit for them on an old
+     * connection would overwrite the next owner's offset. Topics that no task reads have no next owner and are exempt.
      */
     private static boolean mayCommitNow(StreamsGroup group, StreamsMember member, Admit commit) {
         Topology topology = group.topologyOf(member);
@@ -38,7 +37,7 @@ final class StreamsCommitJudgement {
                                                 subtopology.allSources().contains(partition.topic())));
     }
 
-    /** The epoch before is fine for partitions that the member holds still (KIP-1251). */
+    /** The previous epoch is valid for partitions that the member still holds (KIP-1251). */
     private static boolean isLateButFine(StreamsGroup group, StreamsMember member, Admit commit) {
         int previous = member.current().previousMemberEpoch();
         return previous > 0 && commit.memberEpoch() == previous && holdsAll(group, member, commit);

@@ -14,11 +14,11 @@ import java.util.TreeMap;
 /**
  * A Streams group.
  *
- * @param status epochs and what else concerns the whole group
+ * @param status epochs and other group-wide state
  * @param topologies none until the first join's records are folded in
  */
 record StreamsGroup(GroupSet status, Topologies topologies, StreamsMembers members) implements TypedGroup {
-    /** A group of which no record is folded in yet. */
+    /** The state before the first record. */
     static final StreamsGroup NEW = new StreamsGroup(
             new GroupSet(0, 0, 0, -1, -1, 0, new TreeMap<>(), ""), Topologies.NONE, StreamsMembers.NONE);
 
@@ -78,7 +78,7 @@ record StreamsGroup(GroupSet status, Topologies topologies, StreamsMembers membe
                 .orElseThrow();
     }
 
-    /** The older topology that the tasks follow until the group's is ready, as long as any member has it. */
+    /** The older topology that stays in force until the newest is ready, provided that a member still uses it. */
     Optional<Topology> olderInForce() {
         int epoch = status.topologyInForce();
         boolean isOlder = topology().filter(newest -> epoch < newest.epoch()).isPresent();

@@ -30,7 +30,7 @@ final class StreamsGroupEpoch {
 
     private StreamsGroupEpoch() {}
 
-    /** What the configs were when a heartbeat last looked at them. */
+    /** The configs as the last heartbeat saw them. */
     private record SeenConfigs(int numStandbyReplicas, SortedMap<String, String> assignmentConfigs) {}
 
     /** Raises the epoch by one and says why in the history. An empty group needs no target: its assignment epoch follows. */
@@ -39,7 +39,7 @@ final class StreamsGroupEpoch {
         raise(draft, reason, memberId, detail, new SeenConfigs(standbys, assignmentConfigs(draft)));
     }
 
-    /** Raises the epoch since a member is gone. That configs changed meanwhile, the next heartbeat finds out, as in Kafka. */
+    /** Raises the epoch after a removal. As in Kafka, config changes are left for the next heartbeat to detect. */
     private static void raiseWithout(GroupDraft draft, Reason reason, String memberId, String detail) {
         GroupSet status = StreamsGroup.of(draft).status();
         SeenConfigs seen = new SeenConfigs(status.numStandbyReplicas(), status.assignmentConfigs());
@@ -70,8 +70,8 @@ final class StreamsGroupEpoch {
     }
 
     /**
-     * Raises the epoch if topologies, topics or configs ask for it: topics also while the group stays not ready, as in Kafka, but
-     * not while too little is known of them.
+     * Raises the epoch if the topology, topics or configs changed. As in Kafka, topic changes count even while the group is not ready,
+     * but only once all its topics are known.
      */
     static void raiseIfDue(GroupDraft draft, ConfiguredTopology inForce) {
         GroupSet status = StreamsGroup.of(draft).status();
@@ -134,7 +134,7 @@ final class StreamsGroupEpoch {
         return String.join(", ", changed);
     }
 
-    /** What a config is now, in words for the history. */
+    /** Describes a config's current value, for the history. */
     static String describeConfig(GroupDraft draft, String name) {
         String own = draft.group().configs().get(name);
         if (own != null) {
@@ -144,7 +144,7 @@ final class StreamsGroupEpoch {
         return name + (standard.isEmpty() ? " is no longer set" : " is " + standard + " (the default)");
     }
 
-    /** The configs, beside the number of standby replicas, whose change makes a new target due. */
+    /** The configs, besides the number of standby replicas, whose change makes a new target due. */
     static SortedMap<String, String> assignmentConfigs(GroupDraft draft) {
         return draft.context().featureLevel() < FeatureLevel.ASSIGNMENT_CONFIGS
                 ? new TreeMap<>()

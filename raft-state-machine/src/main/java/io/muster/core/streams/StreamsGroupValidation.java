@@ -17,7 +17,7 @@ import java.util.Set;
 import java.util.stream.Stream;
 import org.jspecify.annotations.Nullable;
 
-/** Why a group does not take a sound heartbeat; checked in Kafka's order. */
+/** Validates a well-formed heartbeat against a Streams group, in the same order as Kafka. */
 final class StreamsGroupValidation {
     private StreamsGroupValidation() {}
 
@@ -35,7 +35,7 @@ final class StreamsGroupValidation {
                 .or(() -> offsetsRefusal(heartbeat));
     }
 
-    /** KIP-1071: one epoch more updates the group's topology; a known member may come back with the one that it has. */
+    /** KIP-1071: the next topology epoch updates the group's topology. A known member may rejoin with its old one. */
     private static Optional<Refused> topologyRefusal(StreamsGroup group, StreamsHeartbeat join) {
         Topology sent = Objects.requireNonNull(join.topology());
         if (group.topology().isEmpty()) {
@@ -86,7 +86,7 @@ final class StreamsGroupValidation {
                 .or(() -> heartbeat.tasks().known().flatMap(owned -> taskRefusal(configured, owned)));
     }
 
-    /** Whether the member's topology was found ready, which is never so of one that can never be. */
+    /** Whether the member's topology has been validated, which rules out a structural flaw. */
     private static boolean mayBeReady(StreamsGroup group, StreamsMember member) {
         return group.status().validatedTopologyEpoch() == member.profile().topologyEpoch();
     }

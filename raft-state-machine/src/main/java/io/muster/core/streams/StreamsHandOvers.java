@@ -8,7 +8,7 @@ import java.util.function.BiPredicate;
 
 /** Whether tasks may change hands: nobody else can commit any of the partitions that they read. */
 record StreamsHandOvers(ClaimRules claims) {
-    /** Tells for a task of this topology, by subtopology id and number, whether this member may have it. */
+    /** Tests, by subtopology id and partition number, whether this member may take a task. */
     BiPredicate<String, Integer> to(GroupDraft draft, String memberId, Topology topology) {
         return (subtopologyId, partition) -> topology.find(subtopologyId)
                 .map(subtopology -> subtopology.allSources().stream()
@@ -16,7 +16,7 @@ record StreamsHandOvers(ClaimRules claims) {
                 .orElse(true);
     }
 
-    /** Whether the group's first partition could go to this member; asks for a fence if it takes one. */
+    /** Whether the group's first task could go to this member. Requests a fence if one is needed. */
     boolean mayStart(GroupDraft draft, String memberId) {
         Topology topology = StreamsGroup.of(draft).topology().orElseThrow();
         return topology.subtopologies().isEmpty()

@@ -118,7 +118,7 @@ final class StreamsHeartbeatAnswers {
                         TopologyDescriptions.ask(draft, heartbeat, member), topicsToCreate, EndOffsets.request(draft)));
     }
 
-    /** Whether the member shows by its tasks that it did not hear what it was told last: Kafka would not say it again. */
+    /** Whether the member's owned tasks show that it missed its last assignment. Kafka would not resend it. */
     private static boolean isBehind(StreamsHeartbeat heartbeat, StreamsMember before) {
         TaskAssignment has = before.current().assigned();
         TaskAssignment givesUp = before.current().pendingRevocation();
@@ -132,7 +132,7 @@ final class StreamsHeartbeatAnswers {
                 .isPresent();
     }
 
-    /** Whether this heartbeat brought the member another endpoint than it, or who had its instance id, had before. */
+    /** Whether the member's endpoint differs from its previous one, or from its static predecessor's. */
     private static boolean endpointChanged(GroupDraft draft, StreamsMember member) {
         StreamsMembers members = StreamsGroup.of(draft.before()).members();
         Endpoint before = members.find(member.id())

@@ -12,7 +12,7 @@ import java.util.Optional;
 import java.util.stream.Stream;
 import org.jspecify.annotations.Nullable;
 
-/** What is wrong with a heartbeat itself, whatever group it is for; checked in Kafka's order. */
+/** Validates a heartbeat's own fields, in the same order as Kafka. */
 final class StreamsHeartbeatValidation {
     private StreamsHeartbeatValidation() {}
 

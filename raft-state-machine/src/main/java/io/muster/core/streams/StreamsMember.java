@@ -13,11 +13,11 @@ import io.muster.core.TaskAssignment;
 import java.util.Optional;
 
 /**
- * All that a group knows of one member.
+ * The state of one member.
  *
- * @param profile what it told about itself
- * @param current where it stands
- * @param target what it shall have
+ * @param profile the metadata that it reported
+ * @param current its epoch and current assignment
+ * @param target its target assignment
  * @param offsets its last task offsets
  */
 record StreamsMember(MemberSet profile, CurrentSet current, TaskAssignment target, TaskOffsetsSet offsets)
@@ -29,7 +29,7 @@ record StreamsMember(MemberSet profile, CurrentSet current, TaskAssignment targe
                 && current.assigned().equals(target);
     }
 
-    /** All that nobody else may have now: its tasks and those that it shall give up. */
+    /** Its assigned tasks and those pending revocation. */
     TaskAssignment held() {
         return current.assigned().plus(current.pendingRevocation());
     }

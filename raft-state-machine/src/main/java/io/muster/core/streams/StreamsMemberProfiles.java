@@ -14,7 +14,7 @@ import java.util.Objects;
 import java.util.TreeMap;
 import org.jspecify.annotations.Nullable;
 
-/** What members tell about themselves, heartbeat by heartbeat. */
+/** Builds member profiles from heartbeats. */
 final class StreamsMemberProfiles {
     private StreamsMemberProfiles() {}
 
@@ -36,7 +36,7 @@ final class StreamsMemberProfiles {
                 process.clientTags() == null ? before.clientTags() : process.clientTags());
     }
 
-    /** Whether something differs that a new target follows; the rest of what a static member says of itself moves no tasks. */
+    /** Whether the change affects task assignment. Other changes to a static member move no tasks. */
     static boolean differsForTasks(MemberSet before, MemberSet after) {
         return before.topologyEpoch() != after.topologyEpoch()
                 || !Objects.equals(before.rackId(), after.rackId())
@@ -44,7 +44,7 @@ final class StreamsMemberProfiles {
                 || !before.processId().equals(after.processId());
     }
 
-    /** What differs, in words. */
+    /** Describes the changes, for the history. */
     static String difference(MemberSet before, MemberSet after) {
         List<String> changed = new ArrayList<>();
         add(changed, "instance id is", before.instanceId(), after.instanceId());

@@ -15,7 +15,7 @@ import java.util.Objects;
 import java.util.Optional;
 
 /**
- * The members of a Streams group, and what follows from what is recorded of them.
+ * The members of a Streams group, with indexes derived from their records.
  *
  * @param offsets the last task offsets of each member that reported any
  * @param topologyEpochs how many members have the topology of each epoch

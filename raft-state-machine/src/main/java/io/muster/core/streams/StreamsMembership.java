@@ -26,7 +26,7 @@ import java.util.Optional;
 import java.util.SortedSet;
 import java.util.TreeSet;
 
-/** Takes heartbeats in: members join, tell what changed, and leave. What they get is answered later. */
+/** Applies the joins, updates and leaves in heartbeats. Assignments are answered in a later step. */
 final class StreamsMembership {
     private final ClaimRules claims;
     private final StreamsHandOvers handOvers;
@@ -53,7 +53,7 @@ final class StreamsMembership {
         }
     }
 
-    /** Who leaves and asks for a shutdown is heard, as in Kafka, even if it is no member any more: its fatal error is no less fatal. */
+    /** As in Kafka, a leave's shutdown request counts even if the sender is no longer a member. */
     private static Optional<Refused> groupRefusal(GroupDraft draft, StreamsHeartbeat heartbeat) {
         if (heartbeat.leaves() && !StreamsGroup.of(draft).isEmpty()) {
             askShutdown(draft, heartbeat);
@@ -61,7 +61,7 @@ final class StreamsMembership {
         return StreamsGroupValidation.refusal(draft, heartbeat);
     }
 
-    /** Refuses a topology that can never be configured, though, as in Kafka, not before its topics are there and fit. */
+    /** Refuses a topology that can never be configured. As in Kafka, missing or mismatched topics are reported first. */
     private static boolean isSound(GroupDraft draft, int index, Arrival arrival, StreamsHeartbeat heartbeat) {
         Topology sent = Objects.requireNonNull(heartbeat.topology());
         Optional<String> flaw = TopologyValidation.structureFlaw(sent);
@@ -80,7 +80,7 @@ final class StreamsMembership {
         return !draft.isAnswered(index);
     }
 
-    /** Asks for the claim and for the topics at once, and waits until both are there. */
+    /** Requests the claim and the topic metadata together, and waits for both. */
     private boolean mayJoin(GroupDraft draft, int index, Arrival arrival, StreamsHeartbeat heartbeat) {
         TreeSet<String> required = new TreeSet<>(StreamsGroup.of(draft).topicsOfInterest());
         required.addAll(Objects.requireNonNull(heartbeat.topology()).requiredTopics());
@@ -90,7 +90,7 @@ final class StreamsMembership {
             return false;
         }
         if (arrival.mayWait() && !(admitted && unknown.isEmpty())) {
-            // Known topics are waited for, too: what nobody needs is forgotten, and the claim may come late.
+            // Ask for the known topics too, or they could be dropped from the catalogue while the claim is pending.
             draft.awaitTopics(index, required);
             return false;
         }
@@ -102,8 +102,8 @@ final class StreamsMembership {
     }
 
     /**
-     * Whether a new member comes to a group of which this leadership cannot hand over anything yet. It waits for the fence, which
-     * this asks for, since it would have to wait a heartbeat longer for its tasks otherwise.
+     * Whether a new member joins before this leader can hand over any task. If so, this requests a fence and the join waits for it,
+     * which saves the member one heartbeat interval.
      */
     private boolean isFirstOfLeadership(GroupDraft draft, StreamsHeartbeat heartbeat) {
         StreamsGroup group = StreamsGroup.of(draft);
@@ -124,7 +124,7 @@ final class StreamsMembership {
         }
     }
 
-    /** Lets a new member in, or a known one again. */
+    /** Adds a new member, or lets a known one rejoin. */
     private static void enter(GroupDraft draft, StreamsHeartbeat heartbeat) {
         boolean wasEmpty = StreamsGroup.of(draft).isEmpty();
         found(draft);
@@ -152,7 +152,7 @@ final class StreamsMembership {
         }
     }
 
-    /** Lets a member start from where it stood, or from epoch 0 if it was away; who joins owns nothing it should give up. */
+    /** Resumes a member at its epoch, or at 0 after a temporary leave. A joining member has nothing left to revoke. */
     private static void comeBack(GroupDraft draft, StreamsHeartbeat heartbeat, StreamsMember member) {
         CurrentSet before = member.current();
         boolean wasAway = member.epoch() == StreamsHeartbeat.TEMPORARY_LEAVE_EPOCH;
@@ -167,7 +167,7 @@ final class StreamsMembership {
             draft.cancel(new TimerKey(TimerKey.Kind.REBALANCE, member.id()));
         }
         if (wasAway && !member.offsets().equals(TaskOffsetsSet.none(member.id()))) {
-            // Another process may stand behind the member now: it tells its own.
+            // The member may now run in another process, which will report its own offsets.
             draft.emit(TaskOffsetsSet.none(member.id()));
         }
         TaskAssignment target = TopologyUpdates.kept(draft, heartbeat, member, member.target());
@@ -184,7 +184,7 @@ final class StreamsMembership {
         }
     }
 
-    /** A static member comes back under a new member id and takes over what is known to be safe. */
+    /** Replaces a static member that rejoins under a new member id. It inherits what is safe to hand over. */
     private void replace(GroupDraft draft, int index, Arrival arrival, StreamsMember predecessor) {
         StreamsHeartbeat heartbeat = (StreamsHeartbeat) arrival.command();
         TaskAssignment inherited = inherited(draft, heartbeat, predecessor);
@@ -217,7 +217,7 @@ final class StreamsMembership {
         TaskOffsets.applyReport(draft, heartbeat);
     }
 
-    /** The predecessor's tasks, but for those that others in the successor's process have. */
+    /** The predecessor's tasks, except those that conflict with other members' tasks. */
     private static TaskAssignment inherited(GroupDraft draft, StreamsHeartbeat heartbeat, StreamsMember predecessor) {
         String process =
                 StreamsMemberProfiles.updated(predecessor.profile(), heartbeat).processId();

@@ -10,7 +10,7 @@ import java.util.SortedMap;
 import java.util.TreeMap;
 
 /**
- * What each member of a group shall run.
+ * The target assignment of a Streams group.
  *
  * @param computedFor the group that it was computed for
  */
@@ -18,7 +18,7 @@ record StreamsTarget(StreamsGroup computedFor, SortedMap<String, TaskAssignment>
     /**
      * Computes the target of this group.
      *
-     * @param tasks what is to be shared out; empty if the group is not ready
+     * @param tasks the assignor's input; empty if the group is not ready
      */
     record Computation(StreamsGroup group, TaskAssignor assignor, Optional<TaskAssignor.Tasks> tasks)
             implements TargetComputation {
@@ -38,7 +38,7 @@ record StreamsTarget(StreamsGroup computedFor, SortedMap<String, TaskAssignment>
         return computedFor.groupEpoch();
     }
 
-    /** The target for the group as it has become; empty if it is of no use: a member is gone, or the tasks are others. */
+    /** Maps the target onto the group's current members; empty if one has left or the topology has changed. */
     Optional<SortedMap<String, TaskAssignment>> fittedTo(StreamsGroup now) {
         boolean sameTasks = computedFor.status().topologyInForce()
                         == now.status().topologyInForce()

@@ -26,7 +26,7 @@ final class StreamsTargetAssignments {
                 .orElseGet(TaskAssignors::standard);
     }
 
-    /** Says in the history that another assignor computes the next target; as in Kafka, that alone makes no target due. */
+    /** Records a change of assignor in the history. As in Kafka, it does not trigger a rebalance. */
     static void noteAssignor(GroupDraft draft) {
         boolean isOther =
                 !assignor(draft.group()).name().equals(assignor(draft.before()).name());
@@ -49,7 +49,7 @@ final class StreamsTargetAssignments {
                         draft.config(GroupConfigs.STREAMS_ASSIGNMENT_INTERVAL));
     }
 
-    /** Computes and records the target of the group's epoch, or has it computed aside; of a group that is not ready it is empty. */
+    /** Computes and records the target, in the background if it is large. A group that is not ready gets an empty target. */
     static void compute(GroupDraft draft, ConfiguredTopology configured) {
         Supplier<StreamsTarget.Computation> computation = () -> new StreamsTarget.Computation(
                 StreamsGroup.of(draft),
@@ -60,7 +60,7 @@ final class StreamsTargetAssignments {
         }
     }
 
-    /** Takes in a target that was computed aside; if it does not fit the group any more, the next heartbeat asks anew. */
+    /** Adopts a target from the background. If it no longer fits the group, the next heartbeat requests another. */
     static void take(GroupDraft draft, InternalCommand.TargetComputed command) {
         if (LargeTargets.take(draft, command).orElse(null) instanceof StreamsTarget target) {
             adopt(draft, target, TopologyStanding.of(draft).inForce());
@@ -83,12 +83,12 @@ final class StreamsTargetAssignments {
         });
     }
 
-    /** Whether the group's assignor looks at how far copies are behind. */
+    /** Whether the group's assignor takes lag into account. */
     static boolean followsLag(GroupDraft draft) {
         return assignor(draft.group()).followsLag();
     }
 
-    /** Whether a target that is computed now would let another member run some task; of a large group it is taken for granted. */
+    /** Whether a new target would move an active task. Assumed to be true for large groups. */
     static boolean wouldMoveActive(GroupDraft draft) {
         ConfiguredTopology configured = TopologyStanding.of(draft).inForce();
         if (!configured.isReady()) {

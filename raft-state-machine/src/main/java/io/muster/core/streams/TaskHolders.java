@@ -9,7 +9,7 @@ import java.util.ArrayList;
 import java.util.List;
 
 /**
- * Which members hold each task; also tasks that a member shall give up count as held.
+ * The members that hold each task, including tasks pending revocation.
  *
  * @param active the ids of the members that run the task
  * @param spare the ids of the members that keep a copy of it, standby or warm-up

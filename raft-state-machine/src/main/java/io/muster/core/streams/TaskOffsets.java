@@ -14,7 +14,7 @@ import java.util.List;
 import java.util.Map;
 import java.util.TreeMap;
 
-/** Takes the offsets in that members report of their copies, and makes a new target due when copies that matter caught up. */
+/** Records the task offsets that members report, and triggers a rebalance when caught-up copies would move a task. */
 final class TaskOffsets {
     private TaskOffsets() {}
 
@@ -44,8 +44,8 @@ final class TaskOffsets {
     }
 
     /**
-     * Raises the group epoch if after the change more copies are caught up than before, and so a task would run elsewhere. What
-     * catches up while the target for such an epoch is still due stands beside it in the history.
+     * Runs the change, and raises the group epoch if newly caught-up copies would move a task. Copies that catch up while that epoch's
+     * target is pending only add history entries.
      */
     static void reassessAfter(GroupDraft draft, Runnable change) {
         boolean isBehind = StreamsTargetAssignments.isBehind(draft);
@@ -76,13 +76,13 @@ final class TaskOffsets {
         }
     }
 
-    /** Whether the last that happened to the group is that copies caught up. */
+    /** Whether the latest history entry is about copies that caught up. */
     private static boolean isDueToCopies(GroupDraft draft) {
         List<HistoryEntry> history = draft.group().history();
         return !history.isEmpty() && history.get(history.size() - 1).reason() == Reason.TASKS_CAUGHT_UP;
     }
 
-    /** Tasks of all roles, for people. */
+    /** Lists the tasks of all roles, for the history. */
     static String describe(TaskAssignment tasks) {
         return describe(tasks.active().plus(tasks.standby()).plus(tasks.warmup()));
     }

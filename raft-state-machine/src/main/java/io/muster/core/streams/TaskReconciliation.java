@@ -7,12 +7,11 @@ import java.util.Optional;
 import java.util.function.BiPredicate;
 
 /**
- * Moves a member one step towards its target (KIP-1071): first it gives up what it shall not have, then it gets what nobody else
- * has any more. Each step makes the epoch before it the previous one, also if both are equal: a client may have missed one step, not
- * two.
+ * Moves a member one step towards its target (KIP-1071): it first revokes surplus tasks, then receives those that others have released.
+ * Every step sets the previous epoch, even if the epoch stays the same, because a client may miss one step but not two.
  *
- * @param current where the member stands
- * @param target what it shall have
+ * @param current the member's current assignment
+ * @param target its target assignment
  * @param targetEpoch epoch of the target
  * @param owned what the member says it owns, empty if it did not say
  * @param rules what it may get now
@@ -32,9 +31,9 @@ record TaskReconciliation(
             BiPredicate<String, Integer> mayTake) {}
 
     /**
-     * Where the member stands after the step.
+     * The member's assignment after the step.
      *
-     * @param withheld whether a task that is free was not given, since others might commit it still
+     * @param withheld whether a free task was withheld because someone else might still commit its partitions
      */
     record Step(CurrentSet current, boolean withheld) {}
 
@@ -51,15 +50,14 @@ record TaskReconciliation(
         return advance(Math.min(current.memberEpoch() + 1, targetEpoch));
     }
 
-    /** Whether the member owns any of the tasks, for all we know. */
+    /** Whether the member may still own any of the tasks. */
     private boolean ownsAnyOf(TaskAssignment tasks) {
         return owned.map(owns -> !owns.intersect(tasks).isEmpty()).orElse(true);
     }
 
     /**
-     * A task that only changes its role keeps its local state, so it is not given up first: a standby or warm-up that becomes active
-     * stays until the active task is there, one that becomes the other changes at once, and an active task that becomes a standby
-     * has it beside while it is given up (as Kafka 4.4).
+     * As in Kafka 4.4, a task that only changes role keeps its local state. A standby or warm-up stays until it can become active.
+     * Changes between standby and warm-up are immediate. A demoted active task gets its standby while it is being revoked.
      *
      * @param epoch the member's epoch if it has more to give up first
      */
@@ -95,7 +93,7 @@ record TaskReconciliation(
         return new TaskAssignment(Partitions.none(), tasks, Partitions.none());
     }
 
-    /** The roles that tasks had which turned from standby to warm-up or back. */
+    /** The previous roles of tasks that changed between standby and warm-up. */
     private static TaskAssignment swapped(TaskAssignment turned) {
         return new TaskAssignment(Partitions.none(), turned.warmup(), turned.standby());
     }

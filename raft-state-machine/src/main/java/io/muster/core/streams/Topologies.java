@@ -11,8 +11,7 @@ import java.util.TreeMap;
 import java.util.TreeSet;
 
 /**
- * The topologies of a group by epoch: the one of the highest epoch is the group's, older ones stay while members or tasks need
- * them.
+ * A group's topologies by epoch. The newest is the group's topology; older ones stay while members use them.
  *
  * @param descriptions the textual forms that members pushed, each by its topology's epoch
  */

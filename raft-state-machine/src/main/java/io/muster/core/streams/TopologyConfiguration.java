@@ -41,7 +41,7 @@ final class TopologyConfiguration {
                 BY_EPOCH.of(draft, StreamsGroup.of(draft).topologies()).get(topology.epoch()));
     }
 
-    /** Configures a topology; what is wrong is found in Kafka's order. */
+    /** Configures a topology, checking for problems in the same order as Kafka. */
     static ConfiguredTopology configure(Topology topology, KnownTopics topics) {
         SortedSet<String> external = externalSources(topology);
         TreeSet<String> absent = new TreeSet<>(external);
@@ -91,7 +91,7 @@ final class TopologyConfiguration {
                 .toList();
     }
 
-    /** Compares internal topics as they must be with those that exist. */
+    /** Compares the required internal topics with the existing ones. */
     private static ConfiguredTopology compare(Topology counted, KnownTopics topics) {
         SortedMap<String, InternalTopic> wanted = internalTopics(counted);
         for (InternalTopic topic : inKafkasOrder(counted, wanted)) {
@@ -120,7 +120,7 @@ final class TopologyConfiguration {
         return ConfiguredTopology.ready(counted, taskCounts(counted, topics));
     }
 
-    /** The order in which Kafka looks at topics, that of a hash set of their names: it complains about the first only. */
+    /** Kafka checks topics in the hash order of their names, and reports only the first mismatch. */
     private static List<InternalTopic> inKafkasOrder(Topology topology, SortedMap<String, InternalTopic> internal) {
         HashSet<String> names = new HashSet<>();
         topology.subtopologies().forEach(subtopology -> {

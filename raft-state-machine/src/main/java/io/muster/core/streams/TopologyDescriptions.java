@@ -18,10 +18,10 @@ final class TopologyDescriptions {
     /** The first heartbeat version whose clients can be asked. */
     private static final int ASKING_VERSION = 1;
 
-    /** A group is asked once its target is this old, milliseconds: a young one has better things to do. */
+    /** How old the target must be before a description is requested, so that rebalances come first. */
     private static final long SETTLED_MILLIS = 10_000;
 
-    /** How long one member is given to push before another is asked, milliseconds. */
+    /** How long one member is given to push before another is asked, in milliseconds. */
     private static final long PATIENCE_MILLIS = 30_000;
 
     private static final int LARGEST_BYTES = 1 << 20;
@@ -36,7 +36,7 @@ final class TopologyDescriptions {
             return;
         }
         if (update.description().equals(Bytes.EMPTY)) {
-            // There is nothing to keep of it, so the answer is that of a broker that keeps none.
+            // There is nothing to store, so answer like a broker that stores no descriptions.
             draft.refuse(
                     index,
                     GroupError.UNSUPPORTED_VERSION,
@@ -72,7 +72,7 @@ final class TopologyDescriptions {
                         + member.profile().topologyEpoch() + ".";
     }
 
-    /** Whether to ask the member of this heartbeat for the description of the group's topology, and remembers to have asked. */
+    /** Whether to ask this member for the topology description. Records the request. */
     static boolean ask(GroupDraft draft, StreamsHeartbeat heartbeat, StreamsMember member) {
         StreamsGroup group = StreamsGroup.of(draft);
         int epoch = group.topology().map(Topology::epoch).orElseThrow();

@@ -10,18 +10,18 @@ import java.util.SortedSet;
 import java.util.function.Function;
 
 /**
- * How a group's topologies stand against the topics (KIP-1071, "Topology updates").
+ * The readiness of a group's topologies (KIP-1071, "Topology updates").
  *
  * @param newest the group's topology
- * @param inForce the topology that the tasks follow: the group's, or an older one until the group's is ready
+ * @param inForce the topology that tasks are assigned from, which is an older one until the newest is ready
  */
 record TopologyStanding(ConfiguredTopology newest, ConfiguredTopology inForce) {
-    /** Of a group that has a topology. */
+    /** The group must have a topology. */
     static TopologyStanding of(StreamsGroup group, KnownTopics topics) {
         return of(group, topology -> TopologyConfiguration.configure(topology, topics));
     }
 
-    /** Against the topics as they are known now. */
+    /** Uses the topics that are known now. */
     static TopologyStanding of(GroupDraft draft) {
         return of(StreamsGroup.of(draft), topology -> TopologyConfiguration.of(draft, topology));
     }
@@ -39,8 +39,8 @@ record TopologyStanding(ConfiguredTopology newest, ConfiguredTopology inForce) {
     }
 
     /**
-     * What a member of this topology epoch is told about and may have topics created for. One whose topology is neither the
-     * group's nor in force is spared the trouble that others have.
+     * The topology whose status and missing topics a member of this epoch receives. A member whose topology is neither the newest nor
+     * in force receives none.
      */
     ConfiguredTopology heardBy(int topologyEpoch) {
         if (topologyEpoch == newest.topology().epoch()) {

@@ -15,11 +15,11 @@ import java.util.Objects;
 import java.util.Optional;
 import java.util.function.BiPredicate;
 
-/** Topologies come with members that join, and go when nobody needs them (KIP-1071, "Topology updates"). */
+/** Adds the topologies of joining members and removes unused ones (KIP-1071, "Topology updates"). */
 final class TopologyUpdates {
     private TopologyUpdates() {}
 
-    /** Takes the topology of a join that was found sound, if the group does not have it; returns whether it replaces another. */
+    /** Records the topology of a valid join if it is new; returns whether it supersedes another. */
     static boolean take(GroupDraft draft, StreamsHeartbeat join) {
         Topology sent = Objects.requireNonNull(join.topology());
         StreamsGroup group = StreamsGroup.of(draft);
@@ -32,7 +32,7 @@ final class TopologyUpdates {
         return group.topology().isPresent();
     }
 
-    /** Says in the history that a member brought the group's topology. */
+    /** Records in the history that a member updated the topology. */
     static void note(GroupDraft draft, String memberId) {
         TopologyStanding standing = TopologyStanding.of(draft);
         int newest = standing.newest().topology().epoch();
@@ -47,12 +47,12 @@ final class TopologyUpdates {
         draft.history(Reason.TOPOLOGY_CHANGED, memberId, detail);
     }
 
-    /** That a topology is in force, and what changed in its topics to make it so, if anything did. */
+    /** The history text for a topology that came into force, with any topic changes that caused it. */
     static String inForceSince(int epoch, String topicChanges) {
         return "topology epoch " + epoch + " is in force" + (topicChanges.isEmpty() ? "" : ": " + topicChanges);
     }
 
-    /** Of some tasks of a member those that it may keep when it joins again: all, unless it brings another topology than before. */
+    /** Filters the tasks that a rejoining member may keep: all of them, unless its topology changed. */
     static TaskAssignment kept(GroupDraft draft, StreamsHeartbeat join, StreamsMember before, TaskAssignment tasks) {
         Topology sent = Objects.requireNonNull(join.topology());
         if (sent.epoch() == before.profile().topologyEpoch()) {
@@ -69,7 +69,7 @@ final class TopologyUpdates {
                 tasks.warmup().filter(exists));
     }
 
-    /** Forgets what an empty group's members processed, at an operator's word. */
+    /** Deletes the topologies of an empty group at an operator's request. */
     static void reset(GroupDraft draft, int index) {
         StreamsGroup group = StreamsGroup.of(draft);
         if (!group.isEmpty()) {

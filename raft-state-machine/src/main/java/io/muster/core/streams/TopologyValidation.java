@@ -15,7 +15,7 @@ import java.util.regex.Pattern;
 import java.util.stream.Collectors;
 import java.util.stream.Stream;
 
-/** What is wrong with a topology itself, whatever topics exist. */
+/** Validates a topology's structure, regardless of which topics exist. */
 final class TopologyValidation {
     private static final int LONGEST_TOPIC_NAME = 249;
     private static final Pattern TOPIC_NAME = Pattern.compile("[a-zA-Z0-9._-]+");
@@ -24,7 +24,7 @@ final class TopologyValidation {
 
     private TopologyValidation() {}
 
-    /** Complains of topic names that Kafka does not take. */
+    /** Refuses topic names that Kafka does not accept. */
     static Optional<Refused> namesRefusal(Topology topology) {
         List<String> internal = namesThat(topology, KAFKA_INTERNAL_TOPICS::contains);
         if (!internal.isEmpty()) {
@@ -38,7 +38,7 @@ final class TopologyValidation {
         return Optional.empty();
     }
 
-    /** Complains of changelog topics whose partition count is given, and of repartition topics with a negative one. */
+    /** Refuses changelog topics with a partition count, and repartition topics with a negative one. */
     static Optional<Refused> countRefusal(Topology topology) {
         return topology.subtopologies().stream()
                 .flatMap(subtopology -> subtopology.stateChangelogTopics().stream())
@@ -55,7 +55,7 @@ final class TopologyValidation {
                                 + ".")));
     }
 
-    /** Complains of a topology in which names or indices lead nowhere or to two things. */
+    /** Refuses a negative epoch, duplicate names and indices that are out of range. */
     static Optional<Refused> ambiguityRefusal(Topology topology) {
         if (topology.epoch() < 0) {
             return Optional.of(new Refused(
@@ -79,7 +79,7 @@ final class TopologyValidation {
         return Optional.empty();
     }
 
-    /** Complains of a topology that can never be configured. */
+    /** The refusal for a topology that can never be configured. */
     static Refused unsound(String flaw) {
         return new Refused(GroupError.STREAMS_INVALID_TOPOLOGY, flaw);
     }
@@ -113,7 +113,7 @@ final class TopologyValidation {
                 .flatMap(name -> invalid(kind + name + " is given twice."));
     }
 
-    /** Indices of patterns count for nothing, as in Kafka, since there are no patterns. */
+    /** Ignores pattern indices, as Kafka does, because patterns are not supported. */
     private static boolean fits(CopartitionGroup group, Subtopology subtopology) {
         return fit(group.sourceTopics(), subtopology.sourceTopics().size())
                 && fit(
