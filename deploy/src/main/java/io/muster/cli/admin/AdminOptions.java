@@ -27,12 +27,15 @@ import picocli.CommandLine.Option;
 import picocli.CommandLine.ParameterException;
 import picocli.CommandLine.Spec;
 
-/** What every admin command takes: whom to ask, and how to show the answer. */
+/** Options common to all admin commands: the node to ask and the output format. */
 @SuppressWarnings("NullAway.Init") // picocli sets the fields
 final class AdminOptions {
     private static final int FAILED = 1;
 
-    /** Gets with a stack trace what the command prints in one line; java.util.logging forgets loggers that nobody holds. */
+    /**
+     * Would log a stack trace for errors that the command prints in one line. Held here because java.util.logging drops unreferenced
+     * loggers.
+     */
     private static final Logger GRPC_LOG = Logger.getLogger("io.grpc");
 
     private static final long PAUSE_NANOS = TimeUnit.MILLISECONDS.toNanos(200);
@@ -70,12 +73,12 @@ final class AdminOptions {
         json
     }
 
-    /** Asks the node, once, for a change and prints what {@code show} makes of the answer; returns the exit code. */
+    /** Sends a change request once and prints the answer with {@code show}; returns the exit code. */
     int ask(Function<AdminServiceBlockingStub, Shown> show) {
         return answer(show);
     }
 
-    /** Asks the node for what changes nothing, again and again while a leader is being looked for; returns the exit code. */
+    /** Sends a read-only request, retrying while there is no leader; returns the exit code. */
     int look(Function<AdminServiceBlockingStub, Shown> show) {
         long deadline = System.nanoTime() + TimeUnit.SECONDS.toNanos(timeoutSeconds);
         return answer(stub -> {
@@ -92,7 +95,7 @@ final class AdminOptions {
         });
     }
 
-    /** What a command throws that is used wrongly: the complaint is printed before the usage, and the exit code is 2. */
+    /** The exception for wrong usage: its message is printed before the usage, and the exit code is 2. */
     ParameterException wrongUsage(String complaint) {
         return new ParameterException(spec.commandLine(), complaint);
     }
@@ -168,6 +171,6 @@ final class AdminOptions {
         };
     }
 
-    /** An answer for people and for programs. */
+    /** An answer in human-readable and machine-readable form. */
     record Shown(String text, String json) {}
 }

@@ -119,7 +119,7 @@ public final class ClusterCommand {
         return new Shown(text, Json.write(json));
     }
 
-    /** One line each; a gateway says it to every node. */
+    /** One line per problem, although a gateway reports it to every node. */
     private static String troubles(AdminWire.ClusterStatusResponse status) {
         Set<String> all = new TreeSet<>();
         status.getNodesList().forEach(node -> all.addAll(node.getGatewayTroublesList()));

@@ -74,7 +74,7 @@ final class GroupText {
         return "last rebalanced " + sentence(lastCause(oldestFirst));
     }
 
-    /** What raised the last epoch: later entries about the same epoch raised nothing. */
+    /** The entry that raised the last epoch. Later entries of the same epoch did not raise it. */
     private static HistoryEntry lastCause(List<HistoryEntry> oldestFirst) {
         HistoryEntry cause = oldestFirst.get(oldestFirst.size() - 1);
         for (int at = oldestFirst.size() - 2; at >= 0; at--) {

@@ -14,7 +14,7 @@ import java.util.regex.Matcher;
 import java.util.regex.Pattern;
 import org.jspecify.annotations.Nullable;
 
-/** A mapping of the file while it is read: knows its place, and which of its keys were asked for. */
+/** A mapping in the configuration file. Tracks its path and which of its keys were read. */
 final class ConfigSection {
     private static final Pattern DURATION = Pattern.compile("(\\d{1,9})(ms|s|m|h|d)");
 
@@ -48,7 +48,7 @@ final class ConfigSection {
         return find(key) != null;
     }
 
-    /** The mappings of a list under a key, which must have one at least. */
+    /** The list of mappings under a key; it must not be empty. */
     List<ConfigSection> sections(String key) throws ConfigException {
         List<ConfigSection> sections = new ArrayList<>();
         for (JsonNode each : list(key)) {
@@ -134,7 +134,7 @@ final class ConfigSection {
         return Math.toIntExact(duration.toMillis());
     }
 
-    /** Complains of the first key that nothing asked for. */
+    /** Fails on the first key that was never read. */
     void requireNothingElse() throws ConfigException {
         Iterator<String> names = node.fieldNames();
         while (names.hasNext()) {

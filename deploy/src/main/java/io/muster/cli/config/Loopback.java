@@ -12,7 +12,7 @@ final class Loopback {
 
     private Loopback() {}
 
-    /** The first host that is not this machine's alone. */
+    /** The first host that is not a loopback address. */
     static Optional<String> firstOther(List<ConfiguredNode> nodes, String listenHost) {
         Stream<String> hosts = nodes.stream()
                 .flatMap(node -> Stream.of(node.raft().host(), node.rpc().host()));

@@ -24,7 +24,7 @@ public record MusterConfig(
      * What all processes of the cluster have to agree on.
      *
      * @param takeOverClaims whether claims of another cluster of the same name are taken away from it
-     * @param secret what only this cluster's processes know; null if it has none, and then all addresses are loopback ones
+     * @param secret the cluster's shared secret; null if there is none, in which case all addresses are loopback addresses
      * @param nodes all nodes of the cluster, this one included if it is a coordinator
      */
     public record ConfiguredCluster(
@@ -37,7 +37,7 @@ public record MusterConfig(
             nodes = List.copyOf(nodes);
         }
 
-        /** What the configuration says of the cluster, without an incarnation. */
+        /** The configured identity of the cluster, without an incarnation. */
         public ClusterIdentity identity() {
             return new ClusterIdentity(
                     name, "", shards, nodes.stream().map(ConfiguredNode::id).toList());
@@ -48,7 +48,7 @@ public record MusterConfig(
      * This process.
      *
      * @param dataDirectory exists
-     * @param listenHost the address that a coordinator binds; empty for those under nodes
+     * @param listenHost the address that a coordinator binds; empty to use the one listed under {@code nodes}
      */
     public record OwnNode(String id, Set<Role> roles, Path dataDirectory, String listenHost) {
         public OwnNode {
@@ -76,8 +76,8 @@ public record MusterConfig(
         /**
          * Reads {@code host:port}.
          *
-         * @param name what the text is the value of, for the exception
-         * @throws ConfigException if it is none
+         * @param name the name of the setting, for the error message
+         * @throws ConfigException if the text is not a valid address
          */
         public static Address parse(String name, String text) throws ConfigException {
             int colon = text.lastIndexOf(':');
@@ -99,8 +99,8 @@ public record MusterConfig(
      * @param basePort the port of broker 0; that of broker n is {@code basePort + n}
      * @param advertisedHost the host that clients are told
      * @param requestPatienceMillis how long commits are tried again, and requests wait for earlier ones
-     * @param permissionRefreshMillis how long a broker's word that a client may do something counts until it is asked again
-     * @param limits what clients may cost
+     * @param permissionRefreshMillis how long a granted permission is cached before the broker is asked again
+     * @param limits resource limits for clients
      */
     public record ConfiguredGateway(
             String listenHost,
@@ -121,7 +121,7 @@ public record MusterConfig(
         }
     }
 
-    /** The address that a coordinator binds for one under nodes. */
+    /** The address that a coordinator binds for an address listed under {@code nodes}. */
     public InetSocketAddress bound(Address address) {
         return new InetSocketAddress(node.listenHost().isEmpty() ? address.host() : node.listenHost(), address.port());
     }

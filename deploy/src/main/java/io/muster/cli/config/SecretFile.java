@@ -10,7 +10,7 @@ import java.nio.file.attribute.PosixFilePermission;
 import java.util.EnumSet;
 import java.util.Set;
 
-/** The file that holds the cluster's secret: one line, for the eyes of its owner only. */
+/** The file that holds the cluster's secret: one line, readable only by its owner. */
 public final class SecretFile {
     private static final Set<PosixFilePermission> OTHERS = EnumSet.of(
             PosixFilePermission.GROUP_READ,
@@ -23,7 +23,7 @@ public final class SecretFile {
     /**
      * Reads the secret.
      *
-     * @param key where the file is named, for the complaint
+     * @param key the setting that names the file, for the error message
      * @throws ConfigException if it cannot be used, with one line that says why
      */
     public static ClusterSecret read(String key, Path file) throws ConfigException {

@@ -11,13 +11,13 @@ import java.util.stream.Stream;
 
 /** A child process of this JVM, on the same class path, that ends with its parent. */
 final class ChildJvm implements AutoCloseable {
-    /** Options of a virtual machine that lives for a minute: little time for its own start, and none for peak speed. */
+    /** Options for a short-lived JVM: they favour start-up time over peak speed. */
     static final List<String> QUICK_START = List.of(
             "-XX:+UseSerialGC",
             "-XX:TieredStopAtLevel=1",
             "-XX:+IgnoreUnrecognizedVMOptions",
             "-XX:+UnlockDiagnosticVMOptions",
-            // An archive of classes is used where it lies, not moved to a random address first.
+            // Map the class archive at its preferred address instead of relocating it.
             "-XX:ArchiveRelocationMode=0");
 
     private static final Duration PATIENCE = Duration.ofSeconds(20);
@@ -35,7 +35,7 @@ final class ChildJvm implements AutoCloseable {
     /**
      * Starts a child.
      *
-     * @param name for people
+     * @param name shown in messages
      * @param log file that takes its output, replaced if it exists
      * @param jvmOptions options of the virtual machine
      * @param mainAndArgs main class and its arguments

@@ -5,13 +5,13 @@ import java.nio.file.Path;
 import java.util.List;
 
 /**
- * Archives of loaded classes (class data sharing) of the quickstart's processes, with which they start in half the time. The first
- * quickstart leaves them behind, {@code bin/muster} takes them into use and throws them away when they no longer fit.
+ * Class data sharing archives that halve the start-up time of the quickstart's processes. The first quickstart writes them;
+ * {@code bin/muster} activates them and deletes stale ones.
  *
  * @param prefix path and beginning of the names of all archives; empty if there are none
  */
 record ClassArchives(String prefix) {
-    /** What {@code bin/muster} found out. */
+    /** The archives that {@code bin/muster} found. */
     static ClassArchives ofThisRun() {
         return new ClassArchives(System.getProperty("muster.archives", ""));
     }

@@ -5,17 +5,14 @@ import java.nio.file.Files;
 import java.nio.file.Path;
 import java.util.List;
 
-/**
- * The ports of a quickstart's own that nobody chose. Kafka and the nodes store each other's addresses, so they stay those that the
- * directory was begun with.
- */
+/** The ports that a quickstart picked for itself. Kafka and the nodes store each other's addresses, so a directory keeps its ports. */
 final class KeptPorts {
     private static final String NAME = "ports";
 
     private KeptPorts() {}
 
     /**
-     * Those of the directory, or free ones that it is begun with.
+     * The ports stored in the directory, or free ones for a new directory.
      *
      * @throws QuickstartException if one is in use, or the directory does not say which they are
      */

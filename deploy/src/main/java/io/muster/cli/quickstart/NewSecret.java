@@ -15,7 +15,7 @@ final class NewSecret {
 
     private NewSecret() {}
 
-    /** Writes a random secret for the eyes of its owner only; one that is there already stays. */
+    /** Writes a random secret, readable only by its owner. Keeps an existing one. */
     static void write(Path file) throws IOException {
         if (Files.exists(file)) {
             return;

@@ -64,7 +64,7 @@ final class QuickstartKafka implements AutoCloseable {
                 """.formatted(BROKER_ID, port, controllerPort, data);
     }
 
-    /** Waits until the broker takes connections; fails when nobody wants it any more. */
+    /** Waits until the broker accepts connections; fails if the quickstart is stopped first. */
     void awaitReady(BooleanSupplier stopRequested) throws QuickstartException, InterruptedException {
         long deadline = System.nanoTime() + START_LIMIT.toNanos();
         while (!accepts()) {

@@ -8,7 +8,7 @@ import java.util.List;
 /**
  * Directories and ports of one quickstart.
  *
- * @param directory of everything
+ * @param directory the quickstart's root directory
  * @param kafkaPort the broker's port, of which clients need not know
  * @param nodes the Muster nodes
  */
@@ -71,7 +71,7 @@ record QuickstartLayout(Path directory, int kafkaPort, int controllerPort, List<
         return port + (id - 1) * GATEWAY_STEP;
     }
 
-    /** What the nodes and the operator share. */
+    /** The secret shared by the nodes and the operator. */
     Path secretFile() {
         return directory.resolve("secret");
     }

@@ -47,7 +47,7 @@ final class QuickstartNodes implements AutoCloseable {
         return options;
     }
 
-    /** Waits until every gateway takes connections; fails when nobody wants it any more. */
+    /** Waits until every gateway accepts connections; fails if the quickstart is stopped first. */
     void awaitReady(BooleanSupplier stopRequested) throws QuickstartException, InterruptedException {
         long deadline = System.nanoTime() + START_LIMIT.toNanos();
         for (QuickstartLayout.LocalNode node : layout.nodes()) {

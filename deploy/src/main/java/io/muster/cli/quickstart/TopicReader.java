@@ -32,7 +32,7 @@ final class TopicReader<V> implements AutoCloseable {
         consumer.seekToBeginning(partitions);
     }
 
-    /** Hands over what came since the last call, waiting for it at most this long. */
+    /** Delivers the records that arrived since the last call, waiting at most this long. */
     void poll(Duration patience, BiConsumer<String, V> visitor) {
         ConsumerRecords<String, V> records = consumer.poll(patience);
         records.forEach(record -> visitor.accept(record.key(), record.value()));

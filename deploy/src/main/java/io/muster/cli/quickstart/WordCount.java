@@ -62,7 +62,7 @@ final class WordCount {
                 .toList();
     }
 
-    /** What the application has to arrive at for these sentences. */
+    /** The counts that the application must produce for these sentences. */
     static Map<String, Long> countsOf(Iterable<String> sentences) {
         Map<String, Long> counts = new TreeMap<>();
         for (String sentence : sentences) {

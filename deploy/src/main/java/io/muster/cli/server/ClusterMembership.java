@@ -57,7 +57,7 @@ final class ClusterMembership implements AutoCloseable {
     }
 
     /**
-     * Asks the other nodes who they are. A node that belongs to a cluster already goes on whatever they say: it is for them to leave.
+     * Asks the other nodes for their identities. A node that already belongs to a cluster continues whatever they answer.
      *
      * @throws StartException if this node knows of no cluster yet and one of them belongs to another
      */
@@ -82,7 +82,7 @@ final class ClusterMembership implements AutoCloseable {
     }
 
     /**
-     * Takes what Raft has in store, now and later.
+     * Adopts the cluster identity that Raft has stored, now or later.
      *
      * @throws StartException if that was founded with something else than is configured
      */

@@ -46,7 +46,7 @@ public interface Coordinator {
      */
     void topicsTouched(Set<String> names, Set<String> deleted);
 
-    /** Tells the nodes what operators should know of this gateway, one line each, instead of what they were told before. */
+    /** Replaces this gateway's list of problems for operators on all nodes, one line per problem. */
     default void troubles(List<String> lines) {}
 
     /**

@@ -36,7 +36,7 @@ final class GatewayFrames {
                         .build();
     }
 
-    /** What a node of a newer version answers may be unknown here: that is an answer, too. */
+    /** An unknown answer from a newer node still completes the request. */
     static CoordinatorAnswer decode(Wire.Reply reply) {
         try {
             return switch (reply.getAnswerCase()) {
@@ -53,7 +53,7 @@ final class GatewayFrames {
         }
     }
 
-    /** Usually one frame; of a report that is too large for one, its halves. */
+    /** One frame, or several if the report is too large for one. */
     static List<Wire.GatewayFrame> of(TopicLease lease, TopicReport report) {
         Wire.GatewayFrame frame = frameOf(lease, report);
         if (frame.getSerializedSize() <= Limits.DEFAULT.messageBytes()

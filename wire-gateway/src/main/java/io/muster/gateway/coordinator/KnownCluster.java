@@ -33,9 +33,9 @@ final class KnownCluster {
     }
 
     /**
-     * Takes a node's word for who it is.
+     * Checks the identity that a node reports.
      *
-     * @return why the node is none of this cluster; empty if it is one
+     * @return why the node does not belong to this cluster; empty if it does
      */
     synchronized Optional<String> meet(String nodeId, Wire.Welcome welcome) {
         if (!welcome.getNodeId().equals(nodeId)) {

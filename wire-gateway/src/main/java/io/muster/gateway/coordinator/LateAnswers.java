@@ -6,7 +6,7 @@ import io.muster.rpc.CoordinatorAnswer;
 import java.util.ArrayList;
 import java.util.List;
 
-/** Refusals that are collected under a lock and given after it is let go. */
+/** Refusals that are collected under a lock and delivered after its release. */
 final class LateAnswers {
     private final List<Runnable> answers = new ArrayList<>();
 
@@ -14,7 +14,7 @@ final class LateAnswers {
         answers.add(() -> request.answer().accept(new CoordinatorAnswer.Decided(new Response.Refused(error, message))));
     }
 
-    /** What was sent and has no answer may have been decided or not. */
+    /** A request that was sent but not answered has an unknown outcome. */
     void unknown(PendingRequest request) {
         refuse(request, GroupError.NOT_COORDINATOR, "The leader of the group's shard was lost.");
     }

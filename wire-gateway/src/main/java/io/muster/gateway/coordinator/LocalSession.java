@@ -21,9 +21,9 @@ import org.slf4j.Logger;
 import org.slf4j.LoggerFactory;
 
 /**
- * The session with the node of this process. Commands go to the shard's thread, and heartbeats are answered by it. All other answers
- * are handed on in order by a thread of the session's own, since what follows from them may be long; so is what else the node tells,
- * since it may hold locks meanwhile. Only owned groups are noted before the node goes on, so that no answer overtakes them.
+ * The session with the node in this process. Heartbeats are answered on the shard's thread. Other answers and messages go, in order, to
+ * the session's own thread, because handling them may be slow or the node may hold locks. Owned groups are updated synchronously, so no
+ * answer overtakes them.
  */
 final class LocalSession implements NodeSession, AutoCloseable {
     private static final Logger LOG = LoggerFactory.getLogger(LocalSession.class);
@@ -83,7 +83,7 @@ final class LocalSession implements NodeSession, AutoCloseable {
         }
     }
 
-    /** A redirect may come while its request is still being sent, and would be sent again and again then: it is taken afterwards. */
+    /** Redirects are deferred: one that arrives while its request is being sent would cause endless resends. */
     private void answered(long number, CoordinatorAnswer answer) {
         boolean wasFull = unanswered.getAndDecrement() >= CoordinatorSession.MAX_IN_FLIGHT;
         if (answer.isToHeartbeat()) {
@@ -151,7 +151,7 @@ final class LocalSession implements NodeSession, AutoCloseable {
             return gatewayId;
         }
 
-        /** What a node tells is little. */
+        /** Always ready, because a node sends few messages. */
         @Override
         public boolean isReady() {
             return !ended;

@@ -28,9 +28,9 @@ import org.slf4j.Logger;
 import org.slf4j.LoggerFactory;
 
 /**
- * One opened stream to a node of another process: encodes what goes to it, and decodes what comes; the requests that came meanwhile go
- * in one frame. Heartbeats are answered on the connection's thread; what follows from all else may be long, and is handed on in order to a thread
- * of its own. Only owned groups are noted before the next frame is read, so that no answer overtakes them.
+ * One stream to a remote node. Batches requests into frames and decodes the answers. Heartbeats are answered on the connection's
+ * thread; other work may be slow and goes, in order, to a separate thread. Owned groups are updated before the next frame is read, so
+ * no answer overtakes them.
  */
 final class NodeStream implements NodeSession, ClientResponseObserver<Wire.GatewayFrame, Wire.NodeFrame> {
     private static final Logger LOG = LoggerFactory.getLogger(NodeStream.class);
@@ -130,7 +130,7 @@ final class NodeStream implements NodeSession, ClientResponseObserver<Wire.Gatew
         return bytes;
     }
 
-    /** The stream is everybody's: what the node would not take must not be sent. */
+    /** All clients share the stream, so a request that the node would reject as too large is never sent. */
     private static CoordinatorAnswer tooLarge(Wire.Request message) {
         String reason = "The request has " + message.getSerializedSize() + " bytes, and the most is "
                 + Limits.DEFAULT.messageBytes() + ".";

@@ -7,7 +7,7 @@ import java.util.Map;
 import java.util.Set;
 import java.util.concurrent.ConcurrentHashMap;
 
-/** The groups that Muster owns, as the shards' leaders tell. What an earlier leader told stands until the next one has told. */
+/** The groups that Muster owns, as announced by the shards' leaders. A leader's set stays valid until its successor announces one. */
 final class OwnedGroupIds {
     private final Map<Integer, Shard> shards = new ConcurrentHashMap<>();
     private final Map<Source, Set<String>> incomplete = new HashMap<>();

@@ -10,8 +10,7 @@ public interface Api {
     ApiKeys key();
 
     /**
-     * What the order of the connection depends on. Called on the connection's event loop as soon as the request is there; must not
-     * block.
+     * Classifies a request for ordering. Called on the connection's event loop when the request arrives; must not block.
      *
      * @throws MalformedRequestException if the connection must be closed
      */
@@ -20,14 +19,14 @@ public interface Api {
     }
 
     /**
-     * Decides what becomes of a request, once its turn has come. Called on the connection's event loop; must not block.
+     * Routes a request once earlier ones allow it to start. Called on the connection's event loop; must not block.
      *
      * @throws MalformedRequestException if the connection must be closed
      */
     Route route(KafkaRequest request, ClientSession session) throws MalformedRequestException;
 
     /**
-     * The answer to a request whose turn did not come in time; empty if it loses less to go on all the same.
+     * The answer to a request that waited past its deadline; empty if it should run anyway.
      *
      * @throws MalformedRequestException if the connection must be closed
      */

@@ -8,7 +8,7 @@ import java.util.Optional;
 import org.apache.kafka.common.protocol.ApiKeys;
 import org.apache.kafka.common.protocol.ApiMessage;
 
-/** Finds the API of a request; what has none is passed through unread. */
+/** Finds the API for a request. Requests without one are forwarded unread. */
 public final class ApiDispatcher {
     private final Map<ApiKeys, Api> apis = new EnumMap<>(ApiKeys.class);
 
@@ -21,13 +21,13 @@ public final class ApiDispatcher {
         }
     }
 
-    /** What the order of the connection depends on; throws if the connection must be closed. */
+    /** Classifies a request for ordering; throws if the connection must be closed. */
     public Concern concern(KafkaRequest request) throws MalformedRequestException {
         Api api = apis.get(request.api());
         return api == null ? Concern.NONE : api.concern(request);
     }
 
-    /** The answer to a request whose turn did not come in time, if it is not to go on; throws if the connection must be closed. */
+    /** The answer to a request that waited past its deadline, unless it should run anyway; throws if the connection must be closed. */
     public Optional<ApiMessage> late(KafkaRequest request) throws MalformedRequestException {
         Api api = apis.get(request.api());
         return api == null ? Optional.empty() : api.late(request);

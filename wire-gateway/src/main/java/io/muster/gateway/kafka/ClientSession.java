@@ -18,16 +18,16 @@ public interface ClientSession {
     /** Who sent the request. */
     ClientInfo client(KafkaRequest request);
 
-    /** Whether the brokers do not ask who a client is. */
+    /** Whether the brokers require no authentication. */
     boolean isAnonymous();
 
-    /** Whether the broker was given up since it is silent: it is not to be asked for anything. */
+    /** Whether the broker was abandoned as unresponsive. No requests may be sent to it. */
     boolean isBrokerSilent();
 
-    /** The broker answered what the client said of who it is. */
+    /** Reports the broker's answer to an authentication step. */
     void authenticated(SaslAuthenticateResponseData answer);
 
-    /** The connection's thread: what an answer still needs is done there, not by the thread that brought it. */
+    /** The connection's thread, on which answers are processed. */
     Executor thread();
 
     /** The client's own connection to that broker. */
@@ -40,8 +40,8 @@ public interface ClientSession {
     OffsetRequests offsets();
 
     /**
-     * The coordinator's answer, asked again until the request's deadline while it refuses for a reason that passes: for commands that
-     * may be decided twice, and whose clients do not try again by themselves.
+     * Asks the coordinator, retrying transient refusals until the request's deadline. For idempotent commands that clients do not retry
+     * themselves.
      */
     default CompletableFuture<Response> ask(Command command, KafkaRequest request) {
         return offsets().ask(command, request.deadlineNanos());

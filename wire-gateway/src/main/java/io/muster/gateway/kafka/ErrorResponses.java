@@ -9,7 +9,7 @@ import org.apache.kafka.common.requests.AbstractRequest;
 public final class ErrorResponses {
     private ErrorResponses() {}
 
-    /** The answer to a request with this body that says this error of everything in it. */
+    /** A response that reports this error for every item of the request. */
     public static ApiMessage of(KafkaRequest request, ApiMessage body, Errors error) {
         return AbstractRequest.parseRequest(
                         request.api(), request.version(), MessageUtil.toByteBufferAccessor(body, request.version()))

@@ -16,10 +16,10 @@ public final class KafkaFrames {
     /** Bytes of the length before each frame. */
     public static final int LENGTH_BYTES = Integer.BYTES;
 
-    /** Where in a request frame, its length included, the correlation id stands. */
+    /** The offset of the correlation id in a request frame, counting the length prefix. */
     public static final int REQUEST_CORRELATION_ID_AT = LENGTH_BYTES + 2 * Short.BYTES;
 
-    /** Where in a response frame, its length included, the correlation id stands. */
+    /** The offset of the correlation id in a response frame, counting the length prefix. */
     public static final int RESPONSE_CORRELATION_ID_AT = LENGTH_BYTES;
 
     private KafkaFrames() {}
@@ -27,7 +27,7 @@ public final class KafkaFrames {
     /**
      * Writes the response to a request.
      *
-     * @param buffer makes a buffer of so many bytes
+     * @param buffer allocates a buffer of the given size
      * @return the buffer, written to its end
      */
     public static ByteBuffer response(KafkaRequest request, ApiMessage body, IntFunction<ByteBuffer> buffer) {
@@ -48,7 +48,7 @@ public final class KafkaFrames {
                 .flip();
     }
 
-    /** Moves the position of a response without its length past its header. */
+    /** Skips the header of a response that has no length prefix. */
     public static void skipResponseHeader(ByteBuffer response, ApiKeys api, short version) {
         ResponseHeaderData header = new ResponseHeaderData();
         header.read(new ByteBufferAccessor(response), api.responseHeaderVersion(version));

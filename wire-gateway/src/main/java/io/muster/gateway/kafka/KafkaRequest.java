@@ -30,7 +30,7 @@ public final class KafkaRequest {
         this.deadlineNanos = deadlineNanos;
     }
 
-    /** Reads the header of a frame as {@link #parse(ByteBuffer, long)} does, of a request that may take any time. */
+    /** Like {@link #parse(ByteBuffer, long)}, without a deadline. */
     public static KafkaRequest parse(ByteBuffer frame) throws MalformedRequestException {
         return parse(frame, NO_DEADLINE);
     }
@@ -84,10 +84,7 @@ public final class KafkaRequest {
         return clientId;
     }
 
-    /**
-     * About until when the client waits for the answer, on the clock of the connection's thread. It is set once, when the request
-     * arrives: waiting for earlier requests and trying again share it.
-     */
+    /** Roughly when the client stops waiting, on the connection thread's clock. Set on arrival; it covers both queueing and retries. */
     public long deadlineNanos() {
         return deadlineNanos;
     }
@@ -119,7 +116,7 @@ public final class KafkaRequest {
         }
     }
 
-    /** The body if it was read, also when its frame is gone. */
+    /** The body if it was parsed, even after its frame is released. */
     public Optional<ApiMessage> readBody() {
         return Optional.ofNullable(read);
     }

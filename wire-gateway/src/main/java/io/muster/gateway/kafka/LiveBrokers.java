@@ -6,15 +6,15 @@ import java.util.function.IntPredicate;
 /**
  * The brokers that are not known to be silent.
  *
- * @param isSilent whether a broker is known to answer nobody
+ * @param isSilent whether a broker is known to be unresponsive
  */
 public record LiveBrokers(VirtualBrokers brokers, IntPredicate isSilent) {
-    /** This broker, or another one if it is silent and not all are. */
+    /** This broker or, if it is silent, a live one if there is any. */
     public int orAnother(int brokerId) {
         return isSilent.test(brokerId) ? otherThan(brokerId).orElse(brokerId) : brokerId;
     }
 
-    /** One that is not this broker; empty if all others are silent. */
+    /** Another live broker; empty if there is none. */
     public OptionalInt otherThan(int brokerId) {
         return brokers.ids().stream()
                 .mapToInt(id -> id)
@@ -22,7 +22,7 @@ public record LiveBrokers(VirtualBrokers brokers, IntPredicate isSilent) {
                 .findFirst();
     }
 
-    /** Whether the broker is known to answer nobody. */
+    /** Whether the broker is known to be unresponsive. */
     public boolean silent(int brokerId) {
         return isSilent.test(brokerId);
     }

@@ -1,6 +1,6 @@
 package io.muster.gateway.kafka;
 
-/** The client sent what Kafka closes the connection for: an unknown API, an unsupported version, a body that cannot be read. */
+/** A request for which Kafka closes the connection: an unknown API, an unsupported version or an unreadable body. */
 public final class MalformedRequestException extends Exception {
     private static final long serialVersionUID = 1L;
 

@@ -5,7 +5,7 @@ import io.muster.core.StreamsCommand.PartitionEnd;
 import java.util.List;
 import java.util.concurrent.CompletableFuture;
 
-/** Reads where partitions end, with Muster's own principal. */
+/** Reads end offsets with Muster's own principal. */
 public interface PartitionEnds {
     /**
      * The ends of these partitions, by topic; those that cannot be read are left out. Never completes exceptionally, and always

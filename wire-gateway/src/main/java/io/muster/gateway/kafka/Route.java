@@ -6,16 +6,15 @@ import java.util.concurrent.CompletableFuture;
 import java.util.function.Supplier;
 import org.apache.kafka.common.protocol.ApiMessage;
 
-/** What becomes of a request. */
+/** How a request is handled. */
 public sealed interface Route {
     /**
-     * It goes to the upstream broker as it is.
+     * Forwards the request to the upstream broker unchanged.
      *
      * @param answered whether there is a response at all (none for a Produce with acks=0)
-     * @param rewrite what becomes of the response, if anything
+     * @param rewrite the change to make to the response, if any
      * @param whenAway the answer when upstream cannot be reached; without one the client's connection is closed
-     * @param whenSilent what the client hears when upstream says nothing; without it the client's connection is closed, once it waited
-     *     long enough
+     * @param whenSilent the fallback when upstream does not respond; without one the client's connection is closed after a timeout
      */
     record Pass(
             boolean answered,
@@ -30,21 +29,21 @@ public sealed interface Route {
             return new Pass(true, Optional.of(rewrite), Optional.empty(), Optional.empty());
         }
 
-        /** With an answer for when upstream cannot be reached or says nothing. */
+        /** Adds a fallback answer for an unreachable or silent broker. */
         public Pass orWhenAway(Supplier<ApiMessage> answer) {
             return new Pass(answered, rewrite, Optional.of(answer), Optional.of(() -> Optional.of(answer.get())));
         }
 
-        /** With what the client hears when upstream takes the request and says nothing. */
+        /** Adds a fallback for a broker that accepts the request but does not respond. */
         public Pass orWhenSilent(WhenSilent heard) {
             return new Pass(answered, rewrite, whenAway, Optional.of(heard));
         }
     }
 
     /**
-     * It is answered with this message; if that fails, the client's connection is closed.
+     * Answers with this message. If it fails, the client's connection is closed.
      *
-     * @param late what is answered instead once the message had to wait too long for the replies before it
+     * @param late the replacement if the message waits too long behind earlier replies
      */
     record Answer(CompletableFuture<ApiMessage> message, Optional<Supplier<ApiMessage>> late) implements Route {
         public static Answer of(ApiMessage message) {
@@ -56,7 +55,7 @@ public sealed interface Route {
         }
     }
 
-    /** What a client hears that waits for a silent broker. */
+    /** The fallback for a client that waits for a silent broker. */
     interface WhenSilent {
         /** The answer; empty if the client's connection is to be closed, so that it asks another broker. */
         Optional<ApiMessage> answer();

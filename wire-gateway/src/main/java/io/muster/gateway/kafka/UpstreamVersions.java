@@ -7,7 +7,7 @@ import org.apache.kafka.common.message.ApiVersionsResponseData;
 import org.apache.kafka.common.message.ApiVersionsResponseData.ApiVersion;
 import org.apache.kafka.common.protocol.ApiKeys;
 
-/** What each upstream broker last said in answer to ApiVersions. Any thread. */
+/** The latest ApiVersions response of each upstream broker. Thread-safe. */
 public final class UpstreamVersions {
     private final Map<Integer, ApiVersionsResponseData> byBroker = new ConcurrentHashMap<>();
 

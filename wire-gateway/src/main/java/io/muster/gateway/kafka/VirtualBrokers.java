@@ -38,7 +38,7 @@ public final class VirtualBrokers {
     /**
      * @param host the gateway as clients reach it
      * @param opener opens the port of a broker without blocking; completes exceptionally, with a message for people, if it cannot
-     * @param troubled is called with why brokers are not shown, by id, whenever that changes
+     * @param troubled receives the reasons why brokers are hidden, by id, whenever they change
      */
     public VirtualBrokers(
             String host,
@@ -62,8 +62,8 @@ public final class VirtualBrokers {
     }
 
     /**
-     * Takes in where a broker listens, and has its port opened if it is new; negative ids and empty hosts, which stand for none, are
-     * ignored. Does not block.
+     * Records a broker's address, and opens its port if it is new. Ignores the placeholders of a negative id or an empty host. Does not
+     * block.
      */
     public void learn(int brokerId, String upstreamHost, int upstreamPort) {
         if (brokerId < 0 || upstreamHost.isEmpty()) {
@@ -75,7 +75,7 @@ public final class VirtualBrokers {
         }
     }
 
-    /** Takes in which brokers there are now: why another one cannot be shown is of no interest before it comes back. */
+    /** Records which brokers exist now. Problems with other brokers are not reported until they return. */
     public void present(Set<Integer> brokerIds) {
         ports.forEach((brokerId, port) -> {
             if (port instanceof BrokerPort.Failed && !brokerIds.contains(brokerId)) {
@@ -117,7 +117,7 @@ public final class VirtualBrokers {
         }
     }
 
-    /** One at a time, so that what is said last is what is true. */
+    /** Reports are serialized, so the last one is current. */
     private synchronized void report() {
         SortedMap<Integer, String> now = troubles();
         if (!now.equals(reported)) {
@@ -140,7 +140,7 @@ public final class VirtualBrokers {
                 : opener.apply(brokerId);
     }
 
-    /** Says it once, not at each try. */
+    /** Logs a failure once, not on each retry. */
     private static BrokerPort failed(int brokerId, Throwable failure, Optional<String> before) {
         Throwable cause =
                 failure instanceof CompletionException && failure.getCause() != null ? failure.getCause() : failure;
@@ -159,14 +159,14 @@ public final class VirtualBrokers {
         return Optional.ofNullable(upstream.get(brokerId));
     }
 
-    /** Where clients meet the broker; empty while it has no port here. */
+    /** The broker's address at the gateway; empty while it has no port. */
     public Optional<BrokerAddress> shown(int brokerId) {
         return ports.get(brokerId) instanceof BrokerPort.Bound
                 ? Optional.of(new BrokerAddress(host, basePort + brokerId))
                 : Optional.empty();
     }
 
-    /** The brokers that clients meet here. */
+    /** The brokers that have a port at the gateway. */
     public NavigableSet<Integer> ids() {
         NavigableSet<Integer> ids = new TreeSet<>();
         ports.forEach((id, port) -> {

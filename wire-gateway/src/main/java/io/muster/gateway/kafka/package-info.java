@@ -1,6 +1,6 @@
 /**
- * Kafka's protocol as the gateway speaks it: requests, what becomes of them, errors, and the addresses under which upstream's brokers
- * appear. What answers, checks, rewrites or passes requests is in {@code api}, one class per Kafka API.
+ * The gateway's Kafka protocol layer: requests, routes, errors and the addresses of virtual brokers. The handlers of individual APIs
+ * are in {@code api}.
  *
  * <p>May depend on {@code io.muster.core}, on {@code offsets}, {@code order} and {@code permissions}, and on Kafka's message classes;
  * knows no sockets, and nothing of {@code api}.

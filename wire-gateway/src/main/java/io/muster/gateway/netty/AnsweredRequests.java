@@ -21,7 +21,7 @@ final class AnsweredRequests {
     private int unanswered;
     private long latestDeadlineNanos;
 
-    /** @param whenAnswered runs each time when a request has got its answer, or never will */
+    /** @param whenAnswered runs whenever a request is answered or abandoned */
     AnsweredRequests(LoopThread thread, ConnectionEnd end, Runnable whenAnswered) {
         this.thread = thread;
         this.end = end;
@@ -67,7 +67,7 @@ final class AnsweredRequests {
         }
     }
 
-    /** A client that waits for a silent broker gets an error that has it try again. */
+    /** A client that waits for a silent broker gets a retriable error. */
     private static Optional<ApiMessage> refusal(KafkaRequest request, Throwable failure) {
         Throwable cause = failure instanceof CompletionException ? failure.getCause() : failure;
         return cause instanceof BrokerSilentException

@@ -10,12 +10,12 @@ import org.apache.kafka.common.message.SaslAuthenticateResponseData;
 import org.apache.kafka.common.protocol.ApiKeys;
 
 /**
- * Where a client stands in saying who it is to its broker (SASL). The broker decides; here it is known what may come meanwhile. Used
- * on the client's event loop only.
+ * Tracks a client's SASL exchange with its broker. The broker authenticates; this class only knows which frames may come next. Confined
+ * to the client's event loop.
  *
- * <p>From a SaslHandshake on nothing of Muster's own goes upstream, since the broker would take it for a part of the exchange. That
- * holds for re-authentication too (KIP-368), after which permissions are asked anew. The exchange is over when the broker says how
- * long the session lasts, or when the client sends a request of another kind.
+ * <p>After a SaslHandshake, Muster sends no requests of its own, because the broker would treat them as part of the exchange. The same
+ * holds for re-authentication (KIP-368), which also clears cached permissions. The exchange ends when the broker reports a session
+ * lifetime or the client sends another kind of request.
  */
 final class Authentication {
     private static final byte FIRST_OF_A_REQUEST = 0;
@@ -35,14 +35,14 @@ final class Authentication {
         TOKENS
     }
 
-    /** @param asked whether the broker asks who its clients are */
+    /** @param asked whether the broker requires authentication */
     Authentication(boolean asked, ClientUpstreamConnection upstream, Permissions permissions) {
         this.named = !asked;
         this.upstream = upstream;
         this.permissions = permissions;
     }
 
-    /** Whether a frame that arrives is a token, and no request. */
+    /** Whether an incoming frame is a token rather than a request. */
     boolean takes(ByteBuf frame) {
         if (exchange == Exchange.FIRST_TOKEN) {
             exchange = Exchange.TOKENS;
@@ -54,14 +54,14 @@ final class Authentication {
     /**
      * A request arrives.
      *
-     * @throws MalformedRequestException if the client has to say who it is before
+     * @throws MalformedRequestException if the client must authenticate first
      */
     void arrived(ApiKeys api) throws MalformedRequestException {
         if (api == ApiKeys.SASL_HANDSHAKE || api == ApiKeys.SASL_AUTHENTICATE) {
             return;
         }
         if (exchange != Exchange.NONE) {
-            // The broker ends the connection of a client whose tokens it does not believe.
+            // The broker closes the connection if it rejects the tokens.
             named |= exchange == Exchange.TOKENS;
             end();
         }

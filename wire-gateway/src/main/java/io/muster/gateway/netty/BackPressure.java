@@ -3,7 +3,7 @@ package io.muster.gateway.netty;
 import io.muster.gateway.upstream.ReadGate;
 import io.muster.gateway.upstream.ReadGate.PauseReason;
 
-/** Reads from a client only while upstream takes more and not too many of its requests are unanswered. */
+/** Reads from a client only while upstream is writable and the client's in-flight requests are below the limit. */
 final class BackPressure {
     private final ReadGate gate;
     private final int maxInFlight;
@@ -18,7 +18,7 @@ final class BackPressure {
         gate.close(PauseReason.UPSTREAM_FULL, !writable);
     }
 
-    /** Full at the limit, and until half of it is answered. */
+    /** Pauses at the limit and resumes at half of it. */
     void inFlight(int requests) {
         full = full ? requests > maxInFlight / 2 : requests >= maxInFlight;
         gate.close(PauseReason.TOO_MANY_REQUESTS, full);

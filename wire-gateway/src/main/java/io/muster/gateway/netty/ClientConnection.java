@@ -30,7 +30,7 @@ import org.apache.kafka.common.protocol.ApiMessage;
 import org.slf4j.Logger;
 import org.slf4j.LoggerFactory;
 
-/** One client's connection: what it sends goes the way the dispatcher says, and the replies come in order. */
+/** One client connection. Routes its requests through the dispatcher and returns the replies in order. */
 final class ClientConnection extends ChannelInboundHandlerAdapter implements ClientSession {
     private static final Logger LOG = LoggerFactory.getLogger(ClientConnection.class);
     private static final RequestOrder.Begun NOTHING =
@@ -48,7 +48,7 @@ final class ClientConnection extends ChannelInboundHandlerAdapter implements Cli
     private final BackPressure pressure;
     private final RequestOrder order;
     private final Authentication authentication;
-    private final HandshakeQueue turns = new HandshakeQueue();
+    private final HandshakeQueue handshakes = new HandshakeQueue();
     private final SilenceWatch silence;
     private final UntakenReplies pending;
     private final LoopThread thread;
@@ -96,7 +96,7 @@ final class ClientConnection extends ChannelInboundHandlerAdapter implements Cli
         this.answered = new AnsweredRequests(thread, end, this::finishIfDone);
     }
 
-    /** To be put before this handler. */
+    /** Must precede this handler in the pipeline. */
     UntakenReplies untakenReplies() {
         return pending;
     }
@@ -156,10 +156,10 @@ final class ClientConnection extends ChannelInboundHandlerAdapter implements Cli
     public void channelRead(ChannelHandlerContext from, Object message) {
         ByteBuf frame = (ByteBuf) message;
         long arrivedNanos = thread.nanoTime();
-        if (!turns.park(frame, orderer.inFlight(), arrivedNanos)) {
+        if (!handshakes.park(frame, orderer.inFlight(), arrivedNanos)) {
             handle(frame, arrivedNanos);
         }
-        pressure.inFlight(orderer.inFlight() + turns.parked());
+        pressure.inFlight(orderer.inFlight() + handshakes.parked());
     }
 
     private void handle(ByteBuf frame, long arrivedNanos) {
@@ -211,7 +211,7 @@ final class ClientConnection extends ChannelInboundHandlerAdapter implements Cli
     public void channelInactive(ChannelHandlerContext from) {
         orderer.close();
         silence.close();
-        turns.close();
+        handshakes.close();
         upstream.endExchange();
         upstream.read(true);
         gone = true;
@@ -223,19 +223,19 @@ final class ClientConnection extends ChannelInboundHandlerAdapter implements Cli
         }
     }
 
-    /** Completes when the client is gone and what it sent is carried out, or given up. */
+    /** Completes when the client has disconnected and its requests are finished or abandoned. */
     CompletableFuture<Void> finished() {
         return finished;
     }
 
-    /** What was received is carried out although the client is gone, as a broker does; upstream is closed after that. */
+    /** Like a broker, finishes received requests even after the client disconnects, then closes the upstream connection. */
     private void finishIfDone() {
         if (gone && !answered.any() && order.isEmpty()) {
             upstream.closeOnceIdle();
         }
     }
 
-    /** How long until no request waits for its turn or is tried again. */
+    /** The time until the last deadline of any queued or retrying request. */
     private Duration untilDeadlines() {
         long now = thread.nanoTime();
         long waiting = order.latestDeadlineNanos().orElse(now) - now;
@@ -276,10 +276,10 @@ final class ClientConnection extends ChannelInboundHandlerAdapter implements Cli
 
     private void write(ByteBuf frame) {
         var unused = channel.writeAndFlush(frame, channel.voidPromise());
-        if (turns.parked() > 0 && orderer.inFlight() == 0) {
-            channel.eventLoop().execute(() -> turns.go(orderer::inFlight, this::handle));
+        if (handshakes.parked() > 0 && orderer.inFlight() == 0) {
+            channel.eventLoop().execute(() -> handshakes.go(orderer::inFlight, this::handle));
         }
-        pressure.inFlight(orderer.inFlight() + turns.parked());
+        pressure.inFlight(orderer.inFlight() + handshakes.parked());
     }
 
     private final class UpstreamListener implements ClientUpstreamConnection.Listener {
@@ -316,7 +316,7 @@ final class ClientConnection extends ChannelInboundHandlerAdapter implements Cli
         }
     }
 
-    /** A request whose turn may have to come first. */
+    /** A request that may have to wait for earlier ones. */
     private final class Ordered implements RequestOrder.Request {
         private final long arrival = arrivals++;
         private final ByteBuf frame;

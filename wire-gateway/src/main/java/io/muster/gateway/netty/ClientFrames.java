@@ -5,7 +5,7 @@ import io.netty.channel.Channel;
 import java.util.Set;
 import java.util.stream.Collectors;
 
-/** What the requests and replies of clients may take, each and in all. */
+/** The size and memory limits for clients' requests and replies. */
 record ClientFrames(ConnectionLimits limits, RequestMemory requests, ReplyMemory replies) {
     /** A bare token of an authentication may be empty. */
     private static final int LEAST_BYTES = 0;

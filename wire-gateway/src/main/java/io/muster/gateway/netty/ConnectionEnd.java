@@ -9,7 +9,7 @@ import org.slf4j.LoggerFactory;
 /**
  * Closes one client's connection, with one line in the log that says why. Used on the client's event loop only.
  *
- * @param host the client's, for the log
+ * @param host the client's host, for the log
  */
 record ConnectionEnd(Channel channel, String host) {
     private static final Logger LOG = LoggerFactory.getLogger(ConnectionEnd.class);
@@ -19,24 +19,24 @@ record ConnectionEnd(Channel channel, String host) {
         var unused = channel.close();
     }
 
-    /** Whether nothing more of the client's is to be handled. */
+    /** Whether the client's remaining input must be ignored. */
     boolean isClosed() {
         return !channel.isOpen();
     }
 
-    /** Closes the connection since the network, or what arrived, does not allow it to go on. */
+    /** Closes the connection after a network or framing error. */
     void broken(Throwable cause) {
         LOG.atDebug().addKeyValue("client", host).setCause(cause).log("a connection is closed");
         close();
     }
 
-    /** Closes the connection for what the client sent, as Kafka does. */
+    /** Closes the connection after a malformed request, as Kafka does. */
     void malformed(MalformedRequestException request) {
         LOG.atDebug().addKeyValue("client", host).setCause(request).log("a connection is closed for what it sent");
         close();
     }
 
-    /** Closes the connection since a request has no answer, for a reason that is not the gateway's. */
+    /** Closes the connection because an external failure left a request unanswered. */
     void unanswered(ApiKeys api, Throwable reason) {
         LOG.atDebug().addKeyValue("api", api).setCause(reason).log("a request has no answer");
         close();

@@ -4,13 +4,13 @@ import io.muster.core.Limits;
 import java.time.Duration;
 
 /**
- * What clients may cost a gateway.
+ * Resource limits for a gateway's clients.
  *
- * @param requestBytes most bytes of a request; at least 1024
- * @param groupRequestBytes most bytes of a request that Muster itself answers; at least 1024, at most what the cluster takes of one
- * @param inFlight most requests of one connection without an answer before no more are read; at least 1
- * @param requestMemoryBytes most bytes, over all connections, of requests that have not arrived whole; at least {@code requestBytes}
- * @param replyMemoryBytes most bytes, over all connections, of replies that clients have not taken; at least 1 MB
+ * @param requestBytes the maximum request size; at least 1024
+ * @param groupRequestBytes the maximum size of a request that Muster answers itself; from 1024 up to the cluster's limit
+ * @param inFlight the number of unanswered requests at which a connection stops being read; at least 1
+ * @param requestMemoryBytes the memory for incomplete requests across all connections; at least {@code requestBytes}
+ * @param replyMemoryBytes the memory for unread replies across all connections; at least 1 MB
  * @param firstRequest time from a connection to the end of its first request
  * @param request time from the first to the last byte of a request
  * @param idle time without a request or a reply after which a connection is closed
@@ -30,7 +30,7 @@ public record ConnectionLimits(
     /** Kafka's default {@code socket.request.max.bytes}. */
     private static final int KAFKA_REQUEST_BYTES = 100 * MB;
 
-    /** Of all memory that the process may use, a share for each direction. */
+    /** The share of the process's memory for each direction. */
     private static final int MEMORY_SHARE = 8;
 
     public ConnectionLimits {

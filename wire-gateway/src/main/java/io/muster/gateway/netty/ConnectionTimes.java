@@ -14,8 +14,8 @@ import org.slf4j.Logger;
 import org.slf4j.LoggerFactory;
 
 /**
- * Ends connections that send no first request in time, that leave a request half sent, and that do nothing for long. A client that
- * waits for an answer is never idle.
+ * Closes connections that send no first request in time, leave a request incomplete, or stay idle. A client that waits for an answer is
+ * never idle.
  */
 final class ConnectionTimes extends ChannelDuplexHandler {
     private static final Logger LOG = LoggerFactory.getLogger(ConnectionTimes.class);
@@ -31,7 +31,7 @@ final class ConnectionTimes extends ChannelDuplexHandler {
     private long checkNanos;
 
     /**
-     * How long things may take, nanoseconds.
+     * Timeouts in nanoseconds.
      *
      * @param first from the connection to the end of the first request
      * @param request from the first to the last byte of a request
@@ -47,7 +47,7 @@ final class ConnectionTimes extends ChannelDuplexHandler {
     }
 
     /**
-     * @param halfFrameNanos how long a half frame is here already, times not counted in which the channel was not read; 0 if there is none
+     * @param halfFrameNanos the age of the incomplete frame, excluding read pauses; 0 if there is none
      * @param awaitsUs whether the client waits for an answer that is not there yet
      */
     ConnectionTimes(TimeLimits limits, LongSupplier nanoClock, LongSupplier halfFrameNanos, BooleanSupplier awaitsUs) {
@@ -57,7 +57,7 @@ final class ConnectionTimes extends ChannelDuplexHandler {
         this.awaitsUs = awaitsUs;
     }
 
-    /** The time of one connection before its gateway. */
+    /** Creates the handler for one connection. */
     static ConnectionTimes of(
             ConnectionLimits limits, KafkaFrameDecoder decoder, ReadGate gate, BooleanSupplier awaitsUs) {
         return new ConnectionTimes(
@@ -104,7 +104,7 @@ final class ConnectionTimes extends ChannelDuplexHandler {
         var unusedWrite = context.write(message, written);
     }
 
-    /** While the channel is not read, nobody can say when a half frame is overdue. */
+    /** An incomplete frame has no deadline while reading is paused. */
     private void watchHalfFrame(ChannelHandlerContext context) {
         long half = halfFrameDue ? 0 : halfFrameNanos.getAsLong();
         if (half > 0
@@ -115,7 +115,7 @@ final class ConnectionTimes extends ChannelDuplexHandler {
         }
     }
 
-    /** Looks after this time, if not before. */
+    /** Schedules a check after this delay, unless an earlier one is scheduled. */
     private void lookIn(ChannelHandlerContext context, long nanos) {
         long at = nanoClock.getAsLong() + nanos;
         if (check != null && checkNanos - at <= 0) {

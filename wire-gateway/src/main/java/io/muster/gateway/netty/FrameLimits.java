@@ -6,7 +6,7 @@ import io.netty.handler.codec.CorruptedFrameException;
 import java.util.Set;
 
 /**
- * How large frames may be, in bytes without their length.
+ * Frame size limits in bytes, excluding the length prefix.
  *
  * @param least smaller ones hold no header
  * @param most larger ones end their connection
@@ -28,7 +28,7 @@ record FrameLimits(int least, int most, Set<Short> smaller, int mostOfSmaller) {
     /**
      * The size of the frame that begins at the reader index, its length not counted.
      *
-     * @param head its length at least; with {@link #HEAD_BYTES} the API key is judged, too
+     * @param head holds at least the length prefix; with {@link #HEAD_BYTES}, the API's own limit is checked too
      */
     int sizeOf(ByteBuf head) {
         int size = head.getInt(head.readerIndex());

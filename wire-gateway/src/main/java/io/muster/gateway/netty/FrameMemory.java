@@ -2,12 +2,12 @@ package io.muster.gateway.netty;
 
 import io.netty.buffer.ByteBuf;
 
-/** Where the memory comes from of frames that do not arrive in one piece. On the channel's event loop only. */
+/** Provides memory for frames that arrive in several pieces. Confined to the channel's event loop. */
 interface FrameMemory {
     /** Frames up to this size, in bytes, are collected in the channel's pooled buffers; larger ones ask here first. */
     int SMALL_BYTES = 64 * 1024;
 
-    /** Tells how much of a small frame is held now, bytes; 0 once it is not any more. */
+    /** Reports how many bytes of a small frame are buffered; 0 once it is gone. */
     void collecting(int bytes);
 
     /** More of a frame arrived. */
@@ -16,9 +16,9 @@ interface FrameMemory {
     /**
      * Asks for the memory of a large frame.
      *
-     * @param capacity what its buffer holds at first, bytes
+     * @param capacity the buffer's initial capacity in bytes
      * @param frameBytes the size of the frame
-     * @param whenRoom runs on the event loop once there is room, if there is none now; then the same is to be asked again
+     * @param whenRoom if there is no room now, runs on the event loop once there is; the caller must then ask again
      * @return whether there is room now
      */
     boolean admit(int capacity, int frameBytes, Runnable whenRoom);
@@ -29,7 +29,7 @@ interface FrameMemory {
     /** A buffer for a frame that was admitted; its memory is given back when it is released. */
     ByteBuf allocate(int capacity, int frameBytes);
 
-    /** The frame is complete, and belongs to somebody else now. */
+    /** The frame is complete and its ownership has passed on. */
     void completed();
 
     /** The channel is gone. */

@@ -116,7 +116,7 @@ public final class Gateway implements AutoCloseable {
                 .toList();
     }
 
-    /** Connections of clients, those included that are gone but whose requests are not carried out yet. */
+    /** The number of client connections, including closed ones with unfinished requests. */
     int unfinishedConnections() {
         return unfinished.size();
     }

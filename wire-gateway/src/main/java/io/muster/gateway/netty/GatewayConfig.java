@@ -9,8 +9,8 @@ import java.util.Optional;
  * @param bindHost the address to listen on, for example {@code 0.0.0.0}
  * @param advertisedHost the name or address by which clients reach this gateway
  * @param basePort the port of broker 0; broker n has this plus n; 1 to 65535
- * @param limits what clients may cost
- * @param permissionRefresh how long a broker's word that a client may do something counts until it is asked again
+ * @param limits resource limits for clients
+ * @param permissionRefresh how long a granted permission is cached before the broker is asked again
  */
 public record GatewayConfig(
         String bindHost,
@@ -29,10 +29,9 @@ public record GatewayConfig(
      * How long the gateway waits.
      *
      * @param lateAfter how long a decided heartbeat may wait for the replies before it
-     * @param request how long after its arrival a request waits for earlier ones of its connection and is tried again; about as long
-     *     as clients wait for an answer
-     * @param finishWithin how long what was received is carried out when the client is gone and no request waits or is tried again any
-     *     more
+     * @param request how long after its arrival a request waits for earlier ones of its connection and is tried again; about as long as
+     *     clients wait for an answer
+     * @param finishWithin how long received requests may keep running once the client has disconnected and none is queued or retrying
      * @param silence how long a reply waits for a silent broker; if empty, a third of the shortest session timeout, 3 s at least
      */
     public record Patience(Duration lateAfter, Duration request, Duration finishWithin, Optional<Duration> silence) {}
@@ -53,27 +52,27 @@ public record GatewayConfig(
         return with(new Patience(patience.lateAfter, patience.request, patience.finishWithin, Optional.of(next)));
     }
 
-    /** The same with other limits. */
+    /** A copy with different limits. */
     public GatewayConfig with(ConnectionLimits others) {
         return new GatewayConfig(bindHost, advertisedHost, basePort, others, patience, permissionRefresh);
     }
 
-    /** The same, waiting for other times. */
+    /** A copy with different timeouts. */
     public GatewayConfig with(Patience other) {
         return new GatewayConfig(bindHost, advertisedHost, basePort, limits, other, permissionRefresh);
     }
 
-    /** The same, having requests wait for earlier ones and trying them again for this long instead of 25 seconds. */
+    /** A copy with a different timeout for queueing and retrying requests. */
     public GatewayConfig withRequestPatience(Duration next) {
         return with(new Patience(patience.lateAfter, next, patience.finishWithin, patience.silence));
     }
 
-    /** The same, giving up sooner or later on what it received of clients that are gone. */
+    /** A copy with a different timeout for the requests of disconnected clients. */
     public GatewayConfig withFinishWithin(Duration next) {
         return with(new Patience(patience.lateAfter, patience.request, next, patience.silence));
     }
 
-    /** The same, asking the brokers about permissions again after this long instead of a minute. */
+    /** A copy with a different refresh interval for permissions. */
     public GatewayConfig withPermissionRefresh(Duration next) {
         return new GatewayConfig(bindHost, advertisedHost, basePort, limits, patience, next);
     }

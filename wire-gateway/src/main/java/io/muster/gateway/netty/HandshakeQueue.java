@@ -8,15 +8,15 @@ import java.util.function.IntSupplier;
 import org.apache.kafka.common.protocol.ApiKeys;
 
 /**
- * Lets a client begin to say who it is only when all that it sent before is answered, as a broker does: what Muster still has to ask
- * for those requests must not come between. Used on the client's event loop only.
+ * Holds back a SASL handshake until all earlier requests are answered, as a broker does. Otherwise Muster's upstream calls for those
+ * requests could interrupt the exchange. Confined to the client's event loop.
  */
 final class HandshakeQueue {
     private final Deque<Parked> parked = new ArrayDeque<>();
 
     private record Parked(ByteBuf frame, long arrivedNanos) {}
 
-    /** Takes a frame whose turn has come. */
+    /** Receives a frame that may proceed. */
     interface Next {
         void take(ByteBuf frame, long arrivedNanos);
     }
@@ -40,7 +40,7 @@ final class HandshakeQueue {
         return parked.size();
     }
 
-    /** Lets go on what need not wait any more. */
+    /** Releases the frames that no longer have to wait. */
     void go(IntSupplier unanswered, Next next) {
         while (!parked.isEmpty()
                 && (unanswered.getAsInt() == 0 || !isHandshake(parked.element().frame()))) {

@@ -12,10 +12,10 @@ import java.util.concurrent.TimeUnit;
 import org.jspecify.annotations.Nullable;
 
 /**
- * Cuts frames out of the stream of bytes, each with its length before it, one after the other while the channel's {@link ReadGate} is
- * open. A bad length ends the connection.
+ * Splits the byte stream into length-prefixed frames while the channel's {@link ReadGate} is open. An invalid length closes the
+ * connection.
  *
- * <p>The memory of a frame that does not arrive in one piece grows with what arrived of it, and is accounted for.
+ * <p>The buffer of an incomplete frame grows as bytes arrive, and counts against the memory limit.
  */
 final class KafkaFrameDecoder extends ChannelDuplexHandler {
     private static final int FIRST_BYTES = 512;
@@ -34,7 +34,7 @@ final class KafkaFrameDecoder extends ChannelDuplexHandler {
         this.memory = memory;
     }
 
-    /** How long the channel was read, and not paused, since the first byte of a frame that is not complete; 0 if there is none. */
+    /** The age of the incomplete frame, excluding read pauses; 0 if there is none. */
     long halfFrameNanos(ReadGate gate) {
         return half == null ? 0 : System.nanoTime() - gate.closedNanos() - halfSinceNanos;
     }
@@ -50,7 +50,7 @@ final class KafkaFrameDecoder extends ChannelDuplexHandler {
         drain(context);
     }
 
-    /** Reading goes on: first with what is here already. */
+    /** Resumes reading, starting with the buffered bytes. */
     @Override
     public void read(ChannelHandlerContext context) {
         drain(context);
@@ -92,8 +92,8 @@ final class KafkaFrameDecoder extends ChannelDuplexHandler {
     }
 
     /**
-     * One client's flood of small requests does not hold up the others of this event loop. The loop looks at its sockets before it
-     * comes to tasks that were scheduled meanwhile, but after those that were just handed to it, for up to a second.
+     * Yields, so one client's flood of small requests does not starve others on this event loop. The task must be scheduled: the loop
+     * polls its sockets before newly scheduled tasks, but runs directly submitted ones first, for up to a second.
      */
     private static void letOthersGo(ChannelHandlerContext context, ReadGate gate) {
         gate.close(ReadGate.PauseReason.OTHERS_TURN, true);
@@ -152,7 +152,7 @@ final class KafkaFrameDecoder extends ChannelDuplexHandler {
         return true;
     }
 
-    /** How many bytes are to be collected next: the length, what shows the kind of a large request, or the whole frame. */
+    /** How many bytes to collect next: the length, the API key of a large request, or the whole frame. */
     private int wanted(ByteBuf frame) {
         if (frame.readableBytes() < KafkaFrames.LENGTH_BYTES) {
             return KafkaFrames.LENGTH_BYTES;
@@ -176,7 +176,7 @@ final class KafkaFrameDecoder extends ChannelDuplexHandler {
         return large;
     }
 
-    /** Doubles, so that a frame is copied twice at most in all, and takes at most twice what arrived of it. */
+    /** Doubles the buffer, so total copying and memory are at most twice the bytes received. */
     private boolean hasRoom(ChannelHandlerContext context, ByteBuf frame, int some, int whole) {
         int needed = frame.writerIndex() + some;
         if (needed <= frame.capacity()) {

@@ -9,8 +9,8 @@ import java.util.function.LongSupplier;
 import org.jspecify.annotations.Nullable;
 
 /**
- * Bytes of memory that all connections of a gateway share. A connection that finds no room waits for it: those first whose frames
- * are smaller by the owner's measure, then who came first. While one waits somebody is called from time to time to make room. Memory counts until it is given back. Any thread.
+ * A memory budget shared by all connections of a gateway. Connections wait for room in order of rank, then of arrival. While any waits,
+ * a callback is periodically asked to free memory. Thread-safe.
  */
 final class MemoryBudget {
     private static final long LOOK_MILLIS = 250;
@@ -22,14 +22,14 @@ final class MemoryBudget {
             new TreeSet<>(Comparator.comparingLong((Share one) -> one.rank).thenComparingLong(one -> one.number));
     private long numbers;
     private long usedBytes;
-    /** What shares have taken of it. */
+    /** The bytes that shares have reserved. */
     private long takenBytes;
 
     private boolean looking;
 
     /** Is called when a share begins to wait, and every 250 ms while one waits. */
     interface Shortage {
-        /** @param waitedNanos how long the share has waited that waits for longest */
+        /** @param waitedNanos the longest current wait */
         void makeRoom(long waitedNanos);
     }
 
@@ -51,13 +51,13 @@ final class MemoryBudget {
         return usedBytes;
     }
 
-    /** How much is missing for the first that waits, or at all, bytes; not positive if nothing is. */
+    /** The bytes missing for the first waiter or, without one, the excess over the budget; not positive if there is room. */
     synchronized long missingBytes() {
         Share first = first();
         return usedBytes + (first == null ? 0 : first.wanted) - limitBytes;
     }
 
-    /** The bytes that the first that waits wants; 0 if none waits. */
+    /** The bytes requested by the first waiter; 0 if there is none. */
     synchronized long wantedBytes() {
         Share first = first();
         return first == null ? 0 : first.wanted;
@@ -71,7 +71,7 @@ final class MemoryBudget {
         return waiting.isEmpty() ? null : waiting.first();
     }
 
-    /** Counts bytes that are held without having been asked for, or are not held any more if negative. */
+    /** Accounts for bytes held without a reservation; a negative value releases them. */
     synchronized void add(long bytes) {
         usedBytes += bytes;
         if (bytes < 0) {
@@ -103,7 +103,7 @@ final class MemoryBudget {
         return false;
     }
 
-    /** Who asks for more than there is waits only for the others who asked. */
+    /** A request larger than the whole budget waits only for other reservations. */
     private boolean fits(int bytes) {
         return usedBytes + bytes <= limitBytes || (bytes > limitBytes && takenBytes == 0);
     }
@@ -154,7 +154,7 @@ final class MemoryBudget {
                 TimeUnit.MILLISECONDS);
     }
 
-    /** What one connection takes. Used on its event loop only. */
+    /** One connection's use of the budget. Confined to its event loop. */
     final class Share {
         private final EventExecutor loop;
         private volatile boolean waits;
@@ -186,9 +186,9 @@ final class MemoryBudget {
         }
 
         /**
-         * Takes this many bytes, to be given back, if there is room.
+         * Reserves this many bytes if there is room. The caller must give them back.
          *
-         * @param later runs on the event loop once there is room if there is none now; then the same is to be asked again
+         * @param later if there is no room now, runs on the event loop once there is; the caller must then ask again
          */
         boolean take(int bytes, Runnable later) {
             if (granted == bytes) {
@@ -205,7 +205,7 @@ final class MemoryBudget {
             return false;
         }
 
-        /** It takes nothing any more, nor waits for it. */
+        /** Stops reserving and waiting. */
         void close() {
             closed = true;
             whenRoom = null;

@@ -22,7 +22,7 @@ final class PassedRequests {
     private final LoopThread thread;
     private final ConnectionEnd end;
     private boolean endsWithUpstream;
-    /** Whether requests went upstream that nothing answers: only the end of the connection says that they are lost. */
+    /** Whether requests that get no response were forwarded. Only closing the connection can signal their loss. */
     private boolean passedUnanswered;
 
     PassedRequests(
@@ -38,7 +38,7 @@ final class PassedRequests {
         this.end = end;
     }
 
-    /** Passes bytes by which the client says who it is. */
+    /** Forwards a SASL token. */
     void passToken(ByteBuf frame) {
         endsWithUpstream = true;
         upstream.sendToken(frame);
@@ -91,7 +91,7 @@ final class PassedRequests {
         }
     }
 
-    /** What becomes of upstream's response to a request that was passed. */
+    /** Handles upstream's response to a forwarded request. */
     private final class PassedReply implements ClientUpstreamConnection.Reply {
         private final CompletableFuture<Void> done = new CompletableFuture<>();
         private final KafkaRequest request;

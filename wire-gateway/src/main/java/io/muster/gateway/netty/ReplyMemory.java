@@ -13,9 +13,8 @@ import org.slf4j.Logger;
 import org.slf4j.LoggerFactory;
 
 /**
- * Bounds the memory of replies that clients have not taken yet, over all connections of a gateway. Large replies of upstream are read
- * only when there is room for them, one after the other. While the bound is reached, clients that take nothing are closed: first those
- * that could take something, the one that has taken nothing for longest before the others. Any thread.
+ * Bounds the memory of unread replies across all connections. Large upstream replies are read in turn, when there is room. At the
+ * limit, clients that do not read are closed: first those with replies ready, longest stalled first. Thread-safe.
  */
 final class ReplyMemory {
     private static final Logger LOG = LoggerFactory.getLogger(ReplyMemory.class);
@@ -44,7 +43,7 @@ final class ReplyMemory {
         return budget.usedBytes();
     }
 
-    /** A client's replies wait for it, or do not any more. */
+    /** Records whether a client has unread replies. */
     synchronized void waits(UntakenReplies replies, boolean some) {
         if (some) {
             pending.add(replies);
@@ -53,7 +52,7 @@ final class ReplyMemory {
         }
     }
 
-    /** Counts replies that are there already. Where they are far too many, somebody goes at once. */
+    /** Accounts for replies that are already in memory. Closes a client immediately if the limit is far exceeded. */
     void add(long bytes) {
         budget.add(bytes);
         long missing = bytes < 0 ? 0 : budget.usedBytes() - budget.limitBytes();
@@ -99,7 +98,7 @@ final class ReplyMemory {
         @Override
         public void progressed() {}
 
-        /** Takes all that the reply will need. */
+        /** Reserves memory for the whole reply. */
         @Override
         public boolean admit(int capacity, int frameBytes, Runnable whenRoom) {
             share.begin(0);

@@ -12,11 +12,10 @@ import org.slf4j.Logger;
 import org.slf4j.LoggerFactory;
 
 /**
- * Bounds the memory of requests that have not arrived whole, and of large ones until upstream has taken them, over all connections of
- * a gateway. A large request is read as far as there is room for it, the smaller ones first. When there is none for the next one, the
- * connections are closed whose unfinished request has not grown for a second, those first that hold most; who waits for room itself is
- * spared if that would not help. After some seconds without room any other connection goes, those first that hold most, be their
- * requests whole or not. Any thread.
+ * Bounds the memory of incomplete requests, and of large ones not yet sent upstream, across all connections. Large requests are read as
+ * room allows, smallest first. When memory runs out, connections whose request has stalled for a second are closed, largest first; one
+ * that is itself waiting for room is spared if closing it would not help. After a few seconds without room, any other connection may be
+ * closed, largest first. Thread-safe.
  */
 final class RequestMemory {
     private static final Logger LOG = LoggerFactory.getLogger(RequestMemory.class);
@@ -26,7 +25,7 @@ final class RequestMemory {
 
     private final MemoryBudget budget;
     private final Set<Requests> holders = new HashSet<>();
-    /** What connections that are being closed still hold. */
+    /** The bytes still held by closing connections. */
     private long leavingBytes;
 
     private long closed;
@@ -72,7 +71,7 @@ final class RequestMemory {
                 && (!one.share.waits() || one.bytes >= budget.wantedBytes());
     }
 
-    /** Its memory counts until it is free: what is whole may still be sent to upstream. */
+    /** Its memory counts until it is freed, because complete requests may still be sent upstream. */
     private void close(Requests requests) {
         requests.leaving = true;
         leavingBytes += requests.bytes;

@@ -32,7 +32,7 @@ final class ResponseFrames {
         }
     }
 
-    /** The first so many bytes of the frame, which count as written. */
+    /** The frame's first bytes, marked as written. */
     private static ByteBuffer room(ByteBuf frame, int size) {
         if (size > frame.capacity()) {
             frame.capacity(size);

@@ -10,9 +10,9 @@ import java.util.function.Supplier;
 import org.jspecify.annotations.Nullable;
 
 /**
- * Lets responses out in the order of the requests. Used on one event loop only.
+ * Sends responses in request order. Confined to one event loop.
  *
- * <p>A response that was ready for too long behind others may be replaced by another, since it may not be true any more.
+ * <p>A response that waited too long behind others may be stale, and can be replaced.
  */
 final class ResponseOrderer {
     private final Deque<Slot> slots = new ArrayDeque<>();
@@ -26,7 +26,7 @@ final class ResponseOrderer {
     interface Behind {
         void ready(ByteBuf response);
 
-        /** It is let out, or dropped. */
+        /** The response is sent or dropped. */
         void goes(ByteBuf response);
     }
 
@@ -38,19 +38,19 @@ final class ResponseOrderer {
         this.behind = behind;
     }
 
-    /** The place of the next request's response. */
+    /** Reserves the slot for the next request's response. */
     Slot next() {
         Slot slot = new Slot();
         slots.add(slot);
         return slot;
     }
 
-    /** Requests whose responses were not let out yet. */
+    /** The number of requests whose responses have not been sent. */
     int inFlight() {
         return slots.size();
     }
 
-    /** Drops all responses, also those that are still to come. */
+    /** Drops all responses, including future ones. */
     void close() {
         closed = true;
         slots.forEach(Slot::drop);
@@ -72,9 +72,9 @@ final class ResponseOrderer {
         private boolean waited;
 
         /**
-         * Takes the response frame, which is released or let out.
+         * Takes ownership of the response frame, and sends or releases it.
          *
-         * @param replacement what to let out instead if it gets late
+         * @param replacement sent instead if the response waits too long
          */
         void complete(ByteBuf response, Optional<Supplier<ByteBuf>> replacement) {
             if (closed) {

@@ -18,7 +18,7 @@ import java.util.concurrent.atomic.LongAdder;
 /**
  * What the connections of a gateway share.
  *
- * @param permissions when brokers are asked again about what they have allowed
+ * @param permissions the refresh schedule for cached permissions
  * @param abandoned counts connections whose requests were not finished in time after the client was gone
  */
 record Services(

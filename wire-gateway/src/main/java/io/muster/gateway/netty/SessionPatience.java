@@ -5,12 +5,12 @@ import java.time.Duration;
 import java.util.stream.IntStream;
 
 /**
- * How long members may be kept waiting. A third of the shortest session that a group may have, be it by its own configs: a member has
- * missed two heartbeats at most then.
+ * How long members may be kept waiting: a third of the shortest session timeout that a group can configure. A member then misses at
+ * most two heartbeats.
  */
 final class SessionPatience {
     private static final Duration LEAST_FOR_BROKERS = Duration.ofSeconds(3);
-    /** The last try takes some seconds, and so does a question for permissions on the connection by which the client comes back. */
+    /** Allows for the last retry, and for the permission check on the client's new connection. */
     private static final Duration COMING_BACK = Duration.ofSeconds(8);
 
     private static final Duration MOST_FOR_REQUESTS = Duration.ofSeconds(5);
@@ -30,8 +30,8 @@ final class SessionPatience {
     }
 
     /**
-     * How long a request is tried again, or waits for others, before it is answered: as long as clients would wait, if a session lasts
-     * until they are back. A client sends its member's next heartbeat only when the one behind such a request is answered.
+     * How long a request may queue or retry: as long as clients wait, capped so that their session survives. A heartbeat queued behind
+     * the request blocks the member's next one.
      */
     static Duration ofRequests(CoordinatorConfig config, Duration ofClients) {
         Duration third = thirdOfSession(config);
@@ -40,7 +40,7 @@ final class SessionPatience {
         return most.compareTo(ofClients) < 0 ? most : ofClients;
     }
 
-    /** The configs of a group cannot go below the least. */
+    /** A group cannot configure less than the minimum. */
     private static int shortestSessionMillis(CoordinatorConfig config) {
         return IntStream.of(
                         config.consumer().sessionTimeoutMillis(),

@@ -9,13 +9,11 @@ import java.util.OptionalLong;
 import java.util.concurrent.TimeUnit;
 
 /**
- * Sees to it that no reply of one client waits for ever for a broker that is silent: stopped, or cut off. Used on the client's event
- * loop only.
+ * Keeps a client's replies from waiting forever for a stopped or unreachable broker. Confined to the client's event loop.
  *
- * <p>A broker that lets one request wait is not silent: it answers others. Only where it answers nobody are requests answered from
- * memory, if they can be, and after the patience is over the connection to it is given up: what waits for it gets no answer of its.
- * The client's own connection goes on without it, since the client may not be able to say again who it is, until the broker is heard
- * again. Then it ends, and the client comes back on a new one.
+ * <p>A broker is silent only if it answers nobody; one slow request is not enough. Requests then get fallback answers where possible,
+ * and after a timeout the upstream connection is abandoned. The client's connection stays open, because the client may be unable to
+ * authenticate again. Once the broker responds, that connection is closed and the client reconnects.
  */
 final class SilenceWatch {
     private static final long LONGEST_STEP_NANOS = Duration.ofSeconds(1).toNanos();
@@ -64,7 +62,7 @@ final class SilenceWatch {
         return givenUp;
     }
 
-    /** How long a request waits that is answered from memory. Clients ask again at once. */
+    /** The delay before a fallback answer, because clients retry immediately. */
     Duration step() {
         return Duration.ofNanos(stepNanos);
     }

@@ -4,11 +4,11 @@ import io.netty.buffer.UnpooledByteBufAllocator;
 import io.netty.buffer.UnpooledUnsafeDirectByteBuf;
 import java.util.function.IntConsumer;
 
-/** A buffer of one large frame that says when the last one has released it. */
+/** The buffer of one large frame, which reports its final release. */
 final class TrackedBuf extends UnpooledUnsafeDirectByteBuf {
     private final IntConsumer freed;
 
-    /** @param freed takes all the bytes that the buffer had; any thread */
+    /** @param freed receives the buffer's size in bytes; called on any thread */
     TrackedBuf(int capacity, int maxCapacity, IntConsumer freed) {
         super(UnpooledByteBufAllocator.DEFAULT, capacity, maxCapacity);
         this.freed = freed;

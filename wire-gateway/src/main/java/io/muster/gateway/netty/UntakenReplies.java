@@ -13,13 +13,13 @@ import org.slf4j.Logger;
 import org.slf4j.LoggerFactory;
 
 /**
- * Counts the replies that one client has not taken yet: those that wait behind others and those that are being sent. A client that
- * does not take its replies is not read, and what still comes of what it asked before is bounded. On the channel's event loop only.
+ * Counts one client's unread replies, both queued and being sent. A client that does not read its replies is not read either, and its
+ * outstanding replies are bounded. Confined to the channel's event loop.
  */
 final class UntakenReplies extends ChannelDuplexHandler implements ResponseOrderer.Behind {
     private static final Logger LOG = LoggerFactory.getLogger(UntakenReplies.class);
 
-    /** No more requests are read while so much is ready but waits behind other replies. */
+    /** Reading pauses while this many bytes wait behind other replies. */
     private static final int BEHIND_BYTES = 1024 * 1024;
 
     private static final int STEP_BYTES = 16 * 1024;
@@ -35,7 +35,7 @@ final class UntakenReplies extends ChannelDuplexHandler implements ResponseOrder
     private volatile boolean couldTake;
     private volatile long waitingSinceNanos;
 
-    /** @param mostBytes a client is closed for whom more waits behind replies that are not ready or not taken */
+    /** @param mostBytes the client is closed if more than this waits behind unfinished or unread replies */
     UntakenReplies(Channel channel, ReplyMemory memory, long mostBytes) {
         this.channel = channel;
         this.memory = memory;
@@ -47,12 +47,12 @@ final class UntakenReplies extends ChannelDuplexHandler implements ResponseOrder
         return channel;
     }
 
-    /** Whether there is something that the client could take. Any thread. */
+    /** Whether a reply is ready for the client to read. Any thread. */
     boolean clientCouldTake() {
         return couldTake;
     }
 
-    /** Since when the client has taken nothing that it could take or, if there is nothing, since when replies wait behind others. Any thread. */
+    /** When the client stopped reading or, if no reply is ready, when replies started to queue. Any thread. */
     long waitingSinceNanos() {
         return waitingSinceNanos;
     }
@@ -110,7 +110,7 @@ final class UntakenReplies extends ChannelDuplexHandler implements ResponseOrder
         share();
     }
 
-    /** Tells all connections' memory of many bytes only, so that ordinary replies cost no lock. */
+    /** Reports only large amounts to the shared budget, so ordinary replies take no lock. */
     private void share() {
         long shared = countedBytes / STEP_BYTES * STEP_BYTES;
         if (shared != sharedBytes) {

@@ -7,10 +7,10 @@ import io.muster.gateway.upstream.BrokerPulse;
 /**
  * The upstream brokers as the connections of a gateway know them.
  *
- * @param addresses where each listens, and where clients meet it
+ * @param addresses the upstream and gateway address of each
  * @param pulse which of them are silent
  * @param wiring how they are connected to
- * @param anonymous whether they do not ask who a client is
+ * @param anonymous whether they require no authentication
  */
 record UpstreamBrokers(
         VirtualBrokers addresses,

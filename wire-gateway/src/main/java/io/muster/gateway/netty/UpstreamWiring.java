@@ -9,7 +9,7 @@ record UpstreamWiring(Transport transport, HostNames names, ReplyMemory replies)
     /** A bare token of an authentication may be empty. */
     private static final int LEAST_BYTES = 0;
 
-    /** Half of what an int holds; upstream is trusted not to answer more than was asked for. */
+    /** Half the range of an int. Upstream is trusted to send no more than was requested. */
     private static final int MOST_BYTES = Integer.MAX_VALUE / 2;
 
     ClientUpstreamConnection.Wiring on(EventLoop loop) {

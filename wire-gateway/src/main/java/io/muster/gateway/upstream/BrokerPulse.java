@@ -17,9 +17,8 @@ import org.apache.kafka.common.message.ApiVersionsRequestData;
 import org.apache.kafka.common.protocol.ApiKeys;
 
 /**
- * Tells brokers that are silent from those that let one request wait: whoever waits for a broker has it asked for its versions on a
- * connection of its own, which any broker answers at once and to anybody. Asked only while nothing else is heard of the broker. Any
- * thread.
+ * Distinguishes a silent broker from one slow request by probing it with ApiVersions on a separate connection. Any live broker answers
+ * that immediately, without authentication. Probes are sent only while nothing else arrives from the broker. Thread-safe.
  */
 public final class BrokerPulse {
     private static final short VERSION = 0;
@@ -33,7 +32,7 @@ public final class BrokerPulse {
     private final LongSupplier nanoClock;
     private final Map<Integer, Pulse> pulses = new ConcurrentHashMap<>();
 
-    /** @param wirings how each question connects; its event loop is used for that question */
+    /** @param wirings supplies the connection settings and event loop for each probe */
     public BrokerPulse(
             Supplier<ClientUpstreamConnection.Wiring> wirings,
             IntFunction<Optional<BrokerAddress>> addresses,
@@ -51,7 +50,7 @@ public final class BrokerPulse {
     /**
      * Asks the broker whether it is alive.
      *
-     * @param unlessHeardWithin nothing is asked if something was heard of it so recently
+     * @param unlessHeardWithin skips the probe if the broker sent anything within this time
      */
     public void ask(int brokerId, Duration unlessHeardWithin) {
         of(brokerId).ask(unlessHeardWithin.toNanos());
@@ -102,7 +101,7 @@ public final class BrokerPulse {
             }
         }
 
-        /** Unanswered questions begin when the first of them was asked. */
+        /** Silence is measured from the first unanswered probe. */
         synchronized long silentNanos() {
             return askedNanos - heardNanos > 0 ? Math.max(1, nanoClock.getAsLong() - askedNanos) : 0;
         }
@@ -145,7 +144,7 @@ public final class BrokerPulse {
                 connection.close();
             }
 
-            /** A port that refuses, or a connection that ends, is no silence: whoever is connected notices it without help. */
+            /** A refused or closed connection is not silence: connected clients notice it themselves. */
             @Override
             public void lost(IOException reason) {
                 if (!(reason instanceof BrokerSilentException) && !connection.isClosed()) {

@@ -9,8 +9,8 @@ import org.apache.kafka.common.message.MetadataResponseData.MetadataResponseBrok
 import org.apache.kafka.common.message.MetadataResponseData.MetadataResponsePartition;
 
 /**
- * The racks of all brokers that were ever seen: metadata names only those that are up, and a partition's replicas have not moved
- * because a broker is down. One thread.
+ * Remembers the rack of every broker ever seen. Metadata lists only live brokers, but replicas do not move when a broker is down. Not
+ * thread-safe.
  */
 final class BrokerRacks {
     private final Map<Integer, List<String>> racksByBroker = new HashMap<>();

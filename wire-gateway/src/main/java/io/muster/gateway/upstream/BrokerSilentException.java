@@ -2,7 +2,7 @@ package io.muster.gateway.upstream;
 
 import java.io.IOException;
 
-/** The broker takes connections and requests, or does not even refuse them, and says nothing: it may act on them later. */
+/** The broker neither answers nor refuses. It may still execute the requests later. */
 public final class BrokerSilentException extends IOException {
     private static final long serialVersionUID = 1L;
 

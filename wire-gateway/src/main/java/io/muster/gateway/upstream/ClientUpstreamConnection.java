@@ -33,7 +33,7 @@ import java.util.function.Supplier;
 public final class ClientUpstreamConnection {
     private static final int CONNECT_TIMEOUT_MILLIS = 10_000;
 
-    /** What becomes of a request that was sent. */
+    /** Receives the outcome of a request. */
     public interface Reply {
         /** The whole response frame, owned by the callee; its correlation id is not the client's. */
         void received(ByteBuf frame);
@@ -41,7 +41,7 @@ public final class ClientUpstreamConnection {
         /** There will be no response; upstream may or may not have acted on the request. */
         void lost(IOException reason);
 
-        /** The response keeps the client waiting while the broker is silent; it may still come. Said more than once. */
+        /** The broker is silent and the response is overdue, but it may still arrive. Called repeatedly. */
         default void overdue() {}
     }
 
@@ -58,7 +58,7 @@ public final class ClientUpstreamConnection {
             frame.release();
         }
 
-        /** Whether upstream takes more. */
+        /** Whether upstream is writable. */
         void writable(boolean writable);
 
         /** A connection ended, or could not be made; the requests in flight were lost before. */
@@ -87,7 +87,7 @@ public final class ClientUpstreamConnection {
     }
 
     /**
-     * @param token whether the frame is no request
+     * @param token whether the frame is a SASL token rather than a request
      * @param sinceNanos when it was to be sent
      */
     private record Outgoing(ByteBuf frame, Optional<Reply> reply, boolean token, long sinceNanos) {}
@@ -126,23 +126,23 @@ public final class ClientUpstreamConnection {
         }
     }
 
-    /** Lets nothing between the requests or tokens by which the client says who it is, until {@link #endExchange}. */
+    /** Holds back everything except the client's SASL exchange, until {@link #endExchange}. */
     public void beginExchange() {
         inExchange = true;
     }
 
-    /** Sends a request by which the client says who it is. */
+    /** Sends a request of the SASL exchange. */
     public void sendInExchange(ByteBuf frame, Optional<Reply> reply) {
         send(new Outgoing(frame, reply, false, System.nanoTime()));
     }
 
-    /** Sends bytes by which the client says who it is, as they are; what comes back is said to the listener. */
+    /** Sends a raw SASL token. The answer goes to the listener. */
     public void sendToken(ByteBuf frame) {
         tokens = true;
         send(new Outgoing(frame, Optional.empty(), true, System.nanoTime()));
     }
 
-    /** The client has said who it is: sends what was held back. */
+    /** Ends the SASL exchange and sends the requests that were held back. */
     public void endExchange() {
         inExchange = false;
         tokens = false;
@@ -166,7 +166,7 @@ public final class ClientUpstreamConnection {
         listener.waiting();
     }
 
-    /** Since when the request waits that waits longest for its answer, on {@link System#nanoTime}; empty if none does. */
+    /** When the oldest unanswered request started waiting, on {@link System#nanoTime}; empty if there is none. */
     public OptionalLong waitingSince() {
         if (state instanceof State.Open open && !open.inFlight().isEmpty()) {
             return OptionalLong.of(open.inFlight().element().sinceNanos());
@@ -231,7 +231,7 @@ public final class ClientUpstreamConnection {
         listener.closed();
     }
 
-    /** What was held back was meant for the client that would have said who it is. */
+    /** Held-back requests must not be sent without the authentication that they waited for. */
     private void breakOffExchange(IOException reason) {
         inExchange = false;
         tokens = false;
@@ -292,7 +292,7 @@ public final class ClientUpstreamConnection {
                 && !(state instanceof State.Open open && !open.inFlight().isEmpty());
     }
 
-    /** What was written goes out before the end. */
+    /** Flushes pending writes before closing. */
     private void closeIfIdle() {
         if (!closing || !isIdle()) {
             return;

@@ -21,13 +21,13 @@ import org.apache.kafka.common.requests.MetadataResponse;
 import org.slf4j.Logger;
 import org.slf4j.LoggerFactory;
 
-/** Asks the leaders of partitions for the ends, one request of a group at a time; what takes too long or fails is left out. */
+/** Reads end offsets from partition leaders, one request per group at a time. Partitions that fail or time out are omitted. */
 public final class EndOffsetReader implements PartitionEnds, AutoCloseable {
     private static final Logger LOG = LoggerFactory.getLogger(EndOffsetReader.class);
     private static final int CONNECTIONS = 2;
     private static final int TIMEOUT_MILLIS = 3_000;
 
-    /** No request waits longer in line, or for one broker after the other; the group would not wait for its answer any more. */
+    /** The limit on queueing and on asking the brokers in turn. After it, the group no longer waits for the answer. */
     private static final long PATIENCE_NANOS = 8_000_000_000L;
 
     private final SessionPool sessions;

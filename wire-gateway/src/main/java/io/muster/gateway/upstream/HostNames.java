@@ -18,8 +18,8 @@ import java.util.concurrent.ExecutorService;
 import java.util.concurrent.Executors;
 
 /**
- * Looks up the names of brokers on threads of its own, since the JDK's look-up blocks for seconds when a name server is silent. Those
- * who ask for a name at the same time share one look-up. An address that is no name waits for nobody. Any thread.
+ * Resolves broker host names on dedicated threads, because the JDK blocks for seconds when a name server is silent. Concurrent requests
+ * for a name share one look-up. IP addresses resolve immediately. Thread-safe.
  */
 public final class HostNames extends AddressResolverGroup<InetSocketAddress> {
     private static final int THREADS = 4;

@@ -5,7 +5,7 @@ import io.netty.util.AttributeKey;
 import java.util.EnumSet;
 import java.util.Set;
 
-/** Whether a channel is read: while nobody has a reason against it. On the channel's event loop only. */
+/** Pauses reading from a channel while any pause reason is set. Confined to the channel's event loop. */
 public final class ReadGate {
     private static final AttributeKey<ReadGate> KEY = AttributeKey.valueOf(ReadGate.class, "gate");
 
@@ -16,7 +16,7 @@ public final class ReadGate {
 
     /** Why a channel is not read. */
     public enum PauseReason {
-        /** Upstream does not take what the client sends. */
+        /** Upstream is not writable. */
         UPSTREAM_FULL,
         /** Too many requests have no answer yet. */
         TOO_MANY_REQUESTS,
@@ -42,7 +42,7 @@ public final class ReadGate {
         return gate;
     }
 
-    /** Closes the gate for this reason, or takes the reason away. */
+    /** Sets or clears a reason to pause. */
     public void close(PauseReason reason, boolean closed) {
         boolean before = isOpen();
         if (closed) {
@@ -59,7 +59,7 @@ public final class ReadGate {
         return reasons.isEmpty();
     }
 
-    /** How long the gate was closed until now, all in all, nanoseconds. */
+    /** The total time that the gate has been closed, in nanoseconds. */
     public long closedNanos() {
         return isOpen() ? closedNanos : closedNanos + System.nanoTime() - closedSinceNanos;
     }

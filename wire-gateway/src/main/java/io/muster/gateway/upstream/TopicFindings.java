@@ -13,9 +13,9 @@ import java.util.UUID;
 import org.apache.kafka.common.protocol.Errors;
 import org.apache.kafka.common.requests.MetadataResponse;
 
-/** What one broker said of topics. Those that it could not speak about are in neither. */
+/** The topics that one broker reported as present or absent. Topics with other errors are in neither set. */
 record TopicFindings(Map<String, TopicInfo> present, Set<String> absent) {
-    /** @param racks gets to know the brokers that the answer names */
+    /** @param racks is updated with the brokers in the answer */
     static TopicFindings of(MetadataResponse response, BrokerRacks racks) {
         racks.see(response.data().brokers());
         Map<String, TopicInfo> present = new HashMap<>();

@@ -22,15 +22,15 @@ import org.slf4j.Logger;
 import org.slf4j.LoggerFactory;
 
 /**
- * Polls upstream metadata for the topics that were leased to this gateway, another broker each time. It reports what each broker
- * said; how many of them must agree is the shard's business.
+ * Polls upstream metadata for the topics leased to this gateway, rotating through the brokers. Reports every answer; the shard decides
+ * how many must agree.
  */
 public final class TopicPoller implements TopicWatcher, AutoCloseable {
     private static final Logger LOG = LoggerFactory.getLogger(TopicPoller.class);
     private static final int TIMEOUT_MILLIS = 5_000;
     private static final long RETRY_MILLIS = 250;
 
-    /** After a change was announced, the brokers learn of it one by one: look at these times, milliseconds later. */
+    /** Brokers learn of a change one by one, so poll after each of these delays, in milliseconds. */
     private static final long[] LOOKS_MILLIS = {0, 50, 150, 400, 1_000};
 
     private final ScheduledExecutorService thread =

@@ -24,7 +24,7 @@ public record UpstreamConfig(List<String> bootstrapServers, String clusterName, 
         }
     }
 
-    /** Whether the brokers ask who a client is (SASL). */
+    /** Whether the brokers require SASL authentication. */
     public boolean asksForNames() {
         return clientProperties
                 .getOrDefault(CommonClientConfigs.SECURITY_PROTOCOL_CONFIG, "")

@@ -19,7 +19,7 @@ import org.apache.kafka.common.message.ShareAcknowledgeResponseData;
 import org.apache.kafka.common.message.ShareFetchResponseData;
 import org.apache.kafka.common.protocol.ApiKeys;
 
-/** Responses that name brokers: clients are to meet them at the gateway. */
+/** Replaces broker addresses in responses with the gateway's addresses. */
 final class AddressRewrites {
     static final int FIRST_PRODUCE_WITH_ENDPOINTS = 10;
     private static final int FIRST_FETCH_WITH_ENDPOINTS = 16;
@@ -89,12 +89,12 @@ final class AddressRewrites {
                 response -> FETCH.move(brokers, ((FetchResponseData) response).nodeEndpoints())));
     }
 
-    /** Where partitions begin and end. */
+    /** ListOffsets. */
     static Api listOffsets() {
         return SilentAnswers.ofLeaders(ApiKeys.LIST_OFFSETS);
     }
 
-    /** Where epochs of leaders end. */
+    /** OffsetForLeaderEpoch. */
     static Api leaderEpochs() {
         return SilentAnswers.ofLeaders(ApiKeys.OFFSET_FOR_LEADER_EPOCH);
     }
@@ -117,7 +117,7 @@ final class AddressRewrites {
         return PRODUCE.move(brokers, answer.nodeEndpoints());
     }
 
-    /** Any broker takes what is meant for the controller, so one that clients cannot reach is no obstacle. */
+    /** Any broker accepts requests for the controller, so an unreachable one can be replaced. */
     private static int controller(int brokerId, VirtualBrokers brokers) {
         return brokerId < 0 || brokers.ids().contains(brokerId)
                 ? brokerId
@@ -128,8 +128,7 @@ final class AddressRewrites {
     private record Named<N>(
             ToIntFunction<N> id, Function<N, String> host, ToIntFunction<N> port, BiConsumer<N, BrokerAddress> set) {
         /**
-         * Moves the brokers that upstream named to where clients meet them. Those that clients cannot meet are taken out: upstream's
-         * own address is never told instead.
+         * Rewrites broker addresses. Brokers without a gateway port are removed; an upstream address is never exposed.
          *
          * @return whether any was named
          */

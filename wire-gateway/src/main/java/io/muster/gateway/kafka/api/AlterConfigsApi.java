@@ -20,7 +20,7 @@ import org.apache.kafka.common.message.AlterConfigsResponseData.AlterConfigsReso
 import org.apache.kafka.common.protocol.ApiKeys;
 import org.apache.kafka.common.protocol.ApiMessage;
 
-/** AlterConfigs, the older way, which replaces all configs of a resource: Muster's of a group in Raft, the others upstream. */
+/** Legacy AlterConfigs, which replaces all configs of a resource. Muster's group configs go to Raft, the others upstream. */
 final class AlterConfigsApi implements Api {
     @Override
     public ApiKeys key() {

@@ -10,17 +10,17 @@ import org.apache.kafka.common.protocol.ApiMessage;
 interface AlterConfigsMessages {
     boolean validateOnly();
 
-    /** What it names, in its order. */
+    /** The request's resources, in order. */
     List<Resource> resources();
 
-    /** What it wants of the groups among them. */
+    /** The requested changes to group resources. */
     List<GroupConfigChange> groupChanges();
 
     /**
-     * The request for upstream, without the configs that Muster keeps: a group of which nothing is left goes along, so that upstream says
-     * whether the client may change it.
+     * The upstream request, without Muster's configs. A group with no configs left is still included, so that upstream authorizes the
+     * change.
      *
-     * @param refusedGroups those that upstream is not to hear of
+     * @param refusedGroups the groups to leave out
      * @return empty if no resource is left
      */
     Optional<ApiMessage> forUpstream(Set<String> refusedGroups);
@@ -34,7 +34,7 @@ interface AlterConfigsMessages {
     /** @param type as in {@link org.apache.kafka.common.config.ConfigResource.Type} */
     record Resource(byte type, String name) {}
 
-    /** What a response says. */
+    /** The content of a response. */
     record Results(List<Outcome> outcomes, int throttleTimeMillis) {
         static final Results NONE = new Results(List.of(), 0);
 
@@ -45,6 +45,6 @@ interface AlterConfigsMessages {
         }
     }
 
-    /** What became of one resource: an error, or none. */
+    /** The result for one resource. */
     record Outcome(Resource resource, Refusal result) {}
 }

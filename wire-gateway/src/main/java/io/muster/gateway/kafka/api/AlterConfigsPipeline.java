@@ -15,7 +15,7 @@ import java.util.stream.Collectors;
 import org.apache.kafka.common.protocol.ApiMessage;
 import org.apache.kafka.common.protocol.Errors;
 
-/** The way of a request that alters configs: of group resources Muster's configs go to Raft, all else upstream. */
+/** Handles requests that alter configs: Muster's group configs go to Raft, everything else upstream. */
 final class AlterConfigsPipeline {
     private static final Refusal NONE = new Refusal(Errors.NONE.code(), Optional.empty());
     private static final Refusal UNSAID = new Refusal(Errors.UNKNOWN_SERVER_ERROR.code(), Optional.empty());

@@ -13,7 +13,7 @@ import org.apache.kafka.common.protocol.Errors;
 
 /** Answers that come from the coordinator. */
 final class Answers {
-    /** How long a request waits for what its client may do; shorter than any session. */
+    /** The timeout of a permission check; shorter than any session. */
     static final long PERMISSION_MILLIS = 3_000;
 
     private Answers() {}
@@ -25,7 +25,7 @@ final class Answers {
                 : new Response.Refused(GroupError.COORDINATOR_NOT_AVAILABLE, "The coordinator gave no fitting answer.");
     }
 
-    /** The answer for a client that may READ the group; any other is refused, and retriably while the broker does not say it. */
+    /** Answers only if the client may READ the group. Otherwise refuses, with a retriable error if the broker does not respond. */
     static CompletableFuture<ApiMessage> forReader(
             ClientSession session,
             String groupId,
@@ -40,7 +40,7 @@ final class Answers {
                         error == Errors.NONE ? answer.get() : CompletableFuture.completedFuture(refusal.apply(error)));
     }
 
-    /** A refusal that a client which may not READ the group does not get to hear. */
+    /** Refuses with this error, unless the client lacks READ on the group. */
     static CompletableFuture<ApiMessage> forReader(
             ClientSession session, String groupId, Errors error, Function<Errors, ApiMessage> refusal) {
         return forReader(session, groupId, () -> CompletableFuture.completedFuture(refusal.apply(error)), refusal);

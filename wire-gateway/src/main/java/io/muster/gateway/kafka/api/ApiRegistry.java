@@ -49,7 +49,7 @@ public final class ApiRegistry {
     /**
      * What the APIs share.
      *
-     * @param isSilent whether a broker is known to answer nobody
+     * @param isSilent whether a broker is known to be unresponsive
      */
     public record Parts(
             Coordinator coordinator,

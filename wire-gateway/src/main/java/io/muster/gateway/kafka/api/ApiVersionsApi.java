@@ -19,8 +19,8 @@ import org.apache.kafka.common.protocol.ApiKeys;
 import org.apache.kafka.common.protocol.Errors;
 
 /**
- * ApiVersions: the client's own request goes upstream, and of the answer stays what Muster knows too, with the group APIs in
- * Muster's versions. Features are upstream's.
+ * ApiVersions: forwards the request, limits the answer to versions that Muster knows, and adds Muster's own versions of the group APIs.
+ * Features are left unchanged.
  */
 final class ApiVersionsApi implements Api {
     /** Answered by Muster alone, whatever upstream has. */
@@ -31,11 +31,11 @@ final class ApiVersionsApi implements Api {
             ApiKeys.STREAMS_GROUP_DESCRIBE,
             ApiKeys.STREAMS_GROUP_TOPOLOGY_DESCRIPTION_UPDATE);
 
-    /** Asked upstream in a version that it has, so clients may use all of Muster's. */
+    /** Downgraded to a version that upstream supports, so clients may use all of Muster's versions. */
     private static final Set<ApiKeys> LOWERED =
             EnumSet.of(ApiKeys.LIST_GROUPS, ApiKeys.DESCRIBE_GROUPS, ApiKeys.LIST_CONFIG_RESOURCES);
 
-    /** The first version by which topics are found by id, so that an upstream that commits by name only can be told names. */
+    /** The first version that looks up topics by id. Needed to translate ids for an upstream that commits only by name. */
     private static final short METADATA_BY_ID = 12;
 
     /** Versions with a member epoch; the next ones name topics by id. */

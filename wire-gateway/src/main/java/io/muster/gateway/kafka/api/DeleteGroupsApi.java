@@ -86,8 +86,8 @@ final class DeleteGroupsApi implements Api {
     }
 
     /**
-     * The coordinator's answer. A young group's claim may take as long as the broker's initial rebalance delay, and cannot leave
-     * before: the deletion is tried again, and a group that is gone by then was deleted by the first try.
+     * Deletes the group at the coordinator. A new claim cannot leave until the broker's initial rebalance delay is over, so the
+     * deletion is retried. If a retry finds no group, the first attempt deleted it.
      */
     private CompletableFuture<Response> delete(String groupId, ClientSession session, KafkaRequest request) {
         GroupCommand.Delete deletion = new GroupCommand.Delete(groupId);

@@ -32,7 +32,7 @@ import org.apache.kafka.common.protocol.ApiMessage;
 import org.apache.kafka.common.protocol.Errors;
 import org.jspecify.annotations.Nullable;
 
-/** DescribeConfigs: upstream's answer; of group resources the configs that Muster keeps are Muster's. */
+/** DescribeConfigs: merges Muster's group configs into upstream's answer. */
 final class DescribeConfigsApi implements Api {
     private static final byte DEFAULT_CONFIG = 5;
     private static final byte GROUP_CONFIG = 8;
@@ -58,7 +58,7 @@ final class DescribeConfigsApi implements Api {
                 .anyMatch(
                         resource -> ConfigResource.Type.forId(resource.resourceType()) == ConfigResource.Type.UNKNOWN);
         if (groups.isEmpty() || anyUnknownType) {
-            // Upstream answers nothing of a request that it cannot read to the end.
+            // Upstream answers no part of a request that it cannot fully parse.
             return Route.Pass.UNREAD;
         }
         CompletableFuture<List<Response>> own = Answers.all(groups.stream()
@@ -70,7 +70,7 @@ final class DescribeConfigsApi implements Api {
                         own, (allowed, responses) -> merged(groups, responses, allowed, asked.includeSynonyms()))));
     }
 
-    /** An upstream that knows no group configs does not say whether the client may see them: it has to see the cluster's then. */
+    /** An upstream without group configs cannot authorize them, so the client needs permission to describe the cluster's configs. */
     private static CompletableFuture<DescribeConfigsResponseData> authorized(
             DescribeConfigsResponseData upstream, ClientSession session) {
         List<DescribeConfigsResult> unknown = upstream.results().stream()
@@ -143,7 +143,7 @@ final class DescribeConfigsApi implements Api {
     /**
      * One config as Kafka describes it.
      *
-     * @param upstreams what upstream says of the same config, if it knows it: the documentation is taken from there
+     * @param upstreams upstream's description of the same config, if any, which supplies the documentation
      */
     private DescribeConfigsResourceResult config(
             String name,

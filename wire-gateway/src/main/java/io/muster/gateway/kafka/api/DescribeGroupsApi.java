@@ -58,7 +58,7 @@ final class DescribeGroupsApi implements Api {
                 .toList());
     }
 
-    /** What upstream says of an owned group is about the claim, but for what the client may do. */
+    /** For an owned group, upstream describes the claim. Only its authorization result is used. */
     private DescribedGroup described(DescribedGroup upstream, short version, boolean saysAbsent) {
         if (coordinator.owns(upstream.groupId()) && upstream.errorCode() != Errors.GROUP_AUTHORIZATION_FAILED.code()) {
             return ofAnotherType(upstream, version);

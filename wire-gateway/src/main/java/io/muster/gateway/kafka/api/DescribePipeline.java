@@ -20,8 +20,7 @@ import org.apache.kafka.common.protocol.Errors;
 import org.jspecify.annotations.Nullable;
 
 /**
- * The way of a question about groups of one type: the coordinator describes those that the client may describe, and what names topics
- * that it may not describe is withheld.
+ * Handles describe requests for one group type. The client must be allowed to describe both the group and the topics that it names.
  *
  * @param <D> how the coordinator describes groups of this type
  */
@@ -43,7 +42,7 @@ final class DescribePipeline<D extends GroupDescription> {
     }
 
     /**
-     * What the client gets to know of one group.
+     * The result for one group.
      *
      * @param error none if the group is described
      * @param group null if there is an error

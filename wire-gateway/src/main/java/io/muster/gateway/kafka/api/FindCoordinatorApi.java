@@ -17,9 +17,8 @@ import org.apache.kafka.common.protocol.ApiMessage;
 import org.apache.kafka.common.protocol.Errors;
 
 /**
- * FindCoordinator: upstream's answer at the gateway's addresses. A group that upstream has no coordinator for, or cannot be asked
- * about, is found at the port where the client is: its heartbeats are answered at each. One whose coordinator is silent is found at
- * the port of a broker that is not, if there is one.
+ * FindCoordinator: upstream's answer with the gateway's addresses. Every port answers heartbeats, so the client's current port is the
+ * fallback when upstream names no coordinator or cannot be asked. A silent coordinator is replaced with a live broker, if there is one.
  */
 final class FindCoordinatorApi implements Api {
     private static final byte GROUP = 0;
@@ -79,7 +78,7 @@ final class FindCoordinatorApi implements Api {
         }
     }
 
-    /** A coordinator that clients cannot reach here is none. */
+    /** Treats a coordinator without a gateway port as missing. */
     private void show(Coordinator one, int brokerId) {
         Optional<BrokerAddress> here = brokers.shown(brokerId);
         if (here.isPresent()) {
@@ -93,7 +92,7 @@ final class FindCoordinatorApi implements Api {
         }
     }
 
-    /** The broker at whose port the client is, or another one if that is silent and not all are. */
+    /** The client's current broker or, if it is silent, a live one if there is any. */
     private int alive(ClientSession session) {
         return live.orAnother(session.brokerId());
     }

@@ -5,11 +5,11 @@ import java.util.SortedMap;
 import java.util.TreeMap;
 
 /**
- * What a request wants of one group's configs, once Muster has looked at it.
+ * The requested changes to one group's configs.
  *
  * @param own changes of configs that Muster keeps: the new value, or empty to remove the config
  * @param hasUpstreams whether the request also names configs that the upstream brokers keep
- * @param refusal why nothing of it may be done; empty if Muster has nothing against it
+ * @param refusal why the whole change is refused; empty if Muster accepts it
  */
 record GroupConfigChange(
         String groupId, SortedMap<String, Optional<String>> own, boolean hasUpstreams, Optional<Refusal> refusal) {

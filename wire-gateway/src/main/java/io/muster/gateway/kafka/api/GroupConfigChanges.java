@@ -15,8 +15,8 @@ import org.apache.kafka.common.config.ConfigResource;
 import org.apache.kafka.common.protocol.Errors;
 
 /**
- * Changes group configs in Raft, as one request asks, and lets upstream have its part: Muster validates first, then upstream does its part and says
- * whether the client may change the group at all, then Muster does its own.
+ * Changes group configs in three steps: Muster validates, upstream authorizes the client and applies its part, then Muster applies its
+ * part in Raft.
  */
 final class GroupConfigChanges {
     static final byte GROUP = ConfigResource.Type.GROUP.id();
@@ -35,12 +35,12 @@ final class GroupConfigChanges {
         this.request = request;
     }
 
-    /** Whether upstream keeps the config, as those of share groups. */
+    /** Whether upstream stores the config, as it does for share groups. */
     static boolean isUpstreams(String name) {
         return !GroupConfigs.isKept(name);
     }
 
-    /** The change with what Muster has against it; a refused change stays as it is. */
+    /** Validates a change that has not been refused yet. */
     CompletableFuture<GroupConfigChange> checked(GroupConfigChange change) {
         if (change.refusal().isPresent() || change.own().isEmpty()) {
             return CompletableFuture.completedFuture(change);
@@ -49,10 +49,10 @@ final class GroupConfigChanges {
     }
 
     /**
-     * Makes a checked change of which upstream did its part; one that was refused already is not made.
+     * Applies a validated change after upstream has applied its part. Skips a refused change.
      *
-     * @param upstream what upstream answered about the group. One that knows no group configs does not say whether the client may change
-     *     them: it needs to be allowed to change the cluster's then
+     * @param upstream upstream's result for the group. If upstream has no group configs, the client needs permission to alter the
+     *     cluster's configs
      * @return why it was not made, empty if it was
      */
     CompletableFuture<Optional<Refusal>> made(GroupConfigChange change, Refusal upstream, boolean validateOnly) {

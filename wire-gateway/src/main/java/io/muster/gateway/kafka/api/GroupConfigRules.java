@@ -6,11 +6,11 @@ import java.util.Optional;
 import java.util.Set;
 import org.apache.kafka.common.protocol.Errors;
 
-/** What Kafka says about a change of group configs before it looks at any value. */
+/** Kafka's checks of a group config change that precede the validation of values. */
 final class GroupConfigRules {
     private GroupConfigRules() {}
 
-    /** Why a change of these configs is no sound request, or empty. */
+    /** Why the request is invalid; empty if it is valid. */
     static Optional<GroupConfigChange> refusal(String groupId, List<String> names, List<String> withoutValue) {
         Set<String> seen = new HashSet<>();
         if (!names.stream().allMatch(seen::add)) {

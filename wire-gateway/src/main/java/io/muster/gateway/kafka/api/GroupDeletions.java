@@ -11,8 +11,8 @@ final class GroupDeletions {
     private GroupDeletions() {}
 
     /**
-     * Why the client may not delete, if it may not: nothing is deleted in Muster, and no claim steps aside, for what is then not
-     * deleted upstream.
+     * Why the client may not delete, if so. Checked first, so Muster deletes nothing and releases no claim for a request that upstream
+     * would refuse.
      *
      * @param access what the broker said about the group; null if nothing
      */

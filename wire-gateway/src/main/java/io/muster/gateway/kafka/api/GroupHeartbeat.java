@@ -8,9 +8,9 @@ import java.util.concurrent.CompletableFuture;
 import org.apache.kafka.common.protocol.ApiMessage;
 import org.apache.kafka.common.protocol.Errors;
 
-/** A heartbeat of a consumer or streams group as its API read it: what {@link HeartbeatPipeline} needs to know of it. */
+/** A parsed consumer or Streams heartbeat, as {@link HeartbeatPipeline} sees it. */
 interface GroupHeartbeat {
-    /** What the coordinator decides. */
+    /** The command for the coordinator. */
     MemberHeartbeat command();
 
     /** The topics that it names: the client has to be allowed to describe them. */
@@ -19,10 +19,10 @@ interface GroupHeartbeat {
     /** The coordinator's answer to a member that has left. */
     Response left();
 
-    /** The member that the coordinator's answer is about, if it is one that lives on. */
+    /** The member id in the coordinator's answer, if the member is still in the group. */
     Optional<String> liveMemberId(Response answer);
 
-    /** Does what the coordinator's answer asks of the gateway; the answer says so if the client may not have it done. */
+    /** Starts the work that the coordinator's answer requests, and adds any authorization failure to the answer. */
     CompletableFuture<Response> follow(Response answer);
 
     /** The client's answer. */

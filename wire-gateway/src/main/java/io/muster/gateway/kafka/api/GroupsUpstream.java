@@ -14,7 +14,7 @@ import org.apache.kafka.common.protocol.Errors;
 
 /** Groups that Muster does not own but upstream may have. */
 final class GroupsUpstream {
-    /** In this version an absent group and one of another type are told apart; before there are classic groups only. */
+    /** This version distinguishes an absent group from one of another type. Older versions know only classic groups. */
     private static final short DESCRIBE_GROUPS = 6;
 
     private GroupsUpstream() {}

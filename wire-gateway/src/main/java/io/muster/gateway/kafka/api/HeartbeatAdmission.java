@@ -10,8 +10,9 @@ import org.apache.kafka.common.protocol.Errors;
 /**
  * Whether a client may send a heartbeat at all: it needs READ on the group, and DESCRIBE on the topics that it names.
  *
- * <p>A keep-alive of a connection that was allowed before passes unasked. For all else the broker is asked first whether the client may
- * READ the group; topics that it may DESCRIBE are known for a while. While the broker cannot say it in time, the client is told to try again, and nothing else; but a member that has a place from before keeps it.
+ * <p>A keep-alive on an authorized connection passes immediately. Other heartbeats first ask the broker for READ on the group; topic
+ * permissions are cached. If the broker does not answer in time, the client gets a retriable error, but a known member's session is
+ * still renewed.
  */
 final class HeartbeatAdmission {
     private final RememberedMembers remembered;
@@ -21,10 +22,10 @@ final class HeartbeatAdmission {
     }
 
     /**
-     * What a heartbeat comes to.
+     * The result of authorizing a heartbeat.
      *
-     * @param error that the client hears; none if the heartbeat is decided
-     * @param keepsAlive whether the coordinator hears that the member is alive, and no more
+     * @param error the error for the client; none if the heartbeat is admitted
+     * @param keepsAlive whether to send the coordinator only a keep-alive
      */
     record Verdict(Errors error, boolean keepsAlive) {
         private static final Verdict GRANTED = refused(Errors.NONE);
@@ -40,7 +41,7 @@ final class HeartbeatAdmission {
                 && session.permissions().couldRead(heartbeat.command().groupId());
     }
 
-    /** What the broker says, or what is done without its word. Never exceptional. */
+    /** Asks the broker, with a fallback if it does not answer. Never completes exceptionally. */
     CompletableFuture<Verdict> judge(ClientSession session, GroupHeartbeat heartbeat) {
         return session.permissions()
                 .mayRead(heartbeat.command().groupId())
@@ -58,7 +59,7 @@ final class HeartbeatAdmission {
         return hidden.isEmpty() ? Verdict.GRANTED : Verdict.refused(Errors.TOPIC_AUTHORIZATION_FAILED);
     }
 
-    /** A member that was answered on an allowed connection; of clients that have to say who they are, on this very connection. */
+    /** Whether the member was answered on an authorized connection. For authenticated clients it must be this connection. */
     private boolean isKnownMember(ClientSession session, GroupHeartbeat heartbeat) {
         String groupId = heartbeat.command().groupId();
         if (heartbeat.command().memberEpoch() <= 0) {
@@ -72,7 +73,7 @@ final class HeartbeatAdmission {
                                 heartbeat.command().client()));
     }
 
-    /** Takes note of a member that was answered as a live one. */
+    /** Remembers a member whose heartbeat succeeded. */
     void answered(ClientSession session, GroupHeartbeat heartbeat, String memberId) {
         if (session.isAnonymous()) {
             remembered.add(

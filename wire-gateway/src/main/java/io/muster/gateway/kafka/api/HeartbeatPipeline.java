@@ -12,7 +12,7 @@ import java.util.function.Function;
 import org.apache.kafka.common.protocol.ApiMessage;
 import org.apache.kafka.common.protocol.Errors;
 
-/** The way of a heartbeat of a consumer or streams group: it is admitted, decided in Raft, followed and answered. */
+/** Handles a consumer or Streams heartbeat: authorizes it, submits it to the coordinator, starts follow-up work and answers. */
 final class HeartbeatPipeline {
     private final Coordinator coordinator;
     private final Leaves leaves;
@@ -24,14 +24,14 @@ final class HeartbeatPipeline {
         this.admission = new HeartbeatAdmission(remembered);
     }
 
-    /** What the order of the connection depends on: a join may found its group. */
+    /** Classifies a heartbeat for ordering. A join may create its group. */
     Concern concern(String groupId, Concern heartbeat) {
         return heartbeat.kind() != Concern.Kind.JOIN || coordinator.owns(groupId)
                 ? heartbeat
                 : heartbeat.ofAbsentGroup();
     }
 
-    /** @param deadlineNanos the request's */
+    /** @param deadlineNanos the request's deadline */
     Route route(GroupHeartbeat heartbeat, ClientSession session, long deadlineNanos) {
         CompletableFuture<ApiMessage> answer = admission.passesUnasked(session, heartbeat)
                 ? decide(heartbeat, session, deadlineNanos)
@@ -57,7 +57,7 @@ final class HeartbeatPipeline {
                 .thenCompose(answer -> followed(heartbeat, answer, session).thenApply(heartbeat::answer));
     }
 
-    /** The coordinator's answer, handed on by the connection's thread: the shard's thread has other groups to decide. */
+    /** Completes with the coordinator's answer on the connection's thread, to keep the shard's thread free. */
     private CompletableFuture<Response> decided(GroupHeartbeat heartbeat, ClientSession session, long deadlineNanos) {
         return heartbeat.command().leaves()
                 ? leaves.answer(new Leaves.Leave(heartbeat.command(), heartbeat.left(), deadlineNanos), session)

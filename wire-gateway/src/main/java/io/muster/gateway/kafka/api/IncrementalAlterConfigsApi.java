@@ -22,7 +22,7 @@ import org.apache.kafka.common.protocol.ApiMessage;
 import org.apache.kafka.common.protocol.Errors;
 import org.jspecify.annotations.Nullable;
 
-/** IncrementalAlterConfigs: of group resources Muster's configs go to Raft, all else upstream; one answer for each resource. */
+/** IncrementalAlterConfigs: Muster's group configs go to Raft, everything else upstream. One result per resource. */
 final class IncrementalAlterConfigsApi implements Api {
     @Override
     public ApiKeys key() {
@@ -52,7 +52,7 @@ final class IncrementalAlterConfigsApi implements Api {
                         own.size() < resource.configs().size()));
     }
 
-    /** As in Kafka nothing is appended to or subtracted from a config of a group, and an unknown operation is its own fault. */
+    /** As in Kafka, APPEND and SUBTRACT are refused for group configs, and an unknown operation is an UNKNOWN_SERVER_ERROR. */
     private static GroupConfigChange change(String groupId, List<AlterableConfig> own, boolean hasUpstreams) {
         SortedMap<String, Optional<String>> values = new TreeMap<>();
         for (AlterableConfig config : own) {

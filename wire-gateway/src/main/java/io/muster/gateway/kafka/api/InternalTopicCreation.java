@@ -36,8 +36,8 @@ final class InternalTopicCreation {
     }
 
     /**
-     * Creates the topics that the answer names, in the background. Nothing is tried if the client may not create each of them: the
-     * answer says so then.
+     * Creates the requested topics in the background. If the client lacks permission for any of them, creates none and reports that in
+     * the answer.
      *
      * @return the answer for the client
      */

@@ -22,16 +22,16 @@ import org.apache.kafka.common.protocol.ApiMessage;
 import org.apache.kafka.common.protocol.Errors;
 
 /**
- * JoinGroup (classic protocol): refused in a group that Muster owns and that has members, as Kafka refuses it in a group of another
- * type. An empty one is given back to the brokers for it, as Kafka makes a classic group of it.
+ * JoinGroup (classic protocol). Refused for an owned group with members, as Kafka refuses a group of another type. An empty group is
+ * released to the brokers, just as Kafka converts it to a classic group.
  */
 final class JoinGroupApi implements Api {
     private static final short FIRST_WITH_NULL_PROTOCOL = 7;
 
-    /** Nobody's member id: a broker makes no group for it. */
+    /** A member id that does not exist, so the broker creates no group for it. */
     private static final String NOBODY = "?";
 
-    /** What a broker says of the group, rather than of the request or the client. */
+    /** Errors that concern the group rather than the request or the client. */
     private static final Set<Errors> ABOUT_THE_GROUP = Set.of(
             Errors.NONE, Errors.INCONSISTENT_GROUP_PROTOCOL, Errors.UNKNOWN_MEMBER_ID, Errors.GROUP_MAX_SIZE_REACHED);
 
@@ -60,7 +60,7 @@ final class JoinGroupApi implements Api {
         }
         boolean owned = coordinator.owns(asked.groupId());
         if (!owned && !coordinator.hasLeader(asked.groupId())) {
-            // Nobody says whether the group is Muster's; the claim refuses the join if it is.
+            // Ownership is unknown. If Muster owns the group, its claim makes the broker refuse the join.
             return Route.Pass.UNREAD;
         }
         Join join = new Join(asked, request.version(), session);
@@ -108,7 +108,7 @@ final class JoinGroupApi implements Api {
                 });
     }
 
-    /** One request and whose it is. */
+    /** A request and its session. */
     private record Join(JoinGroupRequestData asked, short version, ClientSession session) {
         boolean isNew() {
             return asked.memberId().isEmpty();
@@ -123,8 +123,8 @@ final class JoinGroupApi implements Api {
         }
 
         /**
-         * What the broker says of a join that lets nobody in, since it speaks no protocol: the limits of the session timeout, and what
-         * the client may do, are looked at before.
+         * Probes the broker with a join that has no protocol and so cannot succeed. The broker checks permissions and the session
+         * timeout first.
          */
         CompletableFuture<JoinGroupResponseData> ofNoProtocol() {
             JoinGroupRequestData nobody = asked.duplicate()

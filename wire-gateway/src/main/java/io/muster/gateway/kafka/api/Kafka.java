@@ -12,7 +12,7 @@ import java.util.function.Function;
 import org.apache.kafka.common.Uuid;
 import org.jspecify.annotations.Nullable;
 
-/** Values of the domain as Kafka's messages write them. */
+/** Converts between domain values and Kafka's message types. */
 final class Kafka {
     private static final List<Integer> ANY_PARTITION = List.of(0);
 
@@ -26,7 +26,7 @@ final class Kafka {
         return new Uuid(id.getMostSignificantBits(), id.getLeastSignificantBits());
     }
 
-    /** Reads a list of keys with partitions; entries of the same key fall together. */
+    /** Reads a list of keys with partitions, merging entries with the same key. */
     static <T, K extends Comparable<? super K>> Partitions<K> partitions(
             Collection<T> entries, Function<T, K> key, Function<T, List<Integer>> numbers) {
         Map<K, List<Integer>> byKey = new TreeMap<>();
@@ -36,8 +36,8 @@ final class Kafka {
     }
 
     /**
-     * Reads what a heartbeat says that its member owns. A join must not name anything, not even without partitions: there a key
-     * without partitions counts as one that has some.
+     * Reads the partitions that a heartbeat reports as owned. A join must list nothing, so in a join even a key without partitions
+     * counts as non-empty.
      */
     static <T, K extends Comparable<? super K>> @Nullable Partitions<K> owned(
             @Nullable Collection<T> entries, boolean joins, Function<T, K> key, Function<T, List<Integer>> numbers) {

@@ -20,7 +20,7 @@ import org.apache.kafka.common.message.LeaveGroupResponseData.MemberResponse;
 import org.apache.kafka.common.protocol.ApiKeys;
 import org.apache.kafka.common.protocol.ApiMessage;
 
-/** LeaveGroup: removes members of a group that Muster owns; of any other it is passed. */
+/** LeaveGroup: removes members of an owned group. Requests for other groups are forwarded. */
 final class LeaveGroupApi implements Api {
     private static final short FIRST_WITH_MEMBERS = 3;
 

@@ -10,7 +10,7 @@ import io.muster.gateway.kafka.ClientSession;
 import io.muster.gateway.kafka.offsets.OffsetRequests;
 import java.util.concurrent.CompletableFuture;
 
-/** Heartbeats by which members leave. Clients send them once and do not wait, so that the gateway sees to those that may be lost. */
+/** Handles leave heartbeats. Clients send them only once, so the gateway retries those that may be lost. */
 final class Leaves {
     private final Coordinator coordinator;
 
@@ -22,13 +22,13 @@ final class Leaves {
      * A heartbeat by which a member leaves.
      *
      * @param left the answer to a member that has left
-     * @param deadlineNanos the request's
+     * @param deadlineNanos the request's deadline
      */
     record Leave(MemberHeartbeat heartbeat, Response left, long deadlineNanos) {}
 
     /**
-     * The coordinator's answer to a leave. If its outcome is unknown, or nobody could be asked, the member may have come back by the
-     * time of the next try: that only has its session end soon unless it is still there.
+     * Submits a leave. If it fails or its outcome is unknown, the retry only shortens the session, because the member may have
+     * rejoined.
      */
     CompletableFuture<Response> answer(Leave leave, ClientSession session) {
         return coordinator

@@ -52,7 +52,7 @@ final class ListConfigResourcesApi implements Api {
                         : CompletableFuture.completedFuture(upstream)));
     }
 
-    /** An older upstream lists client metrics only; one that is not asked for anything says what the client may do. */
+    /** An older upstream lists only client metrics. Upstream is asked even when nothing is needed from it, to authorize the client. */
     private CompletableFuture<ListConfigResourcesResponseData> upstream(
             ListConfigResourcesRequestData asked, short version, ClientSession session) {
         byte metrics = ConfigResource.Type.CLIENT_METRICS.id();

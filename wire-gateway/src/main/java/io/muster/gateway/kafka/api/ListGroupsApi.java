@@ -27,10 +27,7 @@ import org.apache.kafka.common.protocol.ApiMessage;
 import org.apache.kafka.common.protocol.Errors;
 import org.jspecify.annotations.Nullable;
 
-/**
- * ListGroups: upstream's groups without the twins that Muster's claims leave there, and Muster's own, each at the port of the broker
- * that coordinates it upstream.
- */
+/** ListGroups: upstream's groups without Muster's claims, plus Muster's own groups, each on the port of its upstream coordinator. */
 final class ListGroupsApi implements Api {
     private static final short FIRST_WITH_TYPES = 5;
     private static final short FIRST_WITH_STATES = 4;
@@ -66,7 +63,7 @@ final class ListGroupsApi implements Api {
                 own, (theirs, ours) -> ours.isEmpty() ? incomplete(theirs) : merged(theirs, ours.get())));
     }
 
-    /** A list that lacks the groups of a shard is no list: clients ask again. */
+    /** Fails the request if a shard is missing, so that clients retry. */
     private static ApiMessage incomplete(ListGroupsResponseData upstream) {
         return upstream.errorCode() == Errors.NONE.code()
                 ? new ListGroupsResponseData().setErrorCode(Errors.COORDINATOR_NOT_AVAILABLE.code())
@@ -113,7 +110,7 @@ final class ListGroupsApi implements Api {
         });
     }
 
-    /** What upstream names no coordinator of, or one that clients cannot reach, is listed at one port all the same, to those who may see it. */
+    /** A group without a reachable upstream coordinator is still listed on one port, for clients that may see it. */
     private boolean isHere(UpstreamCoordinators.@Nullable Place place, int brokerId, boolean seesAll) {
         if (place == null
                 || place.error() == Errors.COORDINATOR_NOT_AVAILABLE

@@ -60,7 +60,7 @@ final class OffsetDeleteApi implements Api {
                 : Route.Pass.UNREAD;
     }
 
-    /** What the client may not delete is found out first, so that the claim steps aside for nothing else. */
+    /** Checks permissions first, so the claim is never released for a request that will be refused. */
     private static CompletableFuture<ApiMessage> answer(
             ClientSession session, OffsetDeleteRequestData request, long deadlineNanos) {
         return session.permissions().groups(List.of(request.groupId())).thenCompose(groups -> {

@@ -66,7 +66,7 @@ final class OffsetFetchApi implements Api {
         return passable && !concerned ? Route.Pass.UNREAD : Route.Answer.of(answer(session.offsets(), fetch, request));
     }
 
-    /** An older offset than the one just committed would do harm, so nothing is fetched then. */
+    /** Refuses the fetch, which could otherwise return an offset older than the one just committed. */
     @Override
     public Optional<ApiMessage> late(KafkaRequest request) throws MalformedRequestException {
         OffsetFetchRequestData fetch = request.body(OffsetFetchRequestData.class);
@@ -107,7 +107,7 @@ final class OffsetFetchApi implements Api {
         return Answers.all(verdicts).thenCompose(judged -> fetch(connection, fetch, version, judged));
     }
 
-    /** What is to become of one group of the request. */
+    /** How to handle one group of the request. */
     private record Verdict(Errors error, boolean stripMember) {
         private static final Verdict PASS = new Verdict(Errors.NONE, false);
         private static final Verdict STRIP_MEMBER = new Verdict(Errors.NONE, true);
@@ -124,7 +124,7 @@ final class OffsetFetchApi implements Api {
     private CompletableFuture<Verdict> judge(
             OffsetRequests connection, OffsetFetchRequestGroup group, long deadlineNanos) {
         if (group.memberId() == null) {
-            // An epoch without a member is what Kafka has no answer for either.
+            // Kafka also answers UNKNOWN_SERVER_ERROR for an epoch without a member id.
             boolean senseless = group.memberEpoch() >= 0 && coordinator.owns(group.groupId());
             return CompletableFuture.completedFuture(
                     senseless ? Verdict.refuse(Errors.UNKNOWN_SERVER_ERROR) : Verdict.PASS);

@@ -14,7 +14,7 @@ import org.apache.kafka.common.protocol.Errors;
 import org.slf4j.Logger;
 import org.slf4j.LoggerFactory;
 
-/** Finds the topics that patterns match on a client's own connection, so that its permissions decide, and reports them. */
+/** Resolves patterns on a client's own connection, so its permissions apply, and reports the matches. */
 final class PatternLookup {
     private static final Logger LOG = LoggerFactory.getLogger(PatternLookup.class);
 

@@ -12,7 +12,7 @@ import org.apache.kafka.common.message.ProduceResponseData;
 import org.apache.kafka.common.protocol.ApiKeys;
 import org.apache.kafka.common.utils.internals.ByteUtils;
 
-/** Produce is passed; of its body only acks is read, since acks=0 is not answered. */
+/** Forwards Produce. Reads only acks from the body, because acks=0 gets no response. */
 final class ProduceApi implements Api {
     private static final short FIRST_WITH_TRANSACTIONAL_ID = 3;
     private static final short FIRST_FLEXIBLE = 9;

@@ -9,7 +9,7 @@ import java.util.Optional;
 import org.apache.kafka.common.message.SaslAuthenticateResponseData;
 import org.apache.kafka.common.protocol.ApiKeys;
 
-/** SaslAuthenticate is passed; the connection hears of the broker's answer. */
+/** Forwards SaslAuthenticate, and reports the broker's answer to the connection. */
 final class SaslAuthenticateApi implements Api {
     @Override
     public ApiKeys key() {

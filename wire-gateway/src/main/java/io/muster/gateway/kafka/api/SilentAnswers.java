@@ -17,18 +17,18 @@ import org.apache.kafka.common.protocol.ApiMessage;
 import org.apache.kafka.common.protocol.Errors;
 
 /**
- * Requests of consumers that are passed, and answered here while the broker is silent, in a way that makes clients ask again. They
- * would otherwise hold up the replies behind them on their connection, by which a member finds its coordinator.
+ * Retriable fallback answers to consumer requests while the broker is silent. Without them, these requests would block the later
+ * replies that a member needs to find its coordinator.
  *
- * @param whenSilent what the sender of a request hears; empty if there is nothing that its version can say
+ * @param whenSilent the fallback answer; empty if the request's version has no suitable one
  */
 record SilentAnswers(Api api, BiFunction<KafkaRequest, ClientSession, Optional<Route.WhenSilent>> whenSilent)
         implements Api {
     private static final short FIRST_FETCH_WITH_TOPIC_IDS = 13;
 
     /**
-     * The end of the connection, by which clients ask another broker; they would ask this one again and again for as long as it seems
-     * to answer. If there is no other, {@link #withoutBrokers}.
+     * Closes the connection so that the client tries another broker; it would keep asking one that seems to answer. If there is no
+     * other, uses {@link #withoutBrokers}.
      */
     static Api metadata(Api api, LiveBrokers live) {
         return new SilentAnswers(
@@ -38,8 +38,8 @@ record SilentAnswers(Api api, BiFunction<KafkaRequest, ClientSession, Optional<R
     }
 
     /**
-     * No brokers, and no leader of any topic that was asked for: clients take it for an answer that is still to come, and keep what they
-     * know. Whoever asks for all topics would be told that there are none: the end of the connection is a failure that is retried.
+     * Answers with no brokers and no leaders, which makes clients keep their metadata and retry. A request for all topics closes the
+     * connection instead, because an empty answer would mean that there are none.
      */
     private static Optional<ApiMessage> withoutBrokers(KafkaRequest request) {
         return request.readBody()
@@ -55,8 +55,8 @@ record SilentAnswers(Api api, BiFunction<KafkaRequest, ClientSession, Optional<R
     }
 
     /**
-     * The one error of a whole fetch that has a consumer ask for new metadata: another broker may lead its partitions by now. Older
-     * versions do not know it; the end of their connection has the same effect.
+     * Uses the only top-level fetch error that makes a consumer refresh its metadata. Older versions lack it; closing the connection
+     * has the same effect.
      */
     static Api fetch(Api api) {
         return new SilentAnswers(
@@ -67,7 +67,7 @@ record SilentAnswers(Api api, BiFunction<KafkaRequest, ClientSession, Optional<R
                                 new FetchResponseData().setErrorCode(Errors.FETCH_SESSION_TOPIC_ID_ERROR.code()))));
     }
 
-    /** A question for leaders of partitions. */
+    /** A request addressed to partition leaders. */
     static Api ofLeaders(ApiKeys key) {
         return new SilentAnswers(
                 new Read(new Unread(key)),
@@ -95,7 +95,7 @@ record SilentAnswers(Api api, BiFunction<KafkaRequest, ClientSession, Optional<R
         }
     }
 
-    /** An API whose requests are read besides, in versions that are known here. */
+    /** An API whose requests are forwarded, and also parsed if their version is known. */
     private record Read(Api api) implements Api {
         @Override
         public ApiKeys key() {

@@ -7,7 +7,7 @@ import io.muster.gateway.kafka.ClientSession;
 import io.muster.gateway.kafka.PartitionEnds;
 import java.util.concurrent.CompletableFuture;
 
-/** What the gateway does as the answers to Streams heartbeats ask: it creates internal topics and reads where changelogs end. */
+/** Does the work that Streams heartbeat answers request: creates internal topics and reads changelog end offsets. */
 final class StreamsFollowUps {
     private final Coordinator coordinator;
     private final PartitionEnds endOffsets;
@@ -19,7 +19,7 @@ final class StreamsFollowUps {
         this.creation = new InternalTopicCreation(coordinator);
     }
 
-    /** Begins what the answer asks for; the answer says so if the client may not have it done. */
+    /** Starts the requested work, and adds any authorization failure to the answer. */
     CompletableFuture<Response> follow(String groupId, Response.StreamsHeartbeatAnswer answer, ClientSession session) {
         if (!answer.followUps().endOffsetsToRead().isEmpty()) {
             var unused = endOffsets

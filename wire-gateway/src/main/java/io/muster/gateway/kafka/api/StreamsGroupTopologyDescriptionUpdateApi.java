@@ -50,7 +50,7 @@ final class StreamsGroupTopologyDescriptionUpdateApi implements Api {
                 error -> new StreamsGroupTopologyDescriptionUpdateResponseData().setErrorCode(error.code())));
     }
 
-    /** What was read can be written again, unless unknown fields came in an order that is none. */
+    /** Serializing a parsed description fails only if its unknown tagged fields were out of order. */
     private static Bytes bytes(TopologyDescription description) throws MalformedRequestException {
         if (description.subtopologies().isEmpty() && description.globalStores().isEmpty()) {
             return Bytes.EMPTY;

@@ -58,7 +58,7 @@ final class StreamsRequests {
                 data.shutdownApplication());
     }
 
-    /** What the request says twice, where only one can be meant: a client tag or a config of an internal topic. */
+    /** Finds a duplicate client tag or a duplicate config of an internal topic. */
     static Optional<String> ambiguity(StreamsGroupHeartbeatRequestData data) {
         List<KeyValue> tags = data.clientTags();
         StreamsGroupHeartbeatRequestData.Topology topology = data.topology();

@@ -10,8 +10,8 @@ import java.util.List;
 import org.apache.kafka.common.protocol.ApiKeys;
 
 /**
- * Requests of a transaction: passed. Its end does not go before the connection's transactional commits, which would otherwise come to a
- * transaction that is over, and what the next transaction begins with does not go before the end.
+ * Forwards transaction requests in order. The end of a transaction waits for the connection's transactional commits, and the next
+ * transaction waits for that end.
  */
 record TransactionRequests(ApiKeys key, Kind kind) implements Api {
     static List<Api> all() {

@@ -7,22 +7,22 @@ import java.util.Set;
 import org.jspecify.annotations.Nullable;
 
 /**
- * What a request is about, as far as the order of its connection depends on it.
+ * The properties of a request that determine its order on the connection.
  *
- * @param groups that it is about; empty if it is about all groups
+ * @param groups the groups that it affects; empty for all groups
  * @param memberId of heartbeats only; empty if none
  * @param instanceId of heartbeats only; empty if none
- * @param passes whether the request goes upstream as it is, as things stand; upstream keeps the order of such requests by itself
+ * @param passes whether the request is expected to be forwarded unchanged; upstream orders such requests itself
  */
 public record Concern(Kind kind, Set<String> groups, String memberId, String instanceId, boolean passes) {
-    /** Of a request that may take effect at any time; only its reply keeps its place. */
+    /** A request that may take effect at any time. Only its reply is ordered. */
     public static final Concern NONE = new Concern(Kind.NONE, Set.of(), "", "", true);
 
     /** What a request does to its groups. */
     public enum Kind {
         /** Nothing. */
         NONE,
-        /** A heartbeat that only says that its member lives. */
+        /** A keep-alive. */
         KEEP_ALIVE,
         /** A heartbeat that joins. */
         JOIN,
@@ -34,9 +34,9 @@ public record Concern(Kind kind, Set<String> groups, String memberId, String ins
         LEAVE,
         COMMIT,
         TRANSACTIONAL_COMMIT,
-        /** Looks at offsets or members. */
+        /** Reads offsets or members. */
         READ,
-        /** Changes anything else: members by the hand of an operator, offsets, configs, or whether there is a group. */
+        /** Any other change: removes members, or changes offsets, configs or the group's existence. */
         WRITE,
         /** JoinGroup, SyncGroup and Heartbeat of the classic protocol. */
         CLASSIC,
@@ -69,7 +69,7 @@ public record Concern(Kind kind, Set<String> groups, String memberId, String ins
      *
      * @param instanceId null if none
      * @param memberEpoch as in the request: 0 joins, a negative one leaves
-     * @param saysWhatItOwns whether it says what the member owns, be it nothing
+     * @param saysWhatItOwns whether it lists the member's owned partitions or tasks, even an empty list
      */
     public static Concern heartbeat(
             String groupId, String memberId, @Nullable String instanceId, int memberEpoch, boolean saysWhatItOwns) {
@@ -96,7 +96,7 @@ public record Concern(Kind kind, Set<String> groups, String memberId, String ins
         return kind == Kind.JOIN ? new Concern(Kind.FOUNDING_JOIN, groups, memberId, instanceId, passes) : this;
     }
 
-    /** How far an earlier request of the connection has to be before this one begins. */
+    /** How far an earlier request on the connection must progress before this one starts. */
     Wait waitFor(Concern earlier) {
         if (!sharesGroupWith(earlier)) {
             return Wait.NOT;
@@ -123,7 +123,7 @@ public record Concern(Kind kind, Set<String> groups, String memberId, String ins
         return earlier.isCommit() && !passes ? Wait.UNTIL_BEGUN : Wait.untilDoneIf(!earlier.isOfTransaction());
     }
 
-    /** Whether it is answered otherwise before an earlier heartbeat than after it: without the founder there is no group. */
+    /** Whether the answer depends on an earlier heartbeat that may create the group. */
     private boolean isAnsweredOtherwiseAfter(Concern earlier) {
         return sharesMemberWith(earlier) || earlier.kind == Kind.FOUNDING_JOIN;
     }
@@ -139,7 +139,7 @@ public record Concern(Kind kind, Set<String> groups, String memberId, String ins
         }
     }
 
-    /** Whether it is a heartbeat of a member that stays: one that waits for too long costs the member its session. */
+    /** Whether this heartbeat renews a session, which would expire if it waited too long. */
     boolean keepsMemberAlive() {
         return kind == Kind.KEEP_ALIVE
                 || kind == Kind.JOIN

@@ -12,19 +12,19 @@ import java.util.Set;
 import java.util.concurrent.CompletableFuture;
 
 /**
- * Begins the requests of one connection when those before them are far enough, as {@link Concern} says. Used on the connection's
- * thread only.
+ * Starts each request of a connection once earlier ones have progressed as far as its {@link Concern} requires. Confined to the
+ * connection's thread.
  *
- * <p>No request waits for ever: at its deadline it begins although earlier ones are not answered, or is refused, as it chooses; a
- * heartbeat does not even wait that long. It never begins before an earlier one that it waits for has begun.
+ * <p>No request waits forever. At its deadline it either starts or is refused; heartbeats have a shorter deadline. It never starts
+ * before a request that it waits for has started.
  */
 public final class RequestOrder {
     /** A request that waits for its turn. */
     public interface Request {
-        /** Its turn has come. Must not fail. */
+        /** Starts the request. Must not throw. */
         Begun begin();
 
-        /** Its turn did not come in time: it begins all the same, or is refused. Must not fail. */
+        /** Starts or refuses a request that waited past its deadline. Must not throw. */
         Begun beginLate();
     }
 
@@ -44,9 +44,9 @@ public final class RequestOrder {
     private boolean beginning;
 
     /**
-     * @param heartbeatPatience how long heartbeats wait for earlier requests that have begun, well below the shortest session timeout;
-     *     those by which members leave wait as long as all other requests, until their deadline
-     * @param whenEmpty runs each time when the last request under way is done
+     * @param heartbeatPatience how long heartbeats wait for earlier running requests, well below the shortest session timeout; leaves
+     *     wait until their deadline, like other requests
+     * @param whenEmpty runs whenever the last running request finishes
      */
     public RequestOrder(ConnectionThread thread, Duration heartbeatPatience, Runnable whenEmpty) {
         this.thread = thread;

@@ -1,7 +1,6 @@
 /**
- * The order in which the requests of one connection take effect. A broker handles them strictly one after the other; here a request
- * waits for those before it only where a client could see the difference, so that groups do not wait for each other and a heartbeat
- * does not wait for upstream. Why it waits for what is said in docs/adr/0008.
+ * Orders the requests of one connection. A broker handles them strictly in sequence. Here a request waits for earlier ones only if a
+ * client could see the difference, so groups do not wait for each other and heartbeats do not wait for upstream. See docs/adr/0008.
  *
  * <p>May depend on the JDK only.
  */

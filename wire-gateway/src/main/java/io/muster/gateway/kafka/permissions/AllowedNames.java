@@ -5,12 +5,9 @@ import java.util.LinkedHashMap;
 import java.util.List;
 import java.util.Map;
 
-/**
- * Names for which the broker allowed something to the client of one connection, and when it is to be asked about each again. Any
- * thread.
- */
+/** Caches the resource names that the broker has authorized for one connection, each with its refresh time. Thread-safe. */
 final class AllowedNames {
-    /** More than any client asks about at a time; of the others the one is forgotten that was asked about longest ago. */
+    /** More than any client uses at a time. Beyond this, the name checked longest ago is evicted. */
     private static final int MOST_NAMES = 1_000;
 
     private final PermissionRefresh refresh;
@@ -26,20 +23,20 @@ final class AllowedNames {
         this.refresh = refresh;
     }
 
-    /** How often the client said anew who it is: what was asked before the last time does not count. */
+    /** Counts re-authentications. Answers requested before the latest one are ignored. */
     synchronized long authentication() {
         return authentications;
     }
 
-    /** What is known of a name. */
+    /** The cache state of a name. */
     enum Known {
         NOT_ALLOWED,
         ALLOWED,
-        /** Allowed, and to be asked about now. */
+        /** Allowed, but due for a refresh. */
         ALLOWED_AND_DUE
     }
 
-    /** What is known of the name. The caller asks about one that is due; it is due again soon in case that fails. */
+    /** Looks up a name. The caller must refresh one that is due; it becomes due again soon in case that fails. */
     synchronized Known look(String name) {
         Long at = askAgainAt.get(name);
         if (at == null) {
@@ -53,19 +50,19 @@ final class AllowedNames {
         return Known.ALLOWED_AND_DUE;
     }
 
-    /** Those of the names that are not allowed, as far as is known. */
+    /** The names that are not cached as allowed. */
     synchronized List<String> missing(Collection<String> names) {
         return names.stream().filter(name -> !askAgainAt.containsKey(name)).toList();
     }
 
-    /** Takes those of the names that are due; the caller asks about them now. They are due again soon in case that fails. */
+    /** Takes the names that the caller must refresh now. They become due again soon in case that fails. */
     synchronized List<String> takeDue(Collection<String> names) {
         return names.stream()
                 .filter(name -> look(name) == Known.ALLOWED_AND_DUE)
                 .toList();
     }
 
-    /** Takes the broker's word, unless the client said anew who it is since {@code askedIn}. */
+    /** Caches the broker's answer, unless the client has re-authenticated since {@code askedIn}. */
     synchronized void remember(String name, boolean allowed, long askedIn) {
         if (askedIn != authentications) {
             return;
@@ -77,7 +74,7 @@ final class AllowedNames {
         }
     }
 
-    /** Forgets all, since the client says anew who it is. */
+    /** Clears the cache because the client is re-authenticating. */
     synchronized void forget() {
         authentications++;
         askAgainAt.clear();

@@ -6,12 +6,12 @@ import org.apache.kafka.common.protocol.Errors;
 /**
  * What the client may do with a group.
  *
- * @param error GROUP_AUTHORIZATION_FAILED if it may not describe it, NOT_COORDINATOR and the like if the broker did not say what
- *     else it may do
- * @param operations one bit an operation; {@link #UNKNOWN} unless there is no error
+ * @param error GROUP_AUTHORIZATION_FAILED if it may not describe it, NOT_COORDINATOR and the like if the broker did not say what else
+ *     it may do
+ * @param operations one bit per operation; {@link #UNKNOWN} if there is an error
  */
 public record GroupAccess(Errors error, int operations) {
-    /** Kafka's word for operations that were not asked for. */
+    /** Kafka's value for operations that were not requested. */
     public static final int UNKNOWN = Integer.MIN_VALUE;
 
     public boolean mayDescribe() {

@@ -8,8 +8,8 @@ import org.apache.kafka.common.protocol.ApiKeys;
 import org.apache.kafka.common.protocol.Errors;
 
 /**
- * Whether the client of one connection may READ groups. A broker looks at that first when it gets a classic heartbeat, whoever
- * coordinates the group; one of no member does nothing else. Any thread.
+ * Checks READ on groups for one connection by sending a classic heartbeat for a nonexistent member. Any broker authorizes it first, and
+ * it has no other effect. Thread-safe.
  */
 final class GroupReads {
     private static final short LAST_KNOWN_VERSION = 4;
@@ -22,7 +22,7 @@ final class GroupReads {
         this.allowed = new AllowedNames(refresh);
     }
 
-    /** Asks the broker, whatever it said before. */
+    /** Asks the broker, bypassing the cache. */
     CompletableFuture<Boolean> ask(String groupId) {
         HeartbeatRequestData request = new HeartbeatRequestData()
                 .setGroupId(groupId)
@@ -37,7 +37,7 @@ final class GroupReads {
         });
     }
 
-    /** @throws IllegalStateException if the broker failed before it said anything, as where its authorizer fails */
+    /** @throws IllegalStateException if the broker failed before deciding, for example in its authorizer */
     private static boolean isAllowed(Errors error) {
         if (error == Errors.UNKNOWN_SERVER_ERROR) {
             throw new IllegalStateException("the broker failed to say whether the client may READ the group");
@@ -45,7 +45,7 @@ final class GroupReads {
         return error != Errors.GROUP_AUTHORIZATION_FAILED;
     }
 
-    /** Whether the broker allowed it when it was asked last. What is due is asked anew meanwhile. */
+    /** The cached answer. Refreshes it in the background if it is due. */
     boolean wereAllowed(String groupId) {
         AllowedNames.Known known = allowed.look(groupId);
         if (known == AllowedNames.Known.ALLOWED_AND_DUE) {
@@ -54,7 +54,7 @@ final class GroupReads {
         return known != AllowedNames.Known.NOT_ALLOWED;
     }
 
-    /** Forgets all, since the client says anew who it is. */
+    /** Clears the cache because the client is re-authenticating. */
     void forget() {
         allowed.forget();
     }

@@ -4,10 +4,7 @@ import java.util.HashMap;
 import java.util.Map;
 import java.util.concurrent.CompletableFuture;
 
-/**
- * Answers whether groups may be read in the order in which that was asked, so that what waits for the first answer is not overtaken
- * by what finds it known. Used on the connection's event loop only.
- */
+/** Completes READ checks in request order, so a cache hit cannot overtake an earlier miss. Confined to the connection's event loop. */
 final class OrderedReads {
     private final GroupReads reads;
     private final Map<String, CompletableFuture<Void>> lastTurns = new HashMap<>();
@@ -16,7 +13,7 @@ final class OrderedReads {
         this.reads = reads;
     }
 
-    /** Whether the group may be read, as was known before or as the broker says it now. */
+    /** Whether the group may be read, from the cache or else from the broker. */
     CompletableFuture<Boolean> allowed(String groupId) {
         CompletableFuture<Boolean> answer = new CompletableFuture<>();
         CompletableFuture<Void> turn = new CompletableFuture<>();
@@ -29,7 +26,7 @@ final class OrderedReads {
         return answer;
     }
 
-    /** The turn is over when all that waited for the answer has begun. */
+    /** The next check completes only after all callbacks of this one have started. */
     private void answer(String groupId, CompletableFuture<Boolean> answer, CompletableFuture<Void> turn) {
         CompletableFuture<Boolean> said =
                 reads.wereAllowed(groupId) ? CompletableFuture.completedFuture(true) : reads.ask(groupId);

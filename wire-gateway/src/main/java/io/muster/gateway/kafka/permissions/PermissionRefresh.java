@@ -6,16 +6,16 @@ import java.util.function.DoubleSupplier;
 import java.util.function.LongSupplier;
 
 /**
- * When the broker is asked again about what it has allowed.
+ * The refresh schedule for cached permissions.
  *
- * @param interval the longest time that an answer counts; clients do not ask all at once, so that it is up to a quarter shorter
+ * @param interval the longest time between refreshes; jitter shortens it by up to a quarter
  * @param random 0 to 1
  */
 public record PermissionRefresh(Duration interval, LongSupplier nanoClock, DoubleSupplier random) {
     private static final double JITTER = 0.25;
     private static final Duration AFTER_FAILURE = Duration.ofSeconds(5);
 
-    /** On the clock of the machine. */
+    /** A schedule on the system clock. */
     public static PermissionRefresh every(Duration interval) {
         return new PermissionRefresh(
                 interval, System::nanoTime, () -> ThreadLocalRandom.current().nextDouble());

@@ -22,8 +22,8 @@ import org.apache.kafka.common.protocol.ApiKeys;
 import org.apache.kafka.common.protocol.Errors;
 
 /**
- * What the client of one connection may do, asked of its broker on its own connection. Every answer is exceptional if the broker
- * cannot be reached or ends the connection, as it does with a client that did not say who it is. Any thread.
+ * Checks a client's permissions by asking the broker on the client's own connection. Checks fail if the broker is unreachable or closes
+ * the connection, as it does for an unauthenticated client. Thread-safe.
  */
 public final class Permissions {
     /** The last version that gives operations of groups that do not exist. */
@@ -44,15 +44,12 @@ public final class Permissions {
         this.describes = new TopicDescribes(upstream, refresh);
     }
 
-    /** Whether it may READ the group, as the broker says it now. */
+    /** Asks the broker whether the client may READ the group. */
     public CompletableFuture<Boolean> mayRead(String groupId) {
         return reads.ask(groupId);
     }
 
-    /**
-     * Whether it was allowed to READ the group on this connection before, without waiting. What the broker said longer ago than the
-     * interval still counts, and is asked anew meanwhile.
-     */
+    /** Whether READ on the group is cached for this connection. An expired entry still counts and is refreshed in the background. */
     public boolean couldRead(String groupId) {
         return reads.wereAllowed(groupId);
     }
@@ -65,7 +62,7 @@ public final class Permissions {
         return ordered.allowed(groupId);
     }
 
-    /** Forgets what was allowed: the client says anew who it is. */
+    /** Clears the cache because the client is re-authenticating. */
     public void forget() {
         reads.forget();
         describes.forget();
@@ -91,20 +88,17 @@ public final class Permissions {
         });
     }
 
-    /** Those of the topics that it may not DESCRIBE, as the broker says it now. */
+    /** Asks the broker which of the topics the client may not DESCRIBE. */
     public CompletableFuture<SortedSet<String>> undescribable(Collection<String> topics) {
         return describes.ask(topics);
     }
 
-    /**
-     * Those of the topics that it may not DESCRIBE. What the broker allowed on this connection before counts without asking; what it
-     * said longer ago than the interval is asked anew meanwhile.
-     */
+    /** The topics that the client may not DESCRIBE, using the cache. Expired entries still count and are refreshed in the background. */
     public CompletableFuture<SortedSet<String>> undescribableAsKnown(Collection<String> topics) {
         return describes.askWhatIsUnknown(topics);
     }
 
-    /** What Kafka says of those of the topics that it may not READ or that are not there, by name. */
+    /** Kafka's error for each topic that is missing or that the client may not READ. */
     public CompletableFuture<SortedMap<String, Errors>> readErrors(Collection<String> topics) {
         return topics.isEmpty()
                 ? CompletableFuture.completedFuture(new TreeMap<>())
@@ -123,7 +117,7 @@ public final class Permissions {
         return errors;
     }
 
-    /** Those of the topics that it may not CREATE, neither by name nor since it may create any. */
+    /** The topics that the client may not CREATE under either a topic or a cluster permission. */
     public CompletableFuture<SortedSet<String>> uncreatable(Collection<String> topics) {
         return metadata(topics)
                 .thenApply(answer -> has(answer.clusterAuthorizedOperations(), AclOperation.CREATE)
@@ -131,7 +125,7 @@ public final class Permissions {
                         : names(answer, topic -> !has(topic, AclOperation.CREATE)));
     }
 
-    /** Whether it may do this with the cluster; who may DESCRIBE it sees every group thereby. */
+    /** Whether the client has this cluster permission. DESCRIBE on the cluster makes every group visible. */
     public CompletableFuture<Boolean> mayOnCluster(AclOperation operation) {
         return metadata(List.of()).thenApply(answer -> has(answer.clusterAuthorizedOperations(), operation));
     }
@@ -154,7 +148,7 @@ public final class Permissions {
         return names;
     }
 
-    /** A topic of which the broker failed to say anything is hidden, too. */
+    /** A topic that the broker failed to check is also hidden. */
     static boolean isHidden(MetadataResponseTopic topic) {
         return topic.errorCode() == Errors.TOPIC_AUTHORIZATION_FAILED.code()
                 || topic.errorCode() == Errors.UNKNOWN_SERVER_ERROR.code();

@@ -6,8 +6,8 @@ import java.util.concurrent.ConcurrentHashMap;
 import java.util.function.LongSupplier;
 
 /**
- * Members that clients without a name of their own hold: who held which when it was answered last. A broker that does not ask who a
- * client is knows nothing of it but its address. What was not heard of for some minutes is forgotten. Any thread.
+ * Remembers which anonymous client last used each member id. Without authentication, a broker knows only a client's address. Entries
+ * expire after some idle minutes. Thread-safe.
  */
 public final class RememberedMembers {
     private final int maxMembers;
@@ -17,12 +17,12 @@ public final class RememberedMembers {
 
     private record Member(String groupId, String memberId) {}
 
-    /** Members heard of since the last turn, and in the one before. */
+    /** The members seen in the current and the previous generation. */
     private record Generations(Map<Member, ClientInfo> current, Map<Member, ClientInfo> before, long sinceNanos) {}
 
     /**
-     * @param maxMembers no more than these are remembered of each turn
-     * @param generationNanos a member is remembered for this long at least, for twice as long at most
+     * @param maxMembers the maximum number of members per generation
+     * @param generationNanos a member is remembered for between one and two times this long
      */
     public RememberedMembers(int maxMembers, long generationNanos, LongSupplier nanoClock) {
         this.maxMembers = maxMembers;

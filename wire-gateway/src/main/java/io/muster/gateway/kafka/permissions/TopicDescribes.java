@@ -21,7 +21,7 @@ final class TopicDescribes {
         this.allowed = new AllowedNames(refresh);
     }
 
-    /** Those of the topics that it may not describe; asks the broker, whatever it said before. */
+    /** The topics that the client may not describe. Asks the broker, bypassing the cache. */
     CompletableFuture<SortedSet<String>> ask(Collection<String> topics) {
         if (topics.isEmpty()) {
             return CompletableFuture.completedFuture(new TreeSet<>());
@@ -46,14 +46,14 @@ final class TopicDescribes {
         });
     }
 
-    /** As {@link #ask}, but it goes by what the broker has allowed before; what is due is asked anew meanwhile. */
+    /** Like {@link #ask}, but uses the cache and refreshes due entries in the background. */
     CompletableFuture<SortedSet<String>> askWhatIsUnknown(Collection<String> topics) {
         List<String> unknown = allowed.missing(topics);
         var unused = ask(allowed.takeDue(topics));
         return ask(unknown);
     }
 
-    /** Forgets all, since the client says anew who it is. */
+    /** Clears the cache because the client is re-authenticating. */
     void forget() {
         allowed.forget();
     }

@@ -1,5 +1,5 @@
 /**
- * What a client may do, as the brokers' own authorizer says it on the client's own connection: nothing here knows principals.
+ * Checks client permissions with the brokers' own authorizer, on the client's own connection. Nothing here knows about principals.
  *
  * <p>May depend on Kafka's message classes and the port {@link io.muster.gateway.kafka.offsets.ClientUpstream}.
  */
