@@ -8,6 +8,7 @@ import java.util.List;
 import java.util.Map;
 import java.util.Optional;
 import java.util.TreeMap;
+import java.util.function.UnaryOperator;
 import java.util.stream.IntStream;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.params.ParameterizedTest;
@@ -18,9 +19,26 @@ class GroupGrowthTest {
     @ParameterizedTest
     @EnumSource(GroupType.class)
     void keepAlive_withManyMembersAndTopics_costsNoMoreThanWithOne(GroupType type) {
-        long small = bytesOfKeepAlive(type, 1);
+        long small = bytesOf(type, 1, MemberHeartbeat::asKeepAlive);
 
-        assertThat(bytesOfKeepAlive(type, 100)).isLessThan(2 * small);
+        assertThat(bytesOf(type, 100, MemberHeartbeat::asKeepAlive)).isLessThan(2 * small);
+    }
+
+    @Test
+    void offsetReport_withManyMembers_costsNoMoreThanWithOne() {
+        var report = new StreamsHeartbeat.OffsetReport(
+                List.of(new TaskOffset("0", 0, 1)), List.of(new TaskOffset("0", 0, 1_000_000)));
+        UnaryOperator<MemberHeartbeat> reporting = keepAlive -> new StreamsHeartbeat(
+                keepAlive.sender(),
+                0,
+                null,
+                StreamsHeartbeat.OwnedTasks.UNCHANGED,
+                StreamsHeartbeat.ProcessDetails.UNCHANGED,
+                report,
+                false);
+        long small = bytesOf(GroupType.STREAMS, 1, reporting);
+
+        assertThat(bytesOf(GroupType.STREAMS, 100, reporting)).isLessThan(2 * small);
     }
 
     @Test
@@ -38,7 +56,7 @@ class GroupGrowthTest {
         assertThat(((GroupDescription.Consumer) response).topicNames().values()).containsExactly("mine");
     }
 
-    private static long bytesOfKeepAlive(GroupType type, int size) {
+    private static long bytesOf(GroupType type, int size, UnaryOperator<MemberHeartbeat> measured) {
         GroupStory story = new GroupStory();
         List<String> names =
                 IntStream.range(0, size).mapToObj(number -> "n" + number).toList();
@@ -52,17 +70,18 @@ class GroupGrowthTest {
                         Optional.of("highly_available"))),
                 false)));
         story.decide(names.stream().map(id -> heartbeat(type, id, 0, names)).toList());
-        Command keepAlive =
+        MemberHeartbeat keepAlive =
                 heartbeat(type, "n0", story.group().typed().groupEpoch(), names).asKeepAlive();
         story.decide(List.of(keepAlive));
         assertThat(story.group().typed().state()).isEqualTo(GroupState.STABLE);
-        assertThat(story.preview(keepAlive).replies().get(0).response()).isNotInstanceOf(Response.Refused.class);
+        Command command = measured.apply(keepAlive);
+        assertThat(story.preview(command).replies().get(0).response()).isNotInstanceOf(Response.Refused.class);
 
         ThreadMXBean threads = (ThreadMXBean) ManagementFactory.getThreadMXBean();
         long least = Long.MAX_VALUE;
         for (int round = 0; round < 10; round++) {
             long before = threads.getCurrentThreadAllocatedBytes();
-            story.preview(keepAlive);
+            story.preview(command);
             least = Math.min(least, threads.getCurrentThreadAllocatedBytes() - before);
         }
         return least;

@@ -81,7 +81,9 @@ final class EndOffsets {
         List<TaskOffset> ends = new ArrayList<>();
         new TreeMap<>(sums)
                 .forEach((task, end) -> ends.add(new TaskOffset(task.subtopologyId(), task.partition(), end)));
-        TaskOffsets.reassessAfter(draft, () -> {
+        Set<String> affected = new HashSet<>();
+        StreamsGroup.of(draft).members().reported().withoutEnd().values().forEach(affected::addAll);
+        TaskOffsets.reassessAfter(draft, affected, () -> {
             EndOffsetReading reading = reading(draft).readAt(now, ends);
             remember(draft, all ? reading : failed(reading, now));
         });
@@ -128,25 +130,16 @@ final class EndOffsets {
 
     /** The tasks with state on a member that does not run them, and with no reported end offset. */
     private static Set<Topology.TaskId> tasks(GroupDraft draft) {
-        StreamsGroup group = StreamsGroup.of(draft);
-        Set<Topology.TaskId> ended = new HashSet<>();
-        group.members()
-                .offsets()
-                .values()
-                .forEach(reported -> reported.endOffsets().forEach(end -> ended.add(Topology.TaskId.of(end))));
+        StreamsMembers members = StreamsGroup.of(draft).members();
         Map<String, Integer> counts = TopologyStanding.of(draft).inForce().taskCounts();
         Set<Topology.TaskId> tasks = new TreeSet<>();
-        for (StreamsMember member : group.members().all()) {
-            for (TaskOffset offset : member.offsets().offsets()) {
-                Topology.TaskId task = Topology.TaskId.of(offset);
-                boolean exists = offset.partition() < counts.getOrDefault(offset.subtopologyId(), 0);
-                if (exists
-                        && !ended.contains(task)
-                        && !member.held().active().contains(offset.subtopologyId(), offset.partition())) {
-                    tasks.add(task);
-                }
+        members.reported().withoutEnd().forEach((task, reporters) -> {
+            boolean exists = task.partition() < counts.getOrDefault(task.subtopologyId(), 0);
+            List<String> runners = members.holders().active().find(task).orElse(List.of());
+            if (exists && !runners.containsAll(reporters)) {
+                tasks.add(task);
             }
-        }
+        });
         return tasks;
     }
 

@@ -9,6 +9,7 @@ import io.muster.core.assignor.TaskAssignor.LocalState;
 import java.util.HashMap;
 import java.util.List;
 import java.util.Map;
+import java.util.Set;
 import java.util.TreeMap;
 import java.util.TreeSet;
 
@@ -22,7 +23,6 @@ import java.util.TreeSet;
 final class LocalStates {
     private final StreamsGroup group;
     private final long acceptableLag;
-    private final Map<TaskId, Long> latestEnds = new HashMap<>();
     private final Map<TaskId, Long> readEnds;
 
     /**
@@ -33,11 +33,6 @@ final class LocalStates {
         this.group = group;
         this.acceptableLag = acceptableLag;
         this.readEnds = byTask(read);
-        group.members()
-                .offsets()
-                .values()
-                .forEach(reported -> reported.endOffsets()
-                        .forEach(end -> latestEnds.merge(TaskId.of(end), end.offset(), Math::max)));
     }
 
     static LocalStates of(GroupDraft draft) {
@@ -65,7 +60,9 @@ final class LocalStates {
         TreeMap<String, TreeSet<Integer>> tasks = new TreeMap<>();
         for (TaskOffset offset : member.offsets().offsets()) {
             TaskId task = TaskId.of(offset);
-            Long end = ends.getOrDefault(task, latestEnds.get(task));
+            Long end = ends.containsKey(task)
+                    ? ends.get(task)
+                    : group.members().reported().latestEnd(task).orElse(null);
             if (end == null ? isNearReadEnd(task, offset.offset()) : end - offset.offset() <= acceptableLag) {
                 tasks.computeIfAbsent(task.subtopologyId(), id -> new TreeSet<>())
                         .add(task.partition());
@@ -86,10 +83,10 @@ final class LocalStates {
         return sums;
     }
 
-    /** The caught-up tasks of every member, by member id. */
-    Map<String, Partitions<String>> caughtUp() {
+    /** The caught-up tasks of these members, by member id. */
+    Map<String, Partitions<String>> caughtUp(Set<String> memberIds) {
         Map<String, Partitions<String>> all = new TreeMap<>();
-        group.members().all().forEach(member -> all.put(member.id(), caughtUp(member)));
+        memberIds.forEach(id -> all.put(id, caughtUp(group.members().find(id).orElseThrow())));
         return all;
     }
 }

@@ -18,6 +18,7 @@ import java.util.Optional;
  * The members of a Streams group, with indexes derived from their records.
  *
  * @param offsets the last task offsets of each member that reported any
+ * @param reported the same offsets by task
  * @param topologyEpochs how many members have the topology of each epoch
  * @param holders who holds each task
  * @param endpoints the user endpoint of each member that has one
@@ -26,6 +27,7 @@ import java.util.Optional;
 record StreamsMembers(
         MemberIndex<MemberSet, CurrentSet, TaskAssignment> index,
         PersistentMap<String, TaskOffsetsSet> offsets,
+        ReportedTasks reported,
         Counts<Integer> topologyEpochs,
         TaskHolders holders,
         PersistentMap<String, Endpoint> endpoints,
@@ -34,6 +36,7 @@ record StreamsMembers(
     static final StreamsMembers NONE = new StreamsMembers(
             MemberIndex.empty(),
             PersistentMap.empty(),
+            ReportedTasks.NONE,
             Counts.none(),
             TaskHolders.NONE,
             PersistentMap.empty(),
@@ -71,6 +74,7 @@ record StreamsMembers(
         return new StreamsMembers(
                 next,
                 offsets,
+                reported,
                 epochsWithout(id).plus(List.of(set.topologyEpoch())),
                 holders,
                 endpoint == null ? endpoints.without(id) : endpoints.with(id, endpoint),
@@ -85,17 +89,23 @@ record StreamsMembers(
                         && old.pendingRevocation().equals(set.pendingRevocation()))
                 .isPresent();
         TaskHolders held = sameTasks ? holders : holdersWithout(id).with(set);
-        return new StreamsMembers(next, offsets, topologyEpochs, held, endpoints, recounted(id, next));
+        return new StreamsMembers(next, offsets, reported, topologyEpochs, held, endpoints, recounted(id, next));
     }
 
     StreamsMembers withTarget(String id, TaskAssignment tasks) {
         var next = index.withTarget(id, tasks);
-        return new StreamsMembers(next, offsets, topologyEpochs, holders, endpoints, recounted(id, next));
+        return new StreamsMembers(next, offsets, reported, topologyEpochs, holders, endpoints, recounted(id, next));
     }
 
     StreamsMembers with(TaskOffsetsSet set) {
         return new StreamsMembers(
-                index, offsets.with(set.memberId(), set), topologyEpochs, holders, endpoints, reconciled);
+                index,
+                offsets.with(set.memberId(), set),
+                reported.replace(offsetsOf(set.memberId()), set),
+                topologyEpochs,
+                holders,
+                endpoints,
+                reconciled);
     }
 
     StreamsMembers without(String id) {
@@ -103,6 +113,7 @@ record StreamsMembers(
         return new StreamsMembers(
                 next,
                 offsets.without(id),
+                reported.replace(offsetsOf(id), TaskOffsetsSet.none(id)),
                 epochsWithout(id),
                 holdersWithout(id),
                 endpoints.without(id),
@@ -130,7 +141,11 @@ record StreamsMembers(
                 profile,
                 current == null ? CurrentSet.atJoin(id) : current,
                 target == null ? TaskAssignment.EMPTY : target,
-                offsets.find(id).orElseGet(() -> TaskOffsetsSet.none(id)));
+                offsetsOf(id));
+    }
+
+    private TaskOffsetsSet offsetsOf(String id) {
+        return offsets.find(id).orElseGet(() -> TaskOffsetsSet.none(id));
     }
 
     private Counts<Integer> epochsWithout(String memberId) {

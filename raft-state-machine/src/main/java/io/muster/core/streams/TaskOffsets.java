@@ -10,8 +10,10 @@ import io.muster.core.StreamsHeartbeat;
 import io.muster.core.TaskAssignment;
 import io.muster.core.Topology.TaskId;
 import io.muster.core.group.EpochRecords;
+import java.util.HashSet;
 import java.util.List;
 import java.util.Map;
+import java.util.Set;
 import java.util.TreeMap;
 
 /** Records the task offsets that members report, and triggers a rebalance when caught-up copies would move a task. */
@@ -35,7 +37,10 @@ final class TaskOffsets {
         if (!reportsNow && after.equals(before)) {
             return;
         }
-        reassessAfter(draft, () -> {
+        Set<String> affected = new HashSet<>(Set.of(heartbeat.memberId()));
+        ReportedTasks.tasksOf(before, after)
+                .forEach(task -> affected.addAll(group.members().reported().reporters(task)));
+        reassessAfter(draft, affected, () -> {
             draft.emit(after);
             if (!after.offsets().equals(before.offsets())) {
                 EndOffsets.readAgain(draft);
@@ -46,16 +51,18 @@ final class TaskOffsets {
     /**
      * Runs the change, and raises the group epoch if newly caught-up copies would move a task. Copies that catch up while that epoch's
      * target is pending only add history entries.
+     *
+     * @param affected the members whose lag the change may affect
      */
-    static void reassessAfter(GroupDraft draft, Runnable change) {
+    static void reassessAfter(GroupDraft draft, Set<String> affected, Runnable change) {
         boolean isBehind = StreamsTargetAssignments.isBehind(draft);
         if (!StreamsTargetAssignments.followsLag(draft) || (isBehind && !isDueToCopies(draft))) {
             change.run();
             return;
         }
-        Map<String, Partitions<String>> before = LocalStates.of(draft).caughtUp();
+        Map<String, Partitions<String>> before = LocalStates.of(draft).caughtUp(affected);
         change.run();
-        Map<String, Partitions<String>> after = LocalStates.of(draft).caughtUp();
+        Map<String, Partitions<String>> after = LocalStates.of(draft).caughtUp(affected);
         Map<String, Partitions<String>> gained = new TreeMap<>();
         after.forEach((id, tasks) -> {
             Partitions<String> more = tasks.minus(before.getOrDefault(id, Partitions.none()));
