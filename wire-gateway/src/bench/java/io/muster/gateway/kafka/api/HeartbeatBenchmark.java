@@ -1,5 +1,6 @@
 package io.muster.gateway.kafka.api;
 
+import org.apache.kafka.common.message.ListOffsetsResponseData;
 import io.muster.core.Command;
 import io.muster.core.ConsumerHeartbeat;
 import io.muster.core.CoordinatorConfig;
@@ -24,7 +25,7 @@ import java.util.concurrent.CompletableFuture;
 import java.util.concurrent.TimeUnit;
 import org.apache.kafka.common.message.ConsumerGroupHeartbeatRequestData;
 import org.apache.kafka.common.message.HeartbeatResponseData;
-import org.apache.kafka.common.message.MetadataResponseData;
+
 import org.apache.kafka.common.message.StreamsGroupHeartbeatRequestData;
 import org.apache.kafka.common.protocol.ApiKeys;
 import org.apache.kafka.common.protocol.ApiMessage;
@@ -173,8 +174,8 @@ public class HeartbeatBenchmark {
         public CompletableFuture<ApiMessage> call(ApiKeys key, short version, ApiMessage request) {
             asked++;
             return CompletableFuture.completedFuture(
-                    key == ApiKeys.METADATA
-                            ? new MetadataResponseData()
+                    key == ApiKeys.LIST_OFFSETS
+                            ? new ListOffsetsResponseData()
                             : new HeartbeatResponseData().setErrorCode(Errors.UNKNOWN_MEMBER_ID.code()));
         }
     }

@@ -30,7 +30,7 @@ public final class Permissions {
     private static final short DESCRIBE_GROUPS = 5;
 
     /** The last version that gives the operations of the cluster. */
-    static final short METADATA = 10;
+    private static final short METADATA = 10;
 
     private final ClientUpstream upstream;
     private final GroupReads reads;
@@ -149,9 +149,8 @@ public final class Permissions {
     }
 
     /** A topic that the broker failed to check is also hidden. */
-    static boolean isHidden(MetadataResponseTopic topic) {
-        return topic.errorCode() == Errors.TOPIC_AUTHORIZATION_FAILED.code()
-                || topic.errorCode() == Errors.UNKNOWN_SERVER_ERROR.code();
+    static boolean hidesTopic(short errorCode) {
+        return errorCode == Errors.TOPIC_AUTHORIZATION_FAILED.code() || errorCode == Errors.UNKNOWN_SERVER_ERROR.code();
     }
 
     private static boolean isAbsent(MetadataResponseTopic topic) {
@@ -160,7 +159,7 @@ public final class Permissions {
     }
 
     private static boolean has(MetadataResponseTopic topic, AclOperation operation) {
-        return !isHidden(topic) && has(topic.topicAuthorizedOperations(), operation);
+        return !hidesTopic(topic.errorCode()) && has(topic.topicAuthorizedOperations(), operation);
     }
 
     private static boolean has(int operations, AclOperation operation) {

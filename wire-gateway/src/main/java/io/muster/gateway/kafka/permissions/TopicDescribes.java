@@ -6,13 +6,21 @@ import java.util.List;
 import java.util.SortedSet;
 import java.util.TreeSet;
 import java.util.concurrent.CompletableFuture;
-import org.apache.kafka.common.message.MetadataRequestData;
-import org.apache.kafka.common.message.MetadataRequestData.MetadataRequestTopic;
-import org.apache.kafka.common.message.MetadataResponseData;
+import org.apache.kafka.common.message.ListOffsetsRequestData;
+import org.apache.kafka.common.message.ListOffsetsRequestData.ListOffsetsPartition;
+import org.apache.kafka.common.message.ListOffsetsRequestData.ListOffsetsTopic;
+import org.apache.kafka.common.message.ListOffsetsResponseData;
 import org.apache.kafka.common.protocol.ApiKeys;
+import org.apache.kafka.common.requests.ListOffsetsRequest;
 
-/** Whether the client of one connection may DESCRIBE topics. Any thread. */
+/**
+ * Checks DESCRIBE on topics for one connection by listing the end offset of each topic's first partition. Any broker authorizes that
+ * before it looks for the partition. Metadata needs the same permission, but its answer grows with the partitions. Thread-safe.
+ */
 final class TopicDescribes {
+    /** Brokers have had this version since Kafka 2.2. */
+    private static final short LIST_OFFSETS_VERSION = 5;
+
     private final ClientUpstream upstream;
     private final AllowedNames allowed;
 
@@ -26,17 +34,19 @@ final class TopicDescribes {
         if (topics.isEmpty()) {
             return CompletableFuture.completedFuture(new TreeSet<>());
         }
-        MetadataRequestData request = new MetadataRequestData()
-                .setAllowAutoTopicCreation(false)
+        ListOffsetsRequestData request = new ListOffsetsRequestData()
+                .setReplicaId(ListOffsetsRequest.CONSUMER_REPLICA_ID)
                 .setTopics(topics.stream()
                         .distinct()
-                        .map(name -> new MetadataRequestTopic().setName(name))
+                        .map(TopicDescribes::firstPartitionOf)
                         .toList());
+        short version = (short) Math.min(LIST_OFFSETS_VERSION, upstream.maxVersion(ApiKeys.LIST_OFFSETS));
         long askedIn = allowed.authentication();
-        return upstream.call(ApiKeys.METADATA, Permissions.METADATA, request).thenApply(answer -> {
+        return upstream.call(ApiKeys.LIST_OFFSETS, version, request).thenApply(answer -> {
             SortedSet<String> hidden = new TreeSet<>();
-            ((MetadataResponseData) answer).topics().forEach(topic -> {
-                boolean may = !Permissions.isHidden(topic);
+            ((ListOffsetsResponseData) answer).topics().forEach(topic -> {
+                boolean may = topic.partitions().stream()
+                        .noneMatch(partition -> Permissions.hidesTopic(partition.errorCode()));
                 allowed.remember(topic.name(), may, askedIn);
                 if (!may) {
                     hidden.add(topic.name());
@@ -56,5 +66,13 @@ final class TopicDescribes {
     /** Clears the cache because the client is re-authenticating. */
     void forget() {
         allowed.forget();
+    }
+
+    private static ListOffsetsTopic firstPartitionOf(String topic) {
+        return new ListOffsetsTopic()
+                .setName(topic)
+                .setPartitions(List.of(new ListOffsetsPartition()
+                        .setPartitionIndex(0)
+                        .setTimestamp(ListOffsetsRequest.LATEST_TIMESTAMP)));
     }
 }

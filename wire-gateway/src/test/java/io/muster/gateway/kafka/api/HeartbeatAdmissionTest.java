@@ -25,10 +25,9 @@ import java.util.function.Supplier;
 import org.apache.kafka.common.message.ConsumerGroupHeartbeatRequestData;
 import org.apache.kafka.common.message.ConsumerGroupHeartbeatResponseData;
 import org.apache.kafka.common.message.HeartbeatResponseData;
-import org.apache.kafka.common.message.MetadataRequestData;
-import org.apache.kafka.common.message.MetadataResponseData;
-import org.apache.kafka.common.message.MetadataResponseData.MetadataResponseTopic;
-import org.apache.kafka.common.message.MetadataResponseData.MetadataResponseTopicCollection;
+import org.apache.kafka.common.message.ListOffsetsRequestData;
+import org.apache.kafka.common.message.ListOffsetsResponseData;
+import org.apache.kafka.common.message.ListOffsetsResponseData.ListOffsetsTopicResponse;
 import org.apache.kafka.common.protocol.ApiKeys;
 import org.apache.kafka.common.protocol.ApiMessage;
 import org.apache.kafka.common.protocol.Errors;
@@ -190,7 +189,7 @@ class HeartbeatAdmissionTest {
         assertThat(send(session, join())).isEqualTo(Errors.NONE);
 
         // Then
-        assertThat(session.asked).containsExactly(ApiKeys.HEARTBEAT, ApiKeys.METADATA, ApiKeys.HEARTBEAT);
+        assertThat(session.asked).containsExactly(ApiKeys.HEARTBEAT, ApiKeys.LIST_OFFSETS, ApiKeys.HEARTBEAT);
     }
 
     @Test
@@ -287,15 +286,15 @@ class HeartbeatAdmissionTest {
                 return new CompletableFuture<>();
             }
             return CompletableFuture.completedFuture(
-                    key == ApiKeys.METADATA
-                            ? new MetadataResponseData().setTopics(shown((MetadataRequestData) request))
+                    key == ApiKeys.LIST_OFFSETS
+                            ? new ListOffsetsResponseData().setTopics(shown((ListOffsetsRequestData) request))
                             : new HeartbeatResponseData().setErrorCode(read.code()));
         }
 
-        private static MetadataResponseTopicCollection shown(MetadataRequestData request) {
-            return new MetadataResponseTopicCollection(request.topics().stream()
-                    .map(topic -> new MetadataResponseTopic().setName(topic.name()))
-                    .iterator());
+        private static List<ListOffsetsTopicResponse> shown(ListOffsetsRequestData request) {
+            return request.topics().stream()
+                    .map(topic -> new ListOffsetsTopicResponse().setName(topic.name()))
+                    .toList();
         }
     }
 }

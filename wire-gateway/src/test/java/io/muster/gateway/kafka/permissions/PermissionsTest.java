@@ -9,6 +9,7 @@ import java.util.ArrayDeque;
 import java.util.ArrayList;
 import java.util.Deque;
 import java.util.List;
+import java.util.Map;
 import java.util.TreeSet;
 import java.util.concurrent.CompletableFuture;
 import org.apache.kafka.common.acl.AclOperation;
@@ -16,6 +17,9 @@ import org.apache.kafka.common.message.DescribeGroupsResponseData;
 import org.apache.kafka.common.message.DescribeGroupsResponseData.DescribedGroup;
 import org.apache.kafka.common.message.HeartbeatRequestData;
 import org.apache.kafka.common.message.HeartbeatResponseData;
+import org.apache.kafka.common.message.ListOffsetsResponseData;
+import org.apache.kafka.common.message.ListOffsetsResponseData.ListOffsetsPartitionResponse;
+import org.apache.kafka.common.message.ListOffsetsResponseData.ListOffsetsTopicResponse;
 import org.apache.kafka.common.message.MetadataResponseData;
 import org.apache.kafka.common.message.MetadataResponseData.MetadataResponseTopic;
 import org.apache.kafka.common.message.MetadataResponseData.MetadataResponseTopicCollection;
@@ -129,7 +133,7 @@ class PermissionsTest {
     void topics_thatMayBeDescribed_areAskedAboutOnceAnInterval() {
         // Given
         var first = permissions.undescribableAsKnown(List.of("a", "b"));
-        broker.answer(metadata(0, topic("a", 0), hidden("b")));
+        broker.answer(offsets(Map.of("a", Errors.NONE, "b", Errors.TOPIC_AUTHORIZATION_FAILED)));
         assertThat(first.join()).containsExactly("b");
 
         // When
@@ -142,7 +146,7 @@ class PermissionsTest {
         // Then
         assertThat(due).isCompletedWithValue(new TreeSet<>());
         assertThat(broker.unanswered()).isEqualTo(1);
-        broker.answer(metadata(0, hidden("a")));
+        broker.answer(offsets(Map.of("a", Errors.TOPIC_AUTHORIZATION_FAILED)));
         assertThat(permissions.undescribableAsKnown(List.of("a"))).isNotDone();
     }
 
@@ -150,13 +154,13 @@ class PermissionsTest {
     void topics_thatMayNotBeDescribed_areAskedAboutEachTime() {
         // Given
         var unusedRefusal = permissions.undescribableAsKnown(List.of("a"));
-        broker.answer(metadata(0, hidden("a")));
+        broker.answer(offsets(Map.of("a", Errors.TOPIC_AUTHORIZATION_FAILED)));
 
         // When
         var later = permissions.undescribableAsKnown(List.of("a"));
 
         // Then
-        broker.answer(metadata(0, topic("a", 0)));
+        broker.answer(offsets(Map.of("a", Errors.NOT_LEADER_OR_FOLLOWER)));
         assertThat(later).isCompletedWithValue(new TreeSet<>());
     }
 
@@ -164,7 +168,7 @@ class PermissionsTest {
     void topics_afterTheClientSaidAnewWhoItIs_areAskedAbout() {
         // Given
         var unused = permissions.undescribableAsKnown(List.of("a"));
-        broker.answer(metadata(0, topic("a", 0)));
+        broker.answer(offsets(Map.of("a", Errors.NOT_LEADER_OR_FOLLOWER)));
 
         // When
         permissions.forget();
@@ -226,7 +230,7 @@ class PermissionsTest {
 
         // When
         var hidden = permissions.undescribable(List.of("a"));
-        broker.answer(metadata(0, failed.duplicate()));
+        broker.answer(offsets(Map.of("a", Errors.UNKNOWN_SERVER_ERROR)));
         var uncreatable = permissions.uncreatable(List.of("a"));
         broker.answer(metadata(0, failed.duplicate()));
         var unreadable = permissions.readErrors(List.of("a"));
@@ -320,7 +324,7 @@ class PermissionsTest {
         // When
         var hidden = permissions.undescribable(List.of("absent", "c"));
         broker.answer(
-                metadata(0, topic("absent", 0).setErrorCode(Errors.UNKNOWN_TOPIC_OR_PARTITION.code()), hidden("c")));
+                offsets(Map.of("absent", Errors.UNKNOWN_TOPIC_OR_PARTITION, "c", Errors.TOPIC_AUTHORIZATION_FAILED)));
 
         // Then
         assertThat(hidden.join()).containsExactly("c");
@@ -328,6 +332,15 @@ class PermissionsTest {
 
     private static HeartbeatResponseData heartbeat(Errors error) {
         return new HeartbeatResponseData().setErrorCode(error.code());
+    }
+
+    private static ListOffsetsResponseData offsets(Map<String, Errors> byTopic) {
+        ListOffsetsResponseData answer = new ListOffsetsResponseData();
+        byTopic.forEach((name, error) -> answer.topics()
+                .add(new ListOffsetsTopicResponse()
+                        .setName(name)
+                        .setPartitions(List.of(new ListOffsetsPartitionResponse().setErrorCode(error.code())))));
+        return answer;
     }
 
     private static MetadataResponseData metadata(int clusterOperations, MetadataResponseTopic... topics) {
