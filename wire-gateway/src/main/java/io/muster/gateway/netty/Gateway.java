@@ -95,7 +95,10 @@ public final class Gateway implements AutoCloseable {
                 new LongAdder());
         this.acceptors =
                 new MultiThreadIoEventLoopGroup(1, new DefaultThreadFactory("gateway-accept"), transport.ioHandlers());
-        this.workers = new MultiThreadIoEventLoopGroup(0, new DefaultThreadFactory("gateway"), transport.ioHandlers());
+        this.workers = new MultiThreadIoEventLoopGroup(
+                Runtime.getRuntime().availableProcessors(),
+                new DefaultThreadFactory("gateway"),
+                transport.ioHandlers());
         this.watch = new BrokerWatch(upstream, brokers, versions);
     }
 
