@@ -45,6 +45,11 @@ public sealed interface CommitCommand extends Command {
             partitions = Set.copyOf(partitions);
         }
 
+        /** The same request with the connection as it is now. */
+        public Admit on(Connection current) {
+            return new Admit(groupId, admissionId, current, committer, kind, apiVersion, partitions);
+        }
+
         public String memberId() {
             return committer.memberId();
         }

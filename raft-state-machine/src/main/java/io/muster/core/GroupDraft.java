@@ -61,6 +61,17 @@ public final class GroupDraft {
         group = evolver.apply(group, record);
     }
 
+    /** The ids of the members that this decision has removed so far. */
+    public Set<String> removedMembers() {
+        Set<String> removed = new HashSet<>();
+        for (GroupRecord record : records) {
+            if (record instanceof GroupRecord.OfRemoval removal) {
+                removed.add(removal.memberId());
+            }
+        }
+        return removed;
+    }
+
     public void reply(int arrival, Response response) {
         if (!answered.add(arrival)) {
             throw new IllegalStateException("answered twice, the second time with " + response);

@@ -3,7 +3,6 @@ package io.muster.core;
 import java.util.Collections;
 import java.util.List;
 import java.util.Optional;
-import java.util.Set;
 import java.util.SortedMap;
 import java.util.TreeMap;
 
@@ -92,19 +91,6 @@ public record LeaderMemory(
     }
 
     /**
-     * Commits in flight by admission id.
-     *
-     * @param known false until a fence passed, or the claim was taken, in this leadership
-     */
-    public record CommitLedger(boolean known, SortedMap<String, Admission> inFlight) {
-        public static final CommitLedger UNKNOWN = new CommitLedger(false, new TreeMap<>());
-
-        public CommitLedger {
-            inFlight = Collections.unmodifiableSortedMap(new TreeMap<>(inFlight));
-        }
-    }
-
-    /**
      * The connections by which members commit.
      *
      * @param completeSinceMillis every connection that a member committed by since then is known here; what the group keeps in its
@@ -127,18 +113,6 @@ public record LeaderMemory(
 
     /** A connection by which a member commits, and when it was opened. */
     public record MemberConnection(String connectionId, long openedAtMillis) {}
-
-    /** One admitted commit. */
-    public record Admission(
-            String memberId,
-            String connectionId,
-            ClaimIdentity identity,
-            long admittedAtMillis,
-            Set<CommitCommand.TopicPartition> partitions) {
-        public Admission {
-            partitions = Set.copyOf(partitions);
-        }
-    }
 
     /**
      * Where the claim stands beyond what the log keeps.

@@ -139,6 +139,10 @@ public final class ClaimLogic implements ClaimRules {
 
     @Override
     public void conclude(GroupDraft draft) {
+        if (isHeld(draft) && Ledger.hasAdmissionOfRemovedMember(draft)) {
+            // Its gateway may reuse the admission; the fence recalls it (ADR 13).
+            Progress.want(draft, Wanted.FENCE);
+        }
         ClaimProgress progress = Progress.of(draft);
         if (progress.operation().isEmpty() && !progress.retryArmed()) {
             startWanted(draft);
@@ -200,7 +204,7 @@ public final class ClaimLogic implements ClaimRules {
             if (contested.isEmpty()) {
                 MemberConnections.record(draft, admit);
                 Settlement.follow(draft);
-                Ledger.count(draft, admit, held.identity());
+                Ledger.count(draft, admit);
                 draft.reply(index, new Response.CommitAdmitted(held.identity()));
                 return;
             }

@@ -1,49 +1,34 @@
 package io.muster.core.claim;
 
-import io.muster.core.ClaimIdentity;
 import io.muster.core.CommitCommand;
 import io.muster.core.CommitCommand.TopicPartition;
+import io.muster.core.CommitLedger;
+import io.muster.core.CommitLedger.Admission;
 import io.muster.core.GroupDraft;
-import io.muster.core.LeaderMemory.Admission;
-import io.muster.core.LeaderMemory.CommitLedger;
-import java.util.Collections;
 import java.util.OptionalLong;
-import java.util.SortedMap;
-import java.util.TreeMap;
+import java.util.Set;
 import java.util.stream.LongStream;
 
-/** Counts the commits that were admitted and not heard back. */
+/** Reads and changes the {@link CommitLedger} of a draft. */
 final class Ledger {
     private Ledger() {}
 
-    static void count(GroupDraft draft, CommitCommand.Admit commit, ClaimIdentity identity) {
-        CommitLedger ledger = draft.memory().commits();
-        SortedMap<String, Admission> inFlight = new TreeMap<>(ledger.inFlight());
-        inFlight.put(
-                commit.admissionId(),
-                new Admission(
-                        commit.memberId(),
-                        commit.connection().id(),
-                        identity,
-                        draft.context().nowMillis(),
-                        commit.partitions()));
-        remember(draft, new CommitLedger(ledger.known(), inFlight));
+    static void count(GroupDraft draft, CommitCommand.Admit commit) {
+        Admission admission = new Admission(
+                commit.memberId(), commit.connection().id(), draft.context().nowMillis(), commit.partitions());
+        remember(draft, draft.memory().commits().with(commit.admissionId(), admission));
     }
 
     /** Returns whether the admission was counted until now. */
     static boolean uncount(GroupDraft draft, String admissionId) {
         CommitLedger ledger = draft.memory().commits();
-        SortedMap<String, Admission> inFlight = new TreeMap<>(ledger.inFlight());
-        if (inFlight.remove(admissionId) == null) {
-            return false;
-        }
-        remember(draft, new CommitLedger(ledger.known(), inFlight));
-        return true;
+        remember(draft, ledger.without(admissionId));
+        return ledger.inFlight().containsKey(admissionId);
     }
 
-    /** Upstream takes no identity but the newest: whatever was admitted before it cannot be stored any more. */
+    /** The broker accepts only the newest identity, so nothing that was admitted earlier can be stored any more. */
     static void startOver(GroupDraft draft) {
-        remember(draft, new CommitLedger(true, new TreeMap<>()));
+        remember(draft, CommitLedger.EMPTY);
     }
 
     static boolean isEmpty(GroupDraft draft) {
@@ -51,17 +36,24 @@ final class Ledger {
     }
 
     static boolean hasCommitOfAnother(GroupDraft draft, TopicPartition partition, String memberId) {
-        return draft.memory().commits().inFlight().values().stream()
-                .anyMatch(admission -> !admission.memberId().equals(memberId)
-                        && admission.partitions().contains(partition));
+        return draft.memory().commits().of(partition).stream()
+                .anyMatch(admission -> !admission.memberId().equals(memberId));
     }
 
-    /** When the last of the commits was admitted that this one could overtake or be overtaken by; empty if there is none. */
+    /** Whether this decision removed a member that still has an admission. Visits the ledger only if it removed somebody. */
+    static boolean hasAdmissionOfRemovedMember(GroupDraft draft) {
+        Set<String> removed = isEmpty(draft) ? Set.of() : draft.removedMembers();
+        return !removed.isEmpty()
+                && draft.memory().commits().inFlight().values().stream()
+                        .anyMatch(admission -> removed.contains(admission.memberId()));
+    }
+
+    /** The time of the member's latest admission for any of these partitions on another connection; empty if there is none. */
     static OptionalLong contestedAt(GroupDraft draft, CommitCommand.Admit commit) {
-        return draft.memory().commits().inFlight().values().stream()
+        return commit.partitions().stream()
+                .flatMap(partition -> draft.memory().commits().of(partition).stream())
                 .filter(admission -> admission.memberId().equals(commit.memberId())
-                        && !admission.connectionId().equals(commit.connection().id())
-                        && !Collections.disjoint(admission.partitions(), commit.partitions()))
+                        && !admission.connectionId().equals(commit.connection().id()))
                 .mapToLong(Admission::admittedAtMillis)
                 .max();
     }

@@ -232,7 +232,7 @@ final class ClaimStory {
         if (record instanceof CommonRecord.CommitConnectionSet set) {
             return group.withCommitConnections(group.commitConnections().with(set.memberId(), set.connection()));
         }
-        if (record instanceof CommonRecord.HistoryAppended) {
+        if (record instanceof CommonRecord.HistoryAppended || record instanceof GroupRecord.OfRemoval) {
             return group;
         }
         throw new IllegalStateException("the claim does not emit " + record);

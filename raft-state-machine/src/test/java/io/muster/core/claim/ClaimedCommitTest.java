@@ -9,6 +9,7 @@ import io.muster.core.ClaimIdentity;
 import io.muster.core.ClaimOperation;
 import io.muster.core.ClaimOutcome;
 import io.muster.core.CommitCommand;
+import io.muster.core.ConsumerGroupRecord;
 import io.muster.core.Decision;
 import io.muster.core.Response;
 import io.muster.core.TimerChange;
@@ -69,7 +70,7 @@ class ClaimedCommitTest {
         // Then
         assertThat(story.asked()).containsExactly(new ClaimOperation.Fence(FIRST, SESSION_MILLIS));
         story.report(new ClaimOutcome.Fenced(SECOND));
-        assertThat(story.memory().commits().inFlight()).isEmpty();
+        assertThat(story.memory().commits().inFlight().keys()).isEmpty();
     }
 
     @Test
@@ -94,5 +95,20 @@ class ClaimedCommitTest {
                 .hasSize(1)
                 .allSatisfy(change ->
                         assertThat(((TimerChange.Arm) change).delayMillis()).isBetween(4_900L, 5_000L));
+    }
+
+    @Test
+    void removal_ofAMemberWithAnAdmission_recallsItByAFence() {
+        // Given
+        story.heldAs(FIRST, "a", "b");
+        story.accept(commit("c1", "a", P0));
+        story.step(draft -> draft.emit(new ConsumerGroupRecord.MemberRemoved("b")));
+        assertThat(story.asked()).isEmpty();
+
+        // When
+        story.step(draft -> draft.emit(new ConsumerGroupRecord.MemberRemoved("a")));
+
+        // Then
+        assertThat(story.asked()).containsExactly(new ClaimOperation.Fence(FIRST, SESSION_MILLIS));
     }
 }
