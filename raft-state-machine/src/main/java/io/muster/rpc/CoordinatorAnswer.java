@@ -6,11 +6,12 @@ import java.util.List;
 
 /** A node's answer to a gateway. */
 public sealed interface CoordinatorAnswer {
-    /** Whether this answers a heartbeat, which is cheap for the gateway to process. */
-    default boolean isToHeartbeat() {
+    /** Whether a gateway only passes it to a client's event loop, so that the thread that has it may deliver it. */
+    default boolean isCheapToDeliver() {
         return this instanceof Decided decided
                 && (decided.response() instanceof Response.ConsumerHeartbeatAnswer
-                        || decided.response() instanceof Response.StreamsHeartbeatAnswer);
+                        || decided.response() instanceof Response.StreamsHeartbeatAnswer
+                        || decided.response() instanceof Response.CommitAdmitted);
     }
 
     /** The command was decided, or refused. */

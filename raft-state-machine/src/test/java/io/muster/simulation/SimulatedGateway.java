@@ -19,6 +19,9 @@ final class SimulatedGateway {
     private static final int MOST_TRIES = 8;
     private static final int RETRY_MILLIS = 200;
 
+    /** Far longer than in the product, and never ended early: safety must not depend on either (ADR 13). */
+    private static final int STANDING_MILLIS = 8_000;
+
     private final VirtualTime time;
     private final SimulatedCluster cluster;
     private long stoppedUntil;
@@ -55,6 +58,15 @@ final class SimulatedGateway {
         });
     }
 
+    /** An admission that the coordinator granted. */
+    private record Admission(CommitCommand.Admit asked, ClaimIdentity identity, long standsUntil) {
+        boolean covers(Commit commit) {
+            CommitCommand.Admit next = commit.asked().apply(new Asking(asked.admissionId(), asked.connection()));
+            return next.committer().equals(asked.committer())
+                    && asked.partitions().containsAll(next.partitions());
+        }
+    }
+
     Connection connect() {
         return new Connection();
     }
@@ -82,6 +94,7 @@ final class SimulatedGateway {
         private final List<ShardTime> heardBefore = List.of(heard);
         private boolean busy;
         private boolean reset;
+        private Admission standing;
 
         void commit(Commit commit) {
             commits.add(commit);
@@ -91,7 +104,16 @@ final class SimulatedGateway {
         private void next() {
             if (!busy && !commits.isEmpty()) {
                 busy = true;
-                ask(commits.remove(), MOST_TRIES);
+                Commit commit = commits.remove();
+                if (standing != null && standing.covers(commit)) {
+                    Admission reused = standing;
+                    standing = null;
+                    time.trace("gateway %d reuses %s", id, reused.asked().admissionId());
+                    sendSoon(commit, reused, MOST_TRIES);
+                } else {
+                    endStanding();
+                    ask(commit, MOST_TRIES);
+                }
             }
         }
 
@@ -112,14 +134,17 @@ final class SimulatedGateway {
                     .apply(new Asking(
                             admission, new CommitCommand.Connection(connectionId, time.now() - openedAt, heardBefore)));
             time.trace("gateway %d asks for %s of %s by %s", id, admission, commit.groupId(), connectionId);
-            cluster.ask(admit, response -> after(time.pick(3), () -> judged(commit, admission, response, tries)));
+            cluster.ask(admit, response -> after(time.pick(3), () -> judged(commit, admit, response, tries)));
         }
 
-        private void judged(Commit commit, String admission, Response response, int tries) {
-            time.trace("gateway %d hears of %s: %s", id, admission, response);
+        private void judged(Commit commit, CommitCommand.Admit admit, Response response, int tries) {
+            time.trace("gateway %d hears of %s: %s", id, admit.admissionId(), response);
             if (response instanceof Response.CommitAdmitted admitted) {
-                long delay = time.chance(4) ? time.pick(15_000) : time.pick(10);
-                after(delay, () -> send(commit, admission, admitted.identity(), tries));
+                boolean stands = admit.kind() == CommitCommand.Kind.PLAIN && time.chance(30);
+                sendSoon(
+                        commit,
+                        new Admission(admit, admitted.identity(), stands ? time.now() + STANDING_MILLIS : 0),
+                        tries);
             } else if (Retries.passes(response) && tries > 1) {
                 after(RETRY_MILLIS, () -> ask(commit, tries - 1));
             } else {
@@ -129,12 +154,42 @@ final class SimulatedGateway {
             }
         }
 
-        private void send(Commit commit, String admission, ClaimIdentity identity, int tries) {
+        private void sendSoon(Commit commit, Admission admission, int tries) {
+            after(time.chance(4) ? time.pick(15_000) : time.pick(10), () -> send(commit, admission, tries));
+        }
+
+        private void keep(Admission admission) {
+            standing = admission;
+            after(admission.standsUntil() - time.now(), () -> {
+                if (admission.equals(standing)) {
+                    endStanding();
+                }
+            });
+        }
+
+        private void endStanding() {
+            if (standing != null) {
+                settle(standing, false);
+                standing = null;
+            }
+        }
+
+        private void settle(Admission admission, boolean refused) {
+            if (time.chance(4)) {
+                return;
+            }
+            CompletableFuture<Response> unused = cluster.submit(new CommitCommand.Settled(
+                    admission.asked().groupId(), admission.asked().admissionId(), refused));
+        }
+
+        private void send(Commit commit, Admission admission, int tries) {
+            ClaimIdentity identity = admission.identity();
             Consumer<UpstreamCoordinator.CommitEnd> heard = end -> after(1 + time.pick(10), () -> {
                 boolean refused = end == UpstreamCoordinator.CommitEnd.CLAIM_REFUSED;
-                if (!time.chance(4)) {
-                    CompletableFuture<Response> unused =
-                            cluster.submit(new CommitCommand.Settled(commit.groupId(), admission, refused));
+                if (!refused && time.now() < admission.standsUntil()) {
+                    keep(admission);
+                } else {
+                    settle(admission, refused);
                 }
                 if (refused && tries > 1) {
                     ask(commit, tries - 1);

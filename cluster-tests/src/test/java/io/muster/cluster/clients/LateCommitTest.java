@@ -29,6 +29,7 @@ import org.apache.kafka.common.protocol.ApiKeys;
 import org.apache.kafka.common.protocol.Errors;
 import org.junit.jupiter.api.AfterAll;
 import org.junit.jupiter.api.BeforeAll;
+import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.TestInstance;
 import org.junit.jupiter.api.parallel.Execution;
 import org.junit.jupiter.api.parallel.ExecutionMode;
@@ -144,6 +145,50 @@ class LateCommitTest {
                 assertThat(second.committed()).isEqualTo(30);
             }
         }
+    }
+
+    @Test
+    @Execution(ExecutionMode.SAME_THREAD)
+    void standingAdmission_endsWithTheMembersLeave() {
+        NumberedTopic.create(brokers.bootstrap(), "left", 1, 1);
+        try (GroupConnection member = connection(stoppable(), "left")) {
+            // Given
+            int epoch = joinAndCommitOften(member);
+
+            // When
+            var answers = member.callTogether(member.heartbeat("m", -1), member.commitByName("m", epoch, 99));
+
+            // Then
+            assertThat(answers).map(GroupConnection::errorOf).containsExactly(Errors.NONE, Errors.UNKNOWN_MEMBER_ID);
+        }
+    }
+
+    @Test
+    @Execution(ExecutionMode.SAME_THREAD)
+    void standingAdmission_ofARemovedMember_doesNotOverwriteAnOffsetReset() {
+        NumberedTopic.create(brokers.bootstrap(), "reset", 1, 1);
+        MusterNode node = stoppable();
+        try (GroupConnection member = connection(node, "reset");
+                GroupConnection operator = connection(muster.others(node).get(0), "reset")) {
+            // Given
+            int epoch = joinAndCommitOften(member);
+
+            // When
+            var answers = operator.callTogether(operator.heartbeat("m", -1), operator.commitByName("", -1, 3));
+
+            // Then
+            assertThat(answers).map(GroupConnection::errorOf).containsOnly(Errors.NONE);
+            assertThat(commit(member, epoch, 99)).isEqualTo(Errors.UNKNOWN_MEMBER_ID);
+            assertThat(operator.committed()).isEqualTo(3);
+        }
+    }
+
+    private static int joinAndCommitOften(GroupConnection member) {
+        int epoch = member.join("m");
+        for (int offset = 1; offset <= 12; offset++) {
+            assertThat(commit(member, epoch, offset)).isEqualTo(Errors.NONE);
+        }
+        return epoch;
     }
 
     private static GroupConnection connection(MusterNode node, String name) {

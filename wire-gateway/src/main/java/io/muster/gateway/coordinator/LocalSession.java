@@ -86,7 +86,7 @@ final class LocalSession implements NodeSession, AutoCloseable {
     /** Redirects are deferred: one that arrives while its request is being sent would cause endless resends. */
     private void answered(long number, CoordinatorAnswer answer) {
         boolean wasFull = unanswered.getAndDecrement() >= CoordinatorSession.MAX_IN_FLIGHT;
-        if (answer.isToHeartbeat()) {
+        if (answer.isCheapToDeliver()) {
             events.answered(this, number, answer);
         } else {
             later(() -> events.answered(this, number, answer));

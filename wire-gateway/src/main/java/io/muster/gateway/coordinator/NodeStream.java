@@ -246,7 +246,7 @@ final class NodeStream implements NodeSession, ClientResponseObserver<Wire.Gatew
 
     private void replied(Wire.Reply reply) {
         CoordinatorAnswer answer = GatewayFrames.decode(reply);
-        if (answer.isToHeartbeat()) {
+        if (answer.isCheapToDeliver()) {
             events.answered(this, reply.getCorrelationId(), answer);
         } else {
             news.execute(() -> events.answered(this, reply.getCorrelationId(), answer));

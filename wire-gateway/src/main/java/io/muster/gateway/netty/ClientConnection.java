@@ -195,7 +195,10 @@ final class ClientConnection extends ChannelInboundHandlerAdapter implements Cli
             if (concern.kind() == Concern.Kind.NONE) {
                 route(frame.retain(), request, orderer::next);
             } else {
-                order.enter(concern, request.deadlineNanos(), new Ordered(frame.retain(), request, orderer.next()));
+                order.enter(
+                        concern,
+                        request.deadlineNanos(),
+                        new Ordered(frame.retain(), request, concern, orderer.next()));
             }
         } catch (MalformedRequestException e) {
             end.malformed(e);
@@ -214,6 +217,7 @@ final class ClientConnection extends ChannelInboundHandlerAdapter implements Cli
         handshakes.close();
         upstream.endExchange();
         upstream.read(true);
+        offsets.endAdmissions();
         gone = true;
         finishIfDone();
         if (!finished.isDone()) {
@@ -321,11 +325,13 @@ final class ClientConnection extends ChannelInboundHandlerAdapter implements Cli
         private final long arrival = arrivals++;
         private final ByteBuf frame;
         private final KafkaRequest request;
+        private final Concern concern;
         private final ResponseOrderer.Slot slot;
 
-        Ordered(ByteBuf frame, KafkaRequest request, ResponseOrderer.Slot slot) {
+        Ordered(ByteBuf frame, KafkaRequest request, Concern concern, ResponseOrderer.Slot slot) {
             this.frame = frame;
             this.request = request;
+            this.concern = concern;
             this.slot = slot;
         }
 
@@ -344,6 +350,9 @@ final class ClientConnection extends ChannelInboundHandlerAdapter implements Cli
             try {
                 if (arrival > lastArrival || (late && refused())) {
                     return NOTHING;
+                }
+                if (concern.mayChangeGroups()) {
+                    offsets.endAdmissions(concern.groups());
                 }
                 return route(frame.retain(), request, () -> slot);
             } catch (MalformedRequestException e) {

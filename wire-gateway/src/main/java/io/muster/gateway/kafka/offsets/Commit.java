@@ -3,6 +3,7 @@ package io.muster.gateway.kafka.offsets;
 import io.muster.core.ClaimIdentity;
 import io.muster.core.CommitCommand;
 import io.muster.core.CommitCommand.TopicPartition;
+import java.util.ArrayList;
 import java.util.Collection;
 import java.util.LinkedHashMap;
 import java.util.List;
@@ -13,6 +14,7 @@ import java.util.concurrent.CompletableFuture;
 import java.util.stream.Collectors;
 import org.apache.kafka.common.Uuid;
 import org.apache.kafka.common.message.OffsetCommitRequestData;
+import org.apache.kafka.common.message.OffsetCommitRequestData.OffsetCommitRequestPartition;
 import org.apache.kafka.common.message.OffsetCommitRequestData.OffsetCommitRequestTopic;
 import org.apache.kafka.common.message.OffsetCommitResponseData;
 import org.apache.kafka.common.message.OffsetCommitResponseData.OffsetCommitResponsePartition;
@@ -46,16 +48,47 @@ final class Commit {
     }
 
     /** The topics that come by id. */
-    static Set<Uuid> topicIds(CommitMessages messages) {
-        return messages.isByTopicId()
-                ? messages.request().topics().stream()
-                        .map(OffsetCommitRequestTopic::topicId)
-                        .collect(Collectors.toSet())
-                : Set.of();
+    static List<Uuid> topicIds(CommitMessages messages) {
+        if (!messages.isByTopicId()) {
+            return List.of();
+        }
+        List<Uuid> ids = new ArrayList<>(messages.request().topics().size());
+        messages.request().topics().forEach(topic -> ids.add(topic.topicId()));
+        return ids;
     }
 
     String groupId() {
         return request.groupId();
+    }
+
+    String memberId() {
+        return request.memberId();
+    }
+
+    boolean isPlainCommitOfMember() {
+        return messages.kind() == CommitCommand.Kind.PLAIN
+                && !request.memberId().isEmpty();
+    }
+
+    /** Whether the admitted commit, of the same group and kind, had the same committer and version and all of these partitions. */
+    boolean isCoveredBy(CommitCommand.Admit admitted) {
+        for (OffsetCommitRequestTopic topic : request.topics()) {
+            String name = topics.nameOf(topic.topicId(), topic.name());
+            for (OffsetCommitRequestPartition partition : topic.partitions()) {
+                if (!admitted.partitions().contains(new TopicPartition(name, partition.partitionIndex()))) {
+                    return false;
+                }
+            }
+        }
+        return admitted.apiVersion() == messages.version()
+                && admitted.committer().equals(committer());
+    }
+
+    private CommitCommand.Committer committer() {
+        return new CommitCommand.Committer(
+                request.memberId(),
+                request.groupInstanceId() == null ? "" : request.groupInstanceId(),
+                request.generationIdOrMemberEpoch());
     }
 
     CommitCommand.Admit admission(CommitCommand.Connection connection, String admissionId) {
@@ -70,10 +103,7 @@ final class Commit {
                 request.groupId(),
                 admissionId,
                 connection,
-                new CommitCommand.Committer(
-                        request.memberId(),
-                        request.groupInstanceId() == null ? "" : request.groupInstanceId(),
-                        request.generationIdOrMemberEpoch()),
+                committer(),
                 messages.kind(),
                 messages.version(),
                 partitions);
@@ -102,9 +132,14 @@ final class Commit {
 
     /** Whether upstream refused the claim's identity rather than the commit. */
     static boolean refusesClaim(OffsetCommitResponseData response) {
-        return response.topics().stream()
-                .flatMap(topic -> topic.partitions().stream())
-                .anyMatch(partition -> ClaimRefusals.contains(partition.errorCode()));
+        for (OffsetCommitResponseTopic topic : response.topics()) {
+            for (OffsetCommitResponsePartition partition : topic.partitions()) {
+                if (ClaimRefusals.contains(partition.errorCode())) {
+                    return true;
+                }
+            }
+        }
+        return false;
     }
 
     /** Upstream's answer as the client is to see it. */
@@ -118,7 +153,7 @@ final class Commit {
 
     /** The answer that refuses every partition of the topics that have a name. */
     OffsetCommitResponseData refusal(Errors error) {
-        return refusal(request.duplicate().setTopics(named()), error);
+        return refusal(withTopics(named()), error);
     }
 
     /** The answer that refuses every partition. */
@@ -161,6 +196,9 @@ final class Commit {
      * topic may be there, and the client may not see it), else UNKNOWN_TOPIC_ID.
      */
     CompletableFuture<OffsetCommitResponseData> whole(OffsetCommitResponseData answer, ClientUpstream upstream) {
+        if (allTopicsAreKnown()) {
+            return CompletableFuture.completedFuture(answer);
+        }
         Set<Uuid> answered =
                 answer.topics().stream().map(OffsetCommitResponseTopic::topicId).collect(Collectors.toSet());
         List<OffsetCommitRequestTopic> unnamed = request.topics().stream()
@@ -170,7 +208,7 @@ final class Commit {
             answer.topics().addAll(unknown(unnamed));
             return CompletableFuture.completedFuture(answer);
         }
-        return send(request.duplicate().setTopics(unnamed), NOBODY, upstream).thenApply(response -> {
+        return send(withTopics(unnamed), NOBODY, upstream).thenApply(response -> {
             answer.topics().addAll(instead(Errors.UNKNOWN_TOPIC_ID, response).topics());
             return answer;
         });
@@ -188,17 +226,40 @@ final class Commit {
     }
 
     private OffsetCommitRequestData known() {
-        OffsetCommitRequestData copy = request.duplicate().setTopics(named());
-        if (topics.translated()) {
-            copy.topics()
-                    .forEach(topic -> topic.setName(topics.nameOf(topic.topicId(), topic.name()))
-                            .setTopicId(Uuid.ZERO_UUID));
-        }
-        return copy;
+        return withTopics(
+                topics.translated() ? named().stream().map(this::byName).toList() : named());
+    }
+
+    private OffsetCommitRequestTopic byName(OffsetCommitRequestTopic topic) {
+        return new OffsetCommitRequestTopic()
+                .setName(topics.nameOf(topic.topicId(), topic.name()))
+                .setPartitions(topic.partitions());
+    }
+
+    /** A shallow copy of the request: the topics are shared and must not be changed. */
+    private OffsetCommitRequestData withTopics(List<OffsetCommitRequestTopic> some) {
+        return new OffsetCommitRequestData()
+                .setGroupId(request.groupId())
+                .setMemberId(request.memberId())
+                .setGroupInstanceId(request.groupInstanceId())
+                .setGenerationIdOrMemberEpoch(request.generationIdOrMemberEpoch())
+                .setRetentionTimeMs(request.retentionTimeMs())
+                .setTopics(some);
     }
 
     private List<OffsetCommitRequestTopic> named() {
-        return request.duplicate().topics().stream().filter(this::isKnown).toList();
+        return allTopicsAreKnown()
+                ? request.topics()
+                : request.topics().stream().filter(this::isKnown).toList();
+    }
+
+    private boolean allTopicsAreKnown() {
+        for (OffsetCommitRequestTopic topic : request.topics()) {
+            if (!isKnown(topic)) {
+                return false;
+            }
+        }
+        return true;
     }
 
     private boolean isKnown(OffsetCommitRequestTopic topic) {

@@ -4,10 +4,11 @@ import io.muster.core.Command;
 import io.muster.core.CommitCommand;
 import io.muster.core.Response;
 import io.muster.gateway.kafka.order.ConnectionThread;
+import java.util.HashMap;
 import java.util.Map;
+import java.util.Set;
 import java.util.UUID;
 import java.util.concurrent.CompletableFuture;
-import java.util.concurrent.ConcurrentHashMap;
 import java.util.concurrent.atomic.AtomicLong;
 import org.apache.kafka.common.message.OffsetCommitRequestData;
 import org.apache.kafka.common.message.OffsetCommitResponseData;
@@ -18,7 +19,7 @@ import org.apache.kafka.common.protocol.ApiKeys;
 import org.apache.kafka.common.protocol.ApiMessage;
 import org.apache.kafka.common.protocol.Errors;
 
-/** The offset requests of one client connection about groups that Muster owns. Any thread. */
+/** The offset requests of one client connection about groups that Muster owns. Commits belong to the connection's thread. */
 public final class OffsetRequests {
     private static final String ID_PREFIX = UUID.randomUUID() + "-";
     private static final AtomicLong IDS = new AtomicLong();
@@ -26,13 +27,17 @@ public final class OffsetRequests {
     private final PatientCoordinator coordinator;
     private final ClientUpstream upstream;
     private final TopicNames names;
-    private final Map<String, GroupCommits> commits = new ConcurrentHashMap<>();
-    private final GroupCommits.Connection connection;
+    private final Map<String, GroupCommits> commits = new HashMap<>();
+    private final ConnectionAdmissions admissions;
 
     public OffsetRequests(
             GroupCoordinator coordinator, ClientUpstream upstream, TopicNames names, ConnectionThread thread) {
         this.coordinator = new PatientCoordinator(coordinator, thread);
-        this.connection = new GroupCommits.Connection(freshAdmissionId(), thread.nanoTime(), coordinator.heardTimes());
+        this.admissions = new ConnectionAdmissions(
+                this.coordinator,
+                thread,
+                OffsetRequests::freshAdmissionId,
+                new CommitCommand.Connection(freshAdmissionId(), 0, coordinator.heardTimes()));
         this.upstream = upstream;
         this.names = names;
     }
@@ -57,7 +62,17 @@ public final class OffsetRequests {
 
     /** Tells the coordinator that the admission is over. */
     public void settled(String groupId, String admissionId) {
-        var unused = coordinator.tell(new CommitCommand.Settled(groupId, admissionId, false));
+        coordinator.settle(new CommitCommand.Settled(groupId, admissionId, false));
+    }
+
+    /** Ends the admissions that stand for these groups, so that the coordinator judges the next commit. On the connection's thread. */
+    public void endAdmissions(Set<String> groupIds) {
+        groupIds.forEach(admissions::end);
+    }
+
+    /** Ends all admissions that stand. On the connection's thread. */
+    public void endAdmissions() {
+        admissions.endAll();
     }
 
     /** An id that no other admission of any gateway ever had. */
@@ -87,7 +102,7 @@ public final class OffsetRequests {
             TxnOffsetCommitRequestData request, short version, long deadlineNanos, boolean judged) {
         TransactionalMessages messages =
                 new TransactionalMessages(request, version, upstream.maxVersion(ApiKeys.TXN_OFFSET_COMMIT));
-        return messages.cannotBeTold()
+        return messages.isUnsupportedUpstream()
                 ? CompletableFuture.completedFuture(
                         messages.toClient(Commit.refusal(messages.request(), Errors.UNSUPPORTED_VERSION)))
                 : commit(messages, deadlineNanos, judged);
@@ -114,14 +129,13 @@ public final class OffsetRequests {
     /** What is remembered of the commits of a group is forgotten when all of them are answered. */
     private CompletableFuture<OffsetCommitResponseData> submit(
             String groupId, CompletableFuture<Commit> named, long deadlineNanos, boolean judged) {
-        GroupCommits ofGroup = commits.compute(groupId, (id, known) -> (known == null ? fresh() : known).entered());
+        GroupCommits ofGroup =
+                commits.computeIfAbsent(groupId, id -> new GroupCommits(coordinator, upstream, admissions));
         return ofGroup.submit(named, deadlineNanos, judged).whenComplete((answer, failure) -> {
-            var unused = commits.computeIfPresent(groupId, (id, known) -> known.left() ? null : known);
+            if (ofGroup.isEmpty()) {
+                commits.remove(groupId, ofGroup);
+            }
         });
-    }
-
-    private GroupCommits fresh() {
-        return new GroupCommits(coordinator, upstream, OffsetRequests::freshAdmissionId, connection);
     }
 
     /** Number of groups whose commits are not all answered. */

@@ -1,6 +1,7 @@
 package io.muster.gateway.kafka.offsets;
 
 import io.muster.core.Command;
+import io.muster.core.CommitCommand;
 import io.muster.core.GroupError;
 import io.muster.core.Response;
 import io.muster.gateway.kafka.order.ConnectionThread;
@@ -13,7 +14,7 @@ import java.util.function.Supplier;
 /**
  * Asks the coordinator again while it refuses for a reason that passes: its shard has no leader or a new one, or the group is being
  * claimed. The coordinator itself waits for these, so that an answer is late by no more than a pause. For commands that may be
- * decided twice. Any thread.
+ * decided twice. Any thread may ask; answers come on the connection's thread.
  */
 final class PatientCoordinator {
     private static final Set<GroupError> PASSES = EnumSet.of(
@@ -31,19 +32,14 @@ final class PatientCoordinator {
         this.thread = thread;
     }
 
-    /** The thread's clock. */
-    long nanoTime() {
-        return thread.nanoTime();
-    }
-
     /** Whether a request is tried again no more. */
     boolean isOver(long deadlineNanos) {
         return thread.nanoTime() >= deadlineNanos;
     }
 
-    /** Asks once; the answer may never come. */
-    CompletableFuture<Response> tell(Command command) {
-        return coordinator.ask(command);
+    /** Reports that an admission is over, and waits for no answer: if the report is lost, a fence settles the admission. */
+    void settle(CommitCommand.Settled settled) {
+        var unused = coordinator.ask(settled);
     }
 
     /**
@@ -86,9 +82,11 @@ final class PatientCoordinator {
         return coordinator
                 .ask(command.get())
                 .exceptionally(failure -> UNAVAILABLE)
-                .thenCompose(response -> passes(response) && nextNanos < deadlineNanos && !isOver(deadlineNanos)
-                        ? askLater(command, deadlineNanos, refusals + 1, nextNanos)
-                        : CompletableFuture.completedFuture(response));
+                .thenComposeAsync(
+                        response -> passes(response) && nextNanos < deadlineNanos && !isOver(deadlineNanos)
+                                ? askLater(command, deadlineNanos, refusals + 1, nextNanos)
+                                : CompletableFuture.completedFuture(response),
+                        thread);
     }
 
     private CompletableFuture<Response> askLater(

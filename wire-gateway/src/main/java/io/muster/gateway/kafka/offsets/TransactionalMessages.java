@@ -31,7 +31,7 @@ record TransactionalMessages(TxnOffsetCommitRequestData original, short version,
     private static final short FIRST_WITH_MEMBER = 3;
 
     /** Whether upstream has no version in which the request could be told. */
-    boolean cannotBeTold() {
+    boolean isUnsupportedUpstream() {
         return version >= FIRST_THAT_ADDS_PARTITIONS && upstreamVersion() < FIRST_THAT_ADDS_PARTITIONS;
     }
 

@@ -147,6 +147,11 @@ public record Concern(Kind kind, Set<String> groups, String memberId, String ins
                 || kind == Kind.ACKNOWLEDGEMENT;
     }
 
+    /** Whether the request may change its groups or their members, and so the coordinator's verdict on a later commit. */
+    public boolean mayChangeGroups() {
+        return isHeartbeat() || kind == Kind.WRITE || kind == Kind.CLASSIC;
+    }
+
     private boolean isOfTransaction() {
         return kind == Kind.TRANSACTION_PART || kind == Kind.TRANSACTION_END;
     }

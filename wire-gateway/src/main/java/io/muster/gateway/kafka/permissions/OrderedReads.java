@@ -15,6 +15,9 @@ final class OrderedReads {
 
     /** Whether the group may be read, from the cache or else from the broker. */
     CompletableFuture<Boolean> allowed(String groupId) {
+        if (!lastTurns.containsKey(groupId) && reads.wereAllowed(groupId)) {
+            return CompletableFuture.completedFuture(true);
+        }
         CompletableFuture<Boolean> answer = new CompletableFuture<>();
         CompletableFuture<Void> turn = new CompletableFuture<>();
         CompletableFuture<Void> before = lastTurns.put(groupId, turn);

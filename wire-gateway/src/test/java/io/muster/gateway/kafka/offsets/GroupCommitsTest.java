@@ -33,11 +33,12 @@ class GroupCommitsTest {
     private final List<CompletableFuture<OffsetCommitResponseData>> answers = new ArrayList<>();
     private int ids;
     private final VirtualThread thread = new VirtualThread();
+    private final PatientCoordinator patient = new PatientCoordinator(coordinator, thread);
     private final GroupCommits commits = new GroupCommits(
-            new PatientCoordinator(coordinator, thread),
+            patient,
             upstream,
-            () -> "c" + ids++,
-            new GroupCommits.Connection("connection", thread.nanoTime(), List.of()));
+            new ConnectionAdmissions(
+                    patient, thread, () -> "c" + ids++, CommitCommand.Connection.justOpened("connection")));
 
     @Test
     void commit_isSentUnderTheClaimAndSettled() {

@@ -33,7 +33,7 @@ class TransactionalMessagesTest {
 
         // Then
         assertThat(messages.versionUnderClaim()).isEqualTo((short) expected);
-        assertThat(messages.cannotBeTold()).isFalse();
+        assertThat(messages.isUnsupportedUpstream()).isFalse();
     }
 
     @ParameterizedTest
@@ -43,7 +43,7 @@ class TransactionalMessagesTest {
         TransactionalMessages messages = new TransactionalMessages(request(), (short) client, (short) upstream);
 
         // Then
-        assertThat(messages.cannotBeTold()).isTrue();
+        assertThat(messages.isUnsupportedUpstream()).isTrue();
     }
 
     @Test

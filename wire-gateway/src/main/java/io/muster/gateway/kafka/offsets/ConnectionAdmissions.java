@@ -1,0 +1,155 @@
+package io.muster.gateway.kafka.offsets;
+
+import io.muster.core.CommitCommand;
+import io.muster.core.Response;
+import io.muster.gateway.kafka.order.ConnectionThread;
+import java.time.Duration;
+import java.util.HashMap;
+import java.util.List;
+import java.util.Map;
+import java.util.concurrent.CompletableFuture;
+import java.util.concurrent.TimeUnit;
+import java.util.function.Supplier;
+import org.jspecify.annotations.Nullable;
+
+/**
+ * Obtains the admissions for the commits of one connection. The admission of a member that commits often stands until the end of the
+ * current period, and covers that member's further commits without a round trip (ADR 13). Used on the connection's thread only.
+ */
+final class ConnectionAdmissions {
+    /** The longest time for which an admission stands. */
+    static final Duration PERIOD = Duration.ofSeconds(1);
+
+    /** A member commits often from this many commits in one period on. Others gain nothing from an admission that stands. */
+    static final int OFTEN = 5;
+
+    private final PatientCoordinator coordinator;
+    private final ConnectionThread thread;
+    private final Supplier<String> ids;
+    private final CommitCommand.Connection opened;
+    private final long openedNanos;
+
+    /** By group id, then by member id. */
+    private final Map<String, Map<String, RecentCommits>> recent = new HashMap<>();
+
+    private boolean periodRuns;
+    private long periodEndsNanos;
+
+    /**
+     * @param ids makes admission ids that no gateway ever used
+     * @param opened the connection, which was opened just now
+     */
+    ConnectionAdmissions(
+            PatientCoordinator coordinator,
+            ConnectionThread thread,
+            Supplier<String> ids,
+            CommitCommand.Connection opened) {
+        this.coordinator = coordinator;
+        this.thread = thread;
+        this.ids = ids;
+        this.opened = opened;
+        this.openedNanos = thread.nanoTime();
+    }
+
+    /** The admission that stands and covers the commit; otherwise a new one, which has no identity and must be {@link #request}ed. */
+    CommitAdmission of(Commit commit) {
+        if (!commit.isPlainCommitOfMember()) {
+            return fresh(commit, false);
+        }
+        RecentCommits member = recentOf(commit);
+        member.count++;
+        CommitAdmission last = member.admission;
+        // After a pause of the process a request may be read before the period's timer fires.
+        if (last != null && thread.nanoTime() - periodEndsNanos < 0 && last.tryUse(commit)) {
+            return last;
+        }
+        if (!member.commitsOften() || (last != null && last.isAboutToStand())) {
+            return fresh(commit, false);
+        }
+        member.endAdmission();
+        member.admission = fresh(commit, true);
+        return member.admission;
+    }
+
+    /** An admission for this commit alone, for a retry. */
+    CommitAdmission single(Commit commit) {
+        return fresh(commit, false);
+    }
+
+    /** Asks the coordinator. Each try carries the connection's current age, so that a connection that waits does not look younger. */
+    CompletableFuture<Response> request(CommitAdmission admission, long deadlineNanos) {
+        return coordinator.ask(() -> admission.asked().on(connectionNow()), deadlineNanos);
+    }
+
+    /** Ends the admissions that stand for this group. */
+    void end(String groupId) {
+        Map<String, RecentCommits> members = recent.remove(groupId);
+        if (members != null) {
+            members.values().forEach(RecentCommits::endAdmission);
+        }
+    }
+
+    void endAll() {
+        List.copyOf(recent.keySet()).forEach(this::end);
+    }
+
+    private CommitAdmission fresh(Commit commit, boolean standing) {
+        return new CommitAdmission(coordinator, commit.admission(opened, ids.get()), standing);
+    }
+
+    private CommitCommand.Connection connectionNow() {
+        long ageMillis = TimeUnit.NANOSECONDS.toMillis(thread.nanoTime() - openedNanos);
+        return new CommitCommand.Connection(opened.id(), ageMillis, opened.heardBefore());
+    }
+
+    private RecentCommits recentOf(Commit commit) {
+        if (!periodRuns) {
+            beginPeriod();
+        }
+        return recent.computeIfAbsent(commit.groupId(), id -> new HashMap<>())
+                .computeIfAbsent(commit.memberId(), id -> new RecentCommits());
+    }
+
+    private void beginPeriod() {
+        periodRuns = true;
+        periodEndsNanos = thread.nanoTime() + PERIOD.toNanos();
+        var unused = thread.schedule(PERIOD, this::endPeriod);
+    }
+
+    /** Ends all admissions, and forgets the members that did not commit often. */
+    private void endPeriod() {
+        periodRuns = false;
+        for (Map<String, RecentCommits> members : recent.values()) {
+            members.values().forEach(RecentCommits::endPeriod);
+            members.values().removeIf(member -> !member.commitsOften());
+        }
+        recent.values().removeIf(Map::isEmpty);
+        if (!recent.isEmpty()) {
+            beginPeriod();
+        }
+    }
+
+    /** One member's commits in this period and the one before. */
+    private static final class RecentCommits {
+        private int count;
+        private int countBefore;
+        private @Nullable CommitAdmission admission;
+
+        boolean commitsOften() {
+            return Math.max(count, countBefore) >= OFTEN;
+        }
+
+        void endPeriod() {
+            endAdmission();
+            countBefore = count;
+            count = 0;
+        }
+
+        void endAdmission() {
+            if (admission != null) {
+                admission.end();
+                admission = null;
+            }
+        }
+    }
+}
