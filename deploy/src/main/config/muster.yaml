@@ -152,9 +152,13 @@ coordinator:
 
 raft:
   # A follower that hears nothing for a random time between these starts an election. 100ms to 60s.
-  # Defaults 400ms and 800ms: a leader that dies is replaced after about a second, and one that is busy or paused for less than the
-  # lower one keeps its place. docs/adr/0007 has the measurements; each change of a leader is logged and counted in cluster status.
-  electionTimeoutMin: 400ms
-  electionTimeoutMax: 800ms
+  # Defaults 1s and 2s: a leader that falls silent (a dead machine, a cut network) is replaced after about two seconds, and a busy one
+  # keeps its place. Each change of a leader is logged and counted in cluster status.
+  electionTimeoutMin: 1s
+  electionTimeoutMax: 2s
+  # Whether a leader whose process has died is replaced at once, without the election timeout. The followers take it for dead when its
+  # connections to them end and its raft port refuses new ones. Turn it off where a firewall or proxy between the nodes does both
+  # to a live node (docs/adr/0014). Default true.
+  fastFailover: true
   # Log entries after which a shard takes a snapshot. 100 to 100000000, default 100000.
   snapshotThreshold: 100000

@@ -15,6 +15,7 @@ final class JoinCalls {
     static final MethodDescriptor<byte[], byte[]> READ = method("Read");
     static final MethodDescriptor<byte[], byte[]> END = method("End");
     static final MethodDescriptor<byte[], byte[]> COMPARE = method("Compare");
+    static final MethodDescriptor<byte[], byte[]> VIEW = method("View");
 
     private JoinCalls() {}
 

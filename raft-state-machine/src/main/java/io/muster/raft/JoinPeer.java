@@ -11,6 +11,8 @@ import io.muster.raft.proto.JoinWire.ReadReply;
 import io.muster.raft.proto.JoinWire.ReadRequest;
 import io.muster.raft.proto.JoinWire.StandingReply;
 import io.muster.raft.proto.JoinWire.StandingRequest;
+import io.muster.raft.proto.JoinWire.ViewReply;
+import io.muster.raft.proto.JoinWire.ViewRequest;
 import java.io.IOException;
 import java.io.OutputStream;
 import java.nio.file.Files;
@@ -32,6 +34,7 @@ import org.slf4j.LoggerFactory;
 final class JoinPeer implements AutoCloseable {
     private static final Logger LOG = LoggerFactory.getLogger(JoinPeer.class);
     private static final long STANDING_MILLIS = 1_000;
+    private static final long VIEW_MILLIS = 300;
     private static final long COPY_MILLIS = 60_000;
 
     private final String selfId;
@@ -76,6 +79,16 @@ final class JoinPeer implements AutoCloseable {
             case CONTRADICTS -> Agreement.CONTRADICTS;
             case UNKNOWN, UNRECOGNIZED -> Agreement.UNKNOWN;
         };
+    }
+
+    /** What it sees of the shard's leader now; within 300 ms. */
+    MemberView view(UUID group) throws IOException {
+        channel.resetConnectBackoff();
+        ViewRequest request =
+                ViewRequest.newBuilder().setGroup(group.toString()).build();
+        ViewReply reply = ViewReply.parseFrom(call(JoinCalls.VIEW, request, VIEW_MILLIS));
+        return new MemberView(
+                reply.getTerm(), reply.getLeaderDead(), TermIndex.valueOf(reply.getLastTerm(), reply.getLastIndex()));
     }
 
     private static Standing.Kind kind(StandingReply reply) throws IOException {

@@ -14,6 +14,8 @@ import io.muster.raft.proto.JoinWire.ReadReply;
 import io.muster.raft.proto.JoinWire.ReadRequest;
 import io.muster.raft.proto.JoinWire.StandingReply;
 import io.muster.raft.proto.JoinWire.StandingRequest;
+import io.muster.raft.proto.JoinWire.ViewReply;
+import io.muster.raft.proto.JoinWire.ViewRequest;
 import io.muster.storage.AppliedIndex;
 import java.io.IOException;
 import java.nio.ByteBuffer;
@@ -49,6 +51,9 @@ final class JoinService {
          */
         Agreement compare(UUID group, TermIndex applied, long currentTerm) throws IOException;
 
+        /** @throws IOException if the shard is not open yet */
+        MemberView view(UUID group) throws IOException;
+
         /** A member asked, so it is up now. */
         void asked(String id);
     }
@@ -76,6 +81,7 @@ final class JoinService {
         add(service, JoinCalls.READ, this::read);
         add(service, JoinCalls.END, this::end);
         add(service, JoinCalls.COMPARE, this::compare);
+        add(service, JoinCalls.VIEW, this::view);
         return service.build();
     }
 
@@ -171,6 +177,16 @@ final class JoinService {
                             case AGREES -> CompareReply.Agreement.AGREES;
                             case CONTRADICTS -> CompareReply.Agreement.CONTRADICTS;
                         })
+                .build();
+    }
+
+    private ViewReply view(byte[] bytes) throws IOException {
+        MemberView view = shards.view(uuid(ViewRequest.parseFrom(bytes).getGroup()));
+        return ViewReply.newBuilder()
+                .setTerm(view.term())
+                .setLeaderDead(view.leaderDead())
+                .setLastTerm(view.lastEntry().getTerm())
+                .setLastIndex(view.lastEntry().getIndex())
                 .build();
     }
 

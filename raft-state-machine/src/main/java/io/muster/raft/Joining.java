@@ -127,6 +127,19 @@ final class Joining implements AutoCloseable {
         return peer(leaderId).compare(group, applied, currentTerm);
     }
 
+    /** Asks these members, one after the other, what they see of a shard's leader. Those that do not answer are left out. */
+    Map<String, MemberView> views(List<String> ids, UUID group) {
+        Map<String, MemberView> views = new TreeMap<>();
+        for (String id : ids) {
+            try {
+                views.put(id, peer(id).view(group));
+            } catch (IOException e) {
+                LOG.debug("{} does not say what it sees of the leader", id, e);
+            }
+        }
+        return views;
+    }
+
     private JoinPeer peer(String id) {
         JoinPeer peer = others.get(id);
         if (peer == null) {

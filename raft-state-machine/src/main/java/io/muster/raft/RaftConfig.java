@@ -28,6 +28,14 @@ public record RaftConfig(Cluster cluster, Self self, Pace pace, Set<SkippedEntry
         public Cluster {
             members = List.copyOf(members);
         }
+
+        String addressOf(String id) {
+            return members.stream()
+                    .filter(member -> member.id().equals(id))
+                    .findFirst()
+                    .orElseThrow(() -> new IllegalArgumentException("node " + id + " is not a member"))
+                    .address();
+        }
     }
 
     /**
@@ -44,7 +52,9 @@ public record RaftConfig(Cluster cluster, Self self, Pace pace, Set<SkippedEntry
      *
      * @param electionTimeoutMinMillis lower bound of the election timeout, milliseconds
      * @param electionTimeoutMaxMillis upper bound, milliseconds
+     * @param fastFailover whether a leader whose process has died is replaced without waiting for the election timeout
      * @param snapshotThreshold log entries after which a snapshot is taken
      */
-    public record Pace(int electionTimeoutMinMillis, int electionTimeoutMaxMillis, long snapshotThreshold) {}
+    public record Pace(
+            int electionTimeoutMinMillis, int electionTimeoutMaxMillis, boolean fastFailover, long snapshotThreshold) {}
 }

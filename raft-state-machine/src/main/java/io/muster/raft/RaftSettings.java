@@ -22,6 +22,11 @@ final class RaftSettings {
 
     private static final long PURGE_GAP = 1_024;
 
+    /** A node that starts waits no longer than this, or twice as long, for a leader. Pre-vote keeps it from deposing a live one. */
+    private static final int FIRST_ELECTION_MILLIS = 400;
+
+    private static final int MAX_RETRY_MILLIS = 1_000;
+
     private RaftSettings() {}
 
     static RaftProperties of(RaftConfig config, String host, int port) {
@@ -53,13 +58,17 @@ final class RaftSettings {
     private static void setElections(RaftProperties properties, RaftConfig config) {
         String min = config.pace().electionTimeoutMinMillis() + "ms";
         String max = config.pace().electionTimeoutMaxMillis() + "ms";
+        int firstMillis = Math.min(FIRST_ELECTION_MILLIS, config.pace().electionTimeoutMinMillis());
         properties.set("raft.server.rpc.timeout.min", min);
         properties.set("raft.server.rpc.timeout.max", max);
-        properties.set("raft.server.rpc.first-election.timeout.min", min);
-        properties.set("raft.server.rpc.first-election.timeout.max", max);
+        properties.set("raft.server.rpc.first-election.timeout.min", firstMillis + "ms");
+        properties.set("raft.server.rpc.first-election.timeout.max", 2 * firstMillis + "ms");
         properties.set("raft.server.rpc.request.timeout", "1s");
         properties.set("raft.server.leaderelection.pre-vote", "true");
-        properties.set("raft.server.leaderelection.leader.step-down.wait-time", "1s");
+        // A leader also steps down by itself after a pause of this length.
+        properties.set(
+                "raft.server.leaderelection.leader.step-down.wait-time",
+                Math.max(1_000, config.pace().electionTimeoutMaxMillis()) + "ms");
     }
 
     private static void setLog(RaftProperties properties, RaftConfig config) {
@@ -68,8 +77,11 @@ final class RaftSettings {
         properties.set("raft.server.log.log-metadata.enabled", "false");
         // After an error Ratis waits before it sends a follower more. It sends heartbeats every half election timeout
         // all the same, and nothing else as long as the wait is longer than that: so it is shorter.
-        String betweenErrors = Math.max(1, config.pace().electionTimeoutMinMillis() / 6) + "ms";
-        properties.set("raft.server.log.appender.retry.policy", "1ms,10," + betweenErrors + ",100000000");
+        // A dead follower gets a heartbeat every quarter of the timeout. Ratis spins from the end of the wait until
+        // then, so the wait is that quarter.
+        String betweenErrors =
+                Math.max(1, Math.min(MAX_RETRY_MILLIS, config.pace().electionTimeoutMinMillis() / 4)) + "ms";
+        properties.set("raft.server.log.appender.retry.policy", "1ms,3," + betweenErrors + ",100000000");
         // With it a follower of Ratis 3.3.0 acknowledges entries that it does not have: while it writes a batch, it
         // takes a longer one that begins with the same entry for the same, and says it has the end of that one too.
         properties.set("raft.server.log.append-entries.compose.enabled", "false");

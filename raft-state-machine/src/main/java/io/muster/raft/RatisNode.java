@@ -51,6 +51,9 @@ public final class RatisNode implements AutoCloseable {
     private final RaftServer server;
     private volatile String incarnation = "";
     private final List<CatchUp> catchUps = new ArrayList<>();
+    private final Map<RaftGroupId, FastFailover> failovers = new ConcurrentHashMap<>();
+    private final LeaderStreams leaderStreams = new LeaderStreams(
+            group -> Optional.ofNullable(failovers.get(group)).ifPresent(FastFailover::streamDropped));
 
     private RatisNode(RaftConfig config, StoreFactory stores, FatalHandler fatalHandler) throws IOException {
         this.config = config;
@@ -63,12 +66,7 @@ public final class RatisNode implements AutoCloseable {
         for (int shard = 0; shard < config.cluster().shards(); shard++) {
             groups.put(shard, RaftGroup.valueOf(groupId(config.cluster().name(), shard), peers));
         }
-        String address = config.cluster().members().stream()
-                .filter(member -> member.id().equals(config.self().id()))
-                .findFirst()
-                .orElseThrow(() ->
-                        new IllegalArgumentException("node " + config.self().id() + " is not a member"))
-                .address();
+        String address = config.cluster().addressOf(config.self().id());
         int colon = address.lastIndexOf(':');
         String host = config.self().listenHost().isEmpty()
                 ? address.substring(0, colon)
@@ -122,7 +120,7 @@ public final class RatisNode implements AutoCloseable {
         RaftCallHeaders.register(config.cluster().members(), config.cluster().secret(), this::incarnation);
         RaftPortGuard guard =
                 new RaftPortGuard(config.cluster().secret(), config.self().id(), this::incarnation);
-        return new RaftServices(List.of(guard), List.of(joins.definition())).parameters();
+        return new RaftServices(List.of(leaderStreams, guard), List.of(joins.definition())).parameters();
     }
 
     /** What the cluster was founded with, by the store of a shard; empty if it does not know, or is being replaced. */
@@ -169,6 +167,10 @@ public final class RatisNode implements AutoCloseable {
         RaftServer.Division division = division(shard);
         catchUps.add(CatchUp.of(division));
         comparison.watch(shard, division, placeOf(groupOf(shard).getGroupId()));
+        FastFailover failover =
+                new FastFailover(shard, division, new FastFailover.Shared(config, leaderStreams, joining));
+        failovers.put(groupOf(shard).getGroupId(), failover);
+        failover.start();
     }
 
     /** What is here is opened before the port is, as nobody can talk to a shard that is not ready; what is not here is asked for. */
@@ -195,7 +197,7 @@ public final class RatisNode implements AutoCloseable {
                 "shard " + shard + " cannot be opened");
     }
 
-    /** What other members ask while they join. */
+    /** What other members ask. */
     private final class OwnShards implements JoinService.Shards {
         @Override
         public Standing standing(UUID uuid) throws IOException {
@@ -232,6 +234,15 @@ public final class RatisNode implements AutoCloseable {
                 return applied.getIndex() > standing.lastIndex() ? Agreement.CONTRADICTS : Agreement.UNKNOWN;
             }
             return own.equals(applied) ? Agreement.AGREES : Agreement.CONTRADICTS;
+        }
+
+        @Override
+        public MemberView view(UUID uuid) throws IOException {
+            FastFailover failover = failovers.get(RaftGroupId.valueOf(uuid));
+            if (failover == null) {
+                throw new IOException("Raft group " + uuid + " is not open");
+            }
+            return failover.view();
         }
 
         @Override
@@ -362,7 +373,7 @@ public final class RatisNode implements AutoCloseable {
         return machine;
     }
 
-    private RaftServer.Division division(int shard) {
+    RaftServer.Division division(int shard) {
         try {
             return server.getDivision(groupOf(shard).getGroupId());
         } catch (IOException e) {
@@ -372,6 +383,7 @@ public final class RatisNode implements AutoCloseable {
 
     @Override
     public void close() throws IOException {
+        failovers.values().forEach(FastFailover::close);
         catchUps.forEach(CatchUp::close);
         comparison.close();
         joining.close();

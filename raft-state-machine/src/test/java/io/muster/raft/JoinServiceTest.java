@@ -63,6 +63,11 @@ final class JoinServiceTest {
                     }
 
                     @Override
+                    public MemberView view(UUID group) throws IOException {
+                        throw new IOException("not open");
+                    }
+
+                    @Override
                     public void asked(String id) {}
                 },
                 dir.resolve("copies"));

@@ -21,6 +21,8 @@ import java.nio.file.Files;
 import java.nio.file.Path;
 import java.time.Duration;
 import java.util.ArrayList;
+import java.util.Comparator;
+import java.util.HashMap;
 import java.util.HexFormat;
 import java.util.List;
 import java.util.Map;
@@ -46,6 +48,8 @@ final class NodesInProcess implements AutoCloseable {
     private final Map<String, AtomicLong> terms = new ConcurrentSkipListMap<>();
     private final ConcurrentLinkedQueue<String> fatal = new ConcurrentLinkedQueue<>();
     private final ExecutorService startThreads = Executors.newCachedThreadPool();
+    private final Map<List<String>, RaftLink> links = new HashMap<>();
+    private RaftConfig.Pace pace = new RaftConfig.Pace(300, 600, true, 20);
     private long sequence;
     private long sequenceTerm;
     /** The next stops are kills: no last snapshot. */
@@ -58,6 +62,35 @@ final class NodesInProcess implements AutoCloseable {
 
     /** Founds a cluster of nodes {@code n1} and so on, each with a directory of its name. */
     static NodesInProcess found(Path dir, int count) throws IOException {
+        NodesInProcess all = layOut(dir, count, false);
+        all.startAll();
+        return all;
+    }
+
+    /** Founds a cluster of three whose connections can be {@linkplain #refuse refused}. */
+    static NodesInProcess foundWithLinks(Path dir, RaftConfig.Pace pace) throws IOException {
+        NodesInProcess all = layOut(dir, 3, true);
+        all.pace = pace;
+        all.startAll();
+        await().atMost(PATIENCE)
+                .pollDelay(Duration.ofSeconds(1))
+                .pollInterval(Duration.ofSeconds(2))
+                .until(all::electFirstLeader);
+        return all;
+    }
+
+    /** A first election that fails is repeated after the ordinary timeout, which some tests make endless. */
+    private boolean electFirstLeader() throws IOException {
+        if (!isLed()
+                && nodes.values().stream()
+                        .allMatch(node -> node.status(0).role().equals("FOLLOWER"))) {
+            stop("n1");
+            start("n1");
+        }
+        return isLed();
+    }
+
+    private static NodesInProcess layOut(Path dir, int count, boolean linked) throws IOException {
         List<RaftMember> members = new ArrayList<>();
         List<ServerSocket> held = new ArrayList<>();
         for (int i = 1; i <= count; i++) {
@@ -65,12 +98,35 @@ final class NodesInProcess implements AutoCloseable {
             held.add(socket);
             members.add(new RaftMember("n" + i, "127.0.0.1:" + socket.getLocalPort()));
         }
+        NodesInProcess all = new NodesInProcess(dir, members);
+        for (int to = 0; linked && to < count; to++) {
+            all.linkTo(members.get(to).id(), held.get(to).getLocalPort());
+        }
         for (ServerSocket socket : held) {
             socket.close();
         }
-        NodesInProcess all = new NodesInProcess(dir, members);
-        all.startAll();
         return all;
+    }
+
+    private void linkTo(String to, int port) throws IOException {
+        for (String from : ids()) {
+            if (!from.equals(to)) {
+                links.put(List.of(from, to), new RaftLink(port));
+            }
+        }
+    }
+
+    private List<RaftMember> membersSeenBy(String id) {
+        return members.stream()
+                .map(member -> Optional.ofNullable(links.get(List.of(id, member.id())))
+                        .map(link -> new RaftMember(member.id(), link.address()))
+                        .orElse(member))
+                .toList();
+    }
+
+    /** Ends the connections that one node has opened to another, and refuses new ones. */
+    void refuse(String from, String to) throws IOException {
+        Optional.ofNullable(links.get(List.of(from, to))).orElseThrow().close();
     }
 
     /** Starts all nodes at once: those with empty directories wait for each other. */
@@ -142,9 +198,9 @@ final class NodesInProcess implements AutoCloseable {
         AtomicLong term = new AtomicLong();
         terms.put(id, term);
         RaftConfig config = new RaftConfig(
-                new RaftConfig.Cluster("test", 1, SECRET, members),
+                new RaftConfig.Cluster("test", 1, SECRET, membersSeenBy(id)),
                 new RaftConfig.Self(id, directory, ""),
-                new RaftConfig.Pace(300, 600, 20),
+                pace,
                 Set.of());
         RatisNode node = RatisNode.start(
                 config, StoreThatIsKilled.factory(() -> killed), (reason, cause) -> fatal.add(reason + ": " + cause));
@@ -180,8 +236,9 @@ final class NodesInProcess implements AutoCloseable {
                 .until(
                         () -> terms.entrySet().stream()
                                 .filter(entry -> entry.getValue().get() > 0)
+                                .max(Comparator.comparingLong(
+                                        entry -> entry.getValue().get()))
                                 .map(Map.Entry::getKey)
-                                .findFirst()
                                 .orElse(""),
                         id -> !id.isEmpty());
     }
@@ -247,6 +304,9 @@ final class NodesInProcess implements AutoCloseable {
         startThreads.shutdownNow();
         for (RatisNode node : nodes.values()) {
             node.close();
+        }
+        for (RaftLink link : links.values()) {
+            link.close();
         }
     }
 }

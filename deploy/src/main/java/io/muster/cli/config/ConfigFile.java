@@ -197,8 +197,9 @@ public final class ConfigFile {
 
     private static RaftConfig.Pace raft(ConfigSection section) throws ConfigException {
         RaftConfig.Pace raft = new RaftConfig.Pace(
-                section.millis("electionTimeoutMin", "400ms", "100ms", "30s"),
-                section.millis("electionTimeoutMax", "800ms", "200ms", "60s"),
+                section.millis("electionTimeoutMin", "1s", "100ms", "30s"),
+                section.millis("electionTimeoutMax", "2s", "200ms", "60s"),
+                section.flag("fastFailover", true),
                 section.integer("snapshotThreshold", 100_000, 100, 100_000_000));
         section.requireNothingElse();
         if (raft.electionTimeoutMaxMillis() <= raft.electionTimeoutMinMillis()) {
