@@ -14,10 +14,21 @@ public record ConsumerHeartbeat(
         @Nullable List<String> subscribedTopicNames,
         @Nullable String subscribedTopicRegex,
         @Nullable String serverAssignor,
-        @Nullable Partitions<UUID> ownedPartitions)
+        @Nullable Partitions<UUID> ownedPartitions,
+        boolean repeated)
         implements ConsumerCommand, MemberHeartbeat {
     public ConsumerHeartbeat {
         subscribedTopicNames = subscribedTopicNames == null ? null : List.copyOf(subscribedTopicNames);
+    }
+
+    /** A heartbeat as its client sent it. */
+    public ConsumerHeartbeat(
+            Sender sender,
+            @Nullable List<String> subscribedTopicNames,
+            @Nullable String subscribedTopicRegex,
+            @Nullable String serverAssignor,
+            @Nullable Partitions<UUID> ownedPartitions) {
+        this(sender, subscribedTopicNames, subscribedTopicRegex, serverAssignor, ownedPartitions, false);
     }
 
     @Override
@@ -52,9 +63,19 @@ public record ConsumerHeartbeat(
         return new ConsumerHeartbeat(sender.unchanged(), null, null, null, null);
     }
 
+    @Override
+    public ConsumerHeartbeat asRepeatedKeepAlive() {
+        return new ConsumerHeartbeat(sender.unchanged(), null, null, null, null, true);
+    }
+
     /** The same heartbeat under another member id. */
     public ConsumerHeartbeat withMemberId(String id) {
         return new ConsumerHeartbeat(
-                sender.withMemberId(id), subscribedTopicNames, subscribedTopicRegex, serverAssignor, ownedPartitions);
+                sender.withMemberId(id),
+                subscribedTopicNames,
+                subscribedTopicRegex,
+                serverAssignor,
+                ownedPartitions,
+                repeated);
     }
 }

@@ -57,6 +57,12 @@ public sealed interface MemberHeartbeat extends Command permits ConsumerHeartbea
     /** This heartbeat, reduced to a keep-alive. */
     MemberHeartbeat asKeepAlive();
 
+    /** Whether a gateway sends this keep-alive again. The lost answer may have carried an assignment, so this one must. */
+    boolean repeated();
+
+    /** This heartbeat as a {@linkplain #repeated repeated} keep-alive. */
+    MemberHeartbeat asRepeatedKeepAlive();
+
     @Override
     default String groupId() {
         return sender().groupId();

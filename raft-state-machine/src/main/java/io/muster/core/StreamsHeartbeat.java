@@ -17,7 +17,8 @@ public record StreamsHeartbeat(
         OwnedTasks tasks,
         ProcessDetails process,
         OffsetReport offsets,
-        boolean shutdownApplication)
+        boolean shutdownApplication,
+        boolean repeated)
         implements StreamsCommand, MemberHeartbeat {
     /** The member's report about its process. */
     public record ProcessDetails(
@@ -31,6 +32,18 @@ public record StreamsHeartbeat(
     public record OffsetReport(
             @Nullable List<TaskOffset> offsets, @Nullable List<TaskOffset> endOffsets) {
         public static final OffsetReport UNCHANGED = new OffsetReport(null, null);
+    }
+
+    /** A heartbeat as its client sent it. */
+    public StreamsHeartbeat(
+            Sender sender,
+            int endpointInformationEpoch,
+            @Nullable Topology topology,
+            OwnedTasks tasks,
+            ProcessDetails process,
+            OffsetReport offsets,
+            boolean shutdownApplication) {
+        this(sender, endpointInformationEpoch, topology, tasks, process, offsets, shutdownApplication, false);
     }
 
     @Override
@@ -56,6 +69,15 @@ public record StreamsHeartbeat(
 
     @Override
     public StreamsHeartbeat asKeepAlive() {
+        return keepAlive(false);
+    }
+
+    @Override
+    public StreamsHeartbeat asRepeatedKeepAlive() {
+        return keepAlive(true);
+    }
+
+    private StreamsHeartbeat keepAlive(boolean again) {
         return new StreamsHeartbeat(
                 sender.unchanged(),
                 endpointInformationEpoch,
@@ -63,7 +85,8 @@ public record StreamsHeartbeat(
                 OwnedTasks.UNCHANGED,
                 ProcessDetails.UNCHANGED,
                 OffsetReport.UNCHANGED,
-                false);
+                false,
+                again);
     }
 
     /** The tasks of a member by subtopology id; each list is null if it did not change. */

@@ -19,6 +19,7 @@ final class HeartbeatCodec {
                 .setMemberEpoch(heartbeat.memberEpoch())
                 .setRebalanceTimeoutMillis(heartbeat.rebalanceTimeoutMillis())
                 .setClient(ValueCodec.encode(heartbeat.client()))
+                .setRepeated(heartbeat.repeated())
                 .setApiVersion(heartbeat.apiVersion());
         if (heartbeat.instanceId() != null) {
             message.setInstanceId(heartbeat.instanceId());
@@ -57,7 +58,8 @@ final class HeartbeatCodec {
                         : null,
                 message.hasSubscribedTopicRegex() ? message.getSubscribedTopicRegex() : null,
                 message.hasServerAssignor() ? message.getServerAssignor() : null,
-                message.hasOwnedPartitions() ? ValueCodec.decodeIds(message.getOwnedPartitions()) : null);
+                message.hasOwnedPartitions() ? ValueCodec.decodeIds(message.getOwnedPartitions()) : null,
+                message.getRepeated());
     }
 
     static Wire.StreamsHeartbeat encode(StreamsHeartbeat heartbeat) {
@@ -68,6 +70,7 @@ final class HeartbeatCodec {
                 .setRebalanceTimeoutMillis(heartbeat.rebalanceTimeoutMillis())
                 .setShutdownApplication(heartbeat.shutdownApplication())
                 .setClient(ValueCodec.encode(heartbeat.client()))
+                .setRepeated(heartbeat.repeated())
                 .setApiVersion(heartbeat.apiVersion());
         encodeIdentity(heartbeat, message);
         encodeTasks(heartbeat.tasks(), message);
@@ -146,7 +149,8 @@ final class HeartbeatCodec {
                                 ? ValueCodec.decodeOffsets(
                                         message.getTaskEndOffsets().getValuesList())
                                 : null),
-                message.getShutdownApplication());
+                message.getShutdownApplication(),
+                message.getRepeated());
     }
 
     private static OwnedTasks decodeTasks(Wire.StreamsHeartbeat message) {

@@ -50,6 +50,24 @@ final class ShardLeaderTest {
     }
 
     @Test
+    void repeatedKeepAlive_carriesTheRevocationWhoseAnswerWasLost() {
+        // Given
+        bench.lead();
+        int epoch = bench.joined("g", "m").memberEpoch();
+        bench.run(2_000);
+        bench.joined("g", "other");
+        var lost = (ConsumerHeartbeatAnswer) bench.ask(bench.beat("g", "m", epoch));
+
+        // When
+        bench.lead();
+        var repeated =
+                (ConsumerHeartbeatAnswer) bench.ask(bench.beat("g", "m", epoch).asRepeatedKeepAlive());
+
+        // Then
+        assertThat(repeated.assignment()).isNotNull().isEqualTo(lost.assignment());
+    }
+
+    @Test
     void tenThousandHeartbeatsThatChangeNothing_addNothingToTheLog() {
         bench.lead();
         int epoch = bench.joined("g", "m").memberEpoch();

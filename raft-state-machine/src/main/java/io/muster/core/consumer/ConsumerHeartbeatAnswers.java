@@ -88,6 +88,7 @@ final class ConsumerHeartbeatAnswers {
             GroupDraft draft, ConsumerHeartbeat heartbeat, ConsumerMember before, CurrentSet after) {
         boolean sendsAssignment = heartbeat.joins()
                 || heartbeat.isFull()
+                || heartbeat.repeated()
                 || !after.assigned().equals(before.current().assigned());
         return new ConsumerHeartbeatAnswer(
                 after.memberId(),

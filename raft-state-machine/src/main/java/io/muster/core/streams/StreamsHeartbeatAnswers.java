@@ -112,7 +112,7 @@ final class StreamsHeartbeatAnswers {
                         GroupConfigs.acceptableRecoveryLag(
                                 draft.group(), draft.context().config())),
                 HeartbeatStatus.of(draft, heartbeat, member, standing),
-                moved || isBehind(heartbeat, before) ? current.assigned() : null,
+                moved || heartbeat.repeated() || isBehind(heartbeat, before) ? current.assigned() : null,
                 endpoints,
                 new Response.FollowUps(
                         TopologyDescriptions.ask(draft, heartbeat, member), topicsToCreate, EndOffsets.request(draft)));

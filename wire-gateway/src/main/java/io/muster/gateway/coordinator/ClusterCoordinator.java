@@ -2,6 +2,7 @@ package io.muster.gateway.coordinator;
 
 import io.muster.core.Command;
 import io.muster.core.GroupError;
+import io.muster.core.MemberHeartbeat;
 import io.muster.core.Response;
 import io.muster.core.ShardTime;
 import io.muster.gateway.coordinator.PendingRequest.Question;
@@ -76,14 +77,42 @@ public final class ClusterCoordinator implements Coordinator, AutoCloseable {
     @Override
     public CompletableFuture<Response> submit(Command command) {
         CompletableFuture<Response> decided = new CompletableFuture<>();
-        ask(new Question.Decide(command), answer -> {
+        long deadlineNanos = System.nanoTime() + config.answerPatience().toNanos();
+        ask(new Question.Decide(command), deadlineNanos, answer -> {
             Response response = responseOf(answer);
-            if (isLive(response)) {
-                owned.add(routing.shardOf(command.groupId()), command.groupId());
+            if (lostItsLeader(response)
+                    && command instanceof MemberHeartbeat heartbeat
+                    && heartbeat.isKeepAlive()
+                    && System.nanoTime() - deadlineNanos < 0) {
+                repeat(heartbeat, response, deadlineNanos, decided);
+            } else {
+                complete(command, response, decided);
             }
-            decided.complete(response);
         });
         return decided;
+    }
+
+    /**
+     * Asks the next leader, once (docs/adr/0015). Its refusal never reaches the client: the lost answer may have raised the member's
+     * epoch, and then only the full heartbeat that follows NOT_COORDINATOR saves the member from being fenced.
+     */
+    private void repeat(
+            MemberHeartbeat keepAlive, Response lost, long deadlineNanos, CompletableFuture<Response> decided) {
+        ask(new Question.Decide(keepAlive.asRepeatedKeepAlive()), deadlineNanos, answer -> {
+            Response response = responseOf(answer);
+            complete(keepAlive, response instanceof Response.Refused ? lost : response, decided);
+        });
+    }
+
+    private void complete(Command command, Response response, CompletableFuture<Response> decided) {
+        if (isLive(response)) {
+            owned.add(routing.shardOf(command.groupId()), command.groupId());
+        }
+        decided.complete(response);
+    }
+
+    private static boolean lostItsLeader(Response response) {
+        return response instanceof Response.Refused refused && refused.error() == GroupError.NOT_COORDINATOR;
     }
 
     @Override
@@ -117,7 +146,10 @@ public final class ClusterCoordinator implements Coordinator, AutoCloseable {
                 CompletableFuture.completedFuture(new GroupListings(List.of(), shards > 0));
         for (int shard = 0; shard < shards; shard++) {
             CompletableFuture<CoordinatorAnswer> answer = new CompletableFuture<>();
-            ask(new Question.ListGroups(shard), answer::complete);
+            ask(
+                    new Question.ListGroups(shard),
+                    System.nanoTime() + config.answerPatience().toNanos(),
+                    answer::complete);
             all = all.thenCombine(answer, ClusterCoordinator::merge);
         }
         return all;
@@ -154,13 +186,12 @@ public final class ClusterCoordinator implements Coordinator, AutoCloseable {
         var unused = timer.scheduleWithFixedDelay(task, intervalMillis, intervalMillis, TimeUnit.MILLISECONDS);
     }
 
-    private void ask(Question question, Consumer<CoordinatorAnswer> answer) {
-        long now = System.nanoTime();
+    private void ask(Question question, long deadlineNanos, Consumer<CoordinatorAnswer> answer) {
         routing.submit(new PendingRequest(
                 lastNumber.incrementAndGet(),
                 question,
-                now + config.failoverPatience().toNanos(),
-                now + config.answerPatience().toNanos(),
+                System.nanoTime() + config.failoverPatience().toNanos(),
+                deadlineNanos,
                 answer));
     }
 

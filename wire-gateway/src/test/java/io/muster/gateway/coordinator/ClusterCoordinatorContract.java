@@ -7,9 +7,12 @@ import io.muster.core.ClaimIdentity;
 import io.muster.core.ClaimMarks;
 import io.muster.core.ClaimOperation;
 import io.muster.core.ClaimOutcome;
+import io.muster.core.ClientInfo;
 import io.muster.core.Command;
+import io.muster.core.ConsumerHeartbeat;
 import io.muster.core.GroupCommand;
 import io.muster.core.GroupError;
+import io.muster.core.MemberHeartbeat.Sender;
 import io.muster.core.Response;
 import io.muster.core.ShardTime;
 import io.muster.core.TopicInfo;
@@ -158,6 +161,35 @@ abstract class ClusterCoordinatorContract {
                 .succeedsWithin(PATIENCE)
                 .satisfies(response ->
                         assertThat(((Response.Refused) response).error()).isEqualTo(GroupError.NOT_COORDINATOR));
+    }
+
+    @Test
+    void keepAlive_whoseLeaderIsReplaced_isAnsweredByTheSuccessor() {
+        Response alive = new Response.ConsumerHeartbeatAnswer("m", 3, 5_000, null, new TreeSet<>());
+
+        assertThat(keepAliveThroughFailover(alive)).isEqualTo(alive);
+    }
+
+    @Test
+    void keepAlive_thatTheSuccessorFences_isAnsweredNotCoordinator() {
+        Response heard = keepAliveThroughFailover(new Response.Refused(GroupError.FENCED_MEMBER_EPOCH, "behind"));
+
+        assertThat(((Response.Refused) heard).error()).isEqualTo(GroupError.NOT_COORDINATOR);
+    }
+
+    private Response keepAliveThroughFailover(Response ofSuccessor) {
+        Sender sender = new Sender("g", "m", 3, null, null, -1, new ClientInfo("client", "/127.0.0.1"), 1);
+        ConsumerHeartbeat keepAlive = new ConsumerHeartbeat(sender, null, null, null, null);
+        one.silent = true;
+        two.silent = true;
+        one.lead(1);
+        CompletableFuture<Response> answer = coordinator.submit(keepAlive);
+        await().atMost(PATIENCE).until(() -> !one.submitted.isEmpty());
+        two.lead(2);
+        await().atMost(PATIENCE).until(() -> !two.unanswered.isEmpty());
+        assertThat(two.submitted).containsExactly(keepAlive.asRepeatedKeepAlive());
+        two.unanswered.get(0).complete(ofSuccessor);
+        return answer.join();
     }
 
     @Test
