@@ -160,5 +160,8 @@ raft:
   # connections to them end and its raft port refuses new ones. Turn it off where a firewall or proxy between the nodes does both
   # to a live node (docs/adr/0014). Default true.
   fastFailover: true
+  # With several shards: whether their leaders are spread over the nodes. Each shard has a preferred node, and returns to it once that
+  # node has kept up with the log for five seconds. This also undoes a transfer by hand. Default true.
+  spreadLeaders: true
   # Log entries after which a shard takes a snapshot. 100 to 100000000, default 100000.
   snapshotThreshold: 100000

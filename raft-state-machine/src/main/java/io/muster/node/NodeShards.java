@@ -28,14 +28,22 @@ import java.io.IOException;
 import java.util.ArrayList;
 import java.util.HexFormat;
 import java.util.List;
+import java.util.Optional;
 import java.util.concurrent.CompletableFuture;
 import java.util.concurrent.ExecutorService;
 import java.util.concurrent.Executors;
 import java.util.concurrent.ScheduledExecutorService;
+import java.util.concurrent.TimeUnit;
 import java.util.concurrent.atomic.AtomicReferenceArray;
+import java.util.concurrent.locks.LockSupport;
 
 /** The shards of this node: each a leader-to-be over its Raft log, and the gateways that work for them. */
 public final class NodeShards implements LocalShards, LocalNode, AutoCloseable {
+    private static final int NO_SHARD = -1;
+    private static final long DRAIN_MILLIS = 500;
+    private static final long DRAIN_POLL_MILLIS = 2;
+    private static final long ANNOUNCE_AGAIN_MILLIS = 1_000;
+
     private final String nodeId;
     private final boolean takeOverClaims;
     private final RatisNode raft;
@@ -49,6 +57,9 @@ public final class NodeShards implements LocalShards, LocalNode, AutoCloseable {
     private final List<ShardThread> threads = new ArrayList<>();
     private final List<ShardLeader> leaders = new ArrayList<>();
     private final AtomicReferenceArray<ShardLeadership> leaderships;
+
+    /** The shard that is being handed over; gateways keep its requests for the successor. */
+    private volatile int leaving = NO_SHARD;
 
     /**
      * Nothing is led before {@link #listen}.
@@ -122,7 +133,7 @@ public final class NodeShards implements LocalShards, LocalNode, AutoCloseable {
     public ShardLeadership leadership(int shard) {
         ShardLeadership known = leaderships.get(shard);
         if (known.here()) {
-            return known;
+            return shard == leaving ? new ShardLeadership(shard, known.term(), "", false) : known;
         }
         ShardStatus status = raft.status(shard);
         return new ShardLeadership(shard, status.term(), status.leaderId(), false);
@@ -181,9 +192,42 @@ public final class NodeShards implements LocalShards, LocalNode, AutoCloseable {
         return HexFormat.of().formatHex(raft.digest(shard));
     }
 
+    /** Ratis fails all proposals during a transfer, so the shard is drained first, unless the transfer may take long. */
     @Override
-    public void transferLeadership(int shard, String toNodeId) throws IOException {
-        raft.transferLeadership(shard, toNodeId);
+    public synchronized void transferLeadership(int shard, String toNodeId) throws IOException {
+        Optional<String> successor = raft.readySuccessor(shard, toNodeId);
+        if (successor.isEmpty()) {
+            raft.transferLeadership(shard, toNodeId);
+            return;
+        }
+        leaving = shard;
+        try {
+            gateways.announce(shard);
+            drain(leaders.get(shard));
+            raft.transferLeadership(shard, successor.get());
+        } finally {
+            leaving = NO_SHARD;
+            if (leaderships.get(shard).here()) {
+                resume(shard);
+            }
+        }
+    }
+
+    private static void drain(ShardLeader leader) {
+        long endNanos = System.nanoTime() + TimeUnit.MILLISECONDS.toNanos(DRAIN_MILLIS);
+        boolean drained = false;
+        while (!drained && System.nanoTime() - endNanos < 0) {
+            LockSupport.parkNanos(TimeUnit.MILLISECONDS.toNanos(DRAIN_POLL_MILLIS));
+            drained = leader.isDrained()
+                    .completeOnTimeout(false, DRAIN_MILLIS, TimeUnit.MILLISECONDS)
+                    .join();
+        }
+    }
+
+    /** Calls the gateways back after a failed transfer. Twice, because a last redirect may arrive after the first call. */
+    private void resume(int shard) {
+        gateways.announce(shard);
+        var unused = timer.schedule(() -> gateways.announce(shard), ANNOUNCE_AGAIN_MILLIS, TimeUnit.MILLISECONDS);
     }
 
     @Override

@@ -53,8 +53,13 @@ public record RaftConfig(Cluster cluster, Self self, Pace pace, Set<SkippedEntry
      * @param electionTimeoutMinMillis lower bound of the election timeout, milliseconds
      * @param electionTimeoutMaxMillis upper bound, milliseconds
      * @param fastFailover whether a leader whose process has died is replaced without waiting for the election timeout
+     * @param spreadLeaders whether each of several shards returns to its preferred node
      * @param snapshotThreshold log entries after which a snapshot is taken
      */
     public record Pace(
-            int electionTimeoutMinMillis, int electionTimeoutMaxMillis, boolean fastFailover, long snapshotThreshold) {}
+            int electionTimeoutMinMillis,
+            int electionTimeoutMaxMillis,
+            boolean fastFailover,
+            boolean spreadLeaders,
+            long snapshotThreshold) {}
 }

@@ -40,6 +40,9 @@ public final class RatisNode implements AutoCloseable {
     private static final long TRANSFER_TIMEOUT_MILLIS = 5_000;
     private static final long SNAPSHOT_TIMEOUT_MILLIS = 60_000;
 
+    /** Entries that a healthy follower may lack under load. */
+    private static final long CAUGHT_UP_LAG = 100;
+
     private final RaftConfig config;
     private final ClientId clientId = ClientId.randomId();
     private final Map<RaftGroupId, ShardStateMachine> machines = new ConcurrentHashMap<>();
@@ -346,6 +349,32 @@ public final class RatisNode implements AutoCloseable {
         } finally {
             machine.demandSnapshot(false);
         }
+    }
+
+    /** The member that leads a shard when leaders are spread evenly. */
+    public String preferredLeader(int shard) {
+        return Succession.of(shard, config.cluster().members()).memberIds().get(0);
+    }
+
+    /**
+     * Finds a follower that answers now and has caught up, so that a transfer to it is short. Blocks for up to 300 ms per follower.
+     *
+     * @param wantedId the only follower to consider, or empty for any
+     */
+    public Optional<String> readySuccessor(int shard, String wantedId) {
+        return Succession.of(shard, config.cluster().members()).memberIds().stream()
+                .filter(id -> !id.equals(config.self().id()) && (wantedId.isEmpty() || id.equals(wantedId)))
+                .filter(id -> hasCaughtUp(shard, id))
+                .findFirst();
+    }
+
+    private boolean hasCaughtUp(int shard, String id) {
+        ShardStatus own = status(shard);
+        MemberView view = joining.views(List.of(id), groupOf(shard).getGroupId().getUuid())
+                .get(id);
+        return view != null
+                && view.lastEntry().getTerm() == own.term()
+                && view.lastEntry().getIndex() >= own.commitIndex() - CAUGHT_UP_LAG;
     }
 
     private static void require(RaftClientReply reply, String complaint) throws IOException {

@@ -59,7 +59,12 @@ public final class ConnectedGateways implements ShardAnnouncements {
     @Override
     public void connectionRecorded(ShardTime time) {
         recorded.put(time.shard(), time);
-        ShardLeadership leadership = leadership(time.shard());
+        announce(time.shard());
+    }
+
+    /** Sends all gateways the shard's leadership as it is now. */
+    public void announce(int shard) {
+        ShardLeadership leadership = leadership(shard);
         for (ConnectedGateway gateway : connected) {
             if (gateway.isReady()) {
                 gateway.leadership(leadership);

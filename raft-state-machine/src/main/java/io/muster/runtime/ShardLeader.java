@@ -137,6 +137,14 @@ public final class ShardLeader implements LeadershipListener {
         return parts.counters();
     }
 
+    /** Whether all that was submitted before is decided, and no decision waits for the log. */
+    public CompletableFuture<Boolean> isDrained() {
+        CompletableFuture<Boolean> answer = new CompletableFuture<>();
+        enqueue(() -> answer.complete(!parts.mailboxes().hasTouched()
+                && parts.mailboxes().all().stream().noneMatch(GroupMailbox::isInFlight)));
+        return answer;
+    }
+
     @Override
     public void leaderReady(long newTerm) {
         enqueue(() -> begin(newTerm));

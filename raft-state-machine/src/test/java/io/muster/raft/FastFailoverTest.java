@@ -23,7 +23,7 @@ import org.junit.jupiter.api.io.TempDir;
 @SuppressWarnings("NullAway.Init")
 final class FastFailoverTest {
     private static final Duration PATIENCE = Duration.ofSeconds(30);
-    private static final RaftConfig.Pace NO_TIMEOUT = new RaftConfig.Pace(600_000, 1_200_000, true, 1_000);
+    private static final RaftConfig.Pace NO_TIMEOUT = new RaftConfig.Pace(600_000, 1_200_000, true, false, 1_000);
 
     @TempDir
     Path dir;
@@ -102,7 +102,7 @@ final class FastFailoverTest {
     @Test
     void twoCandidates_splitTheVote_andALaterElectionLosesNothing() throws IOException {
         // Given
-        found(new RaftConfig.Pace(500, 1_000, false, 1_000));
+        found(new RaftConfig.Pace(500, 1_000, false, false, 1_000));
         RaftServer.Division one = nodes.node(first).division(0);
         RaftServer.Division other = nodes.node(second).division(0);
 

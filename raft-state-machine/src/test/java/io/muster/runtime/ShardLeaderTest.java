@@ -68,6 +68,29 @@ final class ShardLeaderTest {
     }
 
     @Test
+    void isDrained_onlyOnceTheLogHasAnswered() {
+        // Given
+        bench.lead();
+        bench.joined("g", "m");
+        bench.holdOutcomes();
+        CompletableFuture<Response> join = bench.leader().submit(bench.join("g", "other"));
+        bench.run(5);
+
+        // When
+        CompletableFuture<Boolean> during = bench.leader().isDrained();
+        bench.run(5);
+        bench.letOutcomesGo();
+        bench.run(5);
+        CompletableFuture<Boolean> afterwards = bench.leader().isDrained();
+        bench.run(5);
+
+        // Then
+        assertThat(during).isCompletedWithValue(false);
+        assertThat(afterwards).isCompletedWithValue(true);
+        assertThat(join).isDone();
+    }
+
+    @Test
     void tenThousandHeartbeatsThatChangeNothing_addNothingToTheLog() {
         bench.lead();
         int epoch = bench.joined("g", "m").memberEpoch();

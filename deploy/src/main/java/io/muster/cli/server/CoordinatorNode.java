@@ -1,6 +1,7 @@
 package io.muster.cli.server;
 
 import io.muster.cli.config.MusterConfig;
+import io.muster.node.LeaderSpread;
 import io.muster.node.NodeConfig;
 import io.muster.node.NodeShards;
 import io.muster.raft.FatalHandler;
@@ -17,6 +18,7 @@ import io.muster.rpc.PeerService;
 import io.muster.rpc.RpcServer;
 import java.io.IOException;
 import java.net.InetSocketAddress;
+import java.time.Duration;
 import java.util.List;
 import java.util.Set;
 import org.slf4j.Logger;
@@ -25,11 +27,13 @@ import org.slf4j.LoggerFactory;
 /** The coordinator of a process: Raft, shards and services. */
 final class CoordinatorNode implements AutoCloseable {
     private static final Logger LOG = LoggerFactory.getLogger(CoordinatorNode.class);
+    private static final Duration SPREAD_AFTER = Duration.ofSeconds(5);
 
     private final boolean alone;
     private final ClusterMembership membership;
     private final RatisNode raft;
     private final NodeShards shards;
+    private final LeaderSpread spread;
     private final AdminService admin;
     private final RpcServer server;
     private final LocalCoordinator local;
@@ -40,6 +44,7 @@ final class CoordinatorNode implements AutoCloseable {
         this.membership = membership;
         this.raft = started.raft();
         this.shards = shards;
+        this.spread = new LeaderSpread(raft, shards);
         this.admin = admin;
         this.server = started.server();
         this.local = new LocalCoordinator(shards.gateways(), shards, membership.identity());
@@ -117,6 +122,9 @@ final class CoordinatorNode implements AutoCloseable {
         CoordinatorNode node =
                 new CoordinatorNode(config.cluster().nodes().size() == 1, membership, started, shards, admin);
         shards.listen();
+        if (config.raft().spreadLeaders()) {
+            node.spread.start(SPREAD_AFTER);
+        }
         server.setServing(true);
         return node;
     }
@@ -147,12 +155,13 @@ final class CoordinatorNode implements AutoCloseable {
     /** Hands the leadership of its shards to other nodes, so that they do not have to find out that this one is gone. */
     void handOver() {
         server.setServing(false);
+        spread.close();
         if (alone) {
             return;
         }
         for (int shard : shards.led()) {
             try {
-                raft.transferLeadership(shard, "");
+                shards.transferLeadership(shard, "");
             } catch (IOException | RuntimeException e) {
                 LOG.atWarn().addKeyValue("shard", shard).setCause(e).log("stopping without handing over a shard");
             }
@@ -161,6 +170,7 @@ final class CoordinatorNode implements AutoCloseable {
 
     @Override
     public void close() {
+        spread.close();
         membership.close();
         server.close();
         admin.close();

@@ -70,6 +70,7 @@ final class MusterServer {
             gateway = null;
         }
         if (coordinator != null) {
+            coordinator.handOver(); // a shard may have returned while the gateway was closing
             coordinator.close();
             coordinator = null;
         }

@@ -1,0 +1,73 @@
+package io.muster.node;
+
+import io.muster.raft.RatisNode;
+import io.muster.rpc.DaemonThreads;
+import java.io.IOException;
+import java.time.Duration;
+import java.util.concurrent.Executors;
+import java.util.concurrent.ScheduledExecutorService;
+import java.util.concurrent.TimeUnit;
+import org.slf4j.Logger;
+import org.slf4j.LoggerFactory;
+
+/** Returns each shard that this node leads to its preferred node, once that node has kept up with the log for a while. */
+public final class LeaderSpread implements AutoCloseable {
+    private static final Logger LOG = LoggerFactory.getLogger(LeaderSpread.class);
+
+    /** A node that has just started, or that keeps crashing, does not pass this many checks in a row. */
+    private static final int CHECKS = 5;
+
+    private final RatisNode raft;
+    private final NodeShards shards;
+    private final int[] passed;
+    private final ScheduledExecutorService timer =
+            Executors.newSingleThreadScheduledExecutor(DaemonThreads.named("leader-spread"));
+
+    public LeaderSpread(RatisNode raft, NodeShards shards) {
+        this.raft = raft;
+        this.shards = shards;
+        this.passed = new int[shards.count()];
+    }
+
+    /**
+     * Starts the checks. A single shard is never moved: that would spread nothing.
+     *
+     * @param settleTime how long the preferred node must have kept up
+     */
+    public void start(Duration settleTime) {
+        long periodMillis = settleTime.toMillis() / CHECKS;
+        if (shards.count() > 1) {
+            var unused =
+                    timer.scheduleWithFixedDelay(this::checkAll, periodMillis, periodMillis, TimeUnit.MILLISECONDS);
+        }
+    }
+
+    private void checkAll() {
+        for (int shard = 0; shard < shards.count() && !timer.isShutdown(); shard++) {
+            try {
+                check(shard);
+            } catch (IOException | RuntimeException e) {
+                LOG.atWarn()
+                        .addKeyValue("shard", shard)
+                        .setCause(e)
+                        .log("a shard could not be returned to its preferred node");
+            }
+        }
+    }
+
+    private void check(int shard) throws IOException {
+        String preferred = raft.preferredLeader(shard);
+        boolean ready = shards.leadership(shard).here()
+                && raft.readySuccessor(shard, preferred).isPresent();
+        passed[shard] = ready ? passed[shard] + 1 : 0;
+        if (passed[shard] == CHECKS) {
+            passed[shard] = 0;
+            shards.transferLeadership(shard, preferred);
+        }
+    }
+
+    @Override
+    public void close() {
+        timer.shutdown();
+    }
+}

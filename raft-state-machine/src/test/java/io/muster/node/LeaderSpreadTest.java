@@ -1,0 +1,120 @@
+package io.muster.node;
+
+import static org.assertj.core.api.Assertions.assertThat;
+import static org.awaitility.Awaitility.await;
+
+import io.muster.core.CoordinatorConfig;
+import io.muster.raft.FatalHandler;
+import io.muster.raft.RaftConfig;
+import io.muster.raft.RaftMember;
+import io.muster.raft.RatisNode;
+import io.muster.runtime.ClusterIdentity;
+import java.io.IOException;
+import java.net.ServerSocket;
+import java.nio.file.Files;
+import java.nio.file.Path;
+import java.time.Duration;
+import java.util.List;
+import java.util.Map;
+import java.util.Set;
+import java.util.concurrent.ConcurrentHashMap;
+import java.util.concurrent.CopyOnWriteArrayList;
+import java.util.concurrent.ExecutorService;
+import java.util.concurrent.Executors;
+import java.util.concurrent.Future;
+import org.junit.jupiter.api.AfterEach;
+import org.junit.jupiter.api.Test;
+import org.junit.jupiter.api.Timeout;
+import org.junit.jupiter.api.io.TempDir;
+
+/** Three nodes with three shards in this process, on real Ratis. */
+@Timeout(180)
+final class LeaderSpreadTest {
+    private static final Duration PATIENCE = Duration.ofSeconds(60);
+    private static final List<String> IDS = List.of("n1", "n2", "n3");
+
+    private final Map<String, SpreadingNode> nodes = new ConcurrentHashMap<>();
+    private final List<String> fatal = new CopyOnWriteArrayList<>();
+    private final ExecutorService starts = Executors.newCachedThreadPool();
+
+    @TempDir
+    Path dir;
+
+    private record SpreadingNode(RatisNode raft, NodeShards shards, LeaderSpread spread) {
+        void stop() throws IOException {
+            spread.close();
+            shards.close();
+            raft.close();
+        }
+    }
+
+    @AfterEach
+    void stop() throws IOException {
+        starts.shutdownNow();
+        for (SpreadingNode node : nodes.values()) {
+            node.stop();
+        }
+    }
+
+    @Test
+    void leaders_spreadOverTheNodes_andReturnAfterARestart() throws Exception {
+        // Given
+        List<RaftMember> members = members();
+        for (Future<SpreadingNode> started :
+                IDS.stream().map(id -> starts.submit(() -> start(id, members))).toList()) {
+            started.get();
+        }
+        awaitOneShardEach();
+
+        // When
+        nodes.remove("n2").stop();
+        await().atMost(PATIENCE).until(() -> led("n1").contains(1) || led("n3").contains(1));
+        assertThat(nodes.get("n1").raft().readySuccessor(0, "n2")).isEmpty();
+        start("n2", members);
+
+        // Then
+        awaitOneShardEach();
+        assertThat(fatal).isEmpty();
+    }
+
+    private void awaitOneShardEach() {
+        await().atMost(PATIENCE)
+                .untilAsserted(() -> assertThat(IDS.stream().map(this::led).toList())
+                        .isEqualTo(List.of(List.of(0), List.of(1), List.of(2))));
+    }
+
+    private List<Integer> led(String id) {
+        return nodes.get(id).shards().led();
+    }
+
+    private SpreadingNode start(String id, List<RaftMember> members) throws IOException {
+        FatalHandler onFatal = (reason, cause) -> fatal.add(reason + ": " + cause);
+        RaftConfig config = new RaftConfig(
+                new RaftConfig.Cluster("test", 3, null, members),
+                new RaftConfig.Self(id, Files.createDirectories(dir.resolve(id)), ""),
+                new RaftConfig.Pace(500, 1_000, true, true, 1_000),
+                Set.of());
+        RatisNode raft = RatisNode.start(config, onFatal);
+        NodeShards shards = new NodeShards(
+                new NodeConfig(id, new ClusterIdentity("test", "", 3, IDS), false, CoordinatorConfig.defaults("test")),
+                raft,
+                onFatal);
+        SpreadingNode node = new SpreadingNode(raft, shards, new LeaderSpread(raft, shards));
+        nodes.put(id, node);
+        shards.listen();
+        node.spread().start(Duration.ofMillis(250));
+        return node;
+    }
+
+    private static List<RaftMember> members() throws IOException {
+        try (ServerSocket one = new ServerSocket(0);
+                ServerSocket two = new ServerSocket(0);
+                ServerSocket three = new ServerSocket(0)) {
+            return List.of(member("n1", one), member("n2", two), member("n3", three));
+        }
+    }
+
+    private static RaftMember member(String id, ServerSocket port) {
+        return new RaftMember(id, "127.0.0.1:" + port.getLocalPort());
+    }
+}
