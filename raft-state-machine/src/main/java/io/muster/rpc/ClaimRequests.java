@@ -6,11 +6,12 @@ import io.muster.core.ClaimOutcome;
 import io.muster.rpc.ConnectedGateway.ClaimTask;
 import io.muster.runtime.ShardRouter;
 import io.muster.runtime.UpstreamClaims;
-import java.util.ArrayList;
 import java.util.Comparator;
 import java.util.HashMap;
+import java.util.LinkedHashMap;
 import java.util.List;
 import java.util.Map;
+import java.util.Objects;
 import java.util.Optional;
 import java.util.concurrent.ScheduledExecutorService;
 import java.util.concurrent.ScheduledFuture;
@@ -28,11 +29,12 @@ final class ClaimRequests implements UpstreamClaims {
     private static final long AHEAD_MILLIS = 1_000;
 
     private static final long SLOW_NANOS = TimeUnit.SECONDS.toNanos(3);
+    private static final ClaimOutcome TOO_LATE = new ClaimOutcome.Unavailable("the gateway did not report in time");
 
     private final List<ConnectedGateway> gateways;
     private final ScheduledExecutorService timer;
     private final LocalShards shards;
-    private final Map<Long, Pending> pending = new HashMap<>();
+    private final Map<ConnectedGateway, Operations> pending = new HashMap<>();
     private long lastOperationId;
 
     ClaimRequests(List<ConnectedGateway> gateways, ScheduledExecutorService timer, LocalShards shards) {
@@ -41,12 +43,32 @@ final class ClaimRequests implements UpstreamClaims {
         this.timer = timer;
     }
 
-    private record Pending(
-            ConnectedGateway gateway,
-            boolean join,
-            long startedNanos,
-            Consumer<ClaimOutcome> report,
-            ScheduledFuture<?> deadline) {}
+    private record Pending(long startedNanos, Consumer<ClaimOutcome> report, ScheduledFuture<?> deadline) {}
+
+    /** What one gateway has not reported yet, by operation id. Choosing a gateway must not cost more when these are thousands. */
+    private static final class Operations {
+        private final Map<Long, Pending> all = new HashMap<>();
+
+        /** All but first joins, which take long by nature; oldest first. */
+        private final Map<Long, Pending> quick = new LinkedHashMap<>();
+
+        void add(ClaimTask task, Pending asked) {
+            all.put(task.operationId(), asked);
+            if (!(task.operation() instanceof ClaimOperation.Join)) {
+                quick.put(task.operationId(), asked);
+            }
+        }
+
+        void remove(long operationId) {
+            all.remove(operationId);
+            quick.remove(operationId);
+        }
+
+        boolean isSlow() {
+            return !quick.isEmpty()
+                    && System.nanoTime() - quick.values().iterator().next().startedNanos() > SLOW_NANOS;
+        }
+    }
 
     @Override
     public void start(String groupId, ClaimOperation operation, Consumer<ClaimOutcome> report) {
@@ -65,13 +87,13 @@ final class ClaimRequests implements UpstreamClaims {
     void reported(ConnectedGateway gateway, long operationId, ClaimOutcome outcome) {
         Consumer<ClaimOutcome> report;
         synchronized (this) {
-            Pending asked = pending.get(operationId);
-            if (asked == null || asked.gateway() != gateway) {
+            Pending asked = operationsOf(gateway).all.get(operationId);
+            if (asked == null) {
                 return;
             }
             report = asked.report();
             if (!(outcome instanceof ClaimOutcome.Locked)) {
-                pending.remove(operationId);
+                operationsOf(gateway).remove(operationId);
                 asked.deadline().cancel(false);
             }
         }
@@ -79,17 +101,12 @@ final class ClaimRequests implements UpstreamClaims {
     }
 
     void gone(ConnectedGateway gateway) {
-        List<Pending> lost = new ArrayList<>();
+        List<Pending> lost;
         synchronized (this) {
-            pending.values().removeIf(asked -> {
-                boolean itsOwn = asked.gateway() == gateway;
-                if (itsOwn) {
-                    asked.deadline().cancel(false);
-                    lost.add(asked);
-                }
-                return itsOwn;
-            });
+            lost = List.copyOf(operationsOf(gateway).all.values());
+            pending.remove(gateway);
         }
+        lost.forEach(asked -> asked.deadline().cancel(false));
         lost.forEach(asked -> asked.report().accept(new ClaimOutcome.Unavailable("the gateway disconnected")));
     }
 
@@ -103,8 +120,10 @@ final class ClaimRequests implements UpstreamClaims {
         long patienceMillis = join ? JOIN_PATIENCE_MILLIS : PATIENCE_MILLIS;
         ClaimMarks marks = shards.claimMarks(new ShardRouter(shards.count()).shardOf(groupId));
         ClaimTask task = new ClaimTask(operationId, groupId, patienceMillis - AHEAD_MILLIS, operation, marks);
-        ScheduledFuture<?> deadline = timer.schedule(() -> expire(operationId), patienceMillis, TimeUnit.MILLISECONDS);
-        pending.put(operationId, new Pending(chosen.get(), join, System.nanoTime(), report, deadline));
+        ScheduledFuture<?> deadline = timer.schedule(
+                () -> reported(chosen.get(), operationId, TOO_LATE), patienceMillis, TimeUnit.MILLISECONDS);
+        pending.computeIfAbsent(chosen.get(), gateway -> new Operations())
+                .add(task, new Pending(System.nanoTime(), report, deadline));
         chosen.get().claim(task);
         return true;
     }
@@ -119,25 +138,14 @@ final class ClaimRequests implements UpstreamClaims {
     }
 
     private boolean isSlow(ConnectedGateway gateway) {
-        long now = System.nanoTime();
-        return pending.values().stream()
-                .anyMatch(asked ->
-                        asked.gateway() == gateway && !asked.join() && now - asked.startedNanos() > SLOW_NANOS);
+        return operationsOf(gateway).isSlow();
     }
 
-    private long load(ConnectedGateway gateway) {
-        return pending.values().stream()
-                .filter(asked -> asked.gateway() == gateway)
-                .count();
+    private int load(ConnectedGateway gateway) {
+        return operationsOf(gateway).all.size();
     }
 
-    private void expire(long operationId) {
-        Pending asked;
-        synchronized (this) {
-            asked = pending.remove(operationId);
-        }
-        if (asked != null) {
-            asked.report().accept(new ClaimOutcome.Unavailable("the gateway did not report in time"));
-        }
+    private Operations operationsOf(ConnectedGateway gateway) {
+        return Objects.requireNonNullElseGet(pending.get(gateway), Operations::new);
     }
 }

@@ -19,6 +19,7 @@ import org.awaitility.Awaitility;
 /** The claims of one Muster cluster, one operation after the other. */
 final class Claims implements AutoCloseable {
     static final int SESSION_MILLIS = 1_800_000;
+    private static final int JOIN_CONNECTIONS = 200;
     private static final Duration LIMIT = Duration.ofSeconds(60);
 
     private final UpstreamClaimExecutor executor;
@@ -30,8 +31,8 @@ final class Claims implements AutoCloseable {
 
     Claims(String bootstrap, String clusterName, ClaimMarks marks) {
         this.marks = marks;
-        this.executor =
-                new UpstreamClaimExecutor(new UpstreamConfig(List.of(bootstrap.split(",")), clusterName, Map.of()));
+        this.executor = new UpstreamClaimExecutor(
+                new UpstreamConfig(List.of(bootstrap.split(",")), clusterName, Map.of()), JOIN_CONNECTIONS);
     }
 
     /** How an operation ended, and whether the lock was reported before. */

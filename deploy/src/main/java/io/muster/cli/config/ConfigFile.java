@@ -187,7 +187,8 @@ public final class ConfigFile {
         Upstream upstream = new Upstream(
                 needed ? section.strings("bootstrapServers") : List.of(),
                 section.texts("properties"),
-                section.millis("topicPollInterval", "2s", "100ms", "10m"));
+                section.millis("topicPollInterval", "2s", "100ms", "10m"),
+                section.integer("claimConnections", 500, 1, 10_000));
         section.requireNothingElse();
         for (String server : upstream.bootstrapServers()) {
             Address.parse("upstream.bootstrapServers", server);

@@ -113,8 +113,10 @@ public record MusterConfig(
     /**
      * @param bootstrapServers {@code host:port} of some brokers
      * @param properties Kafka client properties of Muster's own principal
+     * @param claimConnections the most connections per broker on which new groups are claimed
      */
-    public record Upstream(List<String> bootstrapServers, Map<String, String> properties, int topicPollMillis) {
+    public record Upstream(
+            List<String> bootstrapServers, Map<String, String> properties, int topicPollMillis, int claimConnections) {
         public Upstream {
             bootstrapServers = List.copyOf(bootstrapServers);
             properties = Map.copyOf(properties);

@@ -36,7 +36,7 @@ final class GatewayNode implements AutoCloseable {
                 config.upstream().bootstrapServers(),
                 config.cluster().name(),
                 config.upstream().properties());
-        this.claims = new UpstreamClaimExecutor(upstream);
+        this.claims = new UpstreamClaimExecutor(upstream, config.upstream().claimConnections());
         this.topics = new TopicPoller(upstream, config.upstream().topicPollMillis());
         this.coordinator = new ClusterCoordinator(
                 new CoordinatorClientConfig(

@@ -21,6 +21,9 @@ final class Progress {
     private static final long FIRST_BACK_OFF_MILLIS = 100;
     private static final int MOST_DOUBLINGS = 6;
 
+    /** Fibonacci hashing: ids that differ in one digit get hashes far apart. */
+    private static final int HASH_SPREAD = 0x9E3779B9;
+
     private Progress() {}
 
     static ClaimProgress of(GroupDraft draft) {
@@ -92,8 +95,11 @@ final class Progress {
         change(draft, progress -> progress.withRetryArmed(false));
     }
 
+    /** After a quarter to a third of the session timeout, so that groups that were claimed or fenced together do not beat together. */
     static void armHeartbeat(GroupDraft draft, Claim.Held held) {
-        draft.arm(HEARTBEAT, held.sessionTimeoutMillis() / 3, 0);
+        int third = held.sessionTimeoutMillis() / 3;
+        int sooner = Math.floorMod(draft.group().id().hashCode() * HASH_SPREAD, third / 4 + 1);
+        draft.arm(HEARTBEAT, third - sooner, 0);
     }
 
     static void cancelHeartbeat(GroupDraft draft) {

@@ -10,10 +10,14 @@ import io.muster.core.ClaimIdentity;
 import io.muster.core.ClaimOperation;
 import io.muster.core.ClaimOutcome;
 import io.muster.core.Decision;
+import io.muster.core.Group;
 import io.muster.core.GroupError;
+import io.muster.core.LeaderMemory;
 import io.muster.core.Response;
 import io.muster.core.TimerChange;
 import io.muster.core.TimerKey;
+import java.util.HashSet;
+import java.util.Set;
 import org.junit.jupiter.api.Test;
 
 /** How a group that is not claimed comes to be. */
@@ -72,8 +76,7 @@ class ClaimTakingTest {
 
         // Then
         assertThat(story.claim()).isEqualTo(new Claim.Held(FIRST, 300_000));
-        assertThat(decision.timers())
-                .contains(new TimerChange.Arm(new TimerKey(TimerKey.Kind.CLAIM_HEARTBEAT, ""), 100_000, 0));
+        assertThat(heartbeatDelayMillis(decision)).isBetween(75_000L, 100_000L);
         assertThat(story.join(true)).isTrue();
     }
 
@@ -117,6 +120,30 @@ class ClaimTakingTest {
         assertThat(story.asked()).isEmpty();
         story.fires(TimerKey.Kind.CLAIM_RETRY);
         assertThat(story.asked()).containsExactly(new ClaimOperation.Join(SESSION_MILLIS));
+    }
+
+    @Test
+    void heartbeats_ofGroupsClaimedTogether_areSpread() {
+        // When
+        Set<Long> seconds = new HashSet<>();
+        for (int i = 0; i < 100; i++) {
+            story.resume(Group.absent("group-" + i), LeaderMemory.UNKNOWN);
+            story.join(true);
+            seconds.add(heartbeatDelayMillis(story.report(new ClaimOutcome.Joined(FIRST, 300_000))) / 1_000);
+        }
+
+        // Then
+        assertThat(seconds).hasSizeGreaterThan(20).allMatch(second -> second >= 75 && second <= 100);
+    }
+
+    private static long heartbeatDelayMillis(Decision decision) {
+        return decision.timers().stream()
+                .filter(TimerChange.Arm.class::isInstance)
+                .map(TimerChange.Arm.class::cast)
+                .filter(arm -> arm.key().kind() == TimerKey.Kind.CLAIM_HEARTBEAT)
+                .findFirst()
+                .orElseThrow()
+                .delayMillis();
     }
 
     private GroupError refusal() {

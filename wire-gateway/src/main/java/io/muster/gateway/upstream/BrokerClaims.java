@@ -1,65 +1,120 @@
 package io.muster.gateway.upstream;
 
+import static java.util.concurrent.CompletableFuture.completedFuture;
+
 import io.muster.core.ClaimOperation;
+import io.muster.core.ClaimOutcome;
+import io.muster.core.ClaimOutcome.Occupants;
+import java.util.concurrent.CompletableFuture;
+import java.util.function.Supplier;
 import org.apache.kafka.common.Node;
+import org.apache.kafka.common.message.DescribeGroupsResponseData.DescribedGroup;
+import org.apache.kafka.common.protocol.Errors;
 
 /**
- * Executes the claim operations of one broker, on threads that talk to no other. First joins block their connection for the broker's
- * initial rebalance delay, so they have connections of their own; all else never waits for them.
+ * Executes the claim operations of one broker, on connections and in queues that no other broker shares. A first join blocks its
+ * connection for the broker's initial rebalance delay, so first joins have connections of their own. Confined to the network's thread.
  */
-final class BrokerClaims implements AutoCloseable {
-    private static final int JOIN_CONNECTIONS = 32;
-    private static final int OTHER_CONNECTIONS = 8;
+final class BrokerClaims {
+    private static final String DEAD = "Dead";
+    private static final int OTHER_CONNECTIONS = 32;
+    private static final long FIRST_LOCK_POLL_MILLIS = 2;
+    private static final long LONGEST_LOCK_POLL_MILLIS = 100;
 
-    private final Node broker;
     private final Shared shared;
-    private final SessionPool joins;
-    private final SessionPool others;
-    private final LockWatch locks;
+    private final ConnectionPool joins;
+    private final ConnectionPool others;
+    private final GroupLooks looks;
 
-    /** What the brokers of a cluster have in common. */
-    record Shared(UpstreamConfig config, CoordinatorLookup coordinators, SessionTimeouts timeouts) {}
+    /**
+     * What the brokers of a cluster have in common.
+     *
+     * @param joinConnections the most connections for first joins, per broker
+     */
+    record Shared(BrokerNetwork network, String claimName, SessionTimeouts timeouts, int joinConnections) {}
 
     /** Opens no connection yet. */
     BrokerClaims(Node broker, Shared shared) {
-        this.broker = broker;
         this.shared = shared;
-        this.joins = new SessionPool(shared.config(), "claim-join-" + broker.id(), JOIN_CONNECTIONS);
-        this.others = new SessionPool(shared.config(), "claim-" + broker.id(), OTHER_CONNECTIONS);
-        this.locks = new LockWatch(shared.config(), broker);
+        this.joins = new ConnectionPool(shared.network(), broker, shared.joinConnections());
+        this.others = new ConnectionPool(shared.network(), broker, OTHER_CONNECTIONS);
+        this.looks = new GroupLooks(shared.network(), broker);
     }
 
-    /** @throws java.util.concurrent.RejectedExecutionException once this is closed */
-    void execute(ClaimTask task) {
-        (isJoin(task) ? joins : others).execute(session -> run(session, task), task::fail);
-    }
-
-    @Override
-    public void close() {
-        joins.close();
-        others.close();
-        locks.close();
-    }
-
-    private void run(BrokerSession session, ClaimTask task) {
-        if (task.isGivenUp()) {
-            task.end(ClaimTask.GIVEN_UP);
-            return;
+    /** Gives the end of the operation, or fails if the broker did not answer. */
+    CompletableFuture<ClaimOutcome> execute(ClaimTask task) {
+        ClaimOperation operation = task.operation();
+        if (operation instanceof ClaimOperation.Join join) {
+            return joins.use(connection -> lookAndJoin(connection, task, join));
         }
-        ClaimConversation conversation = new ClaimConversation(session, broker, shared, task.marks());
-        if (!isJoin(task)) {
-            task.end(conversation.run(task));
-            return;
+        if (operation instanceof ClaimOperation.Fence fence) {
+            return others.use(connection -> unlessStranger(
+                    task,
+                    fence.replaced().memberId(),
+                    () -> conversation(connection, task).fence(fence.sessionTimeoutMillis())));
         }
-        locks.watch(task.groupId(), task::locked);
-        try {
-            task.end(conversation.run(task));
-        } finally {
-            locks.forget(task.groupId());
+        if (operation instanceof ClaimOperation.Heartbeat heartbeat) {
+            return others.use(connection -> conversation(connection, task).heartbeat(heartbeat.identity()));
         }
+        if (operation instanceof ClaimOperation.Leave leave) {
+            return others.use(connection -> conversation(connection, task).leave(leave.identity()));
+        }
+        return looks.describe(task.groupId()).thenApply(BrokerClaims::presence);
     }
 
-    private static boolean isJoin(ClaimTask task) {
-        return task.operation() instanceof ClaimOperation.Join;
+    private CompletableFuture<ClaimOutcome> lookAndJoin(Node connection, ClaimTask task, ClaimOperation.Join join) {
+        return unlessStranger(task, "", () -> {
+            watchLock(task, FIRST_LOCK_POLL_MILLIS);
+            return conversation(connection, task).join(join.sessionTimeoutMillis());
+        });
+    }
+
+    /** A broker lets anyone with our instance id replace our member, so another cluster of our name has to be seen before. */
+    private CompletableFuture<ClaimOutcome> unlessStranger(
+            ClaimTask task, String memberId, Supplier<CompletableFuture<ClaimOutcome>> next) {
+        return looks.describe(task.groupId())
+                .thenCompose(group -> ClaimMetadata.stranger(group, shared.claimName(), memberId, task.marks())
+                        .map(mark -> completedFuture(ownedByStranger(mark)))
+                        .orElseGet(next));
+    }
+
+    private ClaimOutcome ownedByStranger(String mark) {
+        return new ClaimOutcome.OwnedElsewhere(
+                Occupants.CONSUMERS,
+                "another Muster cluster claims it under the same name, " + shared.claimName() + " (mark " + mark
+                        + "): give this one another cluster.name, or see cluster.takeOverClaims");
+    }
+
+    /** Reports when the broker lists our member, though it has not answered the join: from then on nobody else gets in. */
+    private void watchLock(ClaimTask task, long delayMillis) {
+        shared.network().schedule(delayMillis, () -> {
+            if (task.hasEnded()) {
+                return;
+            }
+            var unused = looks.describe(task.groupId()).whenComplete((group, failure) -> {
+                if (failure == null && hasOurMember(group)) {
+                    task.progress(new ClaimOutcome.Locked());
+                } else {
+                    watchLock(task, Math.min(2 * delayMillis, LONGEST_LOCK_POLL_MILLIS));
+                }
+            });
+        });
+    }
+
+    private boolean hasOurMember(DescribedGroup group) {
+        return group.members().stream().anyMatch(member -> shared.claimName().equals(member.groupInstanceId()));
+    }
+
+    /** A group of which offsets are left stands there as an empty classic one. */
+    private static ClaimOutcome presence(DescribedGroup group) {
+        Errors error = Errors.forCode(group.errorCode());
+        if (error != Errors.NONE && error != Errors.GROUP_ID_NOT_FOUND) {
+            return ClaimConversation.unavailable(group.groupId(), error);
+        }
+        return DEAD.equals(group.groupState()) ? new ClaimOutcome.Absent() : new ClaimOutcome.Present();
+    }
+
+    private ClaimConversation conversation(Node connection, ClaimTask task) {
+        return new ClaimConversation(shared, connection, looks, task);
     }
 }

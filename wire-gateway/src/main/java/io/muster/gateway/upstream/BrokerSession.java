@@ -12,6 +12,7 @@ import org.apache.kafka.clients.ClientRequest;
 import org.apache.kafka.clients.ClientResponse;
 import org.apache.kafka.clients.ClientUtils;
 import org.apache.kafka.clients.DefaultHostResolver;
+import org.apache.kafka.clients.HostResolver;
 import org.apache.kafka.clients.ManualMetadataUpdater;
 import org.apache.kafka.clients.NetworkClient;
 import org.apache.kafka.clients.NetworkClientUtils;
@@ -37,11 +38,22 @@ final class BrokerSession implements AutoCloseable {
     private final List<Node> bootstrap;
 
     BrokerSession(UpstreamConfig config) {
+        this.bootstrap = nodes(config.bootstrapServers());
+        this.client = newClient(config, Map.of(), metrics, new DefaultHostResolver());
+    }
+
+    /**
+     * A network client of Muster's own principal, with one request at a time per connection.
+     *
+     * @param overrides client properties that replace the configured ones
+     */
+    static NetworkClient newClient(
+            UpstreamConfig config, Map<String, Object> overrides, Metrics metrics, HostResolver resolver) {
         Map<String, Object> properties = new HashMap<>(config.clientProperties());
         properties.put(AdminClientConfig.BOOTSTRAP_SERVERS_CONFIG, config.bootstrapServers());
         properties.putIfAbsent(AdminClientConfig.RECONNECT_BACKOFF_MAX_MS_CONFIG, 500L);
-        this.bootstrap = nodes(config.bootstrapServers());
-        this.client = ClientUtils.createNetworkClient(
+        properties.putAll(overrides);
+        return ClientUtils.createNetworkClient(
                 new AdminClientConfig(properties),
                 config.bootstrapServers(),
                 "muster",
@@ -54,7 +66,7 @@ final class BrokerSession implements AutoCloseable {
                 CONNECT_TIMEOUT_MILLIS,
                 null,
                 new ManualMetadataUpdater(),
-                new DefaultHostResolver(),
+                resolver,
                 null,
                 null);
     }

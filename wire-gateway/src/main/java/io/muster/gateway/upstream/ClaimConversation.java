@@ -1,15 +1,14 @@
 package io.muster.gateway.upstream;
 
+import static java.util.concurrent.CompletableFuture.completedFuture;
+
 import io.muster.core.ClaimIdentity;
-import io.muster.core.ClaimMarks;
-import io.muster.core.ClaimOperation;
 import io.muster.core.ClaimOutcome;
 import io.muster.core.ClaimOutcome.Occupants;
 import java.util.List;
-import java.util.Optional;
 import java.util.OptionalInt;
+import java.util.concurrent.CompletableFuture;
 import org.apache.kafka.common.Node;
-import org.apache.kafka.common.message.DescribeGroupsRequestData;
 import org.apache.kafka.common.message.DescribeGroupsResponseData.DescribedGroup;
 import org.apache.kafka.common.message.HeartbeatRequestData;
 import org.apache.kafka.common.message.JoinGroupRequestData;
@@ -19,8 +18,6 @@ import org.apache.kafka.common.message.SyncGroupRequestData;
 import org.apache.kafka.common.protocol.Errors;
 import org.apache.kafka.common.requests.AbstractRequest;
 import org.apache.kafka.common.requests.AbstractResponse;
-import org.apache.kafka.common.requests.DescribeGroupsRequest;
-import org.apache.kafka.common.requests.DescribeGroupsResponse;
 import org.apache.kafka.common.requests.HeartbeatRequest;
 import org.apache.kafka.common.requests.HeartbeatResponse;
 import org.apache.kafka.common.requests.JoinGroupRequest;
@@ -30,145 +27,94 @@ import org.apache.kafka.common.requests.LeaveGroupResponse;
 import org.apache.kafka.common.requests.SyncGroupRequest;
 import org.apache.kafka.common.requests.SyncGroupResponse;
 
-/** Says one claim operation to the group's upstream coordinator and translates the answer. Blocks; one thread. */
+/** Sends the requests of one claim operation on one connection, and translates the answers. Confined to the network's thread. */
 final class ClaimConversation {
-    private static final String DEAD = "Dead";
     private static final String PROTOCOL_TYPE = "consumer";
     private static final int REBALANCE_TIMEOUT_MILLIS = 300_000;
     private static final int FIRST_JOIN_TIMEOUT_MILLIS = REBALANCE_TIMEOUT_MILLIS + 5_000;
-    private static final int TIMEOUT_MILLIS = 10_000;
+    private static final int TIMEOUT_MILLIS = ConnectionPool.TIMEOUT_MILLIS;
     private static final int MOST_REJOINS = 5;
+    private static final ClaimOutcome KEEPS_REBALANCING =
+            new ClaimOutcome.Unavailable("the group keeps rebalancing upstream");
 
-    private final BrokerSession session;
-    private final Node broker;
-    private final CoordinatorLookup coordinators;
+    private final BrokerNetwork network;
     private final SessionTimeouts timeouts;
     private final String claimName;
-    private final ClaimMarks marks;
+    private final Node connection;
+    private final GroupLooks looks;
+    private final ClaimTask task;
+    private final String groupId;
 
-    /** @param broker the group's coordinator as it was last known; the only one that is talked to */
-    ClaimConversation(BrokerSession session, Node broker, BrokerClaims.Shared shared, ClaimMarks marks) {
-        this.session = session;
-        this.broker = broker;
-        this.coordinators = shared.coordinators();
+    ClaimConversation(BrokerClaims.Shared shared, Node connection, GroupLooks looks, ClaimTask task) {
+        this.network = shared.network();
         this.timeouts = shared.timeouts();
-        this.claimName = shared.config().claimName();
-        this.marks = marks;
+        this.claimName = shared.claimName();
+        this.connection = connection;
+        this.looks = looks;
+        this.task = task;
+        this.groupId = task.groupId();
     }
 
-    ClaimOutcome run(ClaimTask task) {
-        String groupId = task.groupId();
-        ClaimOperation operation = task.operation();
-        try {
-            Optional<ClaimOutcome> stranger = stranger(groupId, operation);
-            // What came before may have taken long.
-            if (task.isGivenUp()) {
-                return ClaimTask.GIVEN_UP;
-            }
-            if (stranger.isPresent()) {
-                return stranger.get();
-            }
-            if (operation instanceof ClaimOperation.Join join) {
-                return join(groupId, timeouts.atMost(join.sessionTimeoutMillis()));
-            }
-            if (operation instanceof ClaimOperation.Fence fence) {
-                return fence(groupId, fence.sessionTimeoutMillis());
-            }
-            if (operation instanceof ClaimOperation.Heartbeat heartbeat) {
-                return heartbeat(groupId, heartbeat.identity());
-            }
-            if (operation instanceof ClaimOperation.Look) {
-                return look(groupId);
-            }
-            return leave(groupId, ((ClaimOperation.Leave) operation).identity());
-        } catch (UpstreamException e) {
-            coordinators.forget(groupId);
-            return new ClaimOutcome.Unavailable(String.valueOf(e.getMessage()));
-        }
+    /** Joins with the longest session timeout that the broker takes, up to this one. */
+    CompletableFuture<ClaimOutcome> join(int sessionTimeoutMillis) {
+        int asked = timeouts.atMost(sessionTimeoutMillis);
+        return enter(asked, FIRST_JOIN_TIMEOUT_MILLIS, MOST_REJOINS).thenCompose(entry -> switch (entry.error()) {
+            case NONE -> completedFuture(new ClaimOutcome.Joined(entry.identity(), asked, entry.inPlace()));
+            case INVALID_SESSION_TIMEOUT -> joinShorterThan(asked);
+            case REBALANCE_IN_PROGRESS -> completedFuture(KEEPS_REBALANCING);
+            default -> refusal(entry.error());
+        });
     }
 
-    /** A broker lets anyone with our instance id replace our member, so another cluster of our name has to be seen before. */
-    private Optional<ClaimOutcome> stranger(String groupId, ClaimOperation operation) throws UpstreamException {
-        if (operation instanceof ClaimOperation.Join) {
-            return stranger(groupId, "");
-        }
-        return operation instanceof ClaimOperation.Fence fence
-                ? stranger(groupId, fence.replaced().memberId())
-                : Optional.empty();
+    private CompletableFuture<ClaimOutcome> joinShorterThan(int refusedMillis) {
+        OptionalInt shorter = timeouts.refused(refusedMillis);
+        return shorter.isPresent()
+                ? join(shorter.getAsInt())
+                : completedFuture(
+                        new ClaimOutcome.Unavailable("upstream takes no session timeout of 30 seconds or more"));
     }
 
-    private Optional<ClaimOutcome> stranger(String groupId, String memberId) throws UpstreamException {
-        return ClaimMetadata.stranger(described(groupId), claimName, memberId, marks)
-                .map(mark -> new ClaimOutcome.OwnedElsewhere(
-                        Occupants.CONSUMERS,
-                        "another Muster cluster claims it under the same name, " + claimName + " (mark " + mark
-                                + "): give this one another cluster.name, or see cluster.takeOverClaims"));
-    }
-
-    private ClaimOutcome join(String groupId, int sessionTimeoutMillis) throws UpstreamException {
-        int asked = sessionTimeoutMillis;
-        for (int attempt = 0; attempt < MOST_REJOINS; ) {
-            Entry entry = enter(groupId, asked, FIRST_JOIN_TIMEOUT_MILLIS);
-            if (entry.error() == Errors.NONE) {
-                return new ClaimOutcome.Joined(entry.identity(), asked, entry.inPlace());
-            }
-            if (entry.error() == Errors.INVALID_SESSION_TIMEOUT) {
-                OptionalInt shorter = timeouts.refused(asked);
-                if (shorter.isEmpty()) {
-                    return new ClaimOutcome.Unavailable("upstream takes no session timeout of 30 seconds or more");
-                }
-                asked = shorter.getAsInt();
-            } else if (entry.error() == Errors.REBALANCE_IN_PROGRESS) {
-                attempt++;
-            } else {
-                return refusal(groupId, entry.error());
-            }
-        }
-        return new ClaimOutcome.Unavailable("the group keeps rebalancing upstream");
-    }
-
-    private ClaimOutcome fence(String groupId, int sessionTimeoutMillis) throws UpstreamException {
-        for (int attempt = 0; attempt < MOST_REJOINS; attempt++) {
-            Entry entry = enter(groupId, sessionTimeoutMillis, TIMEOUT_MILLIS);
-            if (entry.error() == Errors.NONE) {
-                return new ClaimOutcome.Fenced(entry.identity(), entry.inPlace());
-            }
-            if (entry.error() == Errors.INVALID_SESSION_TIMEOUT) {
-                return new ClaimOutcome.Lost("upstream does not take the session timeout any more");
-            }
-            if (entry.error() != Errors.REBALANCE_IN_PROGRESS) {
-                return refusal(groupId, entry.error());
-            }
-        }
-        return new ClaimOutcome.Unavailable("the group keeps rebalancing upstream");
+    CompletableFuture<ClaimOutcome> fence(int sessionTimeoutMillis) {
+        return enter(sessionTimeoutMillis, TIMEOUT_MILLIS, MOST_REJOINS).thenCompose(entry -> switch (entry.error()) {
+            case NONE -> completedFuture(new ClaimOutcome.Fenced(entry.identity(), entry.inPlace()));
+            case INVALID_SESSION_TIMEOUT ->
+                completedFuture(new ClaimOutcome.Lost("upstream does not take the session timeout any more"));
+            case REBALANCE_IN_PROGRESS -> completedFuture(KEEPS_REBALANCING);
+            default -> refusal(entry.error());
+        });
     }
 
     /** How a JoinGroup, and the SyncGroup that may have to follow, ended; the rest counts without an error only. */
     private record Entry(Errors error, ClaimIdentity identity, boolean inPlace) {}
 
-    private Entry enter(String groupId, int sessionTimeoutMillis, int timeoutMillis) throws UpstreamException {
-        JoinGroupResponseData joined = ((JoinGroupResponse)
-                        call(new JoinGroupRequest.Builder(joinRequest(groupId, sessionTimeoutMillis)), timeoutMillis))
-                .data();
+    private CompletableFuture<Entry> enter(int sessionTimeoutMillis, int timeoutMillis, int tries) {
+        return call(new JoinGroupRequest.Builder(joinRequest(sessionTimeoutMillis)), timeoutMillis)
+                .thenCompose(response -> syncIfNeeded(((JoinGroupResponse) response).data()))
+                .thenCompose(entry -> entry.error() == Errors.REBALANCE_IN_PROGRESS && tries > 1
+                        ? enter(sessionTimeoutMillis, timeoutMillis, tries - 1)
+                        : completedFuture(entry));
+    }
+
+    private CompletableFuture<Entry> syncIfNeeded(JoinGroupResponseData joined) {
         ClaimIdentity identity = new ClaimIdentity(joined.memberId(), joined.generationId());
         Errors error = Errors.forCode(joined.errorCode());
         if (error != Errors.NONE || joined.skipAssignment()) {
-            return new Entry(error, identity, joined.skipAssignment());
+            return completedFuture(new Entry(error, identity, joined.skipAssignment()));
         }
         if (joined.members().size() > 1) {
-            return new Entry(Errors.GROUP_MAX_SIZE_REACHED, identity, false);
+            return completedFuture(new Entry(Errors.GROUP_MAX_SIZE_REACHED, identity, false));
         }
         // A leader's place is taken over without a rebalance only: the leader is told to be the one that went.
         boolean inPlace = !joined.leader().equals(joined.memberId());
-        return new Entry(sync(groupId, identity, !inPlace), identity, inPlace);
+        return sync(identity, !inPlace).thenApply(synced -> new Entry(synced, identity, inPlace));
     }
 
-    private JoinGroupRequestData joinRequest(String groupId, int sessionTimeoutMillis) {
+    private JoinGroupRequestData joinRequest(int sessionTimeoutMillis) {
         JoinGroupRequestData.JoinGroupRequestProtocolCollection protocols =
                 new JoinGroupRequestData.JoinGroupRequestProtocolCollection();
         protocols.add(new JoinGroupRequestData.JoinGroupRequestProtocol()
                 .setName(claimName)
-                .setMetadata(ClaimMetadata.of(marks.current())));
+                .setMetadata(ClaimMetadata.of(task.marks().current())));
         return new JoinGroupRequestData()
                 .setGroupId(groupId)
                 .setMemberId("")
@@ -179,7 +125,7 @@ final class ClaimConversation {
                 .setRebalanceTimeoutMs(REBALANCE_TIMEOUT_MILLIS);
     }
 
-    private Errors sync(String groupId, ClaimIdentity identity, boolean leader) throws UpstreamException {
+    private CompletableFuture<Errors> sync(ClaimIdentity identity, boolean leader) {
         SyncGroupRequestData data = new SyncGroupRequestData()
                 .setGroupId(groupId)
                 .setGenerationId(identity.generation())
@@ -192,66 +138,63 @@ final class ClaimConversation {
                     .setMemberId(identity.memberId())
                     .setAssignment(new byte[0])));
         }
-        AbstractResponse response = call(new SyncGroupRequest.Builder(data), TIMEOUT_MILLIS);
-        return ((SyncGroupResponse) response).error();
+        return call(new SyncGroupRequest.Builder(data), TIMEOUT_MILLIS)
+                .thenApply(response -> ((SyncGroupResponse) response).error());
     }
 
-    private ClaimOutcome heartbeat(String groupId, ClaimIdentity identity) throws UpstreamException {
+    CompletableFuture<ClaimOutcome> heartbeat(ClaimIdentity identity) {
         HeartbeatRequestData data = new HeartbeatRequestData()
                 .setGroupId(groupId)
                 .setGenerationId(identity.generation())
                 .setMemberId(identity.memberId())
                 .setGroupInstanceId(claimName);
-        HeartbeatResponse response = (HeartbeatResponse) call(new HeartbeatRequest.Builder(data), TIMEOUT_MILLIS);
-        Errors error = response.error();
-        return error == Errors.NONE ? new ClaimOutcome.HeartbeatOk() : refusal(groupId, error);
+        return call(new HeartbeatRequest.Builder(data), TIMEOUT_MILLIS).thenCompose(response -> {
+            Errors error = ((HeartbeatResponse) response).error();
+            return error == Errors.NONE ? completedFuture(new ClaimOutcome.HeartbeatOk()) : refusal(error);
+        });
     }
 
-    private ClaimOutcome leave(String groupId, ClaimIdentity identity) throws UpstreamException {
+    CompletableFuture<ClaimOutcome> leave(ClaimIdentity identity) {
         MemberIdentity member = new MemberIdentity()
                 .setMemberId(identity.memberId())
                 .setGroupInstanceId(claimName)
                 .setReason("the group is given up by " + claimName);
-        LeaveGroupResponse response =
-                (LeaveGroupResponse) call(new LeaveGroupRequest.Builder(groupId, List.of(member)), TIMEOUT_MILLIS);
-        Errors error = response.error();
-        boolean gone = error == Errors.NONE || error == Errors.UNKNOWN_MEMBER_ID || error == Errors.GROUP_ID_NOT_FOUND;
-        return gone ? new ClaimOutcome.Left() : refusal(groupId, error);
+        return call(new LeaveGroupRequest.Builder(groupId, List.of(member)), TIMEOUT_MILLIS)
+                .thenCompose(response -> {
+                    Errors error = ((LeaveGroupResponse) response).error();
+                    boolean gone = error == Errors.NONE
+                            || error == Errors.UNKNOWN_MEMBER_ID
+                            || error == Errors.GROUP_ID_NOT_FOUND;
+                    return gone ? completedFuture(new ClaimOutcome.Left()) : refusal(error);
+                });
     }
 
-    /** A group of which offsets are left stands there as an empty classic one. */
-    private ClaimOutcome look(String groupId) throws UpstreamException {
-        DescribedGroup group = described(groupId);
-        Errors error = Errors.forCode(group.errorCode());
-        if (error != Errors.NONE && error != Errors.GROUP_ID_NOT_FOUND) {
-            ClaimOutcome refused = refusal(groupId, error);
-            return refused instanceof ClaimOutcome.Unavailable ? refused : new ClaimOutcome.Present();
-        }
-        return DEAD.equals(group.groupState()) ? new ClaimOutcome.Absent() : new ClaimOutcome.Present();
+    private CompletableFuture<AbstractResponse> call(AbstractRequest.Builder<?> request, int timeoutMillis) {
+        return task.begin()
+                ? network.call(connection, request, timeoutMillis)
+                : CompletableFuture.failedFuture(new UpstreamException("the operation was given up"));
     }
 
-    private DescribedGroup described(String groupId) throws UpstreamException {
-        DescribeGroupsRequestData data = new DescribeGroupsRequestData().setGroups(List.of(groupId));
-        DescribeGroupsResponse response =
-                (DescribeGroupsResponse) call(new DescribeGroupsRequest.Builder(data), TIMEOUT_MILLIS);
-        return response.data().groups().get(0);
-    }
-
-    private AbstractResponse call(AbstractRequest.Builder<?> request, int timeoutMillis) throws UpstreamException {
-        return session.call(broker, request, timeoutMillis);
-    }
-
-    private ClaimOutcome refusal(String groupId, Errors error) throws UpstreamException {
+    private CompletableFuture<ClaimOutcome> refusal(Errors error) {
         return switch (error) {
             case INCONSISTENT_GROUP_PROTOCOL, GROUP_MAX_SIZE_REACHED, GROUP_ID_NOT_FOUND ->
-                new ClaimOutcome.OwnedElsewhere(occupants(groupId), "other members live in it (" + error.name() + ")");
-            case UNKNOWN_MEMBER_ID -> new ClaimOutcome.Lost("upstream has no member of ours any more", true);
+                looks.describe(groupId)
+                        .thenApply(group -> new ClaimOutcome.OwnedElsewhere(
+                                occupants(group), "other members live in it (" + error.name() + ")"));
+            case UNKNOWN_MEMBER_ID ->
+                completedFuture(new ClaimOutcome.Lost("upstream has no member of ours any more", true));
             case FENCED_INSTANCE_ID, ILLEGAL_GENERATION, REBALANCE_IN_PROGRESS ->
-                new ClaimOutcome.Lost("upstream does not know our member any more (" + error.name() + ")");
-            case NOT_COORDINATOR, COORDINATOR_NOT_AVAILABLE, COORDINATOR_LOAD_IN_PROGRESS -> {
-                coordinators.forget(groupId);
-                yield new ClaimOutcome.Unavailable("upstream's coordinator is away (" + error.name() + ")");
-            }
+                completedFuture(
+                        new ClaimOutcome.Lost("upstream does not know our member any more (" + error.name() + ")"));
+            default -> completedFuture(unavailable(groupId, error));
+        };
+    }
+
+    /** The outcome for an error that says nothing about who has the group. */
+    static ClaimOutcome unavailable(String groupId, Errors error) {
+        return switch (error) {
+            case NOT_COORDINATOR, COORDINATOR_NOT_AVAILABLE, COORDINATOR_LOAD_IN_PROGRESS ->
+                new ClaimOutcome.Unavailable("upstream's coordinator is away (" + error.name() + ")");
             case GROUP_AUTHORIZATION_FAILED ->
                 new ClaimOutcome.Unavailable("Muster's own principal may not READ group " + groupId);
             default -> new ClaimOutcome.Unavailable("upstream answered " + error.name() + ": " + error.message());
@@ -259,8 +202,8 @@ final class ClaimConversation {
     }
 
     /** Who lives in the group: only of classic members does upstream tell the protocol type. */
-    private Occupants occupants(String groupId) throws UpstreamException {
-        String protocolType = described(groupId).protocolType();
+    private static Occupants occupants(DescribedGroup group) {
+        String protocolType = group.protocolType();
         if (protocolType.isEmpty()) {
             return Occupants.OTHER_TYPE;
         }

@@ -6,6 +6,7 @@ import io.muster.core.ClaimOutcome;
 import io.muster.gateway.coordinator.ClaimExecutor;
 import java.util.function.BooleanSupplier;
 import java.util.function.Consumer;
+import org.apache.kafka.common.KafkaException;
 import org.slf4j.Logger;
 import org.slf4j.LoggerFactory;
 
@@ -13,11 +14,12 @@ import org.slf4j.LoggerFactory;
 final class ClaimTask {
     private static final Logger LOG = LoggerFactory.getLogger(ClaimTask.class);
 
-    static final ClaimOutcome GIVEN_UP = new ClaimOutcome.Unavailable("given up before it was sent");
+    private static final ClaimOutcome GIVEN_UP = new ClaimOutcome.Unavailable("given up before it was sent");
 
     private final ClaimExecutor.Task asked;
     private final BooleanSupplier givenUp;
     private final Consumer<ClaimOutcome> report;
+    private boolean begun;
     private boolean ended;
 
     ClaimTask(ClaimExecutor.Task asked, BooleanSupplier givenUp, Consumer<ClaimOutcome> report) {
@@ -38,14 +40,20 @@ final class ClaimTask {
         return asked.marks();
     }
 
-    /** Whether nobody wants it any more. */
-    boolean isGivenUp() {
-        return givenUp.getAsBoolean();
+    /** Returns whether a request may be sent: an operation that was given up does not begin, and one that began is completed. */
+    synchronized boolean begin() {
+        begun = begun || !givenUp.getAsBoolean();
+        return begun;
     }
 
-    synchronized void locked() {
+    synchronized boolean hasEnded() {
+        return ended;
+    }
+
+    /** Reports an outcome that is not the end. */
+    synchronized void progress(ClaimOutcome outcome) {
         if (!ended) {
-            report.accept(new ClaimOutcome.Locked());
+            report.accept(outcome);
         }
     }
 
@@ -57,9 +65,15 @@ final class ClaimTask {
         }
     }
 
-    /** Ends it after a defect, or where no session can be opened. */
-    void fail(RuntimeException cause) {
+    /** The outcome after a failure; logs the failure if it is a defect. */
+    synchronized ClaimOutcome outcomeOf(Throwable failure) {
+        Throwable cause = UpstreamException.unwrap(failure);
+        if (cause instanceof UpstreamException || cause instanceof KafkaException) {
+            return !begun && givenUp.getAsBoolean()
+                    ? GIVEN_UP
+                    : new ClaimOutcome.Unavailable(String.valueOf(cause.getMessage()));
+        }
         LOG.atError().addKeyValue("groupId", asked.groupId()).setCause(cause).log("a claim operation failed");
-        end(new ClaimOutcome.Unavailable("internal error: " + cause));
+        return new ClaimOutcome.Unavailable("internal error: " + cause);
     }
 }

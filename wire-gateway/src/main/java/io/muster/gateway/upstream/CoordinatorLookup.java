@@ -1,9 +1,10 @@
 package io.muster.gateway.upstream;
 
+import java.util.HashMap;
 import java.util.List;
 import java.util.Map;
-import java.util.Optional;
-import java.util.concurrent.ConcurrentHashMap;
+import java.util.concurrent.CompletableFuture;
+import java.util.stream.Collectors;
 import org.apache.kafka.common.Node;
 import org.apache.kafka.common.message.FindCoordinatorRequestData;
 import org.apache.kafka.common.message.FindCoordinatorResponseData.Coordinator;
@@ -11,33 +12,33 @@ import org.apache.kafka.common.protocol.Errors;
 import org.apache.kafka.common.requests.FindCoordinatorRequest;
 import org.apache.kafka.common.requests.FindCoordinatorRequest.CoordinatorType;
 import org.apache.kafka.common.requests.FindCoordinatorResponse;
-import org.jspecify.annotations.Nullable;
+import org.apache.kafka.common.utils.Utils;
 
-/** Remembers which upstream broker coordinates which group. Any thread. */
+/** Finds and remembers which upstream broker coordinates which group. Confined to the network's thread. */
 final class CoordinatorLookup {
     private static final int TIMEOUT_MILLIS = 5_000;
+    private static final int GROUPS_PER_REQUEST = 500;
 
-    private final Map<String, Node> known = new ConcurrentHashMap<>();
-    private volatile int answering;
+    private final Map<String, Node> known = new HashMap<>();
+    private final List<ConnectionPool> bootstrap;
+    private final BatchedQuery<Coordinator> query;
+    private int answering;
 
-    /** The group's coordinator as it was last known; empty if it has to be asked for. */
-    Optional<Node> known(String groupId) {
-        return Optional.ofNullable(known.get(groupId));
+    /** @param bootstrapServers {@code host:port} of the brokers to ask */
+    CoordinatorLookup(BrokerNetwork network, List<String> bootstrapServers) {
+        this.bootstrap = bootstrapServers.stream()
+                .map(server -> new Node(-1, Utils.getHost(server), Utils.getPort(server)))
+                .map(broker -> new ConnectionPool(network, broker, 1))
+                .toList();
+        this.query = new BatchedQuery<>(network, GROUPS_PER_REQUEST, groupIds -> ask(groupIds, bootstrap.size()));
     }
 
-    /**
-     * The group's coordinator upstream.
-     *
-     * @throws UpstreamException if no broker can be asked or upstream has none
-     */
-    Node find(BrokerSession session, String groupId) throws UpstreamException {
+    /** The group's coordinator; fails with {@link UpstreamException} if no broker can be asked or upstream has none. */
+    CompletableFuture<Node> find(String groupId) {
         Node before = known.get(groupId);
-        if (before != null) {
-            return before;
-        }
-        Node found = ask(session, groupId);
-        known.put(groupId, found);
-        return found;
+        return before != null
+                ? CompletableFuture.completedFuture(before)
+                : query.ask(groupId).thenCompose(found -> remember(groupId, found));
     }
 
     void forget(String groupId) {
@@ -45,42 +46,35 @@ final class CoordinatorLookup {
     }
 
     /** Begins with the broker that answered last: one that is silent costs its time once. */
-    private Node ask(BrokerSession session, String groupId) throws UpstreamException {
+    private CompletableFuture<Map<String, Coordinator>> ask(List<String> groupIds, int tries) {
         FindCoordinatorRequestData data = new FindCoordinatorRequestData()
                 .setKeyType(CoordinatorType.GROUP.id())
-                .setKey(groupId);
-        UpstreamException last = null;
-        List<Node> brokers = session.bootstrap();
-        int first = answering;
-        for (int i = 0; i < brokers.size(); i++) {
-            int number = (first + i) % brokers.size();
-            Node broker = brokers.get(number);
-            try {
-                FindCoordinatorResponse response = (FindCoordinatorResponse)
-                        session.call(broker, new FindCoordinatorRequest.Builder(data.duplicate()), TIMEOUT_MILLIS);
-                answering = number;
-                return read(response, groupId);
-            } catch (UpstreamException e) {
-                last = suppressing(e, last);
-            }
-        }
-        throw last == null ? new UpstreamException("there is no broker to ask") : last;
+                .setCoordinatorKeys(groupIds);
+        return bootstrap
+                .get(answering)
+                .call(new FindCoordinatorRequest.Builder(data), TIMEOUT_MILLIS)
+                .thenApply(response -> byGroup((FindCoordinatorResponse) response, groupIds))
+                .exceptionallyCompose(failure -> {
+                    answering = (answering + 1) % bootstrap.size();
+                    return tries > 1 ? ask(groupIds, tries - 1) : CompletableFuture.failedFuture(failure);
+                });
     }
 
-    private static Node read(FindCoordinatorResponse response, String groupId) throws UpstreamException {
-        Coordinator coordinator = response.coordinatorByKey(groupId)
-                .orElseThrow(() -> new UpstreamException("upstream named no coordinator of group " + groupId));
-        Errors error = Errors.forCode(coordinator.errorCode());
+    /** Before version 4 the answer is about one group and does not name it. */
+    private static Map<String, Coordinator> byGroup(FindCoordinatorResponse response, List<String> groupIds) {
+        return groupIds.size() == 1
+                ? Map.of(groupIds.get(0), response.coordinators().get(0))
+                : response.coordinators().stream().collect(Collectors.toMap(Coordinator::key, found -> found));
+    }
+
+    private CompletableFuture<Node> remember(String groupId, Coordinator found) {
+        Errors error = Errors.forCode(found.errorCode());
         if (error != Errors.NONE) {
-            throw new UpstreamException("upstream has no coordinator of group " + groupId + ": " + error.message());
+            return CompletableFuture.failedFuture(
+                    new UpstreamException("upstream has no coordinator of group " + groupId + ": " + error.message()));
         }
-        return new Node(coordinator.nodeId(), coordinator.host(), coordinator.port());
-    }
-
-    private static UpstreamException suppressing(UpstreamException latest, @Nullable UpstreamException earlier) {
-        if (earlier != null) {
-            latest.addSuppressed(earlier);
-        }
-        return latest;
+        Node broker = new Node(found.nodeId(), found.host(), found.port());
+        known.put(groupId, broker);
+        return CompletableFuture.completedFuture(broker);
     }
 }

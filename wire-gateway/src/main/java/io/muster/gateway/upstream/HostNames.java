@@ -53,7 +53,8 @@ public final class HostNames extends AddressResolverGroup<InetSocketAddress> {
         super.close();
     }
 
-    private CompletableFuture<List<InetAddress>> find(String host) {
+    /** The addresses of a host; completes on any thread. */
+    CompletableFuture<List<InetAddress>> find(String host) {
         if (NetUtil.isValidIpV4Address(host) || NetUtil.isValidIpV6Address(host)) {
             return addressOf(host);
         }

@@ -2,11 +2,11 @@ package io.muster.gateway.upstream;
 
 import io.muster.core.ClaimOutcome;
 import io.muster.gateway.coordinator.ClaimExecutor;
+import java.util.HashMap;
 import java.util.Map;
-import java.util.Optional;
+import java.util.Set;
 import java.util.concurrent.ConcurrentHashMap;
 import java.util.concurrent.ExecutorService;
-import java.util.concurrent.RejectedExecutionException;
 import java.util.concurrent.ThreadFactory;
 import java.util.concurrent.TimeUnit;
 import java.util.concurrent.atomic.AtomicInteger;
@@ -17,57 +17,74 @@ import org.slf4j.Logger;
 import org.slf4j.LoggerFactory;
 
 /**
- * Executes claim operations on the upstream group coordinators with Muster's own principal. Each broker has connections and threads
- * of its own, and so has the search for a group's coordinator: no broker's silence holds up what is for another.
+ * Executes claim operations on the upstream group coordinators with Muster's own principal. One thread drives them all and never
+ * blocks. Each broker has connections and queues of its own, so no broker's silence holds up what is for another.
  */
 public final class UpstreamClaimExecutor implements ClaimExecutor, AutoCloseable {
     private static final Logger LOG = LoggerFactory.getLogger(UpstreamClaimExecutor.class);
-    private static final int LOOKUP_CONNECTIONS = 4;
+    private static final ClaimOutcome STOPPING = new ClaimOutcome.Unavailable("the gateway is stopping");
     private static final long CLOSE_TIMEOUT_MILLIS = 5_000;
 
+    private final BrokerNetwork network;
     private final BrokerClaims.Shared shared;
-    private final CoordinatorLookup coordinators = new CoordinatorLookup();
-    private final SessionPool lookups;
-    private final Map<Node, BrokerClaims> brokers = new ConcurrentHashMap<>();
+    private final CoordinatorLookup coordinators;
+    private final Map<Node, BrokerClaims> brokers = new HashMap<>();
+    private final Set<ClaimTask> running = ConcurrentHashMap.newKeySet();
+    private volatile boolean closed;
 
-    public UpstreamClaimExecutor(UpstreamConfig config) {
-        this.shared = new BrokerClaims.Shared(config, coordinators, new SessionTimeouts());
-        this.lookups = new SessionPool(config, "claim-lookup", LOOKUP_CONNECTIONS);
+    /**
+     * Opens no connection yet.
+     *
+     * @param joinConnections the most connections for first joins, per broker; at least 1
+     * @throws org.apache.kafka.common.KafkaException if the client properties are unusable
+     */
+    public UpstreamClaimExecutor(UpstreamConfig config, int joinConnections) {
+        this.network = new BrokerNetwork(config);
+        this.shared = new BrokerClaims.Shared(network, config.claimName(), new SessionTimeouts(), joinConnections);
+        this.coordinators = new CoordinatorLookup(network, config.bootstrapServers());
     }
 
     @Override
     public void start(Task asked, BooleanSupplier givenUp, Consumer<ClaimOutcome> report) {
         ClaimTask task = new ClaimTask(asked, givenUp, report);
-        Optional<Node> known = coordinators.known(task.groupId());
-        try {
-            if (known.isPresent()) {
-                broker(known.get()).execute(task);
-            } else {
-                lookups.execute(session -> findAndExecute(session, task), task::fail);
-            }
-        } catch (RejectedExecutionException e) {
-            task.end(new ClaimOutcome.Unavailable("the gateway is stopping"));
+        running.add(task);
+        if (closed) {
+            end(task, STOPPING);
+        } else {
+            network.execute(() -> execute(task));
         }
     }
 
     @Override
     public void close() {
-        lookups.close();
-        brokers.values().forEach(BrokerClaims::close);
+        closed = true;
+        network.close();
+        running.forEach(task -> end(task, STOPPING));
     }
 
-    private void findAndExecute(BrokerSession session, ClaimTask task) {
-        if (task.isGivenUp()) {
-            task.end(ClaimTask.GIVEN_UP);
-            return;
-        }
-        try {
-            broker(coordinators.find(session, task.groupId())).execute(task);
-        } catch (UpstreamException e) {
-            task.end(new ClaimOutcome.Unavailable(String.valueOf(e.getMessage())));
-        } catch (RejectedExecutionException e) {
-            task.end(new ClaimOutcome.Unavailable("the gateway is stopping"));
-        }
+    private void execute(ClaimTask task) {
+        var unused = coordinators
+                .find(task.groupId())
+                .thenCompose(coordinator -> broker(coordinator).execute(task))
+                .exceptionally(task::outcomeOf)
+                .thenAccept(outcome -> {
+                    if (!isHeld(outcome)) {
+                        // The group may have moved, or is not asked about again.
+                        coordinators.forget(task.groupId());
+                    }
+                    end(task, outcome);
+                });
+    }
+
+    private static boolean isHeld(ClaimOutcome outcome) {
+        return outcome instanceof ClaimOutcome.Joined
+                || outcome instanceof ClaimOutcome.Fenced
+                || outcome instanceof ClaimOutcome.HeartbeatOk;
+    }
+
+    private void end(ClaimTask task, ClaimOutcome outcome) {
+        running.remove(task);
+        task.end(outcome);
     }
 
     private BrokerClaims broker(Node node) {

@@ -1,5 +1,7 @@
 package io.muster.gateway.upstream;
 
+import java.util.concurrent.CompletionException;
+
 /** The upstream cluster could not be asked, or did not answer in time; whether it did what was asked is unknown. */
 final class UpstreamException extends Exception {
     private static final long serialVersionUID = 1L;
@@ -10,5 +12,10 @@ final class UpstreamException extends Exception {
 
     UpstreamException(String message, Throwable cause) {
         super(message, cause);
+    }
+
+    /** The failure of a future, without the wrapper that dependent futures add. */
+    static Throwable unwrap(Throwable failure) {
+        return failure instanceof CompletionException && failure.getCause() != null ? failure.getCause() : failure;
     }
 }
