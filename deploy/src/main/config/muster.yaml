@@ -92,8 +92,9 @@ upstream:
   # Time between two looks at the topics that groups need. 100ms to 10m, default 2s.
   topicPollInterval: 2s
   # The most connections that this gateway opens to one broker to claim new groups. A claim blocks one for the broker's
-  # group.initial.rebalance.delay.ms (3s), so the default claims 10,000 groups a minute per gateway and broker. They are opened as needed and
-  # closed within a minute when idle. Lower it if the brokers limit connections. 1 to 10000, default 500.
+  # group.initial.rebalance.delay.ms (3s), so the default claims 10,000 groups a minute per gateway and broker. Claims that nobody waits
+  # for use half of them. They are opened as needed and closed within a minute when idle. Lower it if the brokers limit connections.
+  # 1 to 10000, default 500.
   claimConnections: 500
 
 # Defaults and limits of groups; group configs (kafka-configs.sh --entity-type groups) go over them. Kafka's defaults,

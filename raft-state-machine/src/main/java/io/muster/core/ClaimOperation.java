@@ -5,8 +5,21 @@ package io.muster.core;
  * member name its identity.
  */
 public sealed interface ClaimOperation {
-    /** First join; reports {@link ClaimOutcome.Locked} as soon as upstream lists the member, then {@link ClaimOutcome.Joined}. */
-    record Join(int sessionTimeoutMillis) implements ClaimOperation {}
+    /**
+     * First join; reports {@link ClaimOutcome.Locked} as soon as upstream lists the member, then {@link ClaimOutcome.Joined}.
+     *
+     * @param deferrable whether members may be served before it. If nobody lives in the group, it then reports
+     *     {@link ClaimOutcome.Vacant} instead of the lock, and waits behind the joins that somebody needs
+     */
+    record Join(int sessionTimeoutMillis, boolean deferrable) implements ClaimOperation {
+        /** A join that members wait for. */
+        public Join(int sessionTimeoutMillis) {
+            this(sessionTimeoutMillis, false);
+        }
+    }
+
+    /** Moves the group's deferred join ahead of those that nobody waits for. Reports nothing. */
+    record Hurry() implements ClaimOperation {}
 
     /**
      * Static replacement: JoinGroup with the instance id and an empty member id; reports {@link ClaimOutcome.Fenced}.

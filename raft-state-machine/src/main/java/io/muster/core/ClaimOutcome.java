@@ -2,6 +2,14 @@ package io.muster.core;
 
 /** What upstream said to a {@link ClaimOperation}. */
 public sealed interface ClaimOutcome {
+    /** Whether the operation is over; if not, another outcome follows. */
+    default boolean isFinal() {
+        return !(this instanceof Vacant || this instanceof Locked);
+    }
+
+    /** Nobody lives in the group, which has these offsets. The join is deferred, and nobody is locked out yet. */
+    record Vacant(OffsetsDigest offsets) implements ClaimOutcome {}
+
     /** Upstream lists our member though the join is not answered yet: others are locked out. */
     record Locked() implements ClaimOutcome {}
 
@@ -10,11 +18,22 @@ public sealed interface ClaimOutcome {
      *
      * @param sessionTimeoutMillis the longest session timeout that the broker took, milliseconds
      * @param inPlace whether a member of ours was there and was replaced; if not, the group stood open to others
+     * @param offsets read after the join, if it was deferrable
      */
-    record Joined(ClaimIdentity identity, int sessionTimeoutMillis, boolean inPlace) implements ClaimOutcome {
+    record Joined(ClaimIdentity identity, int sessionTimeoutMillis, boolean inPlace, OffsetsDigest offsets)
+            implements ClaimOutcome {
+        /** Joined without reading the offsets. */
+        public Joined(ClaimIdentity identity, int sessionTimeoutMillis, boolean inPlace) {
+            this(identity, sessionTimeoutMillis, inPlace, OffsetsDigest.UNKNOWN);
+        }
+
         /** Joined a group in which we had no member. */
         public Joined(ClaimIdentity identity, int sessionTimeoutMillis) {
             this(identity, sessionTimeoutMillis, false);
+        }
+
+        public Joined withOffsets(OffsetsDigest read) {
+            return new Joined(identity, sessionTimeoutMillis, inPlace, read);
         }
     }
 

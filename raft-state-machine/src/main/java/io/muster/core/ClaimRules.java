@@ -8,8 +8,8 @@ import io.muster.core.CommitCommand.TopicPartition;
  */
 public interface ClaimRules {
     /**
-     * Whether the group is claimed, so that members may join. If not, the claim is asked for and the arrival is left to wait, or
-     * answered when it may not wait or the group is owned elsewhere: the caller then does nothing more for it.
+     * Whether members may join: the group is claimed, or was found vacant. If not, the claim is asked for and the arrival is left to wait,
+     * or answered when it may not wait or the group is owned elsewhere: the caller then does nothing more for it.
      */
     boolean admitsJoin(GroupDraft draft, int index, Arrival arrival);
 
@@ -21,7 +21,7 @@ public interface ClaimRules {
      */
     boolean mayHandOver(GroupDraft draft, TopicPartition partition, String newOwner);
 
-    /** Whether any hand-over is possible at all: the claim is held and its commits in flight are known. */
+    /** Whether any hand-over is possible at all: members are served, and their commits in flight are known. */
     boolean handOversKnown(GroupDraft draft);
 
     /**

@@ -119,7 +119,7 @@ public record LeaderMemory(
      *
      * @param operation what was asked of upstream and not heard back
      * @param wanted what to ask of upstream next, once it can be asked
-     * @param locked whether upstream was seen to list our member during the first join
+     * @param firstJoin how far the first join has come
      * @param deletion admission id of the offset deletion for which the claim stepped aside
      * @param retryArmed whether nothing is asked of upstream before the retry timer fires
      * @param releaseArmed whether the timer runs after which an empty group is given up
@@ -128,13 +128,13 @@ public record LeaderMemory(
     public record ClaimProgress(
             Optional<ClaimOperation> operation,
             Wanted wanted,
-            boolean locked,
+            FirstJoin firstJoin,
             Optional<String> deletion,
             boolean retryArmed,
             boolean releaseArmed,
             ClaimTrouble trouble) {
         public static final ClaimProgress IDLE = new ClaimProgress(
-                Optional.empty(), Wanted.NOTHING, false, Optional.empty(), false, false, ClaimTrouble.NONE);
+                Optional.empty(), Wanted.NOTHING, FirstJoin.NONE, Optional.empty(), false, false, ClaimTrouble.NONE);
 
         /** What a claim needs of upstream. */
         public enum Wanted {
@@ -146,36 +146,70 @@ public record LeaderMemory(
 
         public ClaimProgress started(ClaimOperation next) {
             return new ClaimProgress(
-                    Optional.of(next), Wanted.NOTHING, false, deletion, retryArmed, releaseArmed, trouble);
+                    Optional.of(next), Wanted.NOTHING, firstJoin, deletion, retryArmed, releaseArmed, trouble);
         }
 
         /** Nothing is under way any more. */
         public ClaimProgress ended() {
-            return new ClaimProgress(Optional.empty(), wanted, false, deletion, retryArmed, releaseArmed, trouble);
+            return new ClaimProgress(
+                    Optional.empty(), wanted, firstJoin.ended(), deletion, retryArmed, releaseArmed, trouble);
         }
 
         public ClaimProgress wanting(Wanted next) {
-            return new ClaimProgress(operation, next, locked, deletion, retryArmed, releaseArmed, trouble);
+            return new ClaimProgress(operation, next, firstJoin, deletion, retryArmed, releaseArmed, trouble);
         }
 
-        public ClaimProgress nowLocked() {
-            return new ClaimProgress(operation, wanted, true, deletion, retryArmed, releaseArmed, trouble);
+        public boolean locked() {
+            return firstJoin.stage() == FirstJoin.Stage.LOCKED;
+        }
+
+        public ClaimProgress withFirstJoin(FirstJoin next) {
+            return new ClaimProgress(operation, wanted, next, deletion, retryArmed, releaseArmed, trouble);
         }
 
         public ClaimProgress withDeletion(Optional<String> next) {
-            return new ClaimProgress(operation, wanted, locked, next, retryArmed, releaseArmed, trouble);
+            return new ClaimProgress(operation, wanted, firstJoin, next, retryArmed, releaseArmed, trouble);
         }
 
         public ClaimProgress withRetryArmed(boolean next) {
-            return new ClaimProgress(operation, wanted, locked, deletion, next, releaseArmed, trouble);
+            return new ClaimProgress(operation, wanted, firstJoin, deletion, next, releaseArmed, trouble);
         }
 
         public ClaimProgress withReleaseArmed(boolean next) {
-            return new ClaimProgress(operation, wanted, locked, deletion, retryArmed, next, trouble);
+            return new ClaimProgress(operation, wanted, firstJoin, deletion, retryArmed, next, trouble);
         }
 
         public ClaimProgress withTrouble(ClaimTrouble next) {
-            return new ClaimProgress(operation, wanted, locked, deletion, retryArmed, releaseArmed, next);
+            return new ClaimProgress(operation, wanted, firstJoin, deletion, retryArmed, releaseArmed, next);
+        }
+    }
+
+    /**
+     * How far the first join of a claim has come.
+     *
+     * @param servedOn the offsets that the group had when it was found vacant; known while members are served before the claim
+     */
+    public record FirstJoin(Stage stage, OffsetsDigest servedOn) {
+        public static final FirstJoin NONE = new FirstJoin(Stage.NONE, OffsetsDigest.UNKNOWN);
+
+        /** What is known of the try that is under way. */
+        public enum Stage {
+            /** None is, or it has reported nothing. */
+            NONE,
+            /** It waits behind the joins that somebody needs. */
+            DEFERRED,
+            /** It was deferred, and somebody needs it now. */
+            HURRIED,
+            /** Upstream lists our member. */
+            LOCKED
+        }
+
+        public FirstJoin at(Stage next) {
+            return new FirstJoin(next, servedOn);
+        }
+
+        FirstJoin ended() {
+            return at(Stage.NONE);
         }
     }
 

@@ -43,7 +43,8 @@ final class ClaimRequests implements UpstreamClaims {
         this.timer = timer;
     }
 
-    private record Pending(long startedNanos, Consumer<ClaimOutcome> report, ScheduledFuture<?> deadline) {}
+    private record Pending(
+            String groupId, long startedNanos, Consumer<ClaimOutcome> report, ScheduledFuture<?> deadline) {}
 
     /** What one gateway has not reported yet, by operation id. Choosing a gateway must not cost more when these are thousands. */
     private static final class Operations {
@@ -52,14 +53,20 @@ final class ClaimRequests implements UpstreamClaims {
         /** All but first joins, which take long by nature; oldest first. */
         private final Map<Long, Pending> quick = new LinkedHashMap<>();
 
+        /** The operation id of the latest first join, by group id. */
+        private final Map<String, Long> joins = new HashMap<>();
+
         void add(ClaimTask task, Pending asked) {
             all.put(task.operationId(), asked);
-            if (!(task.operation() instanceof ClaimOperation.Join)) {
+            if (task.operation() instanceof ClaimOperation.Join) {
+                joins.put(task.groupId(), task.operationId());
+            } else {
                 quick.put(task.operationId(), asked);
             }
         }
 
-        void remove(long operationId) {
+        void remove(long operationId, String groupId) {
+            joins.remove(groupId, operationId);
             all.remove(operationId);
             quick.remove(operationId);
         }
@@ -72,6 +79,10 @@ final class ClaimRequests implements UpstreamClaims {
 
     @Override
     public void start(String groupId, ClaimOperation operation, Consumer<ClaimOutcome> report) {
+        if (operation instanceof ClaimOperation.Hurry) {
+            hurry(new ClaimTask(0, groupId, PATIENCE_MILLIS, operation, ClaimMarks.NONE));
+            return;
+        }
         String trouble;
         try {
             trouble = tryStart(groupId, operation, report) ? "" : "no gateway is connected to the shard's leader";
@@ -92,8 +103,8 @@ final class ClaimRequests implements UpstreamClaims {
                 return;
             }
             report = asked.report();
-            if (!(outcome instanceof ClaimOutcome.Locked)) {
-                operationsOf(gateway).remove(operationId);
+            if (outcome.isFinal()) {
+                operationsOf(gateway).remove(operationId, asked.groupId());
                 asked.deadline().cancel(false);
             }
         }
@@ -123,9 +134,16 @@ final class ClaimRequests implements UpstreamClaims {
         ScheduledFuture<?> deadline = timer.schedule(
                 () -> reported(chosen.get(), operationId, TOO_LATE), patienceMillis, TimeUnit.MILLISECONDS);
         pending.computeIfAbsent(chosen.get(), gateway -> new Operations())
-                .add(task, new Pending(System.nanoTime(), report, deadline));
+                .add(task, new Pending(groupId, System.nanoTime(), report, deadline));
         chosen.get().claim(task);
         return true;
+    }
+
+    /** Only the gateway that holds the join can move it ahead. */
+    private synchronized void hurry(ClaimTask task) {
+        gateways.stream()
+                .filter(gateway -> operationsOf(gateway).joins.containsKey(task.groupId()))
+                .forEach(gateway -> gateway.claim(task));
     }
 
     /** Prefers gateways that keep up, then those with less to do. */

@@ -4,6 +4,7 @@ import io.muster.codec.ValueCodec;
 import io.muster.core.ClaimMarks;
 import io.muster.core.ClaimOperation;
 import io.muster.core.ClaimOutcome;
+import io.muster.core.OffsetsDigest;
 import io.muster.rpc.proto.Wire;
 
 /** Translates what a node asks of the upstream claim, and what came of it. */
@@ -16,7 +17,11 @@ public final class ClaimCodec {
     public static Wire.ClaimOperation encode(ClaimOperation operation) {
         Wire.ClaimOperation.Builder message = Wire.ClaimOperation.newBuilder();
         if (operation instanceof ClaimOperation.Join join) {
-            message.setJoin(Wire.ClaimOperation.Join.newBuilder().setSessionTimeoutMillis(join.sessionTimeoutMillis()));
+            message.setJoin(Wire.ClaimOperation.Join.newBuilder()
+                    .setSessionTimeoutMillis(join.sessionTimeoutMillis())
+                    .setDeferrable(join.deferrable()));
+        } else if (operation instanceof ClaimOperation.Hurry) {
+            message.setHurry(NOTHING);
         } else if (operation instanceof ClaimOperation.Fence fence) {
             message.setFence(Wire.ClaimOperation.Fence.newBuilder()
                     .setReplaced(ValueCodec.encode(fence.replaced()))
@@ -37,7 +42,11 @@ public final class ClaimCodec {
     /** The operation of a message; {@link InvalidFrameException} if it is none that this version knows. */
     public static ClaimOperation decode(Wire.ClaimOperation message) {
         return switch (message.getOperationCase()) {
-            case JOIN -> new ClaimOperation.Join(message.getJoin().getSessionTimeoutMillis());
+            case JOIN ->
+                new ClaimOperation.Join(
+                        message.getJoin().getSessionTimeoutMillis(),
+                        message.getJoin().getDeferrable());
+            case HURRY -> new ClaimOperation.Hurry();
             case FENCE ->
                 new ClaimOperation.Fence(
                         ValueCodec.decode(message.getFence().getReplaced()),
@@ -71,11 +80,14 @@ public final class ClaimCodec {
         Wire.ClaimOutcome.Builder message = Wire.ClaimOutcome.newBuilder();
         if (outcome instanceof ClaimOutcome.Locked) {
             message.setLocked(NOTHING);
+        } else if (outcome instanceof ClaimOutcome.Vacant vacant) {
+            message.setVacant(vacant.offsets().value());
         } else if (outcome instanceof ClaimOutcome.Joined joined) {
             message.setJoined(Wire.ClaimOutcome.Joined.newBuilder()
                     .setIdentity(ValueCodec.encode(joined.identity()))
                     .setSessionTimeoutMillis(joined.sessionTimeoutMillis())
-                    .setInPlace(joined.inPlace()));
+                    .setInPlace(joined.inPlace())
+                    .setOffsetsDigest(joined.offsets().value()));
         } else if (outcome instanceof ClaimOutcome.Fenced fenced) {
             message.setFenced(Wire.ClaimOutcome.Fenced.newBuilder()
                     .setIdentity(ValueCodec.encode(fenced.identity()))
@@ -105,11 +117,13 @@ public final class ClaimCodec {
     public static ClaimOutcome decode(Wire.ClaimOutcome message) {
         return switch (message.getOutcomeCase()) {
             case LOCKED -> new ClaimOutcome.Locked();
+            case VACANT -> new ClaimOutcome.Vacant(new OffsetsDigest(message.getVacant()));
             case JOINED ->
                 new ClaimOutcome.Joined(
                         ValueCodec.decode(message.getJoined().getIdentity()),
                         message.getJoined().getSessionTimeoutMillis(),
-                        message.getJoined().getInPlace());
+                        message.getJoined().getInPlace(),
+                        new OffsetsDigest(message.getJoined().getOffsetsDigest()));
             case FENCED ->
                 new ClaimOutcome.Fenced(
                         ValueCodec.decode(message.getFenced().getIdentity()),

@@ -50,6 +50,7 @@ public final class GroupStory {
     private int identities;
     private Upstream upstream = Upstream.THERE;
     private boolean open = true;
+    private OffsetsDigest offsets = OffsetsDigest.EMPTY;
 
     /** What the upstream cluster does with what is asked of it. */
     private enum Upstream {
@@ -96,11 +97,18 @@ public final class GroupStory {
         upstream = away ? Upstream.AWAY : Upstream.THERE;
     }
 
-    /** {@code away}, {@code back}, {@code locks} (lists our member and leaves its join unanswered) or {@code drops} (what was asked); {@code opens} when it has no member of ours any more. */
+    /** {@code away}, {@code back}, {@code locks} (lists our member and leaves its join unanswered) or {@code drops} (what was asked); {@code opens} when it has no member of ours any more, and others commit;
+     * {@code vacant} when the look of an unanswered join finds nobody. */
     public List<Scene> upstream(String what) {
         switch (what) {
             case "away", "back" -> upstreamAway(what.equals("away"));
-            case "opens" -> open = true;
+            case "opens" -> {
+                open = true;
+                offsets = new OffsetsDigest(offsets.value() + 1);
+            }
+            case "vacant" -> {
+                return report(asked.getFirst(), new ClaimOutcome.Vacant(offsets));
+            }
             case "locks" -> upstream = Upstream.LOCKING;
             case "drops" -> {
                 upstream = Upstream.AWAY;
@@ -230,7 +238,7 @@ public final class GroupStory {
     }
 
     private void start(Effect effect) {
-        if (effect instanceof Effect.ClaimUpstream claim) {
+        if (effect instanceof Effect.ClaimUpstream claim && !(claim.operation() instanceof ClaimOperation.Hurry)) {
             asked.add(claim.operation());
         } else if (effect instanceof Effect.ComputeTarget compute) {
             computations.add(compute.computation());
@@ -285,7 +293,7 @@ public final class GroupStory {
         open = operation instanceof ClaimOperation.Leave;
         ClaimIdentity identity = new ClaimIdentity("claim-" + ++identities, 1);
         if (operation instanceof ClaimOperation.Join join) {
-            return new ClaimOutcome.Joined(identity, join.sessionTimeoutMillis(), inPlace);
+            return new ClaimOutcome.Joined(identity, join.sessionTimeoutMillis(), inPlace, offsets);
         }
         return open ? new ClaimOutcome.Left() : new ClaimOutcome.Fenced(identity, inPlace);
     }

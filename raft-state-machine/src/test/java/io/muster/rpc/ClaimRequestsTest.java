@@ -5,6 +5,7 @@ import static org.assertj.core.api.Assertions.assertThat;
 import io.muster.core.ClaimMarks;
 import io.muster.core.ClaimOperation;
 import io.muster.core.ClaimOutcome;
+import io.muster.core.OffsetsDigest;
 import io.muster.rpc.proto.Wire;
 import io.muster.wire.RandomValues;
 import java.time.Duration;
@@ -102,6 +103,23 @@ class ClaimRequestsTest {
         // Then
         assertThat(reported).containsExactly(new ClaimOutcome.Locked(), new ClaimOutcome.Unavailable("no"));
         assertThat(timer.getQueue()).allMatch(task -> ((java.util.concurrent.Future<?>) task).isCancelled());
+    }
+
+    @Test
+    void hurry_goesToTheGatewayThatHoldsTheJoin() {
+        // Given
+        RecordedFrames holder = gateway("a");
+        RecordedFrames other = gateway("b");
+        claims.start("g", new ClaimOperation.Join(1_000, true), reported::add);
+        report(0, requests(holder).get(0).getOperationId(), new ClaimOutcome.Vacant(OffsetsDigest.EMPTY));
+
+        // When
+        claims.start("g", new ClaimOperation.Hurry(), reported::add);
+
+        // Then
+        assertThat(requests(holder).get(1).getOperation().hasHurry()).isTrue();
+        assertThat(requests(other)).isEmpty();
+        assertThat(timer.getQueue()).hasSize(1);
     }
 
     @Test

@@ -2,10 +2,13 @@ package io.muster.simulation;
 
 import io.muster.core.ClaimIdentity;
 import io.muster.core.CommitCommand.TopicPartition;
+import io.muster.core.OffsetsDigest;
 import java.util.HashMap;
 import java.util.Map;
 import java.util.Optional;
+import java.util.Set;
 import java.util.TreeMap;
+import java.util.TreeSet;
 import org.jspecify.annotations.Nullable;
 
 /**
@@ -47,6 +50,8 @@ final class BrokersGroup {
     /** Transactions that were accepted and are not over, by producer. */
     private final Map<String, Map<TopicPartition, Offset>> pending = new HashMap<>();
 
+    private final Set<TopicPartition> fetched = new TreeSet<>();
+
     BrokersGroup(String id) {
         this.id = id;
     }
@@ -65,6 +70,17 @@ final class BrokersGroup {
 
     Map<String, Map<TopicPartition, Offset>> pending() {
         return pending;
+    }
+
+    /** The partitions whose offsets anybody has asked for. */
+    Set<TopicPartition> fetched() {
+        return fetched;
+    }
+
+    /** Changes with each offset that is stored. */
+    OffsetsDigest digest() {
+        return new OffsetsDigest(OffsetsDigest.EMPTY.value()
+                + offsets.values().stream().mapToLong(Stored::at).max().orElse(0));
     }
 
     /** Our member as upstream knows it. */

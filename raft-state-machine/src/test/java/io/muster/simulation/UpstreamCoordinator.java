@@ -4,6 +4,7 @@ import io.muster.core.ClaimIdentity;
 import io.muster.core.ClaimOperation;
 import io.muster.core.ClaimOutcome;
 import io.muster.core.CommitCommand.TopicPartition;
+import io.muster.core.OffsetsDigest;
 import io.muster.simulation.BrokersGroup.Offset;
 import io.muster.simulation.BrokersGroup.State;
 import io.muster.simulation.BrokersGroup.Stored;
@@ -30,6 +31,7 @@ final class UpstreamCoordinator {
     private final long initialDelayMillis;
     private final Map<String, BrokersGroup> groups = new TreeMap<>();
     private final Set<String> endedTransactions = new HashSet<>();
+    private final Map<String, Runnable> deferredJoins = new TreeMap<>();
     private long awayUntil;
     private int lastMember;
     private long lastOrder;
@@ -64,6 +66,10 @@ final class UpstreamCoordinator {
     /** Starts an operation; reports as the product's gateways do. */
     void start(String groupId, ClaimOperation operation, Consumer<ClaimOutcome> report) {
         time.trace("%s is asked to %s", groupId, operation);
+        if (operation instanceof ClaimOperation.Hurry) {
+            hurry(groupId);
+            return;
+        }
         Once once = new Once(time, report);
         if (isAway()) {
             once.end(500, new ClaimOutcome.Unavailable("upstream is away"));
@@ -87,8 +93,11 @@ final class UpstreamCoordinator {
     private void execute(BrokersGroup group, ClaimOperation operation, Once report) {
         time.trace("upstream %s (%s) does %s", group.id(), group.state(), operation);
         if (operation instanceof ClaimOperation.Join join) {
-            int timeout = join.sessionTimeoutMillis();
-            enter(group, timeout, report, (identity, inPlace) -> new ClaimOutcome.Joined(identity, timeout, inPlace));
+            if (join.deferrable() && group.state() == State.EMPTY) {
+                defer(group, join, report);
+            } else {
+                join(group, join, report);
+            }
         } else if (operation instanceof ClaimOperation.Fence fence) {
             enter(group, fence.sessionTimeoutMillis(), report, ClaimOutcome.Fenced::new);
         } else if (operation instanceof ClaimOperation.Heartbeat heartbeat) {
@@ -98,6 +107,48 @@ final class UpstreamCoordinator {
         } else {
             boolean absent = group.state() == State.EMPTY && group.offsets().isEmpty();
             report.end(answerDelay(), absent ? new ClaimOutcome.Absent() : new ClaimOutcome.Present());
+        }
+    }
+
+    private void join(BrokersGroup group, ClaimOperation.Join join, Once report) {
+        int timeout = join.sessionTimeoutMillis();
+        enter(
+                group,
+                timeout,
+                report,
+                (identity, inPlace) -> new ClaimOutcome.Joined(
+                        identity, timeout, inPlace, join.deferrable() ? group.digest() : OffsetsDigest.UNKNOWN));
+    }
+
+    /** The group is vacant. Its join waits behind others, and somebody else may come first. */
+    private void defer(BrokersGroup group, ClaimOperation.Join join, Once report) {
+        OffsetsDigest seen = group.digest();
+        report.meanwhile(new ClaimOutcome.Vacant(seen));
+        AtomicBoolean begun = new AtomicBoolean();
+        Runnable turn = () -> {
+            if (begun.compareAndSet(false, true)) {
+                checks.deferredJoinBegan(
+                        group.state() == State.OTHERS, !group.digest().equals(seen));
+                if (group.member().isPresent()) {
+                    report.end(answerDelay(), new ClaimOutcome.Unavailable("another join came first"));
+                } else {
+                    join(group, join, report);
+                }
+            }
+        };
+        deferredJoins.put(group.id(), turn);
+        time.after(time.chance(60) ? time.pick(20_000) : 1, turn);
+        if (time.chance(40)) {
+            time.after(time.pick(1_000), () -> maybeOthersCome(group));
+        }
+    }
+
+    /** Many others may be in a hurry, too. */
+    private void hurry(String groupId) {
+        Runnable turn = deferredJoins.remove(groupId);
+        if (turn != null) {
+            checks.joinHurried();
+            time.after(time.chance(50) ? time.pick(10_000) : 1, turn);
         }
     }
 
@@ -264,6 +315,7 @@ final class UpstreamCoordinator {
             time.after(200, () -> fetch(groupId, partitions, answer));
             return;
         }
+        group.fetched().addAll(partitions);
         Map<TopicPartition, Long> found = new TreeMap<>();
         partitions.forEach(partition -> found.put(
                 partition,
@@ -317,6 +369,11 @@ final class UpstreamCoordinator {
     private void othersGo(BrokersGroup group) {
         if (group.state() == State.OTHERS) {
             time.trace("others go from %s", group.id());
+            // A new group has no offsets to go on from.
+            if (group.offsets().isEmpty()) {
+                Stored none = new Stored(new Offset(0, "others", 0, 0, 0), 0);
+                group.fetched().forEach(partition -> group.offsets().put(partition, none));
+            }
             group.offsets().replaceAll((partition, stored) -> {
                 long value = stored.offset().value() + 1 + time.pick(50);
                 return new Stored(new Offset(value, "others", nextOrder(), lastStored, time.now()), ++lastStored);

@@ -9,10 +9,12 @@ import io.muster.core.ClaimIdentity;
 import io.muster.core.ClaimMarks;
 import io.muster.core.ClaimOperation;
 import io.muster.core.ClaimOutcome;
+import io.muster.core.OffsetsDigest;
 import java.io.IOException;
 import java.time.Duration;
 import java.util.List;
 import java.util.Map;
+import java.util.concurrent.CopyOnWriteArrayList;
 import org.apache.kafka.common.message.ConsumerGroupHeartbeatRequestData;
 import org.apache.kafka.common.message.ConsumerGroupHeartbeatResponseData;
 import org.apache.kafka.common.message.JoinGroupRequestData;
@@ -68,6 +70,79 @@ abstract class ClaimContract {
     }
 
     @Test
+    void newGroups_areFoundVacant_andClaimedTogether() {
+        // Given
+        blue.take("warm-up");
+        List<ClaimOutcome> reports = new CopyOnWriteArrayList<>();
+
+        // When
+        for (int i = 0; i < 50; i++) {
+            blue.start("many-" + i, new ClaimOperation.Join(Claims.SESSION_MILLIS, true), () -> false, reports::add);
+        }
+
+        // Then
+        Awaitility.await()
+                .atMost(Duration.ofSeconds(30))
+                .untilAsserted(() -> assertThat(reports).hasSize(100));
+        assertThat(reports)
+                .filteredOn(new ClaimOutcome.Vacant(OffsetsDigest.EMPTY)::equals)
+                .hasSize(50);
+        assertThat(reports)
+                .filteredOn(ClaimOutcome::isFinal)
+                .allMatch(end -> end instanceof ClaimOutcome.Joined joined
+                        && joined.offsets().equals(OffsetsDigest.EMPTY));
+    }
+
+    @Test
+    void digest_changesWithTheOffsets_andNotWithTheJoin() {
+        // Given
+        blue.take("warm-up");
+        try (RawKafka broker = connection()) {
+            Offsets offsets = new Offsets(broker);
+            assertThat(offsets.commitWithoutMember("digest", 1)).isEqualTo(Errors.NONE);
+
+            // When
+            List<ClaimOutcome> first = blue.lookAndJoin("digest");
+            ClaimOutcome.Joined joined = (ClaimOutcome.Joined) first.get(1);
+            assertThat(offsets.commit("digest", joined.identity(), 2)).isEqualTo(Errors.NONE);
+
+            // Then
+            assertThat(first.get(0)).isEqualTo(new ClaimOutcome.Vacant(joined.offsets()));
+            assertThat(blue.lookAndJoin("digest"))
+                    .noneMatch(ClaimOutcome.Vacant.class::isInstance)
+                    .last()
+                    .isInstanceOfSatisfying(
+                            ClaimOutcome.Joined.class,
+                            again -> assertThat(again.offsets())
+                                    .isNotIn(joined.offsets(), OffsetsDigest.EMPTY, OffsetsDigest.UNKNOWN));
+        }
+    }
+
+    /** This is why commits wait for the claim (ADR 17). */
+    @Test
+    void commitWithoutMember_isNotFencedForGood() throws InterruptedException {
+        // Given
+        ClaimIdentity identity = blue.take("no-member");
+        try (RawKafka broker = connection()) {
+            Offsets offsets = new Offsets(broker);
+            Offsets.Transaction transaction = offsets.begin("no-member", "no-member");
+            assertThat(offsets.commit(transaction, "no-member", new ClaimIdentity("", -1), 1, 3))
+                    .isEqualTo(Errors.NONE);
+            offsets.end(transaction);
+            assertThat(offsets.commitWithoutMember("no-member", 2)).isEqualTo(Errors.UNKNOWN_MEMBER_ID);
+            assertThat(offsets.commit("no-member", identity, 9)).isEqualTo(Errors.NONE);
+
+            // When
+            blue.leave("no-member", identity);
+
+            // Then
+            assertThat(offsets.commit("no-member", identity, 2)).isEqualTo(Errors.UNKNOWN_MEMBER_ID);
+            assertThat(offsets.commitWithoutMember("no-member", 2)).isEqualTo(Errors.NONE);
+            assertThat(offsets.fetch("no-member")).isEqualTo(2);
+        }
+    }
+
+    @Test
     void sessionTimeout_thatIsTooLong_isShortened() throws InterruptedException {
         // Given
         blue.take("warm-up");
@@ -113,6 +188,11 @@ abstract class ClaimContract {
 
             // Then
             assertThat(outcome).isInstanceOf(ClaimOutcome.OwnedElsewhere.class);
+            assertThat(blue.lookAndJoin("classic")).singleElement().isInstanceOf(ClaimOutcome.OwnedElsewhere.class);
+            if (version == KafkaVersion.V4_4) {
+                assertThat(consumerHeartbeat(broker, "modern")).isEqualTo(Errors.NONE);
+                assertThat(blue.lookAndJoin("modern")).singleElement().isInstanceOf(ClaimOutcome.OwnedElsewhere.class);
+            }
         }
     }
 

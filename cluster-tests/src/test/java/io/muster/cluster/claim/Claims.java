@@ -10,6 +10,7 @@ import io.muster.gateway.upstream.UpstreamConfig;
 import java.time.Duration;
 import java.util.List;
 import java.util.Map;
+import java.util.concurrent.CopyOnWriteArrayList;
 import java.util.concurrent.LinkedBlockingQueue;
 import java.util.concurrent.TimeUnit;
 import java.util.function.BooleanSupplier;
@@ -52,6 +53,14 @@ final class Claims implements AutoCloseable {
             }
             locked = true;
         }
+    }
+
+    /** All outcomes of a deferrable join, in order. */
+    List<ClaimOutcome> lookAndJoin(String groupId) {
+        List<ClaimOutcome> reports = new CopyOnWriteArrayList<>();
+        start(groupId, new ClaimOperation.Join(SESSION_MILLIS, true), () -> false, reports::add);
+        Awaitility.await().atMost(LIMIT).until(() -> reports.stream().anyMatch(ClaimOutcome::isFinal));
+        return reports;
     }
 
     void start(String groupId, ClaimOperation operation, BooleanSupplier givenUp, Consumer<ClaimOutcome> report) {

@@ -31,7 +31,7 @@ public final class ClaimLogic implements ClaimRules {
             return true;
         }
         ClaimProgress progress = Progress.of(draft);
-        if (progress.locked()) {
+        if (servesBeforeClaim(draft)) {
             return true;
         }
         if (progress.operation().isEmpty()
@@ -63,7 +63,7 @@ public final class ClaimLogic implements ClaimRules {
 
     @Override
     public boolean handOversKnown(GroupDraft draft) {
-        boolean claimed = isHeld(draft) ? !isLeaving(draft) : Progress.of(draft).locked();
+        boolean claimed = isHeld(draft) ? !isLeaving(draft) : servesBeforeClaim(draft);
         return claimed && draft.memory().commits().known();
     }
 
@@ -143,6 +143,7 @@ public final class ClaimLogic implements ClaimRules {
             // Its gateway may reuse the admission; the fence recalls it (ADR 13).
             Progress.want(draft, Wanted.FENCE);
         }
+        EarlyService.endIfOver(draft);
         ClaimProgress progress = Progress.of(draft);
         if (progress.operation().isEmpty() && !progress.retryArmed()) {
             startWanted(draft);
@@ -174,7 +175,8 @@ public final class ClaimLogic implements ClaimRules {
                 Progress.start(
                         draft,
                         new ClaimOperation.Join(
-                                draft.context().config().retention().claimSessionTimeoutMillis()));
+                                draft.context().config().retention().claimSessionTimeoutMillis(),
+                                draft.group().claim() instanceof Claim.None));
             } else {
                 Progress.wantNothing(draft);
             }
@@ -218,6 +220,7 @@ public final class ClaimLogic implements ClaimRules {
     }
 
     private static void waitForClaim(GroupDraft draft, int index, Arrival arrival) {
+        EarlyService.hurry(draft);
         if (arrival.mayWait()) {
             draft.await(index);
         } else {
@@ -264,6 +267,7 @@ public final class ClaimLogic implements ClaimRules {
 
     /** Stops admitting, and leaves once the commits in flight are heard back. */
     private static void leaveFor(GroupDraft draft, int index, Arrival arrival) {
+        EarlyService.hurry(draft);
         if (arrival.mayWait()) {
             if (isHeld(draft) && !isOperating(draft, ClaimOperation.Leave.class)) {
                 Progress.want(draft, Wanted.LEAVE);
@@ -353,6 +357,10 @@ public final class ClaimLogic implements ClaimRules {
         return wanted != Wanted.FENCE
                 && wanted != Wanted.LEAVE
                 && (Progress.of(draft).operation().isEmpty() || isOperating(draft, ClaimOperation.Heartbeat.class));
+    }
+
+    private static boolean servesBeforeClaim(GroupDraft draft) {
+        return Progress.of(draft).locked() || EarlyService.isOn(draft);
     }
 
     private static boolean isLeaving(GroupDraft draft) {

@@ -68,6 +68,9 @@ final class ClaimMessages {
         if (claim instanceof Claim.Lost lost) {
             return "lost: " + lost.detail() + (lost.open() ? "; members give up what they have" : "");
         }
+        if (progress.firstJoin().servedOn().isKnown()) {
+            return "waiting: members are served, commits wait for it";
+        }
         return progress.locked() ? "locked, not durable yet" : "none";
     }
 

@@ -8,15 +8,13 @@ import io.muster.core.CommonRecord;
 import io.muster.core.GroupDraft;
 import io.muster.core.InternalCommand;
 import io.muster.core.LeaderMemory.ClaimProgress.Wanted;
+import io.muster.core.LeaderMemory.FirstJoin.Stage;
 import java.util.Optional;
 
 /** What follows from upstream's answers to claim operations. */
 final class ClaimReports {
     /** How long the claim stays aside when whoever deletes offsets does not say that it is done. */
     static final long DELETION_WINDOW_MILLIS = 5_000;
-
-    /** That of a group whose first member is its only one. */
-    private static final int FIRST_GENERATION = 1;
 
     /** Why a claim is lost that left for a moment by itself: the group stands open for that moment only. */
     private static final String STEPPED_ASIDE = "stepped aside while offsets are deleted";
@@ -30,6 +28,7 @@ final class ClaimReports {
         }
         boolean wasOpen = stoodOpen(draft, report.operation(), report.outcome());
         take(draft, report, arrivedAtMillis);
+        EarlyService.endIfOver(draft);
         return wasOpen;
     }
 
@@ -38,9 +37,10 @@ final class ClaimReports {
         boolean known = before instanceof Claim.Lost lost && lost.open();
         if (outcome instanceof ClaimOutcome.Joined joined) {
             boolean inPlace = joined.inPlace() && isFirstTry(draft);
-            boolean lockFell = lockedBefore(draft) && !(inPlace && isFirstGeneration(joined));
+
+            boolean missedCommits = cameWithoutLock(draft) && !EarlyService.missedNothing(draft, joined);
             boolean lostMeanwhile = before instanceof Claim.Lost && !steppedAside(before) && !inPlace;
-            return known || lockFell || lostMeanwhile;
+            return known || missedCommits || lostMeanwhile;
         }
         return outcome instanceof ClaimOutcome.Fenced fenced
                 && operation instanceof ClaimOperation.Fence fence
@@ -52,19 +52,11 @@ final class ClaimReports {
         return Progress.of(draft).trouble().failures() == 0;
     }
 
-    /** Whether members came in on the strength of a lock that an earlier leadership saw, and that never became durable. */
-    private static boolean lockedBefore(GroupDraft draft) {
+    /** Whether members came in after a look, or on a lock that an earlier leadership saw and that never became durable. */
+    private static boolean cameWithoutLock(GroupDraft draft) {
         return draft.group().claim() instanceof Claim.None
                 && hasMembers(draft)
                 && !Progress.of(draft).locked();
-    }
-
-    /**
-     * Whether nobody ever came or went but a member of ours. A member that was in place may be one that a late join of an earlier
-     * leadership brought into a group that others had left. In a group that the brokers knew before Muster took it nothing tells.
-     */
-    private static boolean isFirstGeneration(ClaimOutcome.Joined joined) {
-        return joined.identity().generation() <= FIRST_GENERATION;
     }
 
     /**
@@ -83,6 +75,10 @@ final class ClaimReports {
         ClaimOutcome outcome = report.outcome();
         if (outcome instanceof ClaimOutcome.Locked) {
             locked(draft);
+            return;
+        }
+        if (outcome instanceof ClaimOutcome.Vacant vacant) {
+            EarlyService.vacant(draft, vacant.offsets());
             return;
         }
         boolean wasLocked = Progress.of(draft).locked();
@@ -114,7 +110,9 @@ final class ClaimReports {
         Claim claim = draft.group().claim();
         if ((claim instanceof Claim.None && !hasMembers(draft)) || steppedAside(claim)) {
             Ledger.startOver(draft);
-            Progress.change(draft, progress -> progress.nowLocked());
+            Progress.change(
+                    draft,
+                    progress -> progress.withFirstJoin(progress.firstJoin().at(Stage.LOCKED)));
         }
     }
 
@@ -183,6 +181,11 @@ final class ClaimReports {
     }
 
     private static void lost(GroupDraft draft, ClaimOperation operation, ClaimOutcome.Lost lost) {
+        if (EarlyService.isOn(draft)) {
+            // A late join of ours displaced this one. Members lose no lock by that, since they had none.
+            unavailable(draft, operation, lost.detail(), false);
+            return;
+        }
         if (operation instanceof ClaimOperation.Leave) {
             // A fence happened upstream whose report was lost: leave under the identity that the next one brings.
             Progress.change(draft, progress -> progress.wanting(Wanted.FENCE));
@@ -225,6 +228,8 @@ final class ClaimReports {
             lose(draft, detail, false);
         } else if (wasLocked && hasMembers(draft)) {
             lose(draft, "upstream dropped the join before it was complete: " + detail, true);
+        } else if (EarlyService.hasFailedTooOften(draft) && hasMembers(draft)) {
+            lose(draft, "the group could not be claimed: " + detail, true);
         }
     }
 

@@ -34,7 +34,7 @@ class ClaimTakingTest {
         // Then
         assertThat(admitted).isFalse();
         assertThat(story.last().waiting()).containsExactly(0);
-        assertThat(story.asked()).containsExactly(new ClaimOperation.Join(SESSION_MILLIS));
+        assertThat(story.asked()).containsExactly(new ClaimOperation.Join(SESSION_MILLIS, true));
         assertThat(story.last().records()).isEmpty();
     }
 
@@ -119,7 +119,7 @@ class ClaimTakingTest {
         // Then
         assertThat(story.asked()).isEmpty();
         story.fires(TimerKey.Kind.CLAIM_RETRY);
-        assertThat(story.asked()).containsExactly(new ClaimOperation.Join(SESSION_MILLIS));
+        assertThat(story.asked()).containsExactly(new ClaimOperation.Join(SESSION_MILLIS, true));
     }
 
     @Test

@@ -195,7 +195,7 @@ class EmptyGroupClaimTest {
 
         // Then
         assertThat(story.group().exists()).isTrue();
-        assertThat(story.asked()).containsExactly(new ClaimOperation.Join(SESSION_MILLIS));
+        assertThat(story.asked()).containsExactly(new ClaimOperation.Join(SESSION_MILLIS, true));
     }
 
     @Test

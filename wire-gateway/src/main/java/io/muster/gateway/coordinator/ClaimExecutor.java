@@ -12,8 +12,8 @@ public interface ClaimExecutor {
      * Starts an operation and returns at once.
      *
      * @param givenUp whether nobody wants the operation any more: what was not sent upstream until then never is
-     * @param report called, on any thread, once with the end of the operation, and before it with {@link ClaimOutcome.Locked} when a
-     *     first join has locked others out
+     * @param report called, on any thread, once with the end of the operation, and before it with outcomes that are not final;
+     *     never for {@link ClaimOperation.Hurry}
      */
     void start(Task task, BooleanSupplier givenUp, Consumer<ClaimOutcome> report);
 

@@ -5,6 +5,7 @@ import static java.util.concurrent.CompletableFuture.completedFuture;
 import io.muster.core.ClaimOperation;
 import io.muster.core.ClaimOutcome;
 import io.muster.core.ClaimOutcome.Occupants;
+import io.muster.core.OffsetsDigest;
 import java.util.concurrent.CompletableFuture;
 import java.util.function.Supplier;
 import org.apache.kafka.common.Node;
@@ -16,7 +17,7 @@ import org.apache.kafka.common.protocol.Errors;
  * connection for the broker's initial rebalance delay, so first joins have connections of their own. Confined to the network's thread.
  */
 final class BrokerClaims {
-    private static final String DEAD = "Dead";
+
     private static final int OTHER_CONNECTIONS = 32;
     private static final long FIRST_LOCK_POLL_MILLIS = 2;
     private static final long LONGEST_LOCK_POLL_MILLIS = 100;
@@ -45,7 +46,7 @@ final class BrokerClaims {
     CompletableFuture<ClaimOutcome> execute(ClaimTask task) {
         ClaimOperation operation = task.operation();
         if (operation instanceof ClaimOperation.Join join) {
-            return joins.use(connection -> lookAndJoin(connection, task, join));
+            return join.deferrable() ? lookAndJoin(task, join) : joinNow(task, join);
         }
         if (operation instanceof ClaimOperation.Fence fence) {
             return others.use(connection -> unlessStranger(
@@ -62,11 +63,38 @@ final class BrokerClaims {
         return looks.describe(task.groupId()).thenApply(BrokerClaims::presence);
     }
 
-    private CompletableFuture<ClaimOutcome> lookAndJoin(Node connection, ClaimTask task, ClaimOperation.Join join) {
-        return unlessStranger(task, "", () -> {
+    private CompletableFuture<ClaimOutcome> lookAndJoin(ClaimTask task, ClaimOperation.Join join) {
+        return looks.describe(task.groupId())
+                .thenCompose(group -> GroupLooks.isVacant(group) ? joinLater(task, join, group) : joinNow(task, join))
+                .thenCompose(outcome -> outcome instanceof ClaimOutcome.Joined joined
+                        ? looks.offsets(task.groupId()).thenApply(joined::withOffsets)
+                        : completedFuture(outcome));
+    }
+
+    private CompletableFuture<ClaimOutcome> joinLater(ClaimTask task, ClaimOperation.Join join, DescribedGroup vacant) {
+        CompletableFuture<OffsetsDigest> offsets =
+                GroupLooks.isDead(vacant) ? completedFuture(OffsetsDigest.EMPTY) : looks.offsets(task.groupId());
+        return offsets.thenCompose(digest -> {
+            task.progress(new ClaimOutcome.Vacant(digest));
+            return joins.useLater(task.hurried(), connection -> joinUnlessOvertaken(connection, task, join));
+        });
+    }
+
+    /** The look may be minutes old. A member of our name that came since is a later leader's or another cluster's, and must stay. */
+    private CompletableFuture<ClaimOutcome> joinUnlessOvertaken(
+            Node connection, ClaimTask task, ClaimOperation.Join join) {
+        return looks.describe(task.groupId())
+                .thenCompose(group -> hasOurMember(group)
+                        ? completedFuture(
+                                new ClaimOutcome.Unavailable("another join of " + shared.claimName() + " came first"))
+                        : conversation(connection, task).join(join.sessionTimeoutMillis()));
+    }
+
+    private CompletableFuture<ClaimOutcome> joinNow(ClaimTask task, ClaimOperation.Join join) {
+        return joins.use(connection -> unlessStranger(task, "", () -> {
             watchLock(task, FIRST_LOCK_POLL_MILLIS);
             return conversation(connection, task).join(join.sessionTimeoutMillis());
-        });
+        }));
     }
 
     /** A broker lets anyone with our instance id replace our member, so another cluster of our name has to be seen before. */
@@ -111,7 +139,7 @@ final class BrokerClaims {
         if (error != Errors.NONE && error != Errors.GROUP_ID_NOT_FOUND) {
             return ClaimConversation.unavailable(group.groupId(), error);
         }
-        return DEAD.equals(group.groupState()) ? new ClaimOutcome.Absent() : new ClaimOutcome.Present();
+        return GroupLooks.isDead(group) ? new ClaimOutcome.Absent() : new ClaimOutcome.Present();
     }
 
     private ClaimConversation conversation(Node connection, ClaimTask task) {

@@ -4,6 +4,7 @@ import io.muster.core.ClaimMarks;
 import io.muster.core.ClaimOperation;
 import io.muster.core.ClaimOutcome;
 import io.muster.gateway.coordinator.ClaimExecutor;
+import java.util.concurrent.CompletableFuture;
 import java.util.function.BooleanSupplier;
 import java.util.function.Consumer;
 import org.apache.kafka.common.KafkaException;
@@ -19,6 +20,7 @@ final class ClaimTask {
     private final ClaimExecutor.Task asked;
     private final BooleanSupplier givenUp;
     private final Consumer<ClaimOutcome> report;
+    private final CompletableFuture<Boolean> hurried = new CompletableFuture<>();
     private boolean begun;
     private boolean ended;
 
@@ -44,6 +46,11 @@ final class ClaimTask {
     synchronized boolean begin() {
         begun = begun || !givenUp.getAsBoolean();
         return begun;
+    }
+
+    /** Completes when somebody begins to wait for a deferred join. */
+    CompletableFuture<Boolean> hurried() {
+        return hurried;
     }
 
     synchronized boolean hasEnded() {

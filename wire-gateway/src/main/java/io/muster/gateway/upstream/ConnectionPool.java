@@ -5,7 +5,9 @@ import java.util.ArrayDeque;
 import java.util.ArrayList;
 import java.util.Deque;
 import java.util.List;
+import java.util.NavigableMap;
 import java.util.Queue;
+import java.util.TreeMap;
 import java.util.concurrent.CompletableFuture;
 import java.util.function.Function;
 import org.apache.kafka.common.Node;
@@ -14,7 +16,7 @@ import org.apache.kafka.common.requests.AbstractResponse;
 
 /**
  * A bounded number of connections to one broker, opened as needed and closed when idle. Each has one user at a time; other users wait
- * in order. Confined to the network's thread.
+ * in order, the deferred ones last. Confined to the network's thread.
  */
 final class ConnectionPool {
     /** How long a request may take unless the broker delays it on purpose, milliseconds. */
@@ -31,8 +33,10 @@ final class ConnectionPool {
     private final int limit;
     private final Duration idleTimeout;
     private final Queue<CompletableFuture<Node>> waiting = new ArrayDeque<>();
+    private final NavigableMap<Long, CompletableFuture<Node>> deferred = new TreeMap<>();
     private final Deque<Idle> idle = new ArrayDeque<>();
     private final Deque<Node> closed = new ArrayDeque<>();
+    private long lastTicket;
     private int opening;
     private int inUse;
     private boolean sweepScheduled;
@@ -63,6 +67,24 @@ final class ConnectionPool {
         return lend(turn, user);
     }
 
+    /**
+     * As {@link #use}, but behind all other users until {@code hurried} completes. Deferred users leave half of the connections free, so that
+     * others need not wait for one.
+     */
+    <T> CompletableFuture<T> useLater(CompletableFuture<?> hurried, Function<Node, CompletableFuture<T>> user) {
+        CompletableFuture<Node> turn = new CompletableFuture<>();
+        long ticket = ++lastTicket;
+        deferred.put(ticket, turn);
+        CompletableFuture<T> result = lend(turn, user);
+        var unused = hurried.thenRun(() -> {
+            if (deferred.remove(ticket) != null) {
+                waiting.add(turn);
+                dispatch();
+            }
+        });
+        return result;
+    }
+
     private <T> CompletableFuture<T> lend(CompletableFuture<Node> turn, Function<Node, CompletableFuture<T>> user) {
         CompletableFuture<T> result = turn.thenCompose(user);
         // The release is a task of its own: thousands of users that end at once would otherwise overflow the stack.
@@ -73,18 +95,27 @@ final class ConnectionPool {
     }
 
     private void dispatch() {
-        while (!waiting.isEmpty() && !idle.isEmpty()) {
+        while (usersDue() > 0 && !idle.isEmpty()) {
             Node connection = idle.removeLast().connection();
             if (network.isOpen(connection)) {
                 inUse++;
-                waiting.remove().complete(connection);
+                nextUser().complete(connection);
             } else {
                 closed.add(connection);
             }
         }
-        while (opening < Math.min(MOST_OPENING, waiting.size()) && opening + inUse < limit) {
+        while (opening < Math.min(MOST_OPENING, usersDue()) && opening + inUse < limit) {
             open(closed.isEmpty() ? network.newConnection(broker) : closed.removeLast());
         }
+    }
+
+    private int usersDue() {
+        int freeForDeferred = Math.max(0, (limit + 1) / 2 - inUse);
+        return waiting.size() + Math.min(deferred.size(), freeForDeferred);
+    }
+
+    private CompletableFuture<Node> nextUser() {
+        return waiting.isEmpty() ? deferred.pollFirstEntry().getValue() : waiting.remove();
     }
 
     private void open(Node connection) {
@@ -104,7 +135,9 @@ final class ConnectionPool {
     private void notOpened(Throwable failure) {
         if (inUse == 0) {
             List<CompletableFuture<Node>> failed = new ArrayList<>(waiting);
+            failed.addAll(deferred.values());
             waiting.clear();
+            deferred.clear();
             failed.forEach(turn -> turn.completeExceptionally(failure));
         }
     }

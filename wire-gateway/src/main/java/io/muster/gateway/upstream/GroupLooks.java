@@ -1,29 +1,71 @@
 package io.muster.gateway.upstream;
 
+import io.muster.core.OffsetsDigest;
+import java.nio.charset.StandardCharsets;
 import java.util.List;
 import java.util.Map;
+import java.util.UUID;
 import java.util.concurrent.CompletableFuture;
 import java.util.stream.Collectors;
 import org.apache.kafka.common.Node;
 import org.apache.kafka.common.message.DescribeGroupsRequestData;
 import org.apache.kafka.common.message.DescribeGroupsResponseData.DescribedGroup;
+import org.apache.kafka.common.message.OffsetFetchRequestData;
+import org.apache.kafka.common.message.OffsetFetchRequestData.OffsetFetchRequestGroup;
+import org.apache.kafka.common.message.OffsetFetchResponseData.OffsetFetchResponseGroup;
+import org.apache.kafka.common.protocol.Errors;
 import org.apache.kafka.common.requests.DescribeGroupsRequest;
 import org.apache.kafka.common.requests.DescribeGroupsResponse;
+import org.apache.kafka.common.requests.OffsetFetchRequest;
+import org.apache.kafka.common.requests.OffsetFetchResponse;
 
 /** Reads groups at one broker, many per request, on connections that no other operation uses. Confined to the network's thread. */
 final class GroupLooks {
     private static final int DESCRIPTIONS_PER_REQUEST = 500;
+    private static final int OFFSETS_PER_REQUEST = 100;
+    private static final String DEAD = "Dead";
+    private static final String EMPTY = "Empty";
 
     private final ConnectionPool connections;
     private final BatchedQuery<DescribedGroup> descriptions;
+    private final BatchedQuery<OffsetFetchResponseGroup> offsets;
 
     GroupLooks(BrokerNetwork network, Node broker) {
-        this.connections = new ConnectionPool(network, broker, 1);
+        this.connections = new ConnectionPool(network, broker, 2);
         this.descriptions = new BatchedQuery<>(network, DESCRIPTIONS_PER_REQUEST, this::describeAll);
+        this.offsets = new BatchedQuery<>(network, OFFSETS_PER_REQUEST, this::fetchAll);
     }
 
     CompletableFuture<DescribedGroup> describe(String groupId) {
         return descriptions.ask(groupId);
+    }
+
+    /** The digest of all offsets that the group has now. */
+    CompletableFuture<OffsetsDigest> offsets(String groupId) {
+        return offsets.ask(groupId).thenCompose(group -> {
+            Errors error = Errors.forCode(group.errorCode());
+            return error == Errors.NONE
+                    ? CompletableFuture.completedFuture(digest(group))
+                    : CompletableFuture.failedFuture(
+                            new UpstreamException("the group's offsets cannot be read (" + error.name() + ")"));
+        });
+    }
+
+    /** Whether the broker has no classic group of this id, and so no offsets of one. */
+    static boolean isDead(DescribedGroup group) {
+        return DEAD.equals(group.groupState());
+    }
+
+    /**
+     * Whether nobody lives in the group. Only the message of GROUP_ID_NOT_FOUND tells an absent group from one of another type; with any
+     * other wording the group does not count as vacant, and its join finds out.
+     */
+    static boolean isVacant(DescribedGroup group) {
+        Errors error = Errors.forCode(group.errorCode());
+        if (error == Errors.GROUP_ID_NOT_FOUND) {
+            return ("Group " + group.groupId() + " not found.").equals(group.errorMessage());
+        }
+        return error == Errors.NONE && (isDead(group) || EMPTY.equals(group.groupState()));
     }
 
     private CompletableFuture<Map<String, DescribedGroup>> describeAll(List<String> groupIds) {
@@ -32,5 +74,32 @@ final class GroupLooks {
                 .call(new DescribeGroupsRequest.Builder(data), ConnectionPool.TIMEOUT_MILLIS)
                 .thenApply(response -> ((DescribeGroupsResponse) response)
                         .data().groups().stream().collect(Collectors.toMap(DescribedGroup::groupId, group -> group)));
+    }
+
+    private CompletableFuture<Map<String, OffsetFetchResponseGroup>> fetchAll(List<String> groupIds) {
+        OffsetFetchRequestData data = new OffsetFetchRequestData()
+                .setRequireStable(true)
+                .setGroups(groupIds.stream()
+                        .map(id -> new OffsetFetchRequestGroup().setGroupId(id).setTopics(null))
+                        .toList());
+        return connections
+                .call(OffsetFetchRequest.Builder.forTopicNames(data, false), ConnectionPool.TIMEOUT_MILLIS)
+                .thenApply(response ->
+                        groupIds.stream().collect(Collectors.toMap(id -> id, ((OffsetFetchResponse) response)::group)));
+    }
+
+    /** An offset that an open transaction may change comes as -1, and so counts as changed. */
+    private static OffsetsDigest digest(OffsetFetchResponseGroup group) {
+        String all = group.topics().stream()
+                .flatMap(topic -> topic.partitions().stream()
+                        .map(partition ->
+                                topic.name() + " " + partition.partitionIndex() + " " + partition.committedOffset()))
+                .sorted()
+                .collect(Collectors.joining(","));
+        // The variant bits of a UUID keep this apart from the digests with a meaning.
+        return all.isEmpty()
+                ? OffsetsDigest.EMPTY
+                : new OffsetsDigest(UUID.nameUUIDFromBytes(all.getBytes(StandardCharsets.UTF_8))
+                        .getLeastSignificantBits());
     }
 }

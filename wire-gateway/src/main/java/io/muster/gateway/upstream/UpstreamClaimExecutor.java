@@ -1,5 +1,6 @@
 package io.muster.gateway.upstream;
 
+import io.muster.core.ClaimOperation;
 import io.muster.core.ClaimOutcome;
 import io.muster.gateway.coordinator.ClaimExecutor;
 import java.util.HashMap;
@@ -30,6 +31,7 @@ public final class UpstreamClaimExecutor implements ClaimExecutor, AutoCloseable
     private final CoordinatorLookup coordinators;
     private final Map<Node, BrokerClaims> brokers = new HashMap<>();
     private final Set<ClaimTask> running = ConcurrentHashMap.newKeySet();
+    private final Map<String, ClaimTask> latestJoins = new HashMap<>();
     private volatile boolean closed;
 
     /**
@@ -46,6 +48,10 @@ public final class UpstreamClaimExecutor implements ClaimExecutor, AutoCloseable
 
     @Override
     public void start(Task asked, BooleanSupplier givenUp, Consumer<ClaimOutcome> report) {
+        if (asked.operation() instanceof ClaimOperation.Hurry) {
+            network.execute(() -> hurry(asked.groupId()));
+            return;
+        }
         ClaimTask task = new ClaimTask(asked, givenUp, report);
         running.add(task);
         if (closed) {
@@ -62,12 +68,23 @@ public final class UpstreamClaimExecutor implements ClaimExecutor, AutoCloseable
         running.forEach(task -> end(task, STOPPING));
     }
 
+    private void hurry(String groupId) {
+        ClaimTask join = latestJoins.get(groupId);
+        if (join != null) {
+            join.hurried().complete(true);
+        }
+    }
+
     private void execute(ClaimTask task) {
+        if (task.operation() instanceof ClaimOperation.Join) {
+            latestJoins.put(task.groupId(), task);
+        }
         var unused = coordinators
                 .find(task.groupId())
                 .thenCompose(coordinator -> broker(coordinator).execute(task))
                 .exceptionally(task::outcomeOf)
                 .thenAccept(outcome -> {
+                    latestJoins.remove(task.groupId(), task);
                     if (!isHeld(outcome)) {
                         // The group may have moved, or is not asked about again.
                         coordinators.forget(task.groupId());

@@ -7,6 +7,7 @@ import io.muster.core.ClaimIdentity;
 import io.muster.core.ClaimMarks;
 import io.muster.core.ClaimOperation;
 import io.muster.core.ClaimOutcome;
+import io.muster.core.OffsetsDigest;
 import io.muster.gateway.coordinator.ClaimExecutor;
 import io.muster.gateway.kafka.KafkaRequest;
 import io.muster.gateway.kafka.MalformedRequestException;
@@ -153,6 +154,24 @@ class UpstreamClaimExecutorTest {
             // Then
             awaitOutcomes(20);
             assertThat(joined).containsExactly("g0");
+        }
+    }
+
+    @Test
+    void vacantGroups_areReportedBeforeTheirTurn_andAHurriedOneOvertakes() {
+        // Given
+        try (UpstreamClaimExecutor claims = claims(2)) {
+            IntStream.range(0, 20).forEach(i -> start(claims, "g" + i, new ClaimOperation.Join(60_000, true)));
+            awaitOutcomes(20);
+            awaitJoins(1);
+
+            // When
+            start(claims, "g17", new ClaimOperation.Hurry());
+
+            // Then
+            awaitJoins(2);
+            assertThat(joined).containsExactly("g0", "g17");
+            assertThat(outcomes).containsOnly(new ClaimOutcome.Vacant(OffsetsDigest.EMPTY));
         }
     }
 

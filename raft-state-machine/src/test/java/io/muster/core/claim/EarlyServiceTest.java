@@ -1,0 +1,181 @@
+package io.muster.core.claim;
+
+import static io.muster.core.claim.ClaimStory.P0;
+import static io.muster.core.claim.ClaimStory.SESSION_MILLIS;
+import static io.muster.core.claim.ClaimStory.commit;
+import static org.assertj.core.api.Assertions.assertThat;
+
+import io.muster.core.ClaimIdentity;
+import io.muster.core.ClaimOperation;
+import io.muster.core.ClaimOutcome;
+import io.muster.core.OffsetsDigest;
+import io.muster.core.TimerKey;
+import org.junit.jupiter.api.Test;
+
+/** Members of a vacant group are served before it is claimed. */
+class EarlyServiceTest {
+    private static final OffsetsDigest SOME = new OffsetsDigest(7);
+    private static final OffsetsDigest OTHERS = new OffsetsDigest(8);
+    private static final ClaimOperation HURRY = new ClaimOperation.Hurry();
+
+    private final ClaimStory story = new ClaimStory();
+
+    @Test
+    void vacantGroup_isServed_andKeepsItsMembersOnceClaimed() {
+        // When
+        servedOn(SOME);
+
+        // Then
+        assertThat(story.mayHandOver(P0, "a")).isTrue();
+        assertThat(story.asked()).isEmpty();
+        assertThat(story.described()).startsWith("waiting");
+        joinedWith(SOME);
+        assertThat(story.openedUp()).isFalse();
+    }
+
+    @Test
+    void commit_waitsForTheClaim_andHurriesItOnce() {
+        // Given
+        servedOn(SOME);
+
+        // When
+        story.accept(commit("c1", "a", P0));
+
+        // Then
+        assertThat(story.last().waiting()).containsExactly(0);
+        assertThat(story.asked()).containsExactly(HURRY);
+        assertThat(story.accept(commit("c1", "a", P0)).effects()).isEmpty();
+    }
+
+    @Test
+    void deletion_hurriesTheClaim() {
+        // Given
+        servedOn(SOME);
+
+        // When
+        story.admitsDelete("d", true);
+
+        // Then
+        assertThat(story.asked()).containsExactly(HURRY);
+    }
+
+    @Test
+    void occupant_foundByTheJoin_endsTheService() {
+        // Given
+        servedOn(SOME);
+
+        // When
+        story.report(new ClaimOutcome.OwnedElsewhere(ClaimOutcome.Occupants.CONSUMERS, "others"));
+
+        // Then
+        assertThat(story.mayKeep()).isFalse();
+        assertThat(story.mayHandOver(P0, "a")).isFalse();
+        assertThat(story.join(true)).isFalse();
+    }
+
+    @Test
+    void commitsOfOthers_areFound_thoughALaterLookSawThem() {
+        // Given
+        servedOn(SOME);
+        failOnce();
+        story.report(new ClaimOutcome.Vacant(OTHERS));
+
+        // When
+        joinedWith(OTHERS);
+
+        // Then
+        assertThat(story.openedUp()).isTrue();
+    }
+
+    @Test
+    void join_thatKeepsFailing_endsTheService() {
+        // Given
+        servedOn(SOME);
+        for (int i = 0; i < 7; i++) {
+            failOnce();
+        }
+        assertThat(story.mayHandOver(P0, "a")).isTrue();
+
+        // When
+        failOnce();
+
+        // Then
+        assertThat(story.mayKeep()).isFalse();
+        assertThat(story.join(true)).isFalse();
+    }
+
+    @Test
+    void join_thatALateOneDisplaced_costsMembersNothing() {
+        // Given
+        servedOn(SOME);
+
+        // When
+        story.report(new ClaimOutcome.Lost("replaced"));
+        story.fires(TimerKey.Kind.CLAIM_RETRY);
+        joinedWith(SOME);
+
+        // Then
+        assertThat(story.openedUp()).isFalse();
+    }
+
+    @Test
+    void look_doesNotOutliveItsMembersAndItsJoin() {
+        // Given
+        servedOn(SOME);
+        story.report(new ClaimOutcome.Unavailable("away"));
+
+        // When
+        story.members();
+        story.fires(TimerKey.Kind.CLAIM_RETRY);
+
+        // Then
+        assertThat(story.join(true)).isFalse();
+    }
+
+    @Test
+    void newLeader_goesOnServingAGroupWithoutOffsets() {
+        // Given
+        servedOn(OffsetsDigest.EMPTY);
+
+        // When
+        story.newLeader();
+        story.report(new ClaimOutcome.Vacant(OffsetsDigest.EMPTY));
+
+        // Then
+        assertThat(story.mayHandOver(P0, "a")).isTrue();
+        joinedWith(OffsetsDigest.EMPTY);
+        assertThat(story.openedUp()).isFalse();
+    }
+
+    @Test
+    void newLeader_cannotVouchForOffsetsThatMembersReadBefore() {
+        // Given
+        servedOn(SOME);
+
+        // When
+        story.newLeader();
+        story.report(new ClaimOutcome.Vacant(OTHERS));
+
+        // Then
+        assertThat(story.asked()).containsExactly(HURRY);
+        assertThat(story.mayHandOver(P0, "a")).isFalse();
+        joinedWith(OTHERS);
+        assertThat(story.openedUp()).isTrue();
+    }
+
+    private void servedOn(OffsetsDigest offsets) {
+        story.join(true);
+        story.report(new ClaimOutcome.Vacant(offsets));
+        assertThat(story.join(true)).isTrue();
+        story.members("a");
+    }
+
+    private void failOnce() {
+        story.report(new ClaimOutcome.Unavailable("away"));
+        story.fires(TimerKey.Kind.CLAIM_RETRY);
+    }
+
+    private void joinedWith(OffsetsDigest offsets) {
+        story.report(new ClaimOutcome.Joined(new ClaimIdentity("first", 1), SESSION_MILLIS, false, offsets));
+    }
+}
