@@ -15,6 +15,7 @@ import io.muster.rpc.DaemonThreads;
 import io.muster.rpc.LocalNode;
 import io.muster.rpc.LocalShards;
 import io.muster.rpc.ShardLeadership;
+import io.muster.runtime.ClaimCounts;
 import io.muster.runtime.Clock;
 import io.muster.runtime.ClusterIdentity;
 import io.muster.runtime.GroupSummary;
@@ -185,6 +186,11 @@ public final class NodeShards implements LocalShards, LocalNode, AutoCloseable {
                     status.leaderChanges()));
         }
         return states;
+    }
+
+    @Override
+    public CompletableFuture<Optional<ClaimCounts>> countClaims(int shard) {
+        return leaders.get(shard).countClaims();
     }
 
     @Override

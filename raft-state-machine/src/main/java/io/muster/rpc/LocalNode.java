@@ -1,12 +1,18 @@
 package io.muster.rpc;
 
+import io.muster.runtime.ClaimCounts;
 import java.io.IOException;
 import java.util.List;
+import java.util.Optional;
+import java.util.concurrent.CompletableFuture;
 
 /** Admin operations on this node. Thread-safe; every method may take seconds. */
 public interface LocalNode {
     /** The shards as this node sees them, in order. */
     List<ShardState> shardStates();
+
+    /** How the claims of a shard stand; empty if this node does not lead it. Returns at once. */
+    CompletableFuture<Optional<ClaimCounts>> countClaims(int shard);
 
     /**
      * Digest of all that a shard's store holds of groups, hexadecimal; equal on nodes that applied the same. Reads the whole store: may

@@ -6,16 +6,20 @@ import io.muster.rpc.AdminPeers.Peer;
 import io.muster.rpc.LocalNode.ShardState;
 import io.muster.rpc.proto.AdminServiceGrpc;
 import io.muster.rpc.proto.AdminWire;
+import io.muster.runtime.ClaimCounts;
 import java.util.List;
+import java.util.Optional;
 import java.util.concurrent.CompletableFuture;
 import java.util.concurrent.Executor;
 import java.util.concurrent.ExecutorService;
 import java.util.concurrent.Executors;
+import java.util.concurrent.TimeUnit;
 
 /** Collects the status of this node and its peers. */
 final class NodeStates implements AutoCloseable {
     private static final long STATUS_TIMEOUT_MILLIS = 3_000;
     private static final long DIGEST_TIMEOUT_MILLIS = 600_000;
+    private static final long CLAIMS_TIMEOUT_MILLIS = 500;
 
     private final NodeIdentity self;
     private final LocalNode node;
@@ -64,9 +68,35 @@ final class NodeStates implements AutoCloseable {
 
     /** The status of this node. */
     CompletableFuture<AdminWire.NodeState> ofThis(boolean digests) {
-        return digests
+        CompletableFuture<AdminWire.NodeState> state = digests
                 ? CompletableFuture.supplyAsync(this::stateWithDigests, digesting)
                 : CompletableFuture.supplyAsync(this::state, threads);
+        return state.thenCompose(this::withClaims);
+    }
+
+    /** A shard's own thread counts its claims. The status does not wait long for a busy one. */
+    private CompletableFuture<AdminWire.NodeState> withClaims(AdminWire.NodeState state) {
+        List<CompletableFuture<AdminWire.ShardState>> shards = state.getShardsList().stream()
+                .map(shard -> node.countClaims(shard.getShard())
+                        .completeOnTimeout(Optional.empty(), CLAIMS_TIMEOUT_MILLIS, TimeUnit.MILLISECONDS)
+                        .thenApply(counts ->
+                                counts.map(some -> withCounts(shard, some)).orElse(shard)))
+                .toList();
+        return CompletableFuture.allOf(shards.toArray(CompletableFuture<?>[]::new))
+                .thenApply(unused -> state.toBuilder()
+                        .clearShards()
+                        .addAllShards(
+                                shards.stream().map(CompletableFuture::join).toList())
+                        .build());
+    }
+
+    private static AdminWire.ShardState withCounts(AdminWire.ShardState shard, ClaimCounts counts) {
+        return shard.toBuilder()
+                .setClaims(AdminWire.ClaimCounts.newBuilder()
+                        .setHeld(counts.held())
+                        .setWaiting(counts.waiting())
+                        .setInTrouble(counts.inTrouble()))
+                .build();
     }
 
     private AdminWire.NodeState stateWithDigests() {

@@ -103,6 +103,15 @@ public final class ShardLeader implements LeadershipListener {
         return answer;
     }
 
+    /** How the claims of the shard's groups stand; empty if this node does not lead it. */
+    public CompletableFuture<Optional<ClaimCounts>> countClaims() {
+        return CompletableFuture.supplyAsync(
+                () -> term == 0
+                        ? Optional.empty()
+                        : Optional.of(ClaimCounts.of(parts.mailboxes().all())),
+                this::enqueue);
+    }
+
     /**
      * Raises the shard to a feature level that every node knows; answered with {@link Response.Done} once it is applied, even if the
      * level was there already. Never completes exceptionally.

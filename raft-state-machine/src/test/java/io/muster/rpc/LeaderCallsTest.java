@@ -13,10 +13,12 @@ import io.muster.core.Response;
 import io.muster.rpc.AdminPeers.Peer;
 import io.muster.rpc.proto.AdminServiceGrpc;
 import io.muster.rpc.proto.AdminWire;
+import io.muster.runtime.ClaimCounts;
 import io.muster.runtime.ClusterIdentity;
 import java.io.IOException;
 import java.util.ArrayList;
 import java.util.List;
+import java.util.Optional;
 import java.util.concurrent.CompletableFuture;
 import java.util.concurrent.CopyOnWriteArrayList;
 import java.util.concurrent.Executors;
@@ -126,6 +128,11 @@ final class LeaderCallsTest {
         @Override
         public List<ShardState> shardStates() {
             return List.of();
+        }
+
+        @Override
+        public CompletableFuture<Optional<ClaimCounts>> countClaims(int shard) {
+            return CompletableFuture.completedFuture(Optional.empty());
         }
 
         @Override

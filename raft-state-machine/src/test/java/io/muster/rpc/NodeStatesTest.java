@@ -4,7 +4,9 @@ import static org.assertj.core.api.Assertions.assertThat;
 
 import io.muster.rpc.proto.AdminWire;
 import io.muster.rpc.proto.Wire;
+import io.muster.runtime.ClaimCounts;
 import java.util.List;
+import java.util.Optional;
 import java.util.concurrent.CompletableFuture;
 import java.util.concurrent.CountDownLatch;
 import java.util.concurrent.Executors;
@@ -19,9 +21,10 @@ class NodeStatesTest {
     private final CountDownLatch digested = new CountDownLatch(1);
     private final ScheduledExecutorService timer = Executors.newSingleThreadScheduledExecutor();
     private final ConnectedGateways gateways = new ConnectedGateways(new OneShard(), timer);
+    private final CompletableFuture<Optional<ClaimCounts>> claims = new CompletableFuture<>();
     private final NodeStates states = new NodeStates(
             OneShard.NODE,
-            new SlowlyDigested(digested),
+            new SlowlyDigested(digested, claims),
             new AdminPeers(List.of(), null),
             gateways,
             ForkJoinPool.commonPool());
@@ -72,15 +75,41 @@ class NodeStatesTest {
         }
     }
 
+    @Test
+    void nodeStatus_countsClaims() throws Exception {
+        // When
+        claims.complete(Optional.of(new ClaimCounts(3, 2, 1)));
+
+        // Then
+        assertThat(ask(false).get(10, TimeUnit.SECONDS).getShards(0).getClaims())
+                .isEqualTo(AdminWire.ClaimCounts.newBuilder()
+                        .setHeld(3)
+                        .setWaiting(2)
+                        .setInTrouble(1)
+                        .build());
+    }
+
+    @Test
+    void nodeStatus_ofABusyShard_leavesClaimsOut() throws Exception {
+        assertThat(ask(false).get(10, TimeUnit.SECONDS).getShards(0).hasClaims())
+                .isFalse();
+    }
+
     private CompletableFuture<AdminWire.NodeState> ask(boolean digests) {
         return states.ofThis(digests);
     }
 
     /** A node whose store is so large that its digest waits for the test. */
-    private record SlowlyDigested(CountDownLatch digested) implements LocalNode {
+    private record SlowlyDigested(CountDownLatch digested, CompletableFuture<Optional<ClaimCounts>> claims)
+            implements LocalNode {
         @Override
         public List<ShardState> shardStates() {
             return List.of(new ShardState(0, "LEADER", "node1", 1, new LogPositions(2, 2, -1), 1, 0));
+        }
+
+        @Override
+        public CompletableFuture<Optional<ClaimCounts>> countClaims(int shard) {
+            return claims;
         }
 
         @Override

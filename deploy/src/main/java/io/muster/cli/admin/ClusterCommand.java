@@ -3,11 +3,13 @@ package io.muster.cli.admin;
 import io.muster.cli.admin.AdminOptions.Shown;
 import io.muster.rpc.proto.AdminWire;
 import java.util.ArrayList;
+import java.util.Comparator;
 import java.util.LinkedHashMap;
 import java.util.List;
 import java.util.Map;
 import java.util.Set;
 import java.util.TreeSet;
+import java.util.stream.Collectors;
 import picocli.CommandLine.Command;
 import picocli.CommandLine.Mixin;
 import picocli.CommandLine.Option;
@@ -17,7 +19,7 @@ import picocli.CommandLine.Option;
 public final class ClusterCommand {
     private static final int DIGEST_LETTERS = 12;
 
-    @Command(name = "status", description = "Every node and shard: roles, terms, log indices.")
+    @Command(name = "status", description = "Every node and shard: roles, terms, log indices, claims.")
     int status(
             @Mixin AdminOptions options,
             @Option(
@@ -85,7 +87,7 @@ public final class ClusterCommand {
         });
     }
 
-    private static Shown show(AdminWire.ClusterStatusResponse status) {
+    static Shown show(AdminWire.ClusterStatusResponse status) {
         Table table = new Table(
                 "NODE", "ADDRESS", "SHARD", "ROLE", "LEADER", "TERM", "APPLIED", "COMMITTED", "SNAPSHOT", "STORE");
         List<Map<String, Object>> nodes = new ArrayList<>();
@@ -111,7 +113,7 @@ public final class ClusterCommand {
             nodes.add(json(node, shards));
         }
         String text = "Cluster " + status.getClusterName() + ", " + status.getShards() + " shard(s)"
-                + System.lineSeparator() + table + troubles(status);
+                + System.lineSeparator() + table + claims(status) + troubles(status);
         Map<String, Object> json = new LinkedHashMap<>();
         json.put("clusterName", status.getClusterName());
         json.put("shards", status.getShards());
@@ -127,6 +129,21 @@ public final class ClusterCommand {
         all.forEach(trouble ->
                 lines.append(System.lineSeparator()).append("Gateway ").append(trouble));
         return lines.toString();
+    }
+
+    /** One line per shard that has a leader. */
+    private static String claims(AdminWire.ClusterStatusResponse status) {
+        return status.getNodesList().stream()
+                .flatMap(node -> node.getShardsList().stream())
+                .filter(AdminWire.ShardState::hasClaims)
+                .sorted(Comparator.comparingInt(AdminWire.ShardState::getShard))
+                .map(shard -> "%nClaims of shard %s: %s held, %s waiting, %s in trouble"
+                        .formatted(
+                                shard.getShard(),
+                                shard.getClaims().getHeld(),
+                                shard.getClaims().getWaiting(),
+                                shard.getClaims().getInTrouble()))
+                .collect(Collectors.joining());
     }
 
     private static String shortened(String digest) {
@@ -160,6 +177,11 @@ public final class ClusterCommand {
         }
         json.put("featureLevel", shard.getFeatureLevel());
         json.put("leaderChanges", shard.getLeaderChanges());
+        if (shard.hasClaims()) {
+            json.put("claimsHeld", shard.getClaims().getHeld());
+            json.put("claimsWaiting", shard.getClaims().getWaiting());
+            json.put("claimsInTrouble", shard.getClaims().getInTrouble());
+        }
         return json;
     }
 }

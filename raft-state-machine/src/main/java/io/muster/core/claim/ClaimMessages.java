@@ -4,6 +4,7 @@ import io.muster.core.Claim;
 import io.muster.core.ClaimIdentity;
 import io.muster.core.ClaimOperation;
 import io.muster.core.ClaimOutcome.Occupants;
+import io.muster.core.ClaimStatus;
 import io.muster.core.Command;
 import io.muster.core.Group;
 import io.muster.core.GroupDraft;
@@ -57,7 +58,7 @@ final class ClaimMessages {
                     .append(" times in a row: ")
                     .append(trouble.detail());
         }
-        return words.toString();
+        return (ClaimStatus.of(group, memory) == ClaimStatus.IN_TROUBLE ? "in trouble: " : "") + words;
     }
 
     private static String standing(Claim claim, ClaimProgress progress) {
@@ -71,7 +72,7 @@ final class ClaimMessages {
         if (progress.firstJoin().servedOn().isKnown()) {
             return "waiting: members are served, commits wait for it";
         }
-        return progress.locked() ? "locked, not durable yet" : "none";
+        return progress.locked() ? "waiting: locked, not durable yet" : "none";
     }
 
     private static String underWay(ClaimOperation operation) {

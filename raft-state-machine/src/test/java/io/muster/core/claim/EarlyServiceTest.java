@@ -8,6 +8,7 @@ import static org.assertj.core.api.Assertions.assertThat;
 import io.muster.core.ClaimIdentity;
 import io.muster.core.ClaimOperation;
 import io.muster.core.ClaimOutcome;
+import io.muster.core.ClaimStatus;
 import io.muster.core.OffsetsDigest;
 import io.muster.core.TimerKey;
 import org.junit.jupiter.api.Test;
@@ -161,6 +162,22 @@ class EarlyServiceTest {
         assertThat(story.mayHandOver(P0, "a")).isFalse();
         joinedWith(OTHERS);
         assertThat(story.openedUp()).isTrue();
+    }
+
+    @Test
+    void status_followsTheClaim() {
+        assertThat(status()).isEqualTo(ClaimStatus.NONE);
+        servedOn(SOME);
+        assertThat(status()).isEqualTo(ClaimStatus.WAITING);
+        failOnce();
+        assertThat(status()).isEqualTo(ClaimStatus.IN_TROUBLE);
+        assertThat(story.described()).startsWith("in trouble");
+        joinedWith(SOME);
+        assertThat(status()).isEqualTo(ClaimStatus.HELD);
+    }
+
+    private ClaimStatus status() {
+        return ClaimStatus.of(story.group(), story.memory());
     }
 
     private void servedOn(OffsetsDigest offsets) {

@@ -33,7 +33,7 @@ class LostClaimTest {
         assertThat(story.asked()).containsExactly(new ClaimOperation.Join(SESSION_MILLIS));
         assertThat(story.mayHandOver(P0, "b")).isFalse();
         assertThat(story.mayKeep()).isFalse();
-        assertThat(story.described()).startsWith("lost: unknown member");
+        assertThat(story.described()).startsWith("in trouble: lost: unknown member");
         story.report(new ClaimOutcome.Joined(SECOND, SESSION_MILLIS));
         assertThat(story.mayHandOver(P0, "b")).isTrue();
     }
