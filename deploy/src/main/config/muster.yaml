@@ -150,6 +150,7 @@ coordinator:
   # passes through a gateway has it done with the next heartbeat. 10s to 1h, default 10s.
   patternRefresh: 10s
   # How long a request may wait for topics or for the claim before it is answered without. 100ms to 30s, default 3s.
+  # The first joins of a group wait at least 8s for the look at the brokers, unless it fails.
   patience: 3s
   # Members times partitions (or tasks) of a group above which its assignment is computed on a thread of its own, so that no other
   # group waits for it. 0 to 2147483647, default 5000000.

@@ -51,7 +51,9 @@ final class GroupDecider {
                 parts.admissions().timeOf(commands));
         Decision decision = engine.decide(
                 mailbox.group(),
-                commands.stream().map(command -> command.arrival(now)).toList(),
+                commands.stream()
+                        .map(command -> command.arrival(now < mailbox.patienceEnd(command)))
+                        .toList(),
                 context);
         requireAgreed(decision, featureLevel);
         parts.admissions().decided(decision.records());

@@ -18,6 +18,9 @@ import org.jspecify.annotations.Nullable;
  * is decided. Confined to the shard's thread.
  */
 final class GroupMailbox {
+    /** How long a join may wait for the look at its group, milliseconds: a little less than a gateway waits for an answer. */
+    private static final long LOOK_PATIENCE_MILLIS = 8_000;
+
     private final String groupId;
     private final ArrivalQueue arrived = new ArrivalQueue();
     private final List<PendingCommand> waiting = new ArrayList<>();
@@ -204,10 +207,25 @@ final class GroupMailbox {
 
     /** The earliest deadline of the waiting commands, in monotonic milliseconds. */
     long firstPatienceEnd() {
-        return waiting.stream()
-                .mapToLong(PendingCommand::patienceEndsMillis)
-                .min()
-                .orElse(Long.MAX_VALUE);
+        return waiting.stream().mapToLong(this::patienceEnd).min().orElse(Long.MAX_VALUE);
+    }
+
+    /**
+     * When the command may wait no longer, monotonic milliseconds. A look that is slow and has not failed means load, and a refused join
+     * would add to it: its client searches for the coordinator and joins again.
+     */
+    long patienceEnd(PendingCommand command) {
+        return awaitsLook()
+                ? Math.max(command.patienceEndsMillis(), command.arrivedAtMillis() + LOOK_PATIENCE_MILLIS)
+                : command.patienceEndsMillis();
+    }
+
+    private boolean awaitsLook() {
+        return group != null
+                && group.claim() instanceof Claim.None
+                && group.typed().isEmpty()
+                && memory.claim().firstJoin().equals(LeaderMemory.FirstJoin.NONE)
+                && memory.claim().trouble().failures() == 0;
     }
 
     /** The topics that the group and its waiting commands need to know about. */

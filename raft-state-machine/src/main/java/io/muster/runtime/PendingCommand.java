@@ -21,8 +21,8 @@ record PendingCommand(
         String freshId,
         CompletableFuture<Response> answer) {
 
-    Arrival arrival(long monotonicMillis) {
-        return new Arrival(command, arrivedAtMillis, freshId, monotonicMillis < patienceEndsMillis);
+    Arrival arrival(boolean mayWait) {
+        return new Arrival(command, arrivedAtMillis, freshId, mayWait);
     }
 
     /** Whether the sender uses the answer. Answers to internal commands are ignored. */

@@ -66,6 +66,7 @@ final class ShardFixture implements ReplicatedLog, TimerService, AppliedGroups, 
     private final List<Runnable> held = new ArrayList<>();
     private final ShardLeader leader;
     private @Nullable ProposalOutcome nextOutcome;
+    private long claimMillis;
     private Optional<WrittenEntry> late = Optional.empty();
     private boolean nextIsLate;
     private boolean storeFailsOnce;
@@ -92,7 +93,7 @@ final class ShardFixture implements ReplicatedLog, TimerService, AppliedGroups, 
         ShardPorts ports = new ShardPorts(
                 this,
                 this,
-                new ShardPorts.UpstreamPorts(ShardFixture::claim, this::watch),
+                new ShardPorts.UpstreamPorts(this::startClaim, this::watch),
                 this,
                 this,
                 this,
@@ -340,6 +341,19 @@ final class ShardFixture implements ReplicatedLog, TimerService, AppliedGroups, 
     }
 
     // ---- upstream
+
+    /** Claim operations take this long from now on. */
+    void claimsTake(long millis) {
+        claimMillis = millis;
+    }
+
+    private void startClaim(String groupId, ClaimOperation operation, Consumer<ClaimOutcome> report) {
+        if (claimMillis == 0) {
+            claim(groupId, operation, report);
+        } else {
+            schedule(() -> claim(groupId, operation, report), claimMillis);
+        }
+    }
 
     private static void claim(String groupId, ClaimOperation operation, Consumer<ClaimOutcome> report) {
         ClaimIdentity identity = new ClaimIdentity("claim-of-" + groupId, 1);

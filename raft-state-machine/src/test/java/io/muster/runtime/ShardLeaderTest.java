@@ -214,6 +214,21 @@ final class ShardLeaderTest {
     }
 
     @Test
+    void join_ofANewGroup_outwaitsASlowLook_butNotASilentOne() {
+        bench.lead();
+        bench.claimsTake(6_000);
+        CompletableFuture<Response> slow = bench.leader().submit(bench.join("slow", "m"));
+        bench.run(100);
+        bench.claimsTake(60_000);
+        CompletableFuture<Response> silent = bench.leader().submit(bench.join("silent", "m"));
+
+        bench.run(9_000);
+
+        assertThat(slow).isCompletedWithValueMatching(ConsumerHeartbeatAnswer.class::isInstance);
+        assertThat(silent).isCompletedWithValueMatching(Response.Refused.class::isInstance);
+    }
+
+    @Test
     void ownedGroups_areAnnounced_whenTheyComeAndGo() {
         bench.lead();
         int epoch = bench.joined("g", "m").memberEpoch();
