@@ -76,17 +76,17 @@ abstract class ClaimContract {
         List<ClaimOutcome> reports = new CopyOnWriteArrayList<>();
 
         // When
-        for (int i = 0; i < 50; i++) {
+        for (int i = 0; i < 15; i++) {
             blue.start("many-" + i, new ClaimOperation.Join(Claims.SESSION_MILLIS, true), () -> false, reports::add);
         }
 
         // Then
         Awaitility.await()
                 .atMost(Duration.ofSeconds(30))
-                .untilAsserted(() -> assertThat(reports).hasSize(100));
+                .untilAsserted(() -> assertThat(reports).hasSize(30));
         assertThat(reports)
                 .filteredOn(new ClaimOutcome.Vacant(OffsetsDigest.EMPTY)::equals)
-                .hasSize(50);
+                .hasSize(15);
         assertThat(reports)
                 .filteredOn(ClaimOutcome::isFinal)
                 .allMatch(end -> end instanceof ClaimOutcome.Joined joined

@@ -22,10 +22,16 @@ final class BrokerClaims {
     private static final long FIRST_LOCK_POLL_MILLIS = 2;
     private static final long LONGEST_LOCK_POLL_MILLIS = 100;
 
+    /** More deferred joins than this at once are a burst of new groups. */
+    private static final int BURST_JOINS = 16;
+
+    private static final long BURST_PAUSE_MILLIS = 30_000;
+
     private final Shared shared;
     private final ConnectionPool joins;
     private final ConnectionPool others;
     private final GroupLooks looks;
+    private int promptJoins;
 
     /**
      * What the brokers of a cluster have in common.
@@ -76,8 +82,22 @@ final class BrokerClaims {
                 GroupLooks.isDead(vacant) ? completedFuture(OffsetsDigest.EMPTY) : looks.offsets(task.groupId());
         return offsets.thenCompose(digest -> {
             task.progress(new ClaimOutcome.Vacant(digest));
-            return joins.useLater(task.hurried(), connection -> joinUnlessOvertaken(connection, task, join));
+            return yieldingInABurst(
+                    task,
+                    () -> joins.useLater(task.hurried(), connection -> joinUnlessOvertaken(connection, task, join)));
         });
+    }
+
+    /** Claims compete with the members' own joins for the processors of nodes and brokers, so most of a burst's claims pause first. */
+    private CompletableFuture<ClaimOutcome> yieldingInABurst(
+            ClaimTask task, Supplier<CompletableFuture<ClaimOutcome>> join) {
+        if (promptJoins < BURST_JOINS) {
+            promptJoins++;
+            return join.get().whenComplete((outcome, failure) -> promptJoins--);
+        }
+        CompletableFuture<Boolean> pauseOver = task.hurried().copy();
+        shared.network().schedule(BURST_PAUSE_MILLIS, () -> pauseOver.complete(true));
+        return pauseOver.thenCompose(over -> join.get());
     }
 
     /** The look may be minutes old. A member of our name that came since is a later leader's or another cluster's, and must stay. */

@@ -166,12 +166,29 @@ class UpstreamClaimExecutorTest {
             awaitJoins(1);
 
             // When
-            start(claims, "g17", new ClaimOperation.Hurry());
+            start(claims, "g7", new ClaimOperation.Hurry());
 
             // Then
             awaitJoins(2);
-            assertThat(joined).containsExactly("g0", "g17");
+            assertThat(joined).containsExactly("g0", "g7");
             assertThat(outcomes).containsOnly(new ClaimOutcome.Vacant(OffsetsDigest.EMPTY));
+        }
+    }
+
+    @Test
+    void claims_ofABurst_pauseUnlessTheyAreHurried() {
+        // Given
+        try (UpstreamClaimExecutor claims = claims(100)) {
+            IntStream.range(0, 40).forEach(i -> start(claims, "g" + i, new ClaimOperation.Join(60_000, true)));
+            awaitOutcomes(40);
+            awaitJoins(16);
+
+            // When
+            start(claims, "g39", new ClaimOperation.Hurry());
+
+            // Then
+            awaitJoins(17);
+            assertThat(joined).endsWith("g39");
         }
     }
 
