@@ -24,6 +24,7 @@ final class GatewayNode implements AutoCloseable {
     private static final Logger LOG = LoggerFactory.getLogger(GatewayNode.class);
     private static final Duration FAILOVER_PATIENCE = Duration.ofSeconds(2);
     private static final Duration ANSWER_PATIENCE = Duration.ofSeconds(10);
+    private static final Duration DRAIN_PATIENCE = Duration.ofSeconds(2);
     private static final long FIRST_LISTEN_SECONDS = 10;
 
     private final UpstreamClaimExecutor claims;
@@ -94,6 +95,7 @@ final class GatewayNode implements AutoCloseable {
 
     @Override
     public void close() {
+        gateway.drain(DRAIN_PATIENCE);
         gateway.close();
         coordinator.close();
         topics.close();

@@ -16,7 +16,9 @@ import io.muster.gateway.upstream.ClientCalls;
 import io.muster.gateway.upstream.ClientUpstreamConnection;
 import io.muster.gateway.upstream.ReadGate;
 import io.netty.buffer.ByteBuf;
+import io.netty.buffer.Unpooled;
 import io.netty.channel.Channel;
+import io.netty.channel.ChannelFutureListener;
 import io.netty.channel.ChannelHandlerContext;
 import io.netty.channel.ChannelInboundHandlerAdapter;
 import java.net.InetSocketAddress;
@@ -57,6 +59,7 @@ final class ClientConnection extends ChannelInboundHandlerAdapter implements Cli
     private final AnsweredRequests answered;
     private final CompletableFuture<Void> finished = new CompletableFuture<>();
     private boolean gone;
+    private boolean draining;
     private long arrivals;
     /** No request that arrived after this one is carried out. */
     private long lastArrival = Long.MAX_VALUE;
@@ -255,6 +258,21 @@ final class ClientConnection extends ChannelInboundHandlerAdapter implements Cli
         upstream.close();
     }
 
+    /** Reads no more requests, and closes the connection once those that were read are answered. Any thread. */
+    void drain() {
+        thread.execute(() -> {
+            draining = true;
+            ReadGate.of(channel).close(ReadGate.PauseReason.DRAINING, true);
+            closeIfAnswered();
+        });
+    }
+
+    private void closeIfAnswered() {
+        if (orderer.inFlight() == 0 && channel.isOpen()) {
+            var unused = channel.writeAndFlush(Unpooled.EMPTY_BUFFER).addListener(ChannelFutureListener.CLOSE);
+        }
+    }
+
     @Override
     public void exceptionCaught(ChannelHandlerContext from, Throwable cause) {
         end.broken(cause);
@@ -280,6 +298,9 @@ final class ClientConnection extends ChannelInboundHandlerAdapter implements Cli
 
     private void write(ByteBuf frame) {
         var unused = channel.writeAndFlush(frame, channel.voidPromise());
+        if (draining) {
+            channel.eventLoop().execute(this::closeIfAnswered);
+        }
         if (handshakes.parked() > 0 && orderer.inFlight() == 0) {
             channel.eventLoop().execute(() -> handshakes.go(orderer::inFlight, this::handle));
         }

@@ -22,12 +22,14 @@ import io.netty.channel.ChannelOption;
 import io.netty.channel.EventLoopGroup;
 import io.netty.channel.MultiThreadIoEventLoopGroup;
 import io.netty.channel.group.ChannelGroup;
+import io.netty.channel.group.ChannelMatchers;
 import io.netty.channel.group.DefaultChannelGroup;
 import io.netty.channel.socket.SocketChannel;
 import io.netty.handler.flush.FlushConsolidationHandler;
 import io.netty.util.concurrent.DefaultThreadFactory;
 import io.netty.util.concurrent.GlobalEventExecutor;
 import java.net.InetSocketAddress;
+import java.time.Duration;
 import java.util.List;
 import java.util.Set;
 import java.util.concurrent.CompletableFuture;
@@ -127,6 +129,13 @@ public final class Gateway implements AutoCloseable {
     /** Connections whose requests were not finished in time after the client was gone, since the start. */
     public long abandonedConnections() {
         return services.abandoned().sum();
+    }
+
+    /** Closes the ports, and each connection as soon as its requests are answered. Returns then, or after {@code patience}. */
+    public void drain(Duration patience) {
+        var unusedPorts = channels.close(ChannelMatchers.isServerChannel()).awaitUninterruptibly(patience.toMillis());
+        unfinished.forEach(ClientConnection::drain);
+        var unusedClients = channels.newCloseFuture().awaitUninterruptibly(patience.toMillis());
     }
 
     @Override

@@ -24,6 +24,8 @@ public final class ReadGate {
         REPLIES_UNREAD,
         /** There is no memory for the next frame. */
         NO_MEMORY,
+        /** The gateway is stopping. */
+        DRAINING,
         /** It had its share of the event loop for now. */
         OTHERS_TURN
     }

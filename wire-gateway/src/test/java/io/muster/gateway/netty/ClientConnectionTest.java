@@ -17,6 +17,7 @@ import java.util.Collections;
 import java.util.List;
 import java.util.Optional;
 import java.util.concurrent.BlockingQueue;
+import java.util.concurrent.CompletableFuture;
 import java.util.concurrent.LinkedBlockingQueue;
 import java.util.concurrent.TimeUnit;
 import java.util.function.Predicate;
@@ -96,6 +97,28 @@ class ClientConnectionTest {
             // Then
             groups.await(ConsumerHeartbeat.class, of("g").and(one -> one.memberEpoch() == EPOCH));
             assertThat(groups.heard(ConsumerHeartbeat.class)).noneMatch(one -> one.memberEpoch() == LEAVE);
+        }
+    }
+
+    @Test
+    void drain_closesIdleConnectionsAtOnce_andOthersAfterTheirAnswers() throws Exception {
+        try (OpenGateway gateway = open();
+                RawClient idle = new RawClient(gateway.port(0));
+                RawClient waiting = new RawClient(gateway.port(0))) {
+            // Given
+            waiting.send(heartbeat("g", JOIN));
+            groups.await(ConsumerHeartbeat.class, of("g"));
+
+            // When
+            CompletableFuture<Void> drained =
+                    CompletableFuture.runAsync(() -> gateway.gateway().drain(LIMIT));
+            assertThat(idle.isClosed()).isTrue();
+            groups.answer(ConsumerHeartbeat.class, of("g"), alive(EPOCH));
+
+            // Then
+            assertThat(waiting.receive().hasRemaining()).isTrue();
+            assertThat(waiting.isClosed()).isTrue();
+            assertThat(drained).succeedsWithin(LIMIT);
         }
     }
 
