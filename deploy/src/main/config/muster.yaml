@@ -169,5 +169,8 @@ raft:
   # With several shards: whether their leaders are spread over the nodes. Each shard has a preferred node, and returns to it once that
   # node has kept up with the log for five seconds. This also undoes a transfer by hand. Default true.
   spreadLeaders: true
+  # Whether the node rehearses a leader's work in memory after its start, so that its first fail-over does not wait for code to be
+  # loaded. The log shows the rehearsal as shard -1. Default true.
+  warmUp: true
   # Log entries after which a shard takes a snapshot. 100 to 100000000, default 100000.
   snapshotThreshold: 100000

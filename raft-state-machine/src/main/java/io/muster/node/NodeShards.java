@@ -78,8 +78,7 @@ public final class NodeShards implements LocalShards, LocalNode, AutoCloseable {
             leaderships.set(shard, new ShardLeadership(shard, 0, "", false));
         }
         this.gateways = new ConnectedGateways(this, timer);
-        ClaimLogic claims = new ClaimLogic();
-        GroupEngine engine = new GroupEngine(new ConsumerGroupLogic(claims), new StreamsGroupLogic(claims), claims);
+        GroupEngine engine = newEngine();
         Clock clock = new SystemClock();
         IdSource ids = new RandomIds();
         ClusterIdentity founding = config.cluster().of(ids.freshId());
@@ -217,6 +216,11 @@ public final class NodeShards implements LocalShards, LocalNode, AutoCloseable {
                 resume(shard);
             }
         }
+    }
+
+    static GroupEngine newEngine() {
+        ClaimLogic claims = new ClaimLogic();
+        return new GroupEngine(new ConsumerGroupLogic(claims), new StreamsGroupLogic(claims), claims);
     }
 
     private static void drain(ShardLeader leader) {

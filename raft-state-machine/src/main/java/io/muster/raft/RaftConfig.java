@@ -54,6 +54,7 @@ public record RaftConfig(Cluster cluster, Self self, Pace pace, Set<SkippedEntry
      * @param electionTimeoutMaxMillis upper bound, milliseconds
      * @param fastFailover whether a leader whose process has died is replaced without waiting for the election timeout
      * @param spreadLeaders whether each of several shards returns to its preferred node
+     * @param warmUp whether the node rehearses a leader's work after its start
      * @param snapshotThreshold log entries after which a snapshot is taken
      */
     public record Pace(
@@ -61,5 +62,6 @@ public record RaftConfig(Cluster cluster, Self self, Pace pace, Set<SkippedEntry
             int electionTimeoutMaxMillis,
             boolean fastFailover,
             boolean spreadLeaders,
+            boolean warmUp,
             long snapshotThreshold) {}
 }

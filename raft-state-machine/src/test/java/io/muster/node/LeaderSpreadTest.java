@@ -92,7 +92,7 @@ final class LeaderSpreadTest {
         RaftConfig config = new RaftConfig(
                 new RaftConfig.Cluster("test", 3, null, members),
                 new RaftConfig.Self(id, Files.createDirectories(dir.resolve(id)), ""),
-                new RaftConfig.Pace(500, 1_000, true, true, 1_000),
+                new RaftConfig.Pace(500, 1_000, true, true, false, 1_000),
                 Set.of());
         RatisNode raft = RatisNode.start(config, onFatal);
         NodeShards shards = new NodeShards(

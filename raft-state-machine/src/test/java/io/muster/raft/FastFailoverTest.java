@@ -23,7 +23,8 @@ import org.junit.jupiter.api.io.TempDir;
 @SuppressWarnings("NullAway.Init")
 final class FastFailoverTest {
     private static final Duration PATIENCE = Duration.ofSeconds(30);
-    private static final RaftConfig.Pace NO_TIMEOUT = new RaftConfig.Pace(600_000, 1_200_000, true, false, 1_000);
+    private static final RaftConfig.Pace NO_TIMEOUT =
+            new RaftConfig.Pace(600_000, 1_200_000, true, false, false, 1_000);
 
     @TempDir
     Path dir;
@@ -102,7 +103,7 @@ final class FastFailoverTest {
     @Test
     void twoCandidates_splitTheVote_andALaterElectionLosesNothing() throws IOException {
         // Given
-        found(new RaftConfig.Pace(500, 1_000, false, false, 1_000));
+        found(new RaftConfig.Pace(500, 1_000, false, false, false, 1_000));
         RaftServer.Division one = nodes.node(first).division(0);
         RaftServer.Division other = nodes.node(second).division(0);
 
@@ -146,7 +147,10 @@ final class FastFailoverTest {
 
     /** Without a timeout there are no heartbeats either: only a new entry makes the leader retry a follower. */
     private boolean levelLogs() {
-        long lengths = nodes.ids().stream().map(id -> nodes.node(id).division(0).getRaftLog().getNextIndex()).distinct().count();
+        long lengths = nodes.ids().stream()
+                .map(id -> nodes.node(id).division(0).getRaftLog().getNextIndex())
+                .distinct()
+                .count();
         if (lengths > 1) {
             nodes.write(1);
         }

@@ -49,7 +49,7 @@ final class NodesInProcess implements AutoCloseable {
     private final ConcurrentLinkedQueue<String> fatal = new ConcurrentLinkedQueue<>();
     private final ExecutorService startThreads = Executors.newCachedThreadPool();
     private final Map<List<String>, RaftLink> links = new HashMap<>();
-    private RaftConfig.Pace pace = new RaftConfig.Pace(300, 600, true, false, 20);
+    private RaftConfig.Pace pace = new RaftConfig.Pace(300, 600, true, false, false, 20);
     private long sequence;
     private long sequenceTerm;
     /** The next stops are kills: no last snapshot. */

@@ -313,7 +313,7 @@ final class RaftPortTest {
         RaftConfig config = new RaftConfig(
                 new RaftConfig.Cluster("test", 1, secret, List.of(new RaftMember("n1", "127.0.0.1:" + port))),
                 new RaftConfig.Self("n1", dir, ""),
-                new RaftConfig.Pace(300, 600, true, false, 1_000),
+                new RaftConfig.Pace(300, 600, true, false, false, 1_000),
                 skipped);
         started = RatisNode.start(config, stores, (reason, cause) -> fatal.add(reason + ": " + cause));
         started.listen(0, new LeadershipListener() {

@@ -121,6 +121,8 @@ record MusterLayout(List<Place> places, String upstream, String extra, IntUnaryO
                   listenHost: %s
                   basePort: %d
                   advertisedHost: %s
+                raft:
+                  warmUp: false
                 upstream:
                   bootstrapServers: [%s]
                 %s""".formatted(

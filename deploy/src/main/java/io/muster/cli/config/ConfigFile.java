@@ -202,6 +202,7 @@ public final class ConfigFile {
                 section.millis("electionTimeoutMax", "2s", "200ms", "60s"),
                 section.flag("fastFailover", true),
                 section.flag("spreadLeaders", true),
+                section.flag("warmUp", true),
                 section.integer("snapshotThreshold", 100_000, 100, 100_000_000));
         section.requireNothingElse();
         if (raft.electionTimeoutMaxMillis() <= raft.electionTimeoutMinMillis()) {

@@ -22,6 +22,8 @@ final class QuickstartNodeConfig {
                   listenHost: 127.0.0.1
                   basePort: %d
                   advertisedHost: 127.0.0.1
+                raft:
+                  warmUp: false # three warm-ups on one machine would slow the start
                 upstream:
                   bootstrapServers: ['%s']
                 """.formatted(

@@ -2,6 +2,7 @@ package io.muster.cli.server;
 
 import io.muster.cli.config.MusterConfig;
 import io.muster.cli.config.MusterConfig.Role;
+import io.muster.node.WarmUp;
 import io.muster.raft.SkippedEntry;
 import java.util.Optional;
 import java.util.Set;
@@ -51,6 +52,11 @@ final class MusterServer {
                 .addKeyValue("nodeId", config.node().id())
                 .addKeyValue("roles", config.node().roles())
                 .log("Muster is ready");
+        if (coordinator != null
+                && config.raft().warmUp()
+                && config.cluster().nodes().size() > 1) {
+            WarmUp.start();
+        }
     }
 
     void awaitStop() throws InterruptedException {

@@ -1,0 +1,108 @@
+package io.muster.node;
+
+import io.muster.codec.LogEntryCodec;
+import io.muster.core.ClaimIdentity;
+import io.muster.core.ClaimOperation;
+import io.muster.core.ClaimOutcome;
+import io.muster.core.Command;
+import io.muster.core.CoordinatorConfig;
+import io.muster.core.Response;
+import io.muster.core.ShardTime;
+import io.muster.core.TopicInfo;
+import io.muster.raft.EntryApplier;
+import io.muster.raft.StoredGroups;
+import io.muster.runtime.ClusterIdentity;
+import io.muster.runtime.LogEntry;
+import io.muster.runtime.ProposalOutcome;
+import io.muster.runtime.ReplicatedLog;
+import io.muster.runtime.ShardAnnouncements;
+import io.muster.runtime.ShardLeader;
+import io.muster.runtime.ShardPorts;
+import io.muster.runtime.TimerService;
+import io.muster.runtime.TopicReport;
+import io.muster.storage.AppliedIndex;
+import io.muster.storage.InMemoryShardStore;
+import java.util.List;
+import java.util.Set;
+import java.util.SortedSet;
+import java.util.UUID;
+import java.util.concurrent.CompletableFuture;
+import java.util.function.Consumer;
+
+/** A real shard leader over a store in memory, for the {@link WarmUp}. It reaches no log, no gateway and no broker. */
+final class ScratchShard implements ReplicatedLog, ShardAnnouncements {
+    /** Marks its lines in the node's log. */
+    static final int NUMBER = -1;
+
+    private static final String NAME = "warm-up";
+    private static final int PARTITIONS = 3;
+
+    private final InMemoryShardStore store = new InMemoryShardStore();
+    private final EntryApplier applier = new EntryApplier(store);
+    private final ShardLeader leader;
+    private long index;
+
+    ScratchShard(TimerService thread) {
+        ShardPorts ports = new ShardPorts(
+                this,
+                new StoredGroups(() -> store),
+                new ShardPorts.UpstreamPorts((groupId, operation, report) -> claim(operation, report), this::watch),
+                this,
+                thread,
+                new SystemClock(),
+                new RandomIds(),
+                new ClusterIdentity(NAME, NAME, 1, List.of(NAME)));
+        this.leader = new ShardLeader(NUMBER, NodeShards.newEngine(), CoordinatorConfig.defaults(NAME), ports);
+    }
+
+    void lead(long term) {
+        leader.leaderReady(term);
+    }
+
+    CompletableFuture<Response> submit(Command command) {
+        return leader.submit(command);
+    }
+
+    @Override
+    public CompletableFuture<ProposalOutcome> propose(LogEntry entry) {
+        byte[] bytes = LogEntryCodec.encode(entry);
+        LogEntryCodec.requireReadable(bytes);
+        AppliedIndex at = new AppliedIndex(entry.evalTerm(), index++);
+        return CompletableFuture.completedFuture(
+                new ProposalOutcome.Judged(applier.apply(at, LogEntryCodec.decode(bytes))));
+    }
+
+    @Override
+    public CompletableFuture<Boolean> confirmLeadership(long term) {
+        return CompletableFuture.completedFuture(true);
+    }
+
+    /** The warm-up ends before any other operation matters. */
+    private static void claim(ClaimOperation operation, Consumer<ClaimOutcome> report) {
+        ClaimIdentity identity = new ClaimIdentity(UUID.randomUUID().toString(), 1);
+        if (operation instanceof ClaimOperation.Join join) {
+            report.accept(new ClaimOutcome.Joined(identity, join.sessionTimeoutMillis()));
+        } else if (operation instanceof ClaimOperation.Fence) {
+            report.accept(new ClaimOutcome.Fenced(identity));
+        }
+    }
+
+    private void watch(Set<String> names) {
+        List<TopicInfo> topics = names.stream()
+                .map(name -> new TopicInfo(name, new UUID(1, name.hashCode()), PARTITIONS))
+                .toList();
+        leader.topicsReported(new TopicReport(topics, Set.of(), Set.of()));
+    }
+
+    @Override
+    public void ownedAtStart(int shard, long term, SortedSet<String> groupIds) {}
+
+    @Override
+    public void owned(int shard, long term, String groupId) {}
+
+    @Override
+    public void disowned(int shard, long term, String groupId) {}
+
+    @Override
+    public void connectionRecorded(ShardTime time) {}
+}

@@ -1,0 +1,102 @@
+package io.muster.node;
+
+import io.muster.core.ClientInfo;
+import io.muster.core.ConsumerHeartbeat;
+import io.muster.core.MemberHeartbeat;
+import io.muster.core.Partitions;
+import io.muster.core.Response;
+import io.muster.core.StreamsHeartbeat;
+import io.muster.core.Topology;
+import io.muster.rpc.DaemonThreads;
+import io.muster.wire.CommandCodec;
+import io.muster.wire.ResponseCodec;
+import java.util.List;
+import java.util.concurrent.Executors;
+import java.util.concurrent.ScheduledExecutorService;
+import java.util.concurrent.TimeUnit;
+import org.slf4j.Logger;
+import org.slf4j.LoggerFactory;
+
+/**
+ * Rehearses fail-overs on a {@link ScratchShard}, with one group of each type. A follower only copies bytes, so it would otherwise load
+ * and link a leader's code while every client waits.
+ */
+public final class WarmUp {
+    private static final Logger LOG = LoggerFactory.getLogger(WarmUp.class);
+    private static final int TERMS = 100;
+    private static final int TIMEOUT_MILLIS = 60_000;
+    private static final List<String> TOPICS = List.of("warm-up");
+
+    private WarmUp() {}
+
+    /** Runs it on a thread of its own. A failure is logged and costs only speed. */
+    public static void start() {
+        DaemonThreads.named("warm-up")
+                .newThread(() -> {
+                    try {
+                        run();
+                        LOG.info("the warm-up is done");
+                    } catch (RuntimeException e) {
+                        LOG.warn("the warm-up failed", e);
+                    }
+                })
+                .start();
+    }
+
+    /** @throws RuntimeException if a heartbeat is refused or not answered */
+    static void run() {
+        ScheduledExecutorService aside =
+                Executors.newSingleThreadScheduledExecutor(DaemonThreads.named("warm-up-aside"));
+        try (ShardThread thread = new ShardThread(ScratchShard.NUMBER, aside, aside, LOG::warn)) {
+            ScratchShard shard = new ScratchShard(thread);
+            int consumerEpoch = MemberHeartbeat.JOIN_EPOCH;
+            int streamsEpoch = MemberHeartbeat.JOIN_EPOCH;
+            for (int term = 1; term <= TERMS; term++) {
+                shard.lead(term);
+                consumerEpoch = send(shard, consumer(consumerEpoch));
+                consumerEpoch = send(shard, consumer(consumerEpoch).asRepeatedKeepAlive());
+                streamsEpoch = send(shard, streams(streamsEpoch));
+                streamsEpoch = send(shard, streams(streamsEpoch).asRepeatedKeepAlive());
+            }
+        } finally {
+            aside.shutdownNow();
+        }
+    }
+
+    /** Sends a heartbeat as another node's gateway would; returns the member's epoch. */
+    private static int send(ScratchShard shard, MemberHeartbeat heartbeat) {
+        Response decided = shard.submit(CommandCodec.decode(CommandCodec.encode(heartbeat)))
+                .orTimeout(TIMEOUT_MILLIS, TimeUnit.MILLISECONDS)
+                .join();
+        Response response = ResponseCodec.decode(ResponseCodec.encode(decided));
+        if (response instanceof Response.ConsumerHeartbeatAnswer answer) {
+            return answer.memberEpoch();
+        }
+        if (response instanceof Response.StreamsHeartbeatAnswer answer) {
+            return answer.memberEpoch();
+        }
+        throw new IllegalStateException("a heartbeat was answered with " + response);
+    }
+
+    private static ConsumerHeartbeat consumer(int epoch) {
+        return new ConsumerHeartbeat(sender("warm-up-consumer", epoch), TOPICS, null, null, Partitions.none());
+    }
+
+    private static StreamsHeartbeat streams(int epoch) {
+        Topology.Subtopology subtopology =
+                new Topology.Subtopology("0", TOPICS, List.of(), List.of(), List.of(), List.of(), List.of());
+        return new StreamsHeartbeat(
+                sender("warm-up-streams", epoch),
+                0,
+                epoch == MemberHeartbeat.JOIN_EPOCH ? new Topology(0, List.of(subtopology)) : null,
+                new StreamsHeartbeat.OwnedTasks(Partitions.none(), Partitions.none(), Partitions.none()),
+                new StreamsHeartbeat.ProcessDetails("process", null, null),
+                StreamsHeartbeat.OffsetReport.UNCHANGED,
+                false);
+    }
+
+    private static MemberHeartbeat.Sender sender(String groupId, int epoch) {
+        return new MemberHeartbeat.Sender(
+                groupId, "member", epoch, null, null, TIMEOUT_MILLIS, new ClientInfo("warm-up", ""), 1);
+    }
+}
