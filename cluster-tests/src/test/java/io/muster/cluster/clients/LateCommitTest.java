@@ -149,7 +149,7 @@ class LateCommitTest {
 
     @Test
     @Execution(ExecutionMode.SAME_THREAD)
-    void standingAdmission_endsWithTheMembersLeave() {
+    void standingAdmission_endsWithTheMembersLeave() throws ExecutionException, InterruptedException {
         NumberedTopic.create(brokers.bootstrap(), "left", 1, 1);
         try (GroupConnection member = connection(stoppable(), "left")) {
             // Given
@@ -165,7 +165,8 @@ class LateCommitTest {
 
     @Test
     @Execution(ExecutionMode.SAME_THREAD)
-    void standingAdmission_ofARemovedMember_doesNotOverwriteAnOffsetReset() {
+    void standingAdmission_ofARemovedMember_doesNotOverwriteAnOffsetReset()
+            throws ExecutionException, InterruptedException {
         NumberedTopic.create(brokers.bootstrap(), "reset", 1, 1);
         MusterNode node = stoppable();
         try (GroupConnection member = connection(node, "reset");
