@@ -157,8 +157,8 @@ public final class ClaimLogic implements ClaimRules {
     }
 
     /**
-     * A new leader counts no commits of its predecessor's: it fences at once, not when somebody waits for a partition. That also
-     * tells whether the claim still stands. Nobody waits for anything in an empty group: a heartbeat tells.
+     * A new leader does not know which commits are in flight, so it fences at once. The fence also shows whether the claim still
+     * stands. For an empty group a heartbeat is enough.
      */
     private static void resume(GroupDraft draft, Claim.Held held) {
         if (hasMembers(draft)) {
@@ -186,7 +186,7 @@ public final class ClaimLogic implements ClaimRules {
         if (wanted == Wanted.LEAVE && newest.isEmpty()) {
             Progress.start(draft, new ClaimOperation.Leave(held.identity()));
         } else if (wanted == Wanted.FENCE
-                || (wanted == Wanted.LEAVE && Settlement.hadItsMoment(draft, newest.getAsLong()))) {
+                || (wanted == Wanted.LEAVE && Settlement.isGraceOver(draft, newest.getAsLong()))) {
             Progress.start(draft, new ClaimOperation.Fence(held.identity(), held.sessionTimeoutMillis()));
         }
     }
@@ -210,7 +210,7 @@ public final class ClaimLogic implements ClaimRules {
                 draft.reply(index, new Response.CommitAdmitted(held.identity()));
                 return;
             }
-            if (Settlement.hadItsMoment(draft, contested.getAsLong())) {
+            if (Settlement.isGraceOver(draft, contested.getAsLong())) {
                 Progress.want(draft, Wanted.FENCE);
             }
             waitForClaim(draft, index, arrival);
@@ -300,7 +300,7 @@ public final class ClaimLogic implements ClaimRules {
                 }
             }
             case CLAIM_HASTEN -> {
-                // That somebody waits for commits in flight is decided on anew with what waits.
+                // The timer only causes the waiting commands to be decided again.
             }
             case SESSION, REBALANCE, INITIAL_DELAY, INTERNAL_TOPICS, PATIENCE ->
                 throw new IllegalStateException("not a timer of a claim: " + kind);
@@ -334,7 +334,7 @@ public final class ClaimLogic implements ClaimRules {
         if (!(draft.group().claim() instanceof Claim.Held held)) {
             return;
         }
-        // What is wanted does as well, and must not be forgotten for a heartbeat.
+        // A pending operation also renews the session, and a heartbeat must not displace it.
         boolean idle =
                 Progress.of(draft).operation().isEmpty() && Progress.of(draft).wanted() == Wanted.NOTHING;
         if (idle) {
@@ -345,8 +345,8 @@ public final class ClaimLogic implements ClaimRules {
     }
 
     /**
-     * Whether members may have commits in flight that are not in the ledger: what this one would overtake, or be overtaken by, is not
-     * known then. What waited when the group was forgotten comes before {@link InternalCommand.Loaded}, and before its fence.
+     * Whether members may have commits in flight that the ledger lacks. Commands that waited while the group was reloaded are decided
+     * before {@link InternalCommand.Loaded}, and so before its fence.
      */
     private static boolean mayMissCommits(GroupDraft draft) {
         return hasMembers(draft) && !draft.memory().commits().known();

@@ -16,7 +16,7 @@ final class ClaimReports {
     /** How long the claim stays aside when whoever deletes offsets does not say that it is done. */
     static final long DELETION_WINDOW_MILLIS = 5_000;
 
-    /** Why a claim is lost that left for a moment by itself: the group stands open for that moment only. */
+    /** The reason recorded when the claim leaves briefly on purpose. */
     private static final String STEPPED_ASIDE = "stepped aside while offsets are deleted";
 
     private ClaimReports() {}
@@ -47,7 +47,7 @@ final class ClaimReports {
                 && !(fenced.inPlace() && isSameGeneration(fence, fenced));
     }
 
-    /** Whether no earlier try is without an answer: the member of ours that was in place may be the one that it brought in. */
+    /** Whether no earlier try has failed. A failed one may have created the member that this one replaced. */
     private static boolean isFirstTry(GroupDraft draft) {
         return Progress.of(draft).trouble().failures() == 0;
     }
@@ -99,14 +99,14 @@ final class ClaimReports {
             lost(draft, report.operation(), lost);
         } else if (outcome instanceof ClaimOutcome.Unavailable unavailable) {
             unavailable(draft, report.operation(), unavailable.detail(), wasLocked);
+        } else if (!(outcome instanceof ClaimOutcome.Present)) {
+            throw new IllegalStateException("unknown claim outcome: " + outcome);
         }
     }
 
     private static void locked(GroupDraft draft) {
-        // Before a lost claim is taken again, the member that upstream lists may be the one whose identity still
-        // commits. One that stepped aside has left. Members that are there already came in on the strength of an
-        // earlier
-        // lock, which may have fallen.
+        // The listed member proves a new lock only for a first claim, or after the claim stepped aside.
+        // Otherwise it may be our old member, whose identity can still commit.
         Claim claim = draft.group().claim();
         if ((claim instanceof Claim.None && !hasMembers(draft)) || steppedAside(claim)) {
             Ledger.startOver(draft);
@@ -156,7 +156,7 @@ final class ClaimReports {
         }
     }
 
-    /** Unless somebody came meanwhile, who takes the claim next. */
+    /** Deletes the group, unless a member has joined meanwhile. */
     private static void absent(GroupDraft draft) {
         boolean claimed = draft.group().claim() instanceof Claim.Held;
         if (draft.group().exists()
@@ -224,7 +224,7 @@ final class ClaimReports {
         } else if (operation instanceof ClaimOperation.Leave) {
             Progress.want(draft, Wanted.LEAVE);
         } else if (hasMembers(draft) && steppedAside(draft.group().claim())) {
-            // The moment grows long: others may come.
+            // The claim cannot return at once, so others may join.
             lose(draft, detail, false);
         } else if (wasLocked && hasMembers(draft)) {
             lose(draft, "upstream dropped the join before it was complete: " + detail, true);

@@ -13,13 +13,11 @@ import io.muster.core.PersistentMap;
 import java.util.Optional;
 
 /**
- * The newest connection that each member commits by. What still comes by an older one was sent before: a gateway that stood still
- * brings it late. Transactions are told apart by their producers, so that a member may have several connections for them.
+ * Tracks the newest connection on which each member commits. A commit on an older one was delayed, for example by a paused
+ * gateway. Transactions are exempt, because a member may have several producers.
  *
- * <p>One leadership compares the ages of connections. The next one knows no ages, but the group keeps in its log by which connection
- * each member committed last, and the logical time of its first commit. Another connection is newer if it was opened since this
- * leadership began, or by a gateway that had heard of that time. Of any other nobody can tell, and it is refused: a client that is
- * alive comes by a new connection, which is newer than all.
+ * <p>One leader compares the ages of connections. Its successor knows only the last connection in the log. It accepts another one
+ * that was provably opened later, and refuses the rest; a live client then reconnects (ADR 9).
  */
 final class MemberConnections {
     private static final int FEW = 64;
@@ -34,7 +32,7 @@ final class MemberConnections {
             return false;
         }
         CommitConnections connections = draft.memory().connections();
-        // What is on its way for long makes a connection look younger than it is, never older.
+        // A delayed request makes its connection look younger than it is, never older.
         MemberConnection connection = new MemberConnection(
                 commit.connection().id(), arrivedAtMillis - commit.connection().ageMillis());
         Optional<MemberConnection> newest = connections.newest().find(commit.memberId());
@@ -81,7 +79,7 @@ final class MemberConnections {
                 && !commit.connection().wasOpenedAfter(recorded.get().recordedAt());
     }
 
-    /** The least age that was heard of a connection may be too young. */
+    /** Whether this is the known connection, with no evidence that it was opened earlier. */
     private static boolean isSameAndNoYounger(MemberConnection connection, MemberConnection known) {
         return connection.connectionId().equals(known.connectionId())
                 && connection.openedAtMillis() >= known.openedAtMillis();
@@ -94,7 +92,7 @@ final class MemberConnections {
         draft.remember(draft.memory().withConnections(connections.withNewest(kept)));
     }
 
-    /** Without those of members that are gone, once these are many. */
+    /** Drops the connections of former members once they are the majority. */
     private static PersistentMap<String, MemberConnection> ofMembers(
             GroupDraft draft, PersistentMap<String, MemberConnection> all) {
         GroupMembers<?> members = draft.group().typed().members();

@@ -7,31 +7,31 @@ import io.muster.core.TimerKey;
 import java.util.OptionalLong;
 
 /**
- * Commits in flight that nobody reports on: their client, its gateway or the broker may be gone. They are given a moment when
- * somebody waits for them, and a while in any case, and are then settled by a fence.
+ * Fences admissions that are never settled because the client, gateway or broker is gone: soon if somebody waits for them, and
+ * after a timeout otherwise.
  */
 final class Settlement {
     /** How long somebody waits for a commit in flight, milliseconds. */
-    static final long MOMENT_MILLIS = 500;
+    static final long GRACE_MILLIS = 500;
 
     /** How long a commit may be in flight, milliseconds: longer than a gateway waits for a broker. */
-    static final long WHILE_MILLIS = 30_000;
+    static final long TIMEOUT_MILLIS = 30_000;
 
     private static final TimerKey HASTEN = new TimerKey(TimerKey.Kind.CLAIM_HASTEN, "");
     private static final TimerKey SETTLE = new TimerKey(TimerKey.Kind.CLAIM_SETTLE, "");
 
     private Settlement() {}
 
-    /** A commit is about to be counted: if it is the only one, it is looked for in a while. */
+    /** Arms the timeout for the first admission in the ledger. */
     static void follow(GroupDraft draft) {
         if (Ledger.isEmpty(draft)) {
-            draft.arm(SETTLE, WHILE_MILLIS, 0);
+            draft.arm(SETTLE, TIMEOUT_MILLIS, 0);
         }
     }
 
-    /** Whether a commit in flight had its moment; if not, the group is looked at again when it had. */
-    static boolean hadItsMoment(GroupDraft draft, long admittedAtMillis) {
-        long left = admittedAtMillis + MOMENT_MILLIS - draft.context().nowMillis();
+    /** Whether an admission's grace period is over; if not, arms a timer for its end. */
+    static boolean isGraceOver(GroupDraft draft, long admittedAtMillis) {
+        long left = admittedAtMillis + GRACE_MILLIS - draft.context().nowMillis();
         if (left > 0) {
             draft.arm(HASTEN, left, 0);
         }
@@ -44,7 +44,7 @@ final class Settlement {
         if (oldest.isEmpty()) {
             return;
         }
-        long left = oldest.getAsLong() + WHILE_MILLIS - draft.context().nowMillis();
+        long left = oldest.getAsLong() + TIMEOUT_MILLIS - draft.context().nowMillis();
         if (left > 0) {
             draft.arm(SETTLE, left, 0);
         } else if (draft.group().claim() instanceof Claim.Held) {

@@ -114,7 +114,7 @@ final class Commit {
         return send(known(), identity, upstream);
     }
 
-    /** Sends it as the client said it. */
+    /** Sends the commit with the client's own identity. */
     CompletableFuture<OffsetCommitResponseData> sendAsItIs(ClientUpstream upstream) {
         OffsetCommitRequestData same = topics.translated() ? known() : request.duplicate();
         return upstream.call(messages.api(), messages.upstreamVersion(), messages.toUpstream(same))
@@ -192,8 +192,8 @@ final class Commit {
     }
 
     /**
-     * The answer with what is to be said of the topics without a name: what upstream says to {@link #NOBODY} if it knows ids (the
-     * topic may be there, and the client may not see it), else UNKNOWN_TOPIC_ID.
+     * Adds the topics whose id has no known name. A broker that knows ids is asked as {@link #NOBODY}, because the topic may exist and
+     * be hidden from the client. Otherwise they get UNKNOWN_TOPIC_ID.
      */
     CompletableFuture<OffsetCommitResponseData> whole(OffsetCommitResponseData answer, ClientUpstream upstream) {
         if (allTopicsAreKnown()) {

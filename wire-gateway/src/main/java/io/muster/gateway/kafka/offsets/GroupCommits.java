@@ -124,7 +124,7 @@ final class GroupCommits {
                 response instanceof Response.Refused refused ? refused.error() : GroupError.COORDINATOR_NOT_AVAILABLE);
     }
 
-    /** Sends from the front on, as far as nothing before waits for the coordinator and no other identity is in flight. */
+    /** Sends commits in order, until one waits for the coordinator or for commits under another identity. */
     private void sendWhatIsReady() {
         Optional<PendingCommit> next = nextToSend();
         while (next.isPresent()) {
@@ -164,8 +164,8 @@ final class GroupCommits {
     }
 
     /**
-     * What upstream finds wrong with a request comes before what the coordinator says, as in Kafka: permissions, topics that do
-     * not exist. An epoch is judged by what is left.
+     * As in Kafka, the broker's errors (permissions, unknown topics) come before the coordinator's. So a refused commit is sent under
+     * an identity that stores nothing, and its epoch is judged on the remaining partitions.
      */
     private void refuse(PendingCommit pending, Errors error) {
         pending.stage = Stage.SENT;

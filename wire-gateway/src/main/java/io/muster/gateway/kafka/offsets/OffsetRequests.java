@@ -126,7 +126,7 @@ public final class OffsetRequests {
                         .thenApply(OffsetFetchResponseData.class::cast);
     }
 
-    /** What is remembered of the commits of a group is forgotten when all of them are answered. */
+    /** A group's queue is dropped once all of its commits are answered. */
     private CompletableFuture<OffsetCommitResponseData> submit(
             String groupId, CompletableFuture<Commit> named, long deadlineNanos, boolean judged) {
         GroupCommits ofGroup =

@@ -72,7 +72,7 @@ public final class TopicNames {
         });
     }
 
-    /** What this client may not see is nothing that others forget. */
+    /** Only a deleted topic leaves the shared cache, not one that is hidden from this client. */
     private void learn(MetadataResponseTopic topic, Map<Uuid, String> names) {
         String name = topic.name();
         if (topic.errorCode() == Errors.NONE.code() && name != null) {
