@@ -15,7 +15,7 @@ import com.tngtech.archunit.junit.ArchTest;
 import com.tngtech.archunit.lang.ArchRule;
 import com.tngtech.archunit.lang.conditions.ArchConditions;
 import io.muster.codec.ValueCodec;
-import io.muster.rpc.RpcLoop;
+import io.muster.rpc.transport.RpcLoop;
 import java.util.Random;
 
 /** Holds the arrows between the packages, and each foreign library to the one package that may know it. */
@@ -28,6 +28,7 @@ final class ArchitectureTest {
     private static final String WIRE = "io.muster.wire..";
     private static final String RAFT = "io.muster.raft..";
     private static final String RPC = "io.muster.rpc..";
+    private static final String SESSION = "io.muster.session..";
     private static final String NODE = "io.muster.node..";
     private static final String GATEWAY = "io.muster.gateway..";
     private static final String CLI = "io.muster.cli..";
@@ -108,7 +109,7 @@ final class ArchitectureTest {
             .resideInAPackage(STORAGE)
             .should()
             .dependOnClassesThat()
-            .resideInAnyPackage(CORE, RUNTIME, CODEC, WIRE, RAFT, RPC, NODE, GATEWAY, CLI);
+            .resideInAnyPackage(CORE, RUNTIME, CODEC, WIRE, RAFT, SESSION, RPC, NODE, GATEWAY, CLI);
 
     @ArchTest
     static final ArchRule runtime_knowsTheCoreOnly = noClasses()
@@ -116,7 +117,23 @@ final class ArchitectureTest {
             .resideInAPackage(RUNTIME)
             .should()
             .dependOnClassesThat()
-            .resideInAnyPackage(STORAGE, CODEC, WIRE, RAFT, RPC, NODE, GATEWAY, CLI);
+            .resideInAnyPackage(STORAGE, CODEC, WIRE, RAFT, SESSION, RPC, NODE, GATEWAY, CLI);
+
+    @ArchTest
+    static final ArchRule sessions_knowNoTransport = noClasses()
+            .that()
+            .resideInAPackage(SESSION)
+            .should()
+            .dependOnClassesThat()
+            .resideInAnyPackage(STORAGE, CODEC, WIRE, RAFT, RPC, NODE);
+
+    @ArchTest
+    static final ArchRule servers_areKnownToTheNodeAndTheCliOnly = noClasses()
+            .that()
+            .resideOutsideOfPackages("io.muster.rpc", NODE, CLI)
+            .should()
+            .dependOnClassesThat()
+            .resideInAPackage("io.muster.rpc");
 
     @ArchTest
     static final ArchRule wire_translatesOnly = noClasses()
@@ -129,7 +146,7 @@ final class ArchitectureTest {
     @ArchTest
     static final ArchRule stateMachine_doesNotKnowGatewayAndCli = noClasses()
             .that()
-            .resideInAnyPackage(CORE, RUNTIME, CODEC, WIRE, RAFT, RPC, NODE, STORAGE)
+            .resideInAnyPackage(CORE, RUNTIME, CODEC, WIRE, RAFT, SESSION, RPC, NODE, STORAGE)
             .should()
             .dependOnClassesThat()
             .resideInAnyPackage(GATEWAY, CLI);

@@ -1,7 +1,7 @@
 package io.muster.node;
 
 import io.muster.raft.FatalHandler;
-import io.muster.rpc.DaemonThreads;
+import io.muster.rpc.transport.DaemonThreads;
 import io.muster.runtime.TimerService;
 import java.util.concurrent.ExecutorService;
 import java.util.concurrent.RejectedExecutionException;

@@ -4,6 +4,9 @@ import io.grpc.stub.ServerCallStreamObserver;
 import io.grpc.stub.StreamObserver;
 import io.muster.rpc.proto.CoordinatorServiceGrpc;
 import io.muster.rpc.proto.Wire;
+import io.muster.session.ConnectedGateways;
+import io.muster.session.LocalShards;
+import io.muster.session.NodeIdentity;
 import java.util.concurrent.Executor;
 
 /** Serves the gateways of other processes: one stream each. */

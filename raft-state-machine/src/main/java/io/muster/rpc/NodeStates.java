@@ -2,11 +2,15 @@ package io.muster.rpc;
 
 import io.grpc.Status;
 import io.muster.core.FeatureLevel;
-import io.muster.rpc.AdminPeers.Peer;
 import io.muster.rpc.LocalNode.ShardState;
+import io.muster.rpc.client.AdminPeers;
+import io.muster.rpc.client.AdminPeers.Peer;
 import io.muster.rpc.proto.AdminServiceGrpc;
 import io.muster.rpc.proto.AdminWire;
+import io.muster.rpc.transport.DaemonThreads;
 import io.muster.runtime.ClaimCounts;
+import io.muster.session.ConnectedGateways;
+import io.muster.session.NodeIdentity;
 import java.util.List;
 import java.util.Optional;
 import java.util.concurrent.CompletableFuture;

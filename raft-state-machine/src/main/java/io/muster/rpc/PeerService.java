@@ -5,6 +5,8 @@ import io.grpc.stub.StreamObserver;
 import io.muster.codec.ValueCodec;
 import io.muster.rpc.proto.PeerServiceGrpc;
 import io.muster.rpc.proto.Wire;
+import io.muster.session.NodeIdentity;
+import io.muster.wire.NodeFrames;
 import java.util.Optional;
 import java.util.concurrent.atomic.AtomicReference;
 import org.slf4j.Logger;
@@ -37,7 +39,7 @@ public final class PeerService extends PeerServiceGrpc.PeerServiceImplBase {
                     Status.FAILED_PRECONDITION.withDescription(difference.get()).asRuntimeException());
             return;
         }
-        out.onNext(self.greeting());
+        out.onNext(NodeFrames.greeting(self));
         out.onCompleted();
     }
 }

@@ -9,6 +9,8 @@ import io.grpc.health.v1.HealthCheckResponse.ServingStatus;
 import io.grpc.protobuf.services.HealthStatusManager;
 import io.muster.core.Limits;
 import io.muster.rpc.proto.CoordinatorServiceGrpc;
+import io.muster.rpc.transport.DaemonThreads;
+import io.muster.rpc.transport.RpcLoop;
 import io.muster.runtime.ClusterSecret;
 import java.io.IOException;
 import java.net.InetAddress;

@@ -1,9 +1,9 @@
 /**
- * The gRPC services of a node: the coordinator stream for gateways, the admin service for people and greetings between nodes.
- * Whoever calls them proves the cluster's secret first. The gateway of the node's own process has the same session as the streams of
- * the others, without a stream.
+ * The gRPC servers of a node: the coordinator stream for gateways, the admin service for people and greetings between nodes.
+ * Every caller must prove that it knows the cluster's secret.
  *
- * <p>May depend on {@code io.muster.core}, {@code io.muster.wire}, the ports of {@code io.muster.runtime} and gRPC.
+ * <p>May depend on its subpackages, {@code io.muster.core}, {@code io.muster.session}, {@code io.muster.wire}, the ports of
+ * {@code io.muster.runtime} and gRPC.
  */
 @NullMarked
 package io.muster.rpc;

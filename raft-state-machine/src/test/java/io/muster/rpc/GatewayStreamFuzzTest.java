@@ -13,6 +13,8 @@ import io.muster.core.GroupCommand;
 import io.muster.core.StreamsHeartbeat;
 import io.muster.core.TopicInfo;
 import io.muster.rpc.proto.Wire;
+import io.muster.session.ConnectedGateways;
+import io.muster.session.OneShard;
 import io.muster.wire.ClaimCodec;
 import io.muster.wire.CommandCodec;
 import io.muster.wire.MutatedBytes;

@@ -2,9 +2,12 @@ package io.muster.rpc;
 
 import static org.assertj.core.api.Assertions.assertThat;
 
+import io.muster.rpc.client.AdminPeers;
 import io.muster.rpc.proto.AdminWire;
 import io.muster.rpc.proto.Wire;
 import io.muster.runtime.ClaimCounts;
+import io.muster.session.ConnectedGateways;
+import io.muster.session.OneShard;
 import java.util.List;
 import java.util.Optional;
 import java.util.concurrent.CompletableFuture;

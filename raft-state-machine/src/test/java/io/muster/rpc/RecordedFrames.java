@@ -2,13 +2,24 @@ package io.muster.rpc;
 
 import io.grpc.stub.ServerCallStreamObserver;
 import io.muster.rpc.proto.Wire;
+import io.muster.session.ConnectedGateway;
+import io.muster.session.ConnectedGateways;
+import io.muster.session.LocalShards;
+import io.muster.session.OneShard;
 import java.util.ArrayList;
 import java.util.List;
 
 /** The end of a stream to a gateway that keeps what is sent, and says whether the gateway keeps up. */
-final class RecordedFrames extends ServerCallStreamObserver<Wire.NodeFrame> {
-    final List<Wire.NodeFrame> frames = new ArrayList<>();
-    boolean ready = true;
+public final class RecordedFrames extends ServerCallStreamObserver<Wire.NodeFrame> {
+    public final List<Wire.NodeFrame> frames = new ArrayList<>();
+    public boolean ready = true;
+
+    /** A gateway whose frames are recorded here, and that has sent these. */
+    public ConnectedGateway gateway(ConnectedGateways gateways, LocalShards shards, Wire.GatewayFrame... sent) {
+        GatewayStream stream = new GatewayStream(this, gateways, shards, OneShard.NODE, Runnable::run);
+        List.of(sent).forEach(stream::onNext);
+        return stream;
+    }
 
     @Override
     public void onNext(Wire.NodeFrame frame) {

@@ -4,7 +4,7 @@ import io.grpc.Grpc;
 import io.grpc.InsecureChannelCredentials;
 import io.grpc.ManagedChannel;
 import io.muster.cluster.kafka.ChildProcess;
-import io.muster.rpc.SecretProved;
+import io.muster.rpc.client.SecretProved;
 import io.muster.rpc.proto.AdminServiceGrpc;
 import io.muster.rpc.proto.AdminServiceGrpc.AdminServiceBlockingStub;
 import io.muster.runtime.ClusterSecret;

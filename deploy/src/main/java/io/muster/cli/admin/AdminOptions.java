@@ -10,7 +10,7 @@ import io.muster.cli.config.ConfigException;
 import io.muster.cli.config.MusterConfig.Address;
 import io.muster.cli.config.SecretFile;
 import io.muster.core.Limits;
-import io.muster.rpc.SecretProved;
+import io.muster.rpc.client.SecretProved;
 import io.muster.rpc.proto.AdminServiceGrpc;
 import io.muster.rpc.proto.AdminServiceGrpc.AdminServiceBlockingStub;
 import io.muster.runtime.ClusterSecret;

@@ -2,11 +2,11 @@ package io.muster.cli.server;
 
 import io.muster.cli.config.MusterConfig;
 import io.muster.raft.RatisNode;
-import io.muster.rpc.AdminPeers.Peer;
-import io.muster.rpc.DaemonThreads;
-import io.muster.rpc.NodeIdentity;
-import io.muster.rpc.PeerGreetings;
+import io.muster.rpc.client.AdminPeers.Peer;
+import io.muster.rpc.client.PeerGreetings;
+import io.muster.rpc.transport.DaemonThreads;
 import io.muster.runtime.ClusterIdentity;
+import io.muster.session.NodeIdentity;
 import java.io.IOException;
 import java.time.Duration;
 import java.util.List;

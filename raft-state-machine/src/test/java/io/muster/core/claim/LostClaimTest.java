@@ -170,7 +170,7 @@ class LostClaimTest {
     }
 
     @Test
-    void memberOfOurs_thatALateFenceBroughtIntoAGroupThatOthersHad_isToldByItsGeneration() {
+    void memberOfOurs_thatALateFenceBroughtIntoAGroupThatOthersHad_hasSnapshotSinceItsGeneration() {
         // Given
         story.heldAs(FIRST, "a", "b");
         story.newLeader();

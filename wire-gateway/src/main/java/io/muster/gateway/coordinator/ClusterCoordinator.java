@@ -6,16 +6,16 @@ import io.muster.core.MemberHeartbeat;
 import io.muster.core.Response;
 import io.muster.core.ShardTime;
 import io.muster.gateway.coordinator.PendingRequest.Question;
-import io.muster.rpc.ConnectedGateway.ClaimTask;
-import io.muster.rpc.ConnectedGateway.LeasedWatch;
-import io.muster.rpc.ConnectedGateway.OwnedChange;
-import io.muster.rpc.ConnectedGateway.TopicLook;
-import io.muster.rpc.CoordinatorAnswer;
-import io.muster.rpc.DaemonThreads;
-import io.muster.rpc.LocalCoordinator;
-import io.muster.rpc.RpcLoop;
-import io.muster.rpc.ShardLeadership;
+import io.muster.rpc.transport.DaemonThreads;
+import io.muster.rpc.transport.RpcLoop;
 import io.muster.runtime.GroupSummary;
+import io.muster.session.ConnectedGateway.ClaimTask;
+import io.muster.session.ConnectedGateway.LeasedWatch;
+import io.muster.session.ConnectedGateway.OwnedChange;
+import io.muster.session.ConnectedGateway.TopicLook;
+import io.muster.session.CoordinatorAnswer;
+import io.muster.session.LocalCoordinator;
+import io.muster.session.ShardLeadership;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.Optional;
@@ -126,7 +126,7 @@ public final class ClusterCoordinator implements Coordinator, AutoCloseable {
             return false;
         }
         int shard = routing.shardOf(groupId);
-        return owned.isToldBy(shard, routing.leaderTerm(shard));
+        return owned.hasSnapshotSince(shard, routing.leaderTerm(shard));
     }
 
     @Override

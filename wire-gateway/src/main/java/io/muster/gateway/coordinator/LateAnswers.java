@@ -2,7 +2,7 @@ package io.muster.gateway.coordinator;
 
 import io.muster.core.GroupError;
 import io.muster.core.Response;
-import io.muster.rpc.CoordinatorAnswer;
+import io.muster.session.CoordinatorAnswer;
 import java.util.ArrayList;
 import java.util.List;
 

@@ -1,7 +1,7 @@
 package io.muster.gateway.coordinator;
 
-import io.muster.rpc.ConnectedGateway.LeasedWatch;
-import io.muster.rpc.ConnectedGateway.TopicLook;
+import io.muster.session.ConnectedGateway.LeasedWatch;
+import io.muster.session.ConnectedGateway.TopicLook;
 import java.util.HashMap;
 import java.util.Map;
 

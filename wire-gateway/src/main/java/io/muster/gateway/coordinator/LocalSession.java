@@ -2,13 +2,13 @@ package io.muster.gateway.coordinator;
 
 import io.muster.core.ClaimOutcome;
 import io.muster.gateway.coordinator.PendingRequest.Question;
-import io.muster.rpc.ConnectedGateway;
-import io.muster.rpc.CoordinatorAnswer;
-import io.muster.rpc.CoordinatorSession;
-import io.muster.rpc.DaemonThreads;
-import io.muster.rpc.LocalCoordinator;
-import io.muster.rpc.ShardLeadership;
+import io.muster.rpc.transport.DaemonThreads;
 import io.muster.runtime.TopicReport;
+import io.muster.session.ConnectedGateway;
+import io.muster.session.CoordinatorAnswer;
+import io.muster.session.CoordinatorSession;
+import io.muster.session.LocalCoordinator;
+import io.muster.session.ShardLeadership;
 import java.util.List;
 import java.util.Set;
 import java.util.concurrent.ExecutorService;
@@ -21,7 +21,7 @@ import org.slf4j.Logger;
 import org.slf4j.LoggerFactory;
 
 /**
- * The session with the node in this process. Heartbeats are answered on the shard's thread. Other answers and messages go, in order, to
+ * The session with the node in this process. Heartbeats and admissions are answered on the shard's thread. Other answers and messages go, in order, to
  * the session's own thread, because handling them may be slow or the node may hold locks. Owned groups are updated synchronously, so no
  * answer overtakes them.
  */
@@ -47,7 +47,7 @@ final class LocalSession implements NodeSession, AutoCloseable {
     /** Connects; what the node tells meanwhile comes after {@link Events#opened}. */
     void open() {
         later(() -> {
-            session = node.connect(new Told());
+            session = node.connect(new OwnGateway());
             events.opened(this, node.shards().count(), CoordinatorSession.MAX_IN_FLIGHT);
             LOG.atInfo().addKeyValue("nodeId", nodeId()).log("connected to the node of this process");
         });
@@ -98,25 +98,25 @@ final class LocalSession implements NodeSession, AutoCloseable {
 
     @Override
     public void claimReported(long operationId, ClaimOutcome outcome) {
-        tell(opened -> opened.claimReported(operationId, outcome));
+        ifOpen(opened -> opened.claimReported(operationId, outcome));
     }
 
     @Override
     public void topicsReported(TopicLease lease, TopicReport report) {
-        tell(opened -> opened.topicsReported(lease.shard(), lease.number(), report));
+        ifOpen(opened -> opened.topicsReported(lease.shard(), lease.number(), report));
     }
 
     @Override
     public void topicsTouched(Set<String> names, Set<String> deleted) {
-        tell(opened -> opened.topicsTouched(names, deleted));
+        ifOpen(opened -> opened.topicsTouched(names, deleted));
     }
 
     @Override
     public void troubles(List<String> lines) {
-        tell(opened -> opened.troubles(lines));
+        ifOpen(opened -> opened.troubles(lines));
     }
 
-    private void tell(Consumer<CoordinatorSession> report) {
+    private void ifOpen(Consumer<CoordinatorSession> report) {
         CoordinatorSession opened = session;
         if (opened != null && !ended) {
             report.accept(opened);
@@ -145,7 +145,7 @@ final class LocalSession implements NodeSession, AutoCloseable {
     }
 
     /** This gateway as its node sees it. */
-    private final class Told implements ConnectedGateway {
+    private final class OwnGateway implements ConnectedGateway {
         @Override
         public String gatewayId() {
             return gatewayId;

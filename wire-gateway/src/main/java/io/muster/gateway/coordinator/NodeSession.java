@@ -1,13 +1,13 @@
 package io.muster.gateway.coordinator;
 
 import io.muster.core.ClaimOutcome;
-import io.muster.rpc.ConnectedGateway.ClaimTask;
-import io.muster.rpc.ConnectedGateway.LeasedWatch;
-import io.muster.rpc.ConnectedGateway.OwnedChange;
-import io.muster.rpc.ConnectedGateway.TopicLook;
-import io.muster.rpc.CoordinatorAnswer;
-import io.muster.rpc.ShardLeadership;
 import io.muster.runtime.TopicReport;
+import io.muster.session.ConnectedGateway.ClaimTask;
+import io.muster.session.ConnectedGateway.LeasedWatch;
+import io.muster.session.ConnectedGateway.OwnedChange;
+import io.muster.session.ConnectedGateway.TopicLook;
+import io.muster.session.CoordinatorAnswer;
+import io.muster.session.ShardLeadership;
 import java.util.List;
 import java.util.Set;
 

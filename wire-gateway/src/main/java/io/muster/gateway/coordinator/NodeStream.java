@@ -7,17 +7,17 @@ import io.muster.core.ClaimOutcome;
 import io.muster.core.GroupError;
 import io.muster.core.Limits;
 import io.muster.core.Response;
-import io.muster.rpc.ConnectedGateway.ClaimTask;
-import io.muster.rpc.ConnectedGateway.LeasedWatch;
-import io.muster.rpc.ConnectedGateway.TopicLook;
-import io.muster.rpc.CoordinatorAnswer;
-import io.muster.rpc.NodeFrames;
-import io.muster.rpc.SendQueue;
-import io.muster.rpc.ShardLeadership;
 import io.muster.rpc.proto.Wire;
+import io.muster.rpc.transport.SendQueue;
 import io.muster.runtime.TopicReport;
+import io.muster.session.ConnectedGateway.ClaimTask;
+import io.muster.session.ConnectedGateway.LeasedWatch;
+import io.muster.session.ConnectedGateway.TopicLook;
+import io.muster.session.CoordinatorAnswer;
+import io.muster.session.ShardLeadership;
 import io.muster.wire.ClaimCodec;
 import io.muster.wire.InvalidFrameException;
+import io.muster.wire.NodeFrames;
 import java.util.List;
 import java.util.Set;
 import java.util.TreeSet;
@@ -28,7 +28,7 @@ import org.slf4j.Logger;
 import org.slf4j.LoggerFactory;
 
 /**
- * One stream to a remote node. Batches requests into frames and decodes the answers. Heartbeats are answered on the connection's
+ * One stream to a remote node. Batches requests into frames and decodes the answers. Heartbeats and admissions are answered on the connection's
  * thread; other work may be slow and goes, in order, to a separate thread. Owned groups are updated before the next frame is read, so
  * no answer overtakes them.
  */

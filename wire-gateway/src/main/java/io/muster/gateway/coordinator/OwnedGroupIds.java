@@ -1,6 +1,6 @@
 package io.muster.gateway.coordinator;
 
-import io.muster.rpc.ConnectedGateway.OwnedChange;
+import io.muster.session.ConnectedGateway.OwnedChange;
 import java.util.HashMap;
 import java.util.HashSet;
 import java.util.Map;
@@ -22,7 +22,7 @@ final class OwnedGroupIds {
     }
 
     /** Whether the leader of this term, or a later one, has told which groups the shard owns. */
-    boolean isToldBy(int shard, long term) {
+    boolean hasSnapshotSince(int shard, long term) {
         Shard known = shards.get(shard);
         return known != null && known.term() >= term;
     }

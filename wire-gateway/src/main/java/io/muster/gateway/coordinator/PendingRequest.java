@@ -1,7 +1,7 @@
 package io.muster.gateway.coordinator;
 
 import io.muster.core.Command;
-import io.muster.rpc.CoordinatorAnswer;
+import io.muster.session.CoordinatorAnswer;
 import java.util.function.Consumer;
 
 /**

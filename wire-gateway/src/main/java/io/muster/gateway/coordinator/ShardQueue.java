@@ -1,7 +1,7 @@
 package io.muster.gateway.coordinator;
 
 import io.muster.core.GroupError;
-import io.muster.rpc.ShardLeadership;
+import io.muster.session.ShardLeadership;
 import java.util.List;
 import java.util.SortedMap;
 import java.util.TreeMap;

@@ -2,9 +2,9 @@ package io.muster.gateway.coordinator;
 
 import io.muster.core.GroupError;
 import io.muster.gateway.coordinator.PendingRequest.Question;
-import io.muster.rpc.CoordinatorAnswer;
-import io.muster.rpc.ShardLeadership;
 import io.muster.runtime.ShardRouter;
+import io.muster.session.CoordinatorAnswer;
+import io.muster.session.ShardLeadership;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.Map;

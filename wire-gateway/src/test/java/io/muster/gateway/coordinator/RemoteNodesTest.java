@@ -9,7 +9,7 @@ import io.muster.core.GroupCommand;
 import io.muster.core.GroupError;
 import io.muster.core.Limits;
 import io.muster.core.Response;
-import io.muster.rpc.LocalCoordinator;
+import io.muster.session.LocalCoordinator;
 import java.util.List;
 import java.util.Optional;
 import java.util.concurrent.CompletableFuture;

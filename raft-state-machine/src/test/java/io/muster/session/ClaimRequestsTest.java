@@ -1,4 +1,4 @@
-package io.muster.rpc;
+package io.muster.session;
 
 import static org.assertj.core.api.Assertions.assertThat;
 
@@ -6,6 +6,7 @@ import io.muster.core.ClaimMarks;
 import io.muster.core.ClaimOperation;
 import io.muster.core.ClaimOutcome;
 import io.muster.core.OffsetsDigest;
+import io.muster.rpc.RecordedFrames;
 import io.muster.rpc.proto.Wire;
 import io.muster.wire.RandomValues;
 import java.time.Duration;
@@ -185,10 +186,7 @@ class ClaimRequestsTest {
 
     private RecordedFrames gateway(String id) {
         RecordedFrames frames = new RecordedFrames();
-        GatewayStream stream =
-                new GatewayStream(frames, new ConnectedGateways(shard, timer), shard, OneShard.NODE, Runnable::run);
-        stream.onNext(OneShard.hello(id));
-        streams.add(stream);
+        streams.add(frames.gateway(new ConnectedGateways(shard, timer), shard, OneShard.hello(id)));
         return frames;
     }
 

@@ -1,12 +1,12 @@
-package io.muster.rpc;
+package io.muster.rpc.transport;
 
 import io.grpc.Metadata;
 
 /** The headers that prove the cluster's secret: the caller's token and nonce, and the server's answer to the nonce. */
-final class RpcHeaders {
-    static final Metadata.Key<String> TOKEN = key("muster-token");
-    static final Metadata.Key<String> NONCE = key("muster-nonce");
-    static final Metadata.Key<String> ANSWER = key("muster-answer");
+public final class RpcHeaders {
+    public static final Metadata.Key<String> TOKEN = key("muster-token");
+    public static final Metadata.Key<String> NONCE = key("muster-nonce");
+    public static final Metadata.Key<String> ANSWER = key("muster-answer");
 
     private RpcHeaders() {}
 

@@ -1,4 +1,4 @@
-package io.muster.rpc;
+package io.muster.session;
 
 import io.muster.core.ShardTime;
 import io.muster.runtime.ShardAnnouncements;

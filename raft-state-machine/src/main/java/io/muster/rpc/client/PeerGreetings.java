@@ -1,15 +1,17 @@
-package io.muster.rpc;
+package io.muster.rpc.client;
 
 import io.grpc.Grpc;
 import io.grpc.InsecureChannelCredentials;
 import io.grpc.ManagedChannel;
 import io.grpc.StatusRuntimeException;
 import io.muster.codec.ValueCodec;
-import io.muster.rpc.AdminPeers.Peer;
+import io.muster.rpc.client.AdminPeers.Peer;
 import io.muster.rpc.proto.PeerServiceGrpc;
 import io.muster.rpc.proto.Wire;
 import io.muster.runtime.ClusterIdentity;
 import io.muster.runtime.ClusterSecret;
+import io.muster.session.NodeIdentity;
+import io.muster.wire.NodeFrames;
 import java.time.Duration;
 import java.util.ArrayList;
 import java.util.List;
@@ -67,7 +69,7 @@ public final class PeerGreetings {
         try {
             Wire.Greeting theirs = PeerServiceGrpc.newBlockingStub(channel)
                     .withDeadlineAfter(patience.toMillis(), TimeUnit.MILLISECONDS)
-                    .greet(self.greeting());
+                    .greet(NodeFrames.greeting(self));
             return judge(peer, theirs);
         } catch (StatusRuntimeException e) {
             String reason = e.getStatus().getCode() + ": " + e.getStatus().getDescription();

@@ -1,4 +1,4 @@
-package io.muster.rpc;
+package io.muster.session;
 
 import io.muster.core.ClaimOutcome;
 import io.muster.core.Command;
@@ -36,7 +36,7 @@ public final class CoordinatorSession implements AutoCloseable {
     }
 
     /** Opens a session, and sends the gateway the current state before returning. */
-    static CoordinatorSession open(ConnectedGateway gateway, ConnectedGateways gateways, LocalShards shards) {
+    public static CoordinatorSession open(ConnectedGateway gateway, ConnectedGateways gateways, LocalShards shards) {
         CoordinatorSession session = new CoordinatorSession(gateway, gateways, shards);
         gateways.add(gateway);
         return session;
@@ -103,7 +103,7 @@ public final class CoordinatorSession implements AutoCloseable {
     }
 
     /** The gateway keeps up again, see {@link ConnectedGateway#isReady}. */
-    void readyAgain() {
+    public void readyAgain() {
         gateways.readyAgain(gateway);
     }
 

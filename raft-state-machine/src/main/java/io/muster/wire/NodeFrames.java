@@ -1,11 +1,13 @@
-package io.muster.rpc;
+package io.muster.wire;
 
-import io.muster.rpc.ConnectedGateway.ClaimTask;
-import io.muster.rpc.ConnectedGateway.LeasedWatch;
-import io.muster.rpc.ConnectedGateway.OwnedChange;
-import io.muster.rpc.ConnectedGateway.TopicLook;
+import io.muster.codec.ValueCodec;
 import io.muster.rpc.proto.Wire;
-import io.muster.wire.ClaimCodec;
+import io.muster.session.ConnectedGateway.ClaimTask;
+import io.muster.session.ConnectedGateway.LeasedWatch;
+import io.muster.session.ConnectedGateway.OwnedChange;
+import io.muster.session.ConnectedGateway.TopicLook;
+import io.muster.session.NodeIdentity;
+import io.muster.session.ShardLeadership;
 import java.util.Set;
 import java.util.TreeSet;
 
@@ -13,7 +15,7 @@ import java.util.TreeSet;
 public final class NodeFrames {
     private NodeFrames() {}
 
-    static Wire.Leadership encode(ShardLeadership leadership) {
+    public static Wire.Leadership encode(ShardLeadership leadership) {
         return Wire.Leadership.newBuilder()
                 .setShard(leadership.shard())
                 .setTerm(leadership.term())
@@ -33,7 +35,7 @@ public final class NodeFrames {
                 message.getRecordedAt());
     }
 
-    static Wire.OwnedGroups encode(OwnedChange change) {
+    public static Wire.OwnedGroups encode(OwnedChange change) {
         return Wire.OwnedGroups.newBuilder()
                 .setShard(change.shard())
                 .setTerm(change.term())
@@ -57,7 +59,7 @@ public final class NodeFrames {
                 message.getRemovedList());
     }
 
-    static Wire.ClaimRequest encode(ClaimTask task) {
+    public static Wire.ClaimRequest encode(ClaimTask task) {
         return Wire.ClaimRequest.newBuilder()
                 .setOperationId(task.operationId())
                 .setGroupId(task.groupId())
@@ -77,7 +79,7 @@ public final class NodeFrames {
                 ClaimCodec.decode(message.getMarks()));
     }
 
-    static Wire.TopicLease encode(LeasedWatch watch) {
+    public static Wire.TopicLease encode(LeasedWatch watch) {
         return Wire.TopicLease.newBuilder()
                 .setShard(watch.shard())
                 .setLease(watch.lease())
@@ -97,7 +99,7 @@ public final class NodeFrames {
                 message.getEnded());
     }
 
-    static Wire.TopicLook encode(TopicLook look) {
+    public static Wire.TopicLook encode(TopicLook look) {
         return Wire.TopicLook.newBuilder()
                 .setShard(look.shard())
                 .setLease(look.lease())
@@ -113,5 +115,14 @@ public final class NodeFrames {
                 message.getLease(),
                 Set.copyOf(message.getNamesList()),
                 Set.copyOf(message.getDeletedList()));
+    }
+
+    /** How a node introduces itself to other nodes. */
+    public static Wire.Greeting greeting(NodeIdentity node) {
+        return Wire.Greeting.newBuilder()
+                .setNodeId(node.nodeId())
+                .setCluster(ValueCodec.encode(node.cluster()))
+                .setEmpty(node.empty())
+                .build();
     }
 }

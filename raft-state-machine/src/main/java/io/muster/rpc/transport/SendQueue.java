@@ -1,4 +1,4 @@
-package io.muster.rpc;
+package io.muster.rpc.transport;
 
 import java.util.Queue;
 import java.util.concurrent.ConcurrentLinkedQueue;

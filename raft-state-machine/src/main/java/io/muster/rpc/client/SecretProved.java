@@ -1,4 +1,4 @@
-package io.muster.rpc;
+package io.muster.rpc.client;
 
 import io.grpc.CallOptions;
 import io.grpc.Channel;
@@ -9,6 +9,7 @@ import io.grpc.ForwardingClientCallListener.SimpleForwardingClientCallListener;
 import io.grpc.Metadata;
 import io.grpc.MethodDescriptor;
 import io.grpc.Status;
+import io.muster.rpc.transport.RpcHeaders;
 import io.muster.runtime.ClusterSecret;
 import java.util.UUID;
 import org.jspecify.annotations.Nullable;

@@ -1,4 +1,4 @@
-package io.muster.rpc;
+package io.muster.rpc.client;
 
 import io.grpc.CallOptions;
 import io.grpc.Grpc;
@@ -32,21 +32,22 @@ public final class AdminPeers implements AutoCloseable {
 
     /** A node's id and where its services listen. */
     public record Peer(String nodeId, String host, int port) {
-        String address() {
+        public String address() {
             return host + ":" + port;
         }
     }
 
-    List<Peer> all() {
+    public List<Peer> all() {
         return List.copyOf(peers.values());
     }
 
-    boolean knows(String nodeId) {
+    public boolean knows(String nodeId) {
         return peers.containsKey(nodeId);
     }
 
     /** Asks a node; completes exceptionally with gRPC's status if it does not answer in time. */
-    <Q, A> CompletableFuture<A> ask(String nodeId, MethodDescriptor<Q, A> method, Q request, long timeoutMillis) {
+    public <Q, A> CompletableFuture<A> ask(
+            String nodeId, MethodDescriptor<Q, A> method, Q request, long timeoutMillis) {
         Peer peer = peers.get(nodeId);
         if (peer == null) {
             return CompletableFuture.failedFuture(new IllegalArgumentException("there is no node " + nodeId));

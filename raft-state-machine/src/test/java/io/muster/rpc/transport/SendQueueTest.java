@@ -1,4 +1,4 @@
-package io.muster.rpc;
+package io.muster.rpc.transport;
 
 import static org.assertj.core.api.Assertions.assertThat;
 

@@ -1,4 +1,4 @@
-package io.muster.rpc;
+package io.muster.rpc.transport;
 
 import java.util.concurrent.ThreadFactory;
 import java.util.concurrent.atomic.AtomicInteger;

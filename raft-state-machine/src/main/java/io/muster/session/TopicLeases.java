@@ -1,8 +1,8 @@
-package io.muster.rpc;
+package io.muster.session;
 
-import io.muster.rpc.ConnectedGateway.LeasedWatch;
-import io.muster.rpc.ConnectedGateway.TopicLook;
 import io.muster.runtime.TopicReport;
+import io.muster.session.ConnectedGateway.LeasedWatch;
+import io.muster.session.ConnectedGateway.TopicLook;
 import java.util.Comparator;
 import java.util.HashMap;
 import java.util.List;

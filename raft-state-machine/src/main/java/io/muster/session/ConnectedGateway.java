@@ -1,4 +1,4 @@
-package io.muster.rpc;
+package io.muster.session;
 
 import io.muster.core.ClaimMarks;
 import io.muster.core.ClaimOperation;

@@ -1,12 +1,12 @@
-package io.muster.rpc;
+package io.muster.session;
 
 import static org.assertj.core.api.Assertions.assertThat;
 
 import io.muster.core.ClaimMarks;
 import io.muster.core.Command;
 import io.muster.core.Response;
+import io.muster.rpc.RecordedFrames;
 import io.muster.rpc.proto.Wire;
-import io.muster.runtime.ClusterIdentity;
 import io.muster.runtime.GroupSummary;
 import io.muster.runtime.TopicReport;
 import java.util.List;
@@ -21,14 +21,8 @@ class TopicLeasesTest {
     private final RecordedFrames gateway = new RecordedFrames();
     private final ScheduledExecutorService timer = Executors.newSingleThreadScheduledExecutor();
     private final NoShards shards = new NoShards();
-    private final TopicLeases leases = new TopicLeases(
-            List.of(new GatewayStream(
-                    gateway,
-                    new ConnectedGateways(shards, timer),
-                    shards,
-                    new NodeIdentity("node", new ClusterIdentity("cluster", "", 1, List.of("node")), () -> "", false),
-                    Runnable::run)),
-            shards);
+    private final TopicLeases leases =
+            new TopicLeases(List.of(gateway.gateway(new ConnectedGateways(shards, timer), shards)), shards);
 
     @AfterEach
     void stop() {

@@ -1,4 +1,4 @@
-package io.muster.rpc;
+package io.muster.rpc.transport;
 
 import io.grpc.InsecureChannelCredentials;
 import io.grpc.InsecureServerCredentials;
@@ -35,7 +35,7 @@ public final class RpcLoop implements Executor, AutoCloseable {
                 .directExecutor();
     }
 
-    NettyServerBuilder serverAt(InetSocketAddress address) {
+    public NettyServerBuilder serverAt(InetSocketAddress address) {
         return NettyServerBuilder.forAddress(address, InsecureServerCredentials.create())
                 .bossEventLoopGroup(thread)
                 .workerEventLoopGroup(thread)

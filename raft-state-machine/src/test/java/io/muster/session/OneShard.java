@@ -1,4 +1,4 @@
-package io.muster.rpc;
+package io.muster.session;
 
 import io.muster.codec.ValueCodec;
 import io.muster.core.ClaimMarks;
@@ -13,12 +13,12 @@ import java.util.List;
 import java.util.concurrent.CompletableFuture;
 
 /** The only shard, led here; it refuses every command. */
-class OneShard implements LocalShards {
-    static final NodeIdentity NODE =
+public class OneShard implements LocalShards {
+    public static final NodeIdentity NODE =
             new NodeIdentity("node1", new ClusterIdentity("muster", "", 1, List.of("node1")), () -> "", false);
 
     /** The first frame of a gateway. */
-    static Wire.GatewayFrame hello(String gatewayId) {
+    public static Wire.GatewayFrame hello(String gatewayId) {
         return Wire.GatewayFrame.newBuilder()
                 .setHello(Wire.Hello.newBuilder()
                         .setCluster(ValueCodec.encode(NODE.configured()))

@@ -1,11 +1,11 @@
-package io.muster.rpc;
+package io.muster.session;
 
 import io.muster.core.ClaimMarks;
 import io.muster.core.ClaimOperation;
 import io.muster.core.ClaimOutcome;
-import io.muster.rpc.ConnectedGateway.ClaimTask;
 import io.muster.runtime.ShardRouter;
 import io.muster.runtime.UpstreamClaims;
+import io.muster.session.ConnectedGateway.ClaimTask;
 import java.util.Comparator;
 import java.util.HashMap;
 import java.util.LinkedHashMap;

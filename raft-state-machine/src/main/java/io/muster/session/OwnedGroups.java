@@ -1,6 +1,6 @@
-package io.muster.rpc;
+package io.muster.session;
 
-import io.muster.rpc.ConnectedGateway.OwnedChange;
+import io.muster.session.ConnectedGateway.OwnedChange;
 import java.util.ArrayList;
 import java.util.HashMap;
 import java.util.List;

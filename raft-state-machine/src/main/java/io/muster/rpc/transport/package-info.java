@@ -1,0 +1,9 @@
+/**
+ * What both ends of a gRPC connection use: threads, headers and the queue that batches frames.
+ *
+ * <p>May depend on gRPC and its Netty transport.
+ */
+@NullMarked
+package io.muster.rpc.transport;
+
+import org.jspecify.annotations.NullMarked;
