@@ -24,6 +24,7 @@ import java.util.function.Predicate;
 import java.util.function.UnaryOperator;
 import org.apache.kafka.common.message.ConsumerGroupHeartbeatRequestData;
 import org.apache.kafka.common.message.HeartbeatResponseData;
+import org.apache.kafka.common.message.ListOffsetsResponseData;
 import org.apache.kafka.common.message.OffsetCommitRequestData;
 import org.apache.kafka.common.message.OffsetCommitRequestData.OffsetCommitRequestPartition;
 import org.apache.kafka.common.message.OffsetCommitRequestData.OffsetCommitRequestTopic;
@@ -53,6 +54,7 @@ class ClientConnectionTest {
     @BeforeEach
     void start() throws Exception {
         broker = new StandInBroker();
+        broker.answers(ApiKeys.LIST_OFFSETS, request -> Optional.of(new ListOffsetsResponseData()));
         broker.answers(
                 ApiKeys.HEARTBEAT,
                 request -> Optional.of(new HeartbeatResponseData().setErrorCode(Errors.UNKNOWN_MEMBER_ID.code())));
