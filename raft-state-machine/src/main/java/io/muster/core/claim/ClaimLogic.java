@@ -198,7 +198,7 @@ public final class ClaimLogic implements ClaimRules {
             draft.reply(index, new Response.CommitRefused(GroupError.GROUP_ID_NOT_FOUND, false));
         } else if (MemberConnections.isSuperseded(draft, admit, arrival.arrivedAtMillis())) {
             draft.reply(index, new Response.CommitRefused(GroupError.CONNECTION_SUPERSEDED, true));
-        } else if (draft.group().claim() instanceof Claim.Held && mayMissCommits(draft)) {
+        } else if (draft.group().claim() instanceof Claim.Held && needsFenceFirst(draft, admit)) {
             Progress.want(draft, Wanted.FENCE);
             waitForClaim(draft, index, arrival);
         } else if (draft.group().claim() instanceof Claim.Held held && takesCommits(draft)) {
@@ -345,11 +345,12 @@ public final class ClaimLogic implements ClaimRules {
     }
 
     /**
-     * Whether members may have commits in flight that the ledger lacks. Commands that waited while the group was reloaded are decided
-     * before {@link InternalCommand.Loaded}, and so before its fence.
+     * Whether a late commit could overwrite this one. An unknown ledger may hide any, even of an empty group's former members. And an
+     * offset reset may be decided together with the removal of the last member, before {@link #conclude} asks for the fence.
      */
-    private static boolean mayMissCommits(GroupDraft draft) {
-        return hasMembers(draft) && !draft.memory().commits().known();
+    private static boolean needsFenceFirst(GroupDraft draft, CommitCommand.Admit admit) {
+        return !draft.memory().commits().known()
+                || (admit.memberId().isEmpty() && Ledger.hasAdmissionOfRemovedMember(draft));
     }
 
     private static boolean takesCommits(GroupDraft draft) {

@@ -112,6 +112,14 @@ final class ClaimStory {
         return step(draft -> openedUp = claims.accept(draft, 0, arrival(command, true)));
     }
 
+    /** Decides on the command in the decision that emits this record. */
+    Decision acceptAfter(GroupRecord record, Command command) {
+        return step(draft -> {
+            draft.emit(record);
+            openedUp = claims.accept(draft, 0, arrival(command, true));
+        });
+    }
+
     Decision acceptImpatiently(Command command) {
         return step(draft -> openedUp = claims.accept(draft, 0, arrival(command, false)));
     }

@@ -111,4 +111,33 @@ class ClaimedCommitTest {
         // Then
         assertThat(story.asked()).containsExactly(new ClaimOperation.Fence(FIRST, SESSION_MILLIS));
     }
+
+    @Test
+    void offsetReset_decidedWithTheRemovalOfAMemberWithAnAdmission_waitsForTheFence() {
+        // Given
+        story.heldAs(FIRST, "a");
+        story.accept(commit("c1", "a", P0));
+
+        // When
+        Decision reset = story.acceptAfter(new ConsumerGroupRecord.MemberRemoved("a"), commit("c2", "", P0));
+
+        // Then
+        assertThat(reset.waiting()).containsExactly(0);
+        assertThat(story.asked()).containsExactly(new ClaimOperation.Fence(FIRST, SESSION_MILLIS));
+    }
+
+    @Test
+    void offsetReset_ofAnEmptyGroupUnderANewLeader_waitsForAFence() {
+        // Given
+        story.heldAs(FIRST);
+        story.newLeader();
+        story.report(new ClaimOutcome.HeartbeatOk());
+
+        // When
+        Decision reset = story.accept(commit("c1", "", P0));
+
+        // Then
+        assertThat(reset.waiting()).containsExactly(0);
+        assertThat(story.asked()).containsExactly(new ClaimOperation.Fence(FIRST, SESSION_MILLIS));
+    }
 }
