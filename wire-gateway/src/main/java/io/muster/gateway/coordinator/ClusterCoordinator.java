@@ -175,6 +175,11 @@ public final class ClusterCoordinator implements Coordinator, AutoCloseable {
         loop.close();
     }
 
+    /** 0 if no leader is known. */
+    private long leaderTermOf(String groupId) {
+        return routing.shards() == 0 ? 0 : routing.leaderTerm(routing.shardOf(groupId));
+    }
+
     private List<NodeSession> sessions() {
         List<NodeSession> sessions = new ArrayList<>();
         local.ifPresent(sessions::add);
@@ -245,9 +250,13 @@ public final class ClusterCoordinator implements Coordinator, AutoCloseable {
         public void claim(NodeSession session, ClaimTask task) {
             long startedNanos = System.nanoTime();
             long patienceNanos = TimeUnit.MILLISECONDS.toNanos(task.patienceMillis());
+            long term = leaderTermOf(task.groupId());
+            // A later leader knows nothing of this operation: a deferred join would leave a claim without an owner.
             claims.start(
                     new ClaimExecutor.Task(task.groupId(), task.operation(), task.marks()),
-                    () -> session.hasEnded() || System.nanoTime() - startedNanos > patienceNanos,
+                    () -> session.hasEnded()
+                            || System.nanoTime() - startedNanos > patienceNanos
+                            || (term > 0 && leaderTermOf(task.groupId()) > term),
                     outcome -> session.claimReported(task.operationId(), outcome));
         }
 

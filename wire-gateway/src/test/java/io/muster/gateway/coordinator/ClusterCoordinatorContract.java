@@ -315,6 +315,19 @@ abstract class ClusterCoordinatorContract {
     }
 
     @Test
+    void claim_ofAFormerLeader_isGivenUp() {
+        one.lead(1);
+        await().atMost(PATIENCE).until(() -> coordinator.hasLeader("g"));
+        one.gateways.upstreamClaims().start("g", new ClaimOperation.Join(1_000), outcome -> {});
+        await().atMost(PATIENCE).until(() -> !claims.givenUp.isEmpty());
+        assertThat(claims.givenUp.get(0).getAsBoolean()).isFalse();
+
+        two.lead(2);
+
+        await().atMost(PATIENCE).until(claims.givenUp.get(0)::getAsBoolean);
+    }
+
+    @Test
     void claim_withoutAGateway_isUnavailable() {
         coordinator.close();
         await().atMost(PATIENCE).until(() -> one.gateways.count() == 0);
