@@ -73,8 +73,15 @@ final class BrokerClaims {
         return looks.describe(task.groupId())
                 .thenCompose(group -> GroupLooks.isVacant(group) ? joinLater(task, join, group) : joinNow(task, join))
                 .thenCompose(outcome -> outcome instanceof ClaimOutcome.Joined joined
-                        ? looks.offsets(task.groupId()).thenApply(joined::withOffsets)
+                        ? withOffsets(task, joined)
                         : completedFuture(outcome));
+    }
+
+    /** The claim is held even if the offsets cannot be read. Members that were served before it then rejoin. */
+    private CompletableFuture<ClaimOutcome> withOffsets(ClaimTask task, ClaimOutcome.Joined joined) {
+        return looks.offsets(task.groupId())
+                .exceptionallyCompose(failure -> looks.offsets(task.groupId()))
+                .handle((offsets, failure) -> failure == null ? joined.withOffsets(offsets) : joined);
     }
 
     private CompletableFuture<ClaimOutcome> joinLater(ClaimTask task, ClaimOperation.Join join, DescribedGroup vacant) {

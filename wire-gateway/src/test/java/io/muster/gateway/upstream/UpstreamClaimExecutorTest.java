@@ -176,6 +176,26 @@ class UpstreamClaimExecutorTest {
     }
 
     @Test
+    void join_whoseOffsetsCannotBeRead_stillReportsItsIdentity() throws InterruptedException {
+        // Given
+        broker.answers(ApiKeys.OFFSET_FETCH, request -> {
+            throw new IOException("the connection breaks");
+        });
+        joinAnswers.release();
+        try (UpstreamClaimExecutor claims = claims(1)) {
+            // When
+            start(claims, "g", new ClaimOperation.Join(60_000, true));
+
+            // Then
+            assertThat(next()).isInstanceOf(ClaimOutcome.Vacant.class);
+            assertThat(next())
+                    .isInstanceOfSatisfying(
+                            ClaimOutcome.Joined.class,
+                            outcome -> assertThat(outcome.offsets()).isEqualTo(OffsetsDigest.UNKNOWN));
+        }
+    }
+
+    @Test
     void claims_ofABurst_pauseUnlessTheyAreHurried() {
         // Given
         try (UpstreamClaimExecutor claims = claims(100)) {
