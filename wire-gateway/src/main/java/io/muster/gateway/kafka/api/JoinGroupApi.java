@@ -60,7 +60,7 @@ final class JoinGroupApi implements Api {
         }
         boolean owned = coordinator.owns(asked.groupId());
         if (!owned && !coordinator.hasLeader(asked.groupId())) {
-            // Ownership is unknown. If Muster owns the group, its claim makes the broker refuse the join.
+            // Ownership is unknown. If Muster has claimed the group, the broker refuses the join.
             return Route.Pass.UNREAD;
         }
         Join join = new Join(asked, request.version(), session);
