@@ -82,6 +82,8 @@ class OffsetRetentionTest {
             idle.commit().get();
             takenOver.commit().get();
             exactlyOnce.copyInTransaction("out").get();
+            // A consumer waits for the transaction's marker. A list of all offsets just omits the pending one.
+            assertThat(exactlyOnce.committed().get()).isPositive();
             Map<String, Map<TopicPartition, Long>> before = offsets();
 
             // When
