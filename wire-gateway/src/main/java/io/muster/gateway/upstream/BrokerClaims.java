@@ -22,7 +22,7 @@ final class BrokerClaims {
     private static final long FIRST_LOCK_POLL_MILLIS = 2;
     private static final long LONGEST_LOCK_POLL_MILLIS = 100;
 
-    /** More deferred joins than this at once are a burst of new groups. */
+    /** Up to this many deferred joins at once are never a burst of new groups. */
     private static final int BURST_JOINS = 16;
 
     private static final long BURST_PAUSE_MILLIS = 30_000;
@@ -98,7 +98,7 @@ final class BrokerClaims {
     /** Claims compete with the members' own joins for the processors of nodes and brokers, so most of a burst's claims pause first. */
     private CompletableFuture<ClaimOutcome> yieldingInABurst(
             ClaimTask task, Supplier<CompletableFuture<ClaimOutcome>> join) {
-        if (promptJoins < BURST_JOINS) {
+        if (promptJoins < Math.max(BURST_JOINS, shared.joinConnections() / 4)) {
             promptJoins++;
             return join.get().whenComplete((outcome, failure) -> promptJoins--);
         }

@@ -196,9 +196,18 @@ class UpstreamClaimExecutorTest {
     }
 
     @Test
+    void claims_ofAHundredGroups_doNotPauseByDefault() {
+        try (UpstreamClaimExecutor claims = claims(500)) {
+            IntStream.range(0, 100).forEach(i -> start(claims, "g" + i, new ClaimOperation.Join(60_000, true)));
+
+            awaitJoins(100);
+        }
+    }
+
+    @Test
     void claims_ofABurst_pauseUnlessTheyAreHurried() {
         // Given
-        try (UpstreamClaimExecutor claims = claims(100)) {
+        try (UpstreamClaimExecutor claims = claims(64)) {
             IntStream.range(0, 40).forEach(i -> start(claims, "g" + i, new ClaimOperation.Join(60_000, true)));
             awaitOutcomes(40);
             awaitJoins(16);
