@@ -168,7 +168,7 @@ final class CaseRun {
         boolean retried = CaseConnections.isOfGroups(call.api())
                 && !call.step().path("noRetry").asBoolean(false);
         JsonNode response = receive(send(call, "a"), call);
-        while (retried && isTransient(response) && !deadline.isPast()) {
+        while (retried && (isTransient(response) || isTransactionEnding(response)) && !deadline.isPast()) {
             connections.forgetCoordinators();
             Deadline.pass(RETRY_MILLIS);
             response = receive(send(call, "a"), call);
@@ -228,6 +228,12 @@ final class CaseRun {
         JsonNode group = response.path("groups").path(0);
         return isTransient(response.path("errorCode").asInt(0))
                 || isTransient(group.path("errorCode").asInt(0));
+    }
+
+    /** A broker answers EndTxn before the transaction is complete. Until then the protocol has a producer repeat its next request. */
+    private static boolean isTransactionEnding(JsonNode response) {
+        return response.findValues("errorCode").stream()
+                .anyMatch(code -> code.asInt() == Errors.CONCURRENT_TRANSACTIONS.code());
     }
 
     private static boolean isTransient(int errorCode) {
