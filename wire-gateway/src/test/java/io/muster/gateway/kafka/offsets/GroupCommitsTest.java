@@ -3,43 +3,19 @@ package io.muster.gateway.kafka.offsets;
 import static org.assertj.core.api.Assertions.assertThat;
 import static org.assertj.core.api.Assertions.tuple;
 
-import io.muster.core.ClaimIdentity;
 import io.muster.core.CommitCommand;
 import io.muster.core.GroupError;
-import io.muster.gateway.kafka.order.VirtualThread;
-import java.time.Duration;
-import java.util.ArrayList;
 import java.util.List;
 import java.util.Map;
 import java.util.concurrent.CompletableFuture;
 import org.apache.kafka.common.Uuid;
 import org.apache.kafka.common.message.OffsetCommitRequestData;
-import org.apache.kafka.common.message.OffsetCommitRequestData.OffsetCommitRequestPartition;
 import org.apache.kafka.common.message.OffsetCommitRequestData.OffsetCommitRequestTopic;
 import org.apache.kafka.common.message.OffsetCommitResponseData;
-import org.apache.kafka.common.protocol.ApiKeys;
 import org.apache.kafka.common.protocol.Errors;
 import org.junit.jupiter.api.Test;
-import org.junit.jupiter.params.ParameterizedTest;
-import org.junit.jupiter.params.provider.EnumSource;
 
-class GroupCommitsTest {
-    private static final ClaimIdentity OLD = new ClaimIdentity("old", 1);
-    private static final ClaimIdentity NEW = new ClaimIdentity("new", 1);
-    private static final Duration PATIENCE = Duration.ofSeconds(25);
-
-    private final ScriptedCoordinator coordinator = new ScriptedCoordinator();
-    private final UpstreamGroup upstream = new UpstreamGroup();
-    private final List<CompletableFuture<OffsetCommitResponseData>> answers = new ArrayList<>();
-    private int ids;
-    private final VirtualThread thread = new VirtualThread();
-    private final PatientCoordinator patient = new PatientCoordinator(coordinator, thread);
-    private final GroupCommits commits = new GroupCommits(
-            patient,
-            upstream,
-            new ConnectionAdmissions(
-                    patient, thread, () -> "c" + ids++, CommitCommand.Connection.justOpened("connection")));
-
+class GroupCommitsTest extends GroupCommitsFixture {
     @Test
     void commit_isSentUnderTheClaimAndSettled() {
         // Given
@@ -235,144 +211,6 @@ class GroupCommitsTest {
     }
 
     @Test
-    void commit_thatUpstreamKeepsRefusing_isToldToTryAgain() {
-        // Given
-        upstream.claimedAs(NEW);
-        CompletableFuture<OffsetCommitResponseData> answer = commit(1);
-
-        // When
-        int tries = 0;
-        while (!answer.isDone()) {
-            tries += coordinator.unanswered();
-            coordinator.admitAll(OLD);
-            upstream.answerAll();
-            thread.advance(Duration.ofMillis(10));
-        }
-
-        // Then
-        assertThat(errorOf(answer)).isEqualTo(Errors.COORDINATOR_NOT_AVAILABLE);
-        assertThat(thread.nanoTime())
-                .isBetween(PATIENCE.toNanos(), PATIENCE.plusSeconds(2).toNanos());
-        assertThat(tries).isLessThan(50);
-    }
-
-    @ParameterizedTest
-    @EnumSource(names = {"NOT_COORDINATOR", "COORDINATOR_NOT_AVAILABLE", "COORDINATOR_LOAD_IN_PROGRESS"})
-    void commit_refusedForAReasonThatPasses_isTriedAgainUnderTheSameAdmission(GroupError error) {
-        // Given
-        upstream.claimedAs(OLD);
-        CompletableFuture<OffsetCommitResponseData> answer = commit(1);
-
-        // When
-        for (int refusals = 0; refusals < 10; refusals++) {
-            coordinator.refuse(error);
-            thread.advance(Duration.ofSeconds(2));
-        }
-        coordinator.admitAll(OLD);
-        upstream.answerAll();
-
-        // Then
-        assertThat(errorOf(answer)).isEqualTo(Errors.NONE);
-        assertThat(upstream.stored).containsExactly(1L);
-        assertThat(coordinator.admissions).hasSize(11).containsOnly("c0");
-        assertThat(coordinator.settled).containsExactly(new CommitCommand.Settled("g", "c0", false));
-    }
-
-    @Test
-    void commit_ofAGroupThatIsBeingClaimed_waitsForTheClaim() {
-        // Given
-        CompletableFuture<OffsetCommitResponseData> answer = commit(1);
-
-        // When
-        coordinator.refuseOne(GroupError.COORDINATOR_NOT_AVAILABLE, true);
-        thread.advance(Duration.ofSeconds(1));
-        upstream.claimedAs(OLD);
-        coordinator.admitAll(OLD);
-        upstream.answerAll();
-
-        // Then
-        assertThat(errorOf(answer)).isEqualTo(Errors.NONE);
-    }
-
-    @Test
-    void commit_refusedForAsLongAsTheClientWaits_isRefusedAndSettled() {
-        // Given
-        CompletableFuture<OffsetCommitResponseData> answer = commit(1);
-
-        // When
-        while (!answer.isDone()) {
-            if (coordinator.unanswered() > 0) {
-                coordinator.refuse(GroupError.NOT_COORDINATOR);
-            }
-            thread.advance(Duration.ofMillis(10));
-        }
-
-        // Then
-        assertThat(errorOf(answer)).isEqualTo(Errors.NOT_COORDINATOR);
-        assertThat(thread.nanoTime()).isBetween(PATIENCE.minusSeconds(2).toNanos(), PATIENCE.toNanos());
-        assertThat(coordinator.admissions).hasSizeLessThan(50);
-        assertThat(coordinator.settled).containsExactly(new CommitCommand.Settled("g", "c0", false));
-        assertThat(thread.scheduled()).isZero();
-    }
-
-    @Test
-    void eachTry_saysHowOldTheConnectionIsByThen() {
-        // Given
-        thread.advance(Duration.ofSeconds(3));
-        send(1);
-
-        // When
-        coordinator.refuse(GroupError.NOT_COORDINATOR);
-        thread.advance(Duration.ofSeconds(5));
-
-        // Then
-        assertThat(coordinator.agesMillis).hasSize(2);
-        assertThat(coordinator.agesMillis.get(0)).isEqualTo(3_000);
-        assertThat(coordinator.agesMillis.get(1)).isGreaterThan(3_000);
-    }
-
-    @Test
-    void commit_whoseTurnComesLate_isTriedNoLongerThanUntilItsDeadline() {
-        // Given
-        long deadlineNanos = deadlineNanos();
-        thread.advance(PATIENCE.minusSeconds(5));
-        CompletableFuture<OffsetCommitResponseData> answer =
-                commits.submit(CompletableFuture.completedFuture(plain(request(1), 9)), deadlineNanos, true);
-
-        // When
-        while (!answer.isDone()) {
-            if (coordinator.unanswered() > 0) {
-                coordinator.refuse(GroupError.NOT_COORDINATOR);
-            }
-            thread.advance(Duration.ofMillis(10));
-        }
-
-        // Then
-        assertThat(errorOf(answer)).isEqualTo(Errors.NOT_COORDINATOR);
-        assertThat(thread.nanoTime())
-                .isBetween(deadlineNanos - PATIENCE.dividedBy(10).toNanos(), deadlineNanos);
-    }
-
-    @Test
-    void commits_behindOneThatIsTriedAgain_keepTheirOrder() {
-        // Given
-        upstream.claimedAs(OLD);
-        send(1);
-        send(2);
-
-        // When
-        coordinator.refuse(GroupError.NOT_COORDINATOR);
-        coordinator.admitAll(OLD);
-        assertThat(upstream.unanswered()).isZero();
-        thread.advance(Duration.ofSeconds(1));
-        coordinator.admitAll(OLD);
-        upstream.answerAll();
-
-        // Then
-        assertThat(upstream.stored).containsExactly(1L, 2L);
-    }
-
-    @Test
     void commit_whoseTopicsHaveNoNamesYet_keepsItsPlace() {
         // Given
         upstream.claimedAs(OLD);
@@ -469,45 +307,5 @@ class GroupCommitsTest {
 
         // Then
         assertThat(upstream.versions).containsExactly((short) 8);
-    }
-
-    private CompletableFuture<OffsetCommitResponseData> submit(Commit commit) {
-        return commits.submit(CompletableFuture.completedFuture(commit), deadlineNanos(), true);
-    }
-
-    private long deadlineNanos() {
-        return thread.nanoTime() + PATIENCE.toNanos();
-    }
-
-    private void send(long offset) {
-        answers.add(commit(offset));
-    }
-
-    private CompletableFuture<OffsetCommitResponseData> commit(long offset) {
-        return submit(plain(request(offset), 9));
-    }
-
-    private Commit plain(OffsetCommitRequestData request, int version) {
-        return new Commit(
-                new PlainMessages(request, (short) version, upstream.maxVersion(ApiKeys.OFFSET_COMMIT)), Map.of());
-    }
-
-    private static OffsetCommitRequestData request(long offset) {
-        return new OffsetCommitRequestData()
-                .setGroupId("g")
-                .setMemberId("a")
-                .setGroupInstanceId("i1")
-                .setGenerationIdOrMemberEpoch(1)
-                .setTopics(List.of(
-                        new OffsetCommitRequestTopic().setName("t").setPartitions(List.of(partition(0, offset)))));
-    }
-
-    private static OffsetCommitRequestPartition partition(int index, long offset) {
-        return new OffsetCommitRequestPartition().setPartitionIndex(index).setCommittedOffset(offset);
-    }
-
-    private static Errors errorOf(CompletableFuture<OffsetCommitResponseData> answer) {
-        OffsetCommitResponseData response = answer.join();
-        return Errors.forCode(response.topics().get(0).partitions().get(0).errorCode());
     }
 }

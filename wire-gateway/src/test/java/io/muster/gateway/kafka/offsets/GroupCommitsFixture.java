@@ -1,0 +1,75 @@
+package io.muster.gateway.kafka.offsets;
+
+import io.muster.core.ClaimIdentity;
+import io.muster.core.CommitCommand;
+import io.muster.gateway.kafka.order.VirtualThread;
+import java.time.Duration;
+import java.util.ArrayList;
+import java.util.List;
+import java.util.Map;
+import java.util.concurrent.CompletableFuture;
+import org.apache.kafka.common.message.OffsetCommitRequestData;
+import org.apache.kafka.common.message.OffsetCommitRequestData.OffsetCommitRequestPartition;
+import org.apache.kafka.common.message.OffsetCommitRequestData.OffsetCommitRequestTopic;
+import org.apache.kafka.common.message.OffsetCommitResponseData;
+import org.apache.kafka.common.protocol.ApiKeys;
+import org.apache.kafka.common.protocol.Errors;
+
+/** One connection's commits of one group, with a scripted coordinator, a fake broker and virtual time. */
+abstract class GroupCommitsFixture {
+    static final ClaimIdentity OLD = new ClaimIdentity("old", 1);
+    static final ClaimIdentity NEW = new ClaimIdentity("new", 1);
+    static final Duration PATIENCE = Duration.ofSeconds(25);
+
+    final ScriptedCoordinator coordinator = new ScriptedCoordinator();
+    final UpstreamGroup upstream = new UpstreamGroup();
+    final List<CompletableFuture<OffsetCommitResponseData>> answers = new ArrayList<>();
+    private int ids;
+    final VirtualThread thread = new VirtualThread();
+    private final PatientCoordinator patient = new PatientCoordinator(coordinator, thread);
+    final GroupCommits commits = new GroupCommits(
+            patient,
+            upstream,
+            new ConnectionAdmissions(
+                    patient, thread, () -> "c" + ids++, CommitCommand.Connection.justOpened("connection")));
+
+    CompletableFuture<OffsetCommitResponseData> submit(Commit commit) {
+        return commits.submit(CompletableFuture.completedFuture(commit), deadlineNanos(), true);
+    }
+
+    long deadlineNanos() {
+        return thread.nanoTime() + PATIENCE.toNanos();
+    }
+
+    void send(long offset) {
+        answers.add(commit(offset));
+    }
+
+    CompletableFuture<OffsetCommitResponseData> commit(long offset) {
+        return submit(plain(request(offset), 9));
+    }
+
+    Commit plain(OffsetCommitRequestData request, int version) {
+        return new Commit(
+                new PlainMessages(request, (short) version, upstream.maxVersion(ApiKeys.OFFSET_COMMIT)), Map.of());
+    }
+
+    static OffsetCommitRequestData request(long offset) {
+        return new OffsetCommitRequestData()
+                .setGroupId("g")
+                .setMemberId("a")
+                .setGroupInstanceId("i1")
+                .setGenerationIdOrMemberEpoch(1)
+                .setTopics(List.of(
+                        new OffsetCommitRequestTopic().setName("t").setPartitions(List.of(partition(0, offset)))));
+    }
+
+    static OffsetCommitRequestPartition partition(int index, long offset) {
+        return new OffsetCommitRequestPartition().setPartitionIndex(index).setCommittedOffset(offset);
+    }
+
+    static Errors errorOf(CompletableFuture<OffsetCommitResponseData> answer) {
+        OffsetCommitResponseData response = answer.join();
+        return Errors.forCode(response.topics().get(0).partitions().get(0).errorCode());
+    }
+}
