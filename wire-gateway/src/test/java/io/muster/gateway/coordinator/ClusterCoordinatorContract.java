@@ -17,18 +17,9 @@ import io.muster.core.Response;
 import io.muster.core.ShardTime;
 import io.muster.core.TopicInfo;
 import io.muster.gateway.coordinator.CoordinatorClientConfig.NodeAddress;
-import io.muster.rpc.CoordinatorService;
-import io.muster.rpc.RpcServer;
-import io.muster.runtime.ClusterIdentity;
-import io.muster.runtime.GroupSummary;
 import io.muster.runtime.TopicReport;
-import io.muster.session.ConnectedGateways;
 import io.muster.session.LocalCoordinator;
-import io.muster.session.LocalShards;
-import io.muster.session.NodeIdentity;
 import io.muster.session.ShardLeadership;
-import java.io.IOException;
-import java.io.UncheckedIOException;
 import java.time.Duration;
 import java.util.ArrayList;
 import java.util.List;
@@ -39,7 +30,6 @@ import java.util.concurrent.CompletableFuture;
 import java.util.concurrent.CopyOnWriteArrayList;
 import java.util.concurrent.Executors;
 import java.util.concurrent.ScheduledExecutorService;
-import java.util.concurrent.atomic.AtomicInteger;
 import java.util.stream.IntStream;
 import org.junit.jupiter.api.AfterEach;
 import org.junit.jupiter.api.BeforeEach;
@@ -52,13 +42,12 @@ import org.junit.jupiter.api.Test;
 abstract class ClusterCoordinatorContract {
     static final Duration PATIENCE = Duration.ofSeconds(10);
     private static final Duration LONG_PATIENCE = Duration.ofMinutes(2);
-    private static final ClusterIdentity CLUSTER = new ClusterIdentity("test", "", 1, List.of("one", "two"));
 
     private final ScheduledExecutorService timer = Executors.newSingleThreadScheduledExecutor();
     final ClaimRecorder claims = new ClaimRecorder();
     private final WatcherRecorder watcher = new WatcherRecorder();
-    Node one = new Node("one", timer);
-    private Node two = new Node("two", timer);
+    ScriptedNode one = new ScriptedNode("one", timer);
+    private ScriptedNode two = new ScriptedNode("two", timer);
     ClusterCoordinator coordinator = coordinator(Duration.ofSeconds(20));
 
     @BeforeEach
@@ -364,7 +353,7 @@ abstract class ClusterCoordinatorContract {
 
         assertThat(coordinator.listGroups()).succeedsWithin(PATIENCE).satisfies(list -> {
             assertThat(list.complete()).isTrue();
-            assertThat(list.groups()).isEqualTo(Node.GROUPS);
+            assertThat(list.groups()).isEqualTo(ScriptedNode.GROUPS);
         });
     }
 
@@ -377,7 +366,7 @@ abstract class ClusterCoordinatorContract {
         // When the other node comes back from another cluster's data
         int port = two.server.port();
         two.server.close();
-        two = new Node("two", timer, port, "second");
+        two = new ScriptedNode("two", timer, port, "second");
         two.lead(9);
 
         // Then
@@ -409,7 +398,7 @@ abstract class ClusterCoordinatorContract {
     ClusterCoordinator coordinator(Duration failoverPatience, Duration answerPatience) {
         return new ClusterCoordinator(
                 new CoordinatorClientConfig(
-                        CLUSTER,
+                        ScriptedNode.CLUSTER,
                         "gateway",
                         List.of(
                                 new NodeAddress("one", "localhost", one.server.port()),
@@ -423,100 +412,5 @@ abstract class ClusterCoordinatorContract {
     }
 
     /** The node that is in the process of the gateway, if any is. */
-    abstract Optional<LocalCoordinator> own(Node first);
-
-    static final class Node implements LocalShards {
-        private final AtomicInteger topicsCreated = new AtomicInteger();
-        private static final List<GroupSummary> GROUPS = List.of(
-                new GroupSummary("g", io.muster.core.GroupType.CONSUMER, io.muster.core.GroupState.STABLE, 2, 1));
-
-        private final String id;
-        final List<Command> submitted = new CopyOnWriteArrayList<>();
-        private final List<TopicReport> reports = new CopyOnWriteArrayList<>();
-        final ConnectedGateways gateways;
-        final RpcServer server;
-        final NodeIdentity identity;
-        final List<CompletableFuture<Response>> unanswered = new CopyOnWriteArrayList<>();
-        volatile boolean silent;
-        private final AtomicInteger asked = new AtomicInteger();
-        volatile ShardLeadership leadership = new ShardLeadership(0, 0, "", false);
-
-        Node(String id, ScheduledExecutorService timer) {
-            this(id, timer, 0, "first");
-        }
-
-        Node(String id, ScheduledExecutorService timer, int port, String incarnation) {
-            this.id = id;
-            this.gateways = new ConnectedGateways(this, timer);
-            this.identity = new NodeIdentity(id, CLUSTER, () -> asked(incarnation), false);
-            try {
-                this.server = new RpcServer(port, List.of());
-            } catch (IOException e) {
-                throw new UncheckedIOException(e);
-            }
-            server.add(new CoordinatorService(gateways, this, identity, server.loop()));
-            server.setServing(true);
-        }
-
-        private String asked(String incarnation) {
-            asked.incrementAndGet();
-            return incarnation;
-        }
-
-        void lead(long term) {
-            leadership = new ShardLeadership(0, term, id, true);
-            gateways.leadershipChanged(leadership);
-        }
-
-        void follow(long term, String leaderId) {
-            leadership = new ShardLeadership(0, term, leaderId, false);
-            gateways.leadershipChanged(leadership);
-        }
-
-        @Override
-        public int count() {
-            return 1;
-        }
-
-        @Override
-        public ShardLeadership leadership(int shard) {
-            return leadership;
-        }
-
-        @Override
-        public CompletableFuture<Response> submit(Command command) {
-            submitted.add(command);
-            if (!silent) {
-                return CompletableFuture.completedFuture(new Response.Done());
-            }
-            CompletableFuture<Response> answer = new CompletableFuture<>();
-            unanswered.add(answer);
-            return answer;
-        }
-
-        @Override
-        public CompletableFuture<List<GroupSummary>> listGroups(int shard) {
-            return CompletableFuture.completedFuture(GROUPS);
-        }
-
-        @Override
-        public CompletableFuture<Response> raiseFeatureLevel(int shard, int level) {
-            return CompletableFuture.completedFuture(new Response.Done());
-        }
-
-        @Override
-        public void topicsCreated() {
-            topicsCreated.incrementAndGet();
-        }
-
-        @Override
-        public ClaimMarks claimMarks(int shard) {
-            return new ClaimMarks("now", List.of("before", "now"), true);
-        }
-
-        @Override
-        public void topicsReported(int shard, TopicReport report) {
-            reports.add(report);
-        }
-    }
+    abstract Optional<LocalCoordinator> own(ScriptedNode first);
 }

@@ -21,7 +21,7 @@ import org.junit.jupiter.api.Test;
 /** A gateway in the process of the first node. */
 class OwnNodeTest extends ClusterCoordinatorContract {
     @Override
-    Optional<LocalCoordinator> own(Node first) {
+    Optional<LocalCoordinator> own(ScriptedNode first) {
         return Optional.of(new LocalCoordinator(first.gateways, first, first.identity));
     }
 

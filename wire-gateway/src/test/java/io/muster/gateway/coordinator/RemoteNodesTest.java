@@ -19,7 +19,7 @@ import org.junit.jupiter.api.Test;
 /** A gateway without a node of its own. */
 class RemoteNodesTest extends ClusterCoordinatorContract {
     @Override
-    Optional<LocalCoordinator> own(Node first) {
+    Optional<LocalCoordinator> own(ScriptedNode first) {
         return Optional.empty();
     }
 
