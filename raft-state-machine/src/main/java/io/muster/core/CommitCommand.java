@@ -25,7 +25,7 @@ public sealed interface CommitCommand extends Command {
     }
 
     /**
-     * Asks that a commit be let through; answered with {@link Response.CommitAdmitted} or one refusal a partition.
+     * Asks to admit a commit; answered with {@link Response.CommitAdmitted} or {@link Response.CommitRefused}.
      *
      * @param admissionId unique over all gateways and time; names this admission until {@link Settled}
      * @param connection the client's connection
@@ -96,7 +96,7 @@ public sealed interface CommitCommand extends Command {
         }
     }
 
-    /** The requests that change or read offsets. */
+    /** Whether the request is an OffsetCommit or a TxnOffsetCommit. */
     enum Kind {
         PLAIN,
         TRANSACTIONAL
@@ -112,7 +112,7 @@ public sealed interface CommitCommand extends Command {
     }
 
     /**
-     * An admitted commit was heard back, or never sent.
+     * The broker answered an admitted commit, or the gateway never sent it.
      *
      * @param claimRefused whether upstream refused the claim's identity that it was admitted with
      */

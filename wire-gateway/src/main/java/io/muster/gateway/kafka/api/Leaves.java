@@ -10,7 +10,7 @@ import io.muster.gateway.kafka.ClientSession;
 import io.muster.gateway.kafka.offsets.OffsetRequests;
 import java.util.concurrent.CompletableFuture;
 
-/** Handles leave heartbeats. Clients send them only once, so the gateway retries those that may be lost. */
+/** Handles leave heartbeats. Clients send them only once, so the gateway shortens the session if one may be lost. */
 final class Leaves {
     private final Coordinator coordinator;
 
