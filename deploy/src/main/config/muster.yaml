@@ -4,20 +4,19 @@
 # Durations carry a unit: ms, s, m, h or d. A key that is not listed here is refused.
 
 cluster:
-  # Names the cluster, and Muster's claims on groups upstream. Letters, digits, '.', '_', '-'; at most 64. Required.
-  # Fixed when the cluster is created, as are the number of shards and the ids and raft addresses under nodes: with others the node
-  # does not start.
+  # Names the cluster, and Muster's claims on groups upstream. Letters, digits, '.', '_', '-'; at most 64. Required. Fixed when the cluster
+  # is created, as are the number of shards and the ids and raft addresses under nodes: a node with other values does not start.
   name: muster
   # Number of shards: independent Raft groups among which the consumer groups are spread. 1 to 64, default 1.
   # Fixed when the cluster is created.
   shards: 1
-  # Whether claims on groups are taken away from another cluster that made them under the same name: one that was cloned, restored from a
-  # backup, or founded anew. true or false, default false: such groups are reported as owned elsewhere. Set it on all nodes of the cluster that
-  # shall have the groups, once the other one is stopped for good; not on both.
+  # Whether this cluster takes over the claims of another cluster with the same name, after cloning, a restore or recreation. true or false,
+  # default false: such groups are reported as owned elsewhere. Stop the other cluster for good, then set this on all nodes of the cluster
+  # that should own the groups. Never set it on both.
   takeOverClaims: false
   # A file with one line of 16 characters or more that all nodes, gateways and operators share, and that only its owner can read
-  # (head -c 32 /dev/urandom | base64; chmod 600). Who cannot prove it is told nothing on the raft and rpc ports. Default: none, which is
-  # allowed only while all addresses under nodes, and node.listenHost, are loopback ones.
+  # (head -c 32 /dev/urandom | base64; chmod 600). The raft and rpc ports refuse callers without the secret, except for health checks.
+  # Default: none, which is allowed only while all addresses under nodes, and node.listenHost, are loopback ones.
   secretFile: /etc/muster/secret
 
 node:
@@ -25,10 +24,10 @@ node:
   id: node1
   # What this process does: coordinator, gateway, or both. Default: both.
   roles: [coordinator, gateway]
-  # Where the Raft log, the stores and muster.pid lie. Must exist. Required.
+  # The directory for the Raft log, the stores and muster.pid. Must exist. Required.
   dataDirectory: /var/lib/muster
-  # The address on which a coordinator listens, for example 0.0.0.0 where other machines know it by an address that is not its own.
-  # Default: the hosts of its own entry under nodes.
+  # The address on which a coordinator listens. Use 0.0.0.0 if other machines reach it through a translated address. Default: the hosts of
+  # its own entry under nodes.
   listenHost: 0.0.0.0
 
 # All coordinator nodes, the same list everywhere. Required; three or five entries in production.
@@ -52,34 +51,32 @@ gateway:
   maxRequestBytes: 104857600
   # The same for requests about groups, which go to Muster's nodes. 1024 to 4194304, default 4194304.
   maxGroupRequestBytes: 4194304
-  # Requests of one connection that may be unanswered; no more are read then. 1 to 10000, default 200.
+  # Unanswered requests at which the gateway stops reading from a connection. 1 to 10000, default 200.
   maxRequestsInFlight: 200
-  # Memory for requests that have not arrived whole and for large ones until the broker has taken them, over all connections. While
-  # it is full, large requests are not read, the smaller ones go first, and connections are closed whose request stands for a second,
-  # after five seconds without room any, those first that hold most. MB, 1 to 1048576, at least maxRequestBytes.
-  # Default: an eighth of the JVM's memory, 100 at least.
+  # Memory for incomplete requests, and for large ones not yet sent to the broker, over all connections. While it is full, large requests
+  # wait, and the smallest is read first. The gateway then closes connections whose request has stalled for a second. After five seconds
+  # without room it closes others too, starting with those that hold the most memory. MB, 1 to 1048576, at least maxRequestBytes. Default:
+  # an eighth of the heap, but at least 100 and at least maxRequestBytes.
   # requestMemoryMegabytes: 100
-  # Memory for replies that clients have not taken, over all connections. While it is full, large replies are not read from the
-  # brokers, and clients that take nothing for two seconds are closed. A quarter of it for one connection at most.
-  # MB, 1 to 1048576. Default: an eighth of the JVM's memory, 16 at least.
+  # Memory for replies that clients have not read, over all connections. While it is full, large replies are not
+  # read from the brokers, and clients that read nothing for two seconds are disconnected. One connection may use a quarter of it. MB, 1 to
+  # 1048576. Default: an eighth of the heap, but at least 16.
   # replyMemoryMegabytes: 64
-  # A connection ends that has sent no whole request for so long. 1s to 10m, default 30s.
+  # A new connection is closed unless it completes its first request within this time. 1s to 10m, default 30s.
   firstRequestTimeout: 30s
-  # A connection ends that leaves a request half sent for so long, times not counted in which the gateway does not read it.
-  # 1s to 1h, default 30s.
+  # A connection is closed if a request stays incomplete for this long. Time in which the gateway does not read is not counted. 1s to 1h,
+  # default 30s.
   requestTimeout: 30s
-  # A connection without a request or a reply for so long is closed, unless it waits for an answer. 10s to 7d, default 10m as
-  # Kafka's connections.max.idle.ms.
+  # A connection without a request or a reply for this long is closed, unless it waits for an answer. 10s to 7d, default 10m as Kafka's
+  # connections.max.idle.ms.
   idleTimeout: 10m
-  # How long the gateway tries a commit again that is refused for a reason that passes (no leader, a fence, a claim being taken), and how
-  # long a request waits for earlier ones of its connection. A little less than clients wait for an answer (request.timeout.ms, 30s).
-  # No longer than 8s before the end of the shortest session that a group may have, or than a third of it if that is more.
-  # 1s to 29s, default 25s.
+  # How long the gateway retries a commit after a transient error (no leader, a fence, a pending claim), and how long a request waits for
+  # earlier ones of its connection. Keep it a little below the clients' request.timeout.ms (30s). It is capped at the smallest
+  # minSessionTimeout minus 8s, or at a third of that timeout if that is more. 1s to 29s, default 25s.
   requestPatience: 25s
-  # The brokers' authorizer decides what a client may do. What it allowed on a connection (heartbeats and commits of a group, topics that
-  # a heartbeat names) counts until the broker is asked again, which is done beside the client's requests: up to a quarter sooner than
-  # this for each connection and group. A right that was taken away counts for so long at most. What was refused is asked anew each time,
-  # and so is every join, acknowledgement and leave as to the group. 1s to 1h, default 1m.
+  # How long a connection caches a permission that the brokers granted: for a group's keep-alives and commits, and for the topics in a
+  # heartbeat. A revoked permission can still be used for this long. The gateway refreshes it in the background, up to a quarter sooner.
+  # Refusals are not cached. Every join, acknowledgement and leave checks READ on the group again. 1s to 1h, default 1m.
   permissionRefresh: 1m
 
 # The Kafka cluster behind the gateway.
@@ -89,7 +86,7 @@ upstream:
   # Kafka client properties for Muster's own principal, for example security.protocol and sasl.jaas.config. Default: none.
   # It needs READ on the groups that Muster owns and DESCRIBE on topics.
   properties: {}
-  # Time between two looks at the topics that groups need. 100ms to 10m, default 2s.
+  # How often the gateway polls the metadata of the topics that groups need. 100ms to 10m, default 2s.
   topicPollInterval: 2s
   # The most connections that this gateway opens to one broker to claim new groups. A claim blocks one for the broker's
   # group.initial.rebalance.delay.ms (3s), so the default claims 10,000 groups a minute per gateway and broker. Claims that nobody waits
@@ -97,8 +94,8 @@ upstream:
   # 1 to 10000, default 500.
   claimConnections: 500
 
-# Defaults and limits of groups; group configs (kafka-configs.sh --entity-type groups) go over them. Kafka's defaults,
-# but for the assignment interval.
+# Defaults and limits of groups; group configs (kafka-configs.sh --entity-type groups) override the defaults. These are Kafka's, except for
+# the assignment interval.
 coordinator:
   consumer:
     # Time without a heartbeat after which a member is removed, and the bounds of the group config. 1s to 1h.
@@ -110,10 +107,10 @@ coordinator:
     heartbeatInterval: 5s
     minHeartbeatInterval: 5s
     maxHeartbeatInterval: 15s
-    # Least time between two target assignments of a group. 0ms to 10m, default 0ms: joins that arrive together are
-    # decided together anyway.
+    # Minimum time between two target assignments of a group. 0ms to 10m, default 0ms: joins that arrive together are decided together
+    # anyway.
     assignmentInterval: 0ms
-    # Most members of a group. 1 to 2147483647, default 2147483647.
+    # Maximum number of members in a group. 1 to 2147483647, default 2147483647.
     maxSize: 2147483647
   streams:
     # As above, for Streams groups.
@@ -127,7 +124,7 @@ coordinator:
     maxSize: 2147483647
     # How long the first member of an empty group waits for others before tasks are assigned. 0ms to 10m, default 3s.
     initialRebalanceDelay: 3s
-    # Standby tasks of each stateful task. 0 to maxStandbyReplicas, default 0.
+    # Standby tasks of each stateful task. 0 to 100, default 0. Keep it at or below maxStandbyReplicas.
     numStandbyReplicas: 0
     # Upper bound of the group config streams.num.standby.replicas. 0 to 100, default 2.
     maxStandbyReplicas: 2
@@ -141,33 +138,33 @@ coordinator:
   # How long a group is empty before Muster gives its claim up, after which Kafka's own offset retention runs.
   # 1s to 20d, default 10m.
   emptyGroupRelease: 10m
-  # How often the brokers are asked whether they have anything left of an empty group whose claim was given up: once its offsets have
-  # expired there, the group is deleted. 1s to 20d, default 10m.
+  # How often Muster checks whether the brokers still have an empty group whose claim it released. Muster deletes the group once its offsets
+  # have expired there. 1s to 20d, default 10m.
   emptyGroupLook: 10m
   # How long the history of a deleted group is kept. 1m to 20d, default 7d.
   historyRetention: 7d
-  # How often the topics that match the patterns of a consumer group are looked up anew; a CreateTopics that
-  # passes through a gateway has it done with the next heartbeat. 10s to 1h, default 10s.
+  # How often the topics that match the patterns of a consumer group are looked up again. A CreateTopics through a gateway triggers a
+  # look-up at the next heartbeat. 10s to 1h, default 10s.
   patternRefresh: 10s
-  # How long a request may wait for topics or for the claim before it is answered without. 100ms to 30s, default 3s.
-  # The first joins of a group wait at least 8s for the look at the brokers, unless it fails.
+  # How long a request may wait for topics or for the claim before it is answered without them. 100ms to 30s, default 3s. The first joins of
+  # a group wait at least 8s for the look at the brokers, unless it fails.
   patience: 3s
   # Members times partitions (or tasks) of a group above which its assignment is computed on a thread of its own, so that no other
   # group waits for it. 0 to 2147483647, default 5000000.
   largeTargetSize: 5000000
 
 raft:
-  # A follower that hears nothing for a random time between these starts an election. 100ms to 60s.
-  # Defaults 1s and 2s: a leader that falls silent (a dead machine, a cut network) is replaced after about two seconds, and a busy one
-  # keeps its place. Each change of a leader is logged and counted in cluster status.
+  # A follower that hears nothing for a random time between these starts an election. The minimum is 100ms to 30s. The maximum is 200ms to
+  # 60s, and must be above the minimum. Defaults 1s and 2s: a leader that falls silent (a dead machine, a cut network) is replaced after
+  # about two seconds, and a busy one keeps its place. Each change of a leader is logged and counted in cluster status.
   electionTimeoutMin: 1s
   electionTimeoutMax: 2s
-  # Whether a leader whose process has died is replaced at once, without the election timeout. The followers take it for dead when its
-  # connections to them end and its raft port refuses new ones. Turn it off where a firewall or proxy between the nodes does both
-  # to a live node (docs/adr/0014). Default true.
+  # Whether a leader whose process has died is replaced at once, without the election timeout. The followers consider it dead when its
+  # connections to them end and its raft port refuses new ones. Turn it off where a firewall or proxy between the nodes does both to a live
+  # node (docs/adr/0014). Default true.
   fastFailover: true
-  # With several shards: whether their leaders are spread over the nodes. Each shard has a preferred node, and returns to it once that
-  # node has kept up with the log for five seconds. This also undoes a transfer by hand. Default true.
+  # With several shards: whether their leaders are spread over the nodes. Each shard has a preferred node, and returns to it once that node
+  # has kept up with the log for five seconds. This also undoes a manual transfer. Default true.
   spreadLeaders: true
   # Whether the node rehearses a leader's work in memory after its start, so that its first fail-over does not wait for code to be
   # loaded. The log shows the rehearsal as shard -1. Default true.
