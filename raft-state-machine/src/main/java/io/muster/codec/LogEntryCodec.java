@@ -100,6 +100,9 @@ public final class LogEntryCodec {
                 throw new UnknownRecordException(
                         "feature level " + entry.featureLevel() + " is unknown to this version");
             }
+            if (entry.evalTerm() < 0 || entry.sequence() < 0) {
+                throw new UnknownRecordException("a negative term or sequence in entry " + entry.token());
+            }
             for (WrittenBatch batch : entry.batches()) {
                 if (!batch.next().equals(Token.NONE) && !batch.next().equals(entry.token())) {
                     throw new UnknownRecordException("token " + batch.next() + " in entry " + entry.token());
