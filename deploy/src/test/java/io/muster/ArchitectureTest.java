@@ -15,6 +15,8 @@ import com.tngtech.archunit.junit.ArchTest;
 import com.tngtech.archunit.lang.ArchRule;
 import com.tngtech.archunit.lang.conditions.ArchConditions;
 import io.muster.codec.ValueCodec;
+import io.muster.core.DecisionClock;
+import io.muster.core.DecisionContext;
 import io.muster.rpc.transport.RpcLoop;
 import java.util.Random;
 
@@ -56,6 +58,16 @@ final class ArchitectureTest {
                     "java.util.regex",
                     "org.jspecify..",
                     "com.google.re2j");
+
+    @ArchTest
+    static final ArchRule decisions_readTheTimeFromTheirClock = noClasses()
+            .that()
+            .doNotBelongToAnyOf(DecisionClock.class)
+            .should()
+            .callMethod(DecisionContext.class, "nowMillis")
+            .orShould()
+            .callMethod(DecisionContext.class, "wallMillis")
+            .because("the clock knows how long a reply can be reused");
 
     @ArchTest
     static final ArchRule core_itself_knowsNoneOfItsParts = noClasses()

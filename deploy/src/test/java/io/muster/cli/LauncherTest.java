@@ -1,0 +1,51 @@
+package io.muster.cli;
+
+import static java.nio.charset.StandardCharsets.UTF_8;
+import static org.assertj.core.api.Assertions.assertThat;
+
+import java.io.IOException;
+import java.nio.file.Files;
+import java.nio.file.Path;
+import org.junit.jupiter.api.Test;
+import org.junit.jupiter.api.io.TempDir;
+
+/** The {@code bin/muster} script. A scripted {@code java} forces the timing that real launchers hit only by chance. */
+final class LauncherTest {
+    /** Leaves an archive when asked to. While it checks one, another launcher takes that archive. */
+    private static final String JAVA = """
+        #!/usr/bin/env bash
+        for option; do
+          case $option in
+            -XX:ArchiveClassesAtExit=*) touch "${option#*=}" ;;
+            -XX:SharedArchiveFile=*.new) file=${option#*=}; mv "$file" "${file%.*.new}" ;;
+          esac
+        done
+        echo "$@"
+        """;
+
+    @TempDir
+    Path home;
+
+    @Test
+    void launcher_whenAnotherAdoptsTheClassArchiveFirst_startsWithIt() throws Exception {
+        Path bin = Files.createDirectory(home.resolve("bin"));
+        Files.createDirectory(home.resolve("lib"));
+        Files.copy(Path.of("src/main/bin/muster"), bin.resolve("muster"));
+        assertThat(Files.writeString(bin.resolve("java"), JAVA).toFile().setExecutable(true))
+                .isTrue();
+        assertThat(launch()).contains("-XX:ArchiveClassesAtExit");
+
+        assertThat(launch()).contains("-XX:SharedArchiveFile", "io.muster.cli.Main server");
+    }
+
+    private String launch() throws IOException, InterruptedException {
+        ProcessBuilder builder =
+                new ProcessBuilder("bash", home.resolve("bin/muster").toString(), "server");
+        builder.environment().put("JAVA_HOME", home.toString());
+        builder.environment().remove("MUSTER_CACHE");
+        Process launcher = builder.redirectErrorStream(true).start();
+        String output = new String(launcher.getInputStream().readAllBytes(), UTF_8);
+        assertThat(launcher.waitFor()).as(output).isZero();
+        return output;
+    }
+}
