@@ -74,9 +74,10 @@ gateway:
   # earlier ones of its connection. Keep it a little below the clients' request.timeout.ms (30s). It is capped at the smallest
   # minSessionTimeout minus 8s, or at a third of that timeout if that is more. 1s to 29s, default 25s.
   requestPatience: 25s
-  # How long a connection caches a permission that the brokers granted: for a group's keep-alives and commits, and for the topics in a
+  # How long a connection caches a permission that the brokers granted: for a group's heartbeats and commits, and for the topics in a
   # heartbeat. A revoked permission can still be used for this long. The gateway refreshes it in the background, up to a quarter sooner.
-  # Refusals are not cached. Every join, acknowledgement and leave checks READ on the group again. 1s to 1h, default 1m.
+  # Refusals are not cached. Every join, and every heartbeat that names topics, checks READ on the group again.
+  # 1s to 1h, default 1m.
   permissionRefresh: 1m
 
 # The Kafka cluster behind the gateway.

@@ -10,9 +10,9 @@ import org.apache.kafka.common.protocol.Errors;
 /**
  * Whether a client may send a heartbeat at all: it needs READ on the group, and DESCRIBE on the topics that it names.
  *
- * <p>A keep-alive on an authorized connection passes immediately. Other heartbeats first ask the broker for READ on the group; topic
- * permissions are cached. If the broker does not answer in time, the client gets a retriable error, but a known member's session is
- * still renewed.
+ * <p>On an authorized connection, keep-alives, acknowledgements and leaves pass immediately. Joins and heartbeats that name topics first ask
+ * the broker for READ on the group; topic permissions are cached. If the broker does not answer in time, the client gets a retriable error,
+ * but a known member's session is still renewed.
  */
 final class HeartbeatAdmission {
     private final RememberedMembers remembered;
@@ -35,9 +35,9 @@ final class HeartbeatAdmission {
         }
     }
 
-    /** Whether it is a keep-alive of a connection that was allowed before. */
+    /** Whether the connection's cached READ on the group covers the heartbeat. */
     boolean passesUnasked(ClientSession session, GroupHeartbeat heartbeat) {
-        return heartbeat.command().isKeepAlive()
+        return !heartbeat.command().joins() && heartbeat.topics().isEmpty()
                 && session.permissions().couldRead(heartbeat.command().groupId());
     }
 

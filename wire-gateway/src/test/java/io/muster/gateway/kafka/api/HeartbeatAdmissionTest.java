@@ -85,14 +85,27 @@ class HeartbeatAdmissionTest {
     }
 
     @Test
-    void anythingElse_ofAConnectionThatWasAllowed_isRefusedAndKeepsTheMemberAlive() throws MalformedRequestException {
+    void acknowledgementAndLeave_ofAConnectionThatWasAllowed_passUnasked() throws MalformedRequestException {
+// Given
+assertThat(send(session, join())).isEqualTo(Errors.NONE);
+session.asked.clear();
+
+// Then
+assertThat(send(session, keepAlive().setTopicPartitions(List.of()))).isEqualTo(Errors.NONE);
+assertThat(send(session, leave())).isEqualTo(Errors.NONE);
+assertThat(session.asked).isEmpty();
+session.read = Errors.GROUP_AUTHORIZATION_FAILED;
+assertThat(send(session, leave().setGroupId("other"))).isEqualTo(Errors.GROUP_AUTHORIZATION_FAILED);
+}
+
+@Test
+void subscription_whileTheBrokerIsAway_isRefusedAndKeepsTheMemberAlive() throws MalformedRequestException {
         // Given
         assertThat(send(session, join())).isEqualTo(Errors.NONE);
         session.failure = () -> new ConnectException("nobody is there");
         coordinator.heard.clear();
 
         // When
-        assertThat(send(session, leave())).isEqualTo(Errors.COORDINATOR_NOT_AVAILABLE);
         assertThat(send(session, join())).isEqualTo(Errors.COORDINATOR_NOT_AVAILABLE);
         assertThat(coordinator.heard).isEmpty();
         assertThat(send(session, full())).isEqualTo(Errors.COORDINATOR_NOT_AVAILABLE);
