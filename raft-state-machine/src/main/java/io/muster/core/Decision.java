@@ -32,6 +32,17 @@ public record Decision(
         topicsNeeded = Collections.unmodifiableSortedSet(new TreeSet<>(topicsNeeded));
     }
 
-    /** The response to the arrival of this index. */
-    public record Reply(int arrival, Response response) {}
+    /**
+     * The response to the arrival of this index.
+     *
+     * @param reusableUntilMillis before this monotonic time, an equal keep-alive would get the same response and only renew its
+     *     session, provided that the group, the topics, the feature level and {@linkplain LeaderMemory#answersKeepAlivesLike the memory}
+     *     have not changed (ADR 18)
+     */
+    public record Reply(int arrival, Response response, long reusableUntilMillis) {
+        /** A reply that cannot be reused. */
+        public Reply(int arrival, Response response) {
+            this(arrival, response, LeaderMemory.NEVER);
+        }
+    }
 }

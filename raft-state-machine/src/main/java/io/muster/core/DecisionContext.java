@@ -26,12 +26,4 @@ public record DecisionContext(
     public DecisionContext(long nowMillis, TopicCatalogue topics, CoordinatorConfig config, LeaderMemory memory) {
         this(nowMillis, nowMillis, LeaderMemory.NEVER, topics, config, memory, FeatureLevel.SUPPORTED, ShardTime.NONE);
     }
-
-    /**
-     * Whether so much time has passed since a wall time that some leader stored. A time ahead of this leader's clock counts as
-     * long past, so that no clock delays anything by more than {@code delayMillis}.
-     */
-    public boolean hasPassedSince(long storedWallMillis, long delayMillis) {
-        return storedWallMillis > wallMillis || storedWallMillis + delayMillis <= wallMillis;
-    }
 }

@@ -15,6 +15,7 @@ import java.util.function.BiFunction;
 public final class GroupDraft {
     private final BiFunction<Group, GroupRecord, Group> evolver;
     private final DecisionContext context;
+    private final DecisionClock clock;
     private final List<GroupRecord> records = new ArrayList<>();
     private final List<Reply> replies = new ArrayList<>();
     private final List<TimerChange> timers = new ArrayList<>();
@@ -30,6 +31,7 @@ public final class GroupDraft {
         this.before = group;
         this.group = group;
         this.context = context;
+        this.clock = new DecisionClock(context);
         this.evolver = evolver;
         this.memory = context.memory();
     }
@@ -45,6 +47,10 @@ public final class GroupDraft {
 
     public DecisionContext context() {
         return context;
+    }
+
+    public DecisionClock clock() {
+        return clock;
     }
 
     public LeaderMemory memory() {
@@ -123,8 +129,8 @@ public final class GroupDraft {
     public void history(HistoryEntry.Reason reason, String memberId, String detail) {
         List<HistoryEntry> past = group.history();
         long sequence = past.isEmpty() ? 1 : past.get(past.size() - 1).sequence() + 1;
-        emit(new CommonRecord.HistoryAppended(new HistoryEntry(
-                sequence, context.wallMillis(), group.typed().groupEpoch(), reason, memberId, detail)));
+        emit(new CommonRecord.HistoryAppended(
+                new HistoryEntry(sequence, clock.wallMillis(), group.typed().groupEpoch(), reason, memberId, detail)));
     }
 
     /**
@@ -157,6 +163,31 @@ public final class GroupDraft {
             // No heartbeat would refresh them, and they would keep an old catalogue in memory.
             memory = memory.withDerived(Derivation.Results.NONE);
         }
+        if (onlyRenewsSessions(arrivals)) {
+            replies.replaceAll(reply -> isOfReconciledMember(reply, arrivals)
+                    ? new Reply(reply.arrival(), reply.response(), clock.sameUntilMillis())
+                    : reply);
+        }
         return new Decision(records, replies, timers, effects, List.copyOf(waiting), topicsNeeded, group, memory);
+    }
+
+    private boolean onlyRenewsSessions(List<Arrival> arrivals) {
+        return !arrivals.isEmpty() && records.isEmpty()
+                && effects.isEmpty()
+                && arrivals.stream()
+                        .allMatch(arrival ->
+                                arrival.command() instanceof MemberHeartbeat heartbeat && heartbeat.isKeepAlive())
+                && timers.stream().allMatch(timer -> timer.key().kind() == TimerKey.Kind.SESSION)
+                && memory.answersKeepAlivesLike(context.memory());
+    }
+
+    /** A reconciled member waits for no hand-over, so the commits in flight cannot change its answer. */
+    private boolean isOfReconciledMember(Reply reply, List<Arrival> arrivals) {
+        return !(reply.response() instanceof Response.Refused)
+                && arrivals.get(reply.arrival()).command() instanceof MemberHeartbeat heartbeat
+                && group.typed()
+                        .find(heartbeat.memberId())
+                        .filter(member -> member.isReconciledTo(group.typed().assignmentEpoch()))
+                        .isPresent();
     }
 }

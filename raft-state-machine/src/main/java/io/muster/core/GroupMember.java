@@ -14,6 +14,9 @@ public interface GroupMember {
         return current().memberEpoch();
     }
 
+    /** Whether it has exactly what the target of this epoch gives it. */
+    boolean isReconciledTo(int assignmentEpoch);
+
     /** Whether the heartbeat reports owning only a subset of the member's assignment. */
     boolean ownsOnlyAssigned(MemberHeartbeat heartbeat);
 

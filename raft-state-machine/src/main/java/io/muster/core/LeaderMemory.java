@@ -42,6 +42,12 @@ public record LeaderMemory(
             LargeTarget.NONE,
             Derivation.Results.NONE);
 
+    /** Whether the two differ only in what the keep-alive of a reconciled member ignores: commits and derived values. */
+    public boolean answersKeepAlivesLike(LeaderMemory other) {
+        return other.equals(new LeaderMemory(
+                other.commits, other.connections, claim, streams, patterns, largeTarget, other.derived));
+    }
+
     public LeaderMemory withCommits(CommitLedger next) {
         return new LeaderMemory(next, connections, claim, streams, patterns, largeTarget, derived);
     }

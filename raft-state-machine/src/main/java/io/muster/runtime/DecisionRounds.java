@@ -16,6 +16,7 @@ final class DecisionRounds {
     private final GroupDecider decider;
     private final Proposals proposals;
     private final DecisionOutcomes outcomes;
+    private final KeepAlives keepAlives;
 
     /** The decisions of one round: their replies are held back. */
     private record Round(long term, List<Proposed> changing, List<PendingReplies> quiet) {}
@@ -25,6 +26,12 @@ final class DecisionRounds {
         this.decider = decider;
         this.proposals = proposals;
         this.outcomes = outcomes;
+        this.keepAlives = new KeepAlives(parts, proposals, decider::sharedInputsVersion);
+    }
+
+    /** The quiet path, which reuses the replies of these rounds. */
+    KeepAlives keepAlives() {
+        return keepAlives;
     }
 
     /**
@@ -85,6 +92,7 @@ final class DecisionRounds {
         }
         mailbox.remember(decision.memory());
         outcomes.applyTimers(mailbox, decision);
+        keepAlives.remember(mailbox, replies);
         settle(mailbox);
         if (replies.areUnread()) {
             outcomes.release(round.term(), replies);

@@ -60,6 +60,11 @@ final class GroupDecider {
         return decision;
     }
 
+    /** Rises whenever a part of the context changes that all groups share, except the time. */
+    long sharedInputsVersion() {
+        return parts.topics().version() + changes.version();
+    }
+
     /** Rejects records above the agreed feature level. */
     private static void requireAgreed(Decision decision, int featureLevel) {
         decision.records().forEach(record -> {

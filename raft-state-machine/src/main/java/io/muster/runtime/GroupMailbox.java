@@ -8,7 +8,9 @@ import io.muster.core.LeaderMemory.CommitConnections;
 import io.muster.core.TimerKey;
 import java.util.ArrayList;
 import java.util.Collections;
+import java.util.HashMap;
 import java.util.List;
+import java.util.Map;
 import java.util.SortedSet;
 import java.util.TreeSet;
 import org.jspecify.annotations.Nullable;
@@ -30,6 +32,10 @@ final class GroupMailbox {
     private SortedSet<String> groupTopics = Collections.emptySortedSet();
     private Token token = Token.NONE;
     private LeaderMemory memory = LeaderMemory.UNKNOWN;
+
+    /** By member id; null if the group has changed since the last one. */
+    private @Nullable Map<String, KeepAlives.Last> keepAlives;
+
     /** Whether the last decision covered part of a split batch, without the waiting commands. */
     private boolean waitingLeftOut;
 
@@ -67,6 +73,7 @@ final class GroupMailbox {
 
     /** Forgets what is known of the group; it is loaded again before the next decision. */
     void forget() {
+        keepAlives = null;
         group = null;
         groupTopics = Collections.emptySortedSet();
         token = Token.NONE;
@@ -91,11 +98,28 @@ final class GroupMailbox {
     }
 
     void remember(LeaderMemory next) {
+        if (!next.answersKeepAlivesLike(memory)) {
+            keepAlives = null;
+        }
         memory = next;
+    }
+
+    /** Keeps a member's last keep-alive until the group changes. */
+    void keep(KeepAlives.Last last) {
+        if (keepAlives == null) {
+            keepAlives = new HashMap<>(4);
+        }
+        keepAlives.put(last.heartbeat().memberId(), last);
+    }
+
+    /** The member's last keep-alive; null if the group has changed since, or if an earlier command is still unanswered. */
+    KeepAlives.@Nullable Last lastKeepAlive(String memberId) {
+        return keepAlives == null || inFlight || hasMore() || hasWaiting() ? null : keepAlives.get(memberId);
     }
 
     /** The decision's records are applied. */
     void applied(Decision decision, Token next) {
+        keepAlives = null;
         group = decision.after();
         groupTopics = group.typed().topicsOfInterest();
         token = next;

@@ -4,16 +4,16 @@ import io.muster.core.GroupError;
 import java.util.ArrayList;
 import java.util.Collection;
 import java.util.Collections;
+import java.util.LinkedHashMap;
 import java.util.LinkedHashSet;
 import java.util.List;
 import java.util.Map;
 import java.util.Optional;
 import java.util.Set;
-import java.util.TreeMap;
 
 /** The mailboxes of a shard's groups, and which of them have something to be decided. Confined to the shard's thread. */
 final class GroupMailboxes {
-    private final Map<String, GroupMailbox> byGroup = new TreeMap<>();
+    private final Map<String, GroupMailbox> byGroup = new LinkedHashMap<>();
     private final Set<GroupMailbox> touched = new LinkedHashSet<>();
 
     /** The group's mailbox, a new one if it has none. */

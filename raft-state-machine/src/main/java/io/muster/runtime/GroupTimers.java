@@ -1,6 +1,7 @@
 package io.muster.runtime;
 
 import io.muster.core.TimerChange;
+import io.muster.core.TimerKey;
 import java.util.List;
 import java.util.function.Predicate;
 
@@ -69,6 +70,12 @@ final class GroupTimers {
             long now = clock.monotonicMillis();
             timers.arm(patience, now, Math.max(0, mailbox.firstPatienceEnd() - now), 0);
         }
+    }
+
+    /** The session timer of a member whose heartbeat was just accepted. */
+    ShardTimers.Armed sessionOf(String groupId, String memberId) {
+        return timers.find(new TimerId(groupId, new TimerKey(TimerKey.Kind.SESSION, memberId)))
+                .orElseThrow();
     }
 
     void cancelAll(String groupId) {

@@ -3,6 +3,7 @@ package io.muster.runtime;
 import io.muster.core.Decision;
 import io.muster.core.Effect;
 import io.muster.core.GroupError;
+import io.muster.core.Response;
 import java.util.ArrayList;
 import java.util.HashSet;
 import java.util.List;
@@ -14,7 +15,8 @@ import java.util.function.Consumer;
  * confirmed.
  */
 record PendingReplies(Decision decision, List<PendingCommand> commands) {
-    private static final String OUTCOME_UNKNOWN = "The leadership changed while the request was under way.";
+    static final Response OUTCOME_UNKNOWN =
+            new Response.Refused(GroupError.NOT_COORDINATOR, "The leadership changed while the request was under way.");
 
     /** Sends the replies and starts the effects. */
     void release(Consumer<Effect> start) {
@@ -24,7 +26,7 @@ record PendingReplies(Decision decision, List<PendingCommand> commands) {
 
     /** Tells the senders to retry, because the decision's outcome is unknown. */
     void refuse() {
-        open().forEach(command -> command.refuse(GroupError.NOT_COORDINATOR, OUTCOME_UNKNOWN));
+        open().forEach(command -> command.answer(OUTCOME_UNKNOWN));
     }
 
     /** The commands that the decision did not defer. They can be decided again if it was not applied. */

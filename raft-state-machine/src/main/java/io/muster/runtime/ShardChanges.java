@@ -14,6 +14,8 @@ final class ShardChanges {
     /** The cached feature level; 0 if it must be read from the store. */
     private int featureLevel;
 
+    private long version;
+
     ShardChanges(AppliedGroups groups, Proposals proposals) {
         this.groups = groups;
         this.proposals = proposals;
@@ -27,11 +29,17 @@ final class ShardChanges {
         return featureLevel;
     }
 
+    /** Rises whenever the feature level may have changed. */
+    long version() {
+        return version;
+    }
+
     /** Completes on the shard's thread, with whether the change is known to be applied. */
     CompletableFuture<Boolean> propose(ShardChange change) {
         featureLevel = 0;
         return proposals.change(change).thenApply(applied -> {
             featureLevel = 0;
+            version++;
             return applied;
         });
     }

@@ -5,6 +5,7 @@ import java.util.concurrent.atomic.LongAdder;
 /** Counts what a shard's leader does, from the start of the process. Any thread may read. */
 public final class ShardCounters {
     private final LongAdder commands = new LongAdder();
+    private final LongAdder reusedAnswers = new LongAdder();
     private final LongAdder quietDecisions = new LongAdder();
     private final LongAdder changingDecisions = new LongAdder();
     private final LongAdder entries = new LongAdder();
@@ -16,6 +17,7 @@ public final class ShardCounters {
      * What was counted so far.
      *
      * @param commands commands decided on
+     * @param reusedAnswers keep-alives answered without a decision
      * @param quietDecisions decisions that changed nothing
      * @param changingDecisions decisions with records
      * @param entries log entries proposed
@@ -25,6 +27,7 @@ public final class ShardCounters {
      */
     public record Counts(
             long commands,
+            long reusedAnswers,
             long quietDecisions,
             long changingDecisions,
             long entries,
@@ -35,6 +38,7 @@ public final class ShardCounters {
     public Counts counts() {
         return new Counts(
                 commands.sum(),
+                reusedAnswers.sum(),
                 quietDecisions.sum(),
                 changingDecisions.sum(),
                 entries.sum(),
@@ -46,6 +50,10 @@ public final class ShardCounters {
     void decided(int commandsDecided, boolean quiet) {
         commands.add(commandsDecided);
         (quiet ? quietDecisions : changingDecisions).increment();
+    }
+
+    void reused(int answers) {
+        reusedAnswers.add(answers);
     }
 
     void proposed() {

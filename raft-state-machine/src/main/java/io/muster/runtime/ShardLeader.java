@@ -170,6 +170,7 @@ public final class ShardLeader implements LeadershipListener {
 
     private void decideAll() {
         if (begun) {
+            decisions.keepAlives().release(term);
             fireTimers();
             while (parts.mailboxes().hasTouched()) {
                 decisions.run(term);
@@ -186,8 +187,10 @@ public final class ShardLeader implements LeadershipListener {
             return;
         }
         GroupMailbox mailbox = parts.mailboxes().of(pending.command().groupId());
-        mailbox.add(pending);
-        parts.mailboxes().touch(mailbox);
+        if (!decisions.keepAlives().answer(mailbox, pending)) {
+            mailbox.add(pending);
+            parts.mailboxes().touch(mailbox);
+        }
     }
 
     /** Receives the outcome of an effect. Any thread. */
@@ -271,6 +274,7 @@ public final class ShardLeader implements LeadershipListener {
         begun = false;
         rounds.end();
         proposals.end();
+        decisions.keepAlives().end();
         parts.mailboxes().refuseAll(GroupError.NOT_COORDINATOR, NOT_LEADER);
         parts.mailboxes().clear();
         parts.timers().end();

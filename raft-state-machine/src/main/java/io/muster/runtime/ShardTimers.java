@@ -6,6 +6,7 @@ import java.util.Comparator;
 import java.util.HashMap;
 import java.util.List;
 import java.util.Map;
+import java.util.Optional;
 import java.util.PriorityQueue;
 import java.util.function.Predicate;
 
@@ -15,7 +16,7 @@ import java.util.function.Predicate;
  */
 final class ShardTimers {
     /** One armed timer. */
-    private static final class Armed {
+    static final class Armed {
         private final TimerId id;
         private final int epoch;
         private final long delayMillis;
@@ -32,6 +33,12 @@ final class ShardTimers {
             this.order = order;
             this.dueMillis = dueMillis;
             this.queuedMillis = dueMillis;
+        }
+
+        /** Gives the timer its full delay again; false if it has fired, or has been cancelled or replaced. */
+        boolean restart(long nowMillis) {
+            dueMillis = nowMillis + delayMillis;
+            return !cancelled;
         }
     }
 
@@ -58,6 +65,10 @@ final class ShardTimers {
         Armed timer = new Armed(id, epoch, delayMillis, ++lastOrder, due);
         ofGroup.put(id.key(), timer);
         queue.add(timer);
+    }
+
+    Optional<Armed> find(TimerId id) {
+        return Optional.ofNullable(armed.get(id.groupId())).map(ofGroup -> ofGroup.get(id.key()));
     }
 
     void cancel(TimerId id) {

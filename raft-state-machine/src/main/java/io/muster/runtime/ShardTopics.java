@@ -12,6 +12,7 @@ final class ShardTopics {
     private final TopicWatch watch;
     private SortedSet<String> watched = new TreeSet<>();
     private boolean interestChanged;
+    private long version;
     private long createdAtMillis = LeaderMemory.NEVER;
 
     ShardTopics(TopicWatch watch) {
@@ -22,9 +23,15 @@ final class ShardTopics {
         return registry.catalogue();
     }
 
+    /** Rises whenever a watched topic changes, or topics are created. */
+    long version() {
+        return version;
+    }
+
     /** A gateway saw topics being created. */
     void created(long nowMillis) {
         createdAtMillis = nowMillis;
+        version++;
     }
 
     /** When a gateway last saw topics being created, monotonic milliseconds; {@link LeaderMemory#NEVER} if none did. */
@@ -36,6 +43,7 @@ final class ShardTopics {
     SortedSet<String> apply(TopicReport report, long nowMillis) {
         SortedSet<String> groupIds = new TreeSet<>();
         SortedSet<String> changed = registry.apply(report, nowMillis);
+        version += changed.size();
         changed.forEach(name -> groupIds.addAll(interest.groupsInterestedIn(name)));
         if (!watched.containsAll(changed)) {
             // A late report. Keep the topics that are still watched, because the watch reports nothing twice.

@@ -33,6 +33,7 @@ public final class GroupStory {
     public static final String GROUP = "g";
 
     private final GroupEngine engine;
+    private final ReusableReplies reusable;
     private final Map<TimerKey, Armed> timers = new HashMap<>();
     private final List<Arrival> waiting = new ArrayList<>();
     private final Deque<ClaimOperation> asked = new ArrayDeque<>();
@@ -63,6 +64,7 @@ public final class GroupStory {
     public GroupStory() {
         ClaimLogic claims = new ClaimLogic();
         this.engine = new GroupEngine(new ConsumerGroupLogic(claims), new StreamsGroupLogic(claims), claims);
+        this.reusable = new ReusableReplies(engine);
     }
 
     public Group group() {
@@ -210,6 +212,7 @@ public final class GroupStory {
         decision.waiting().forEach(index -> waiting.add(arrivals.get(index)));
         decision.timers().forEach(this::change);
         decision.effects().forEach(this::start);
+        reusable.check(group, context(memory), arrivals);
         return new Scene(arrivals, decision);
     }
 

@@ -101,7 +101,8 @@ final class ShardLeaderTest {
         }
 
         assertThat(bench.entries()).isEqualTo(entries);
-        assertThat(bench.leader().counters().counts().quietDecisions()).isGreaterThanOrEqualTo(10_000);
+        ShardCounters.Counts counts = bench.leader().counters().counts();
+        assertThat(counts.quietDecisions() + counts.reusedAnswers()).isGreaterThanOrEqualTo(10_000);
     }
 
     @Test

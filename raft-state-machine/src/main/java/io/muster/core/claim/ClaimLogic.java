@@ -310,7 +310,7 @@ public final class ClaimLogic implements ClaimRules {
     /** The claim leaves an empty group first, so that upstream's retention runs; when that is over, the group goes too. */
     private static void giveUpIdle(GroupDraft draft) {
         if (!isHeld(draft)) {
-            Progress.start(draft, new ClaimOperation.Look(draft.context().nowMillis()));
+            Progress.start(draft, new ClaimOperation.Look(draft.clock().nowMillis()));
         } else if (Ledger.isEmpty(draft)) {
             Progress.want(draft, Wanted.LEAVE);
         }

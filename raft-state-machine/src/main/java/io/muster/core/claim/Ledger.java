@@ -15,7 +15,7 @@ final class Ledger {
 
     static void count(GroupDraft draft, CommitCommand.Admit commit) {
         Admission admission = new Admission(
-                commit.memberId(), commit.connection().id(), draft.context().nowMillis(), commit.partitions());
+                commit.memberId(), commit.connection().id(), draft.clock().nowMillis(), commit.partitions());
         remember(draft, draft.memory().commits().with(commit.admissionId(), admission));
     }
 

@@ -31,7 +31,7 @@ final class Settlement {
 
     /** Whether an admission's grace period is over; if not, arms a timer for its end. */
     static boolean isGraceOver(GroupDraft draft, long admittedAtMillis) {
-        long left = admittedAtMillis + GRACE_MILLIS - draft.context().nowMillis();
+        long left = admittedAtMillis + GRACE_MILLIS - draft.clock().nowMillis();
         if (left > 0) {
             draft.arm(HASTEN, left, 0);
         }
@@ -44,7 +44,7 @@ final class Settlement {
         if (oldest.isEmpty()) {
             return;
         }
-        long left = oldest.getAsLong() + TIMEOUT_MILLIS - draft.context().nowMillis();
+        long left = oldest.getAsLong() + TIMEOUT_MILLIS - draft.clock().nowMillis();
         if (left > 0) {
             draft.arm(SETTLE, left, 0);
         } else if (draft.group().claim() instanceof Claim.Held) {

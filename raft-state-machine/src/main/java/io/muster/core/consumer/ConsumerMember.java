@@ -21,8 +21,8 @@ import java.util.UUID;
  * @param target its target assignment
  */
 record ConsumerMember(MemberSet profile, CurrentSet current, Partitions<UUID> target) implements GroupMember {
-    /** Whether it has exactly what the target of this epoch gives it. */
-    boolean isReconciledTo(int assignmentEpoch) {
+    @Override
+    public boolean isReconciledTo(int assignmentEpoch) {
         return current.memberEpoch() == assignmentEpoch
                 && current.pendingRevocation().isEmpty()
                 && current.assigned().equals(target);

@@ -39,7 +39,7 @@ final class ConsumerTargetAssignments {
     }
 
     private static boolean intervalIsOver(GroupDraft draft, ConsumerGroup group) {
-        return draft.context()
+        return draft.clock()
                 .hasPassedSince(
                         group.status().assignedAtMillis(), draft.config(GroupConfigs.CONSUMER_ASSIGNMENT_INTERVAL));
     }
@@ -62,7 +62,7 @@ final class ConsumerTargetAssignments {
                 }
             }
             draft.emit(new GroupSet(
-                    group.groupEpoch(), target.groupEpoch(), draft.context().wallMillis()));
+                    group.groupEpoch(), target.groupEpoch(), draft.clock().wallMillis()));
         });
     }
 

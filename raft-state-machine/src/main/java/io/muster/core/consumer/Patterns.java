@@ -3,6 +3,7 @@ package io.muster.core.consumer;
 import io.muster.core.ConsumerCommand.PatternsResolved;
 import io.muster.core.ConsumerGroupRecord.PatternForgotten;
 import io.muster.core.ConsumerGroupRecord.PatternResolved;
+import io.muster.core.DecisionClock;
 import io.muster.core.GroupDraft;
 import io.muster.core.HistoryEntry.Reason;
 import io.muster.core.KnownTopics;
@@ -40,18 +41,19 @@ final class Patterns {
         long resolved = used.stream()
                 .filter(pattern -> members.patterns().find(pattern).isPresent())
                 .count();
-        long now = draft.context().nowMillis();
+        DecisionClock clock = draft.clock();
         PatternLookUp last = draft.memory().patterns();
         if (last.equals(PatternLookUp.NONE) && resolved == used.size()) {
             // A new leader uses its predecessor's results for one interval.
-            draft.remember(draft.memory().withPatterns(new PatternLookUp(now, true)));
+            draft.remember(draft.memory().withPatterns(new PatternLookUp(clock.nowMillis(), true)));
             return Collections.emptySortedSet();
         }
-        boolean pending = !last.answered() && now < last.askedAtMillis() + ANSWER_MILLIS;
-        if (pending || (resolved > 0 && now < last.askedAtMillis() + interval(draft, resolved == used.size()))) {
+        boolean pending = !last.answered() && clock.isBefore(last.askedAtMillis() + ANSWER_MILLIS);
+        if (pending
+                || (resolved > 0 && clock.isBefore(last.askedAtMillis() + interval(draft, resolved == used.size())))) {
             return Collections.emptySortedSet();
         }
-        draft.remember(draft.memory().withPatterns(new PatternLookUp(now, false)));
+        draft.remember(draft.memory().withPatterns(new PatternLookUp(clock.nowMillis(), false)));
         return used;
     }
 

@@ -1,5 +1,6 @@
 package io.muster.core.streams;
 
+import io.muster.core.DecisionClock;
 import io.muster.core.Derivation;
 import io.muster.core.GroupConfigs;
 import io.muster.core.GroupDraft;
@@ -41,24 +42,24 @@ final class EndOffsets {
         if (!StreamsTargetAssignments.followsLag(draft)) {
             return Partitions.none();
         }
-        long now = draft.context().nowMillis();
+        DecisionClock clock = draft.clock();
         EndOffsetReading reading = reading(draft);
         boolean asked = reading.askedAtMillis() != LeaderMemory.NEVER;
-        if (asked && now < reading.askedAtMillis() + ANSWER_MILLIS) {
+        if (asked && clock.isBefore(reading.askedAtMillis() + ANSWER_MILLIS)) {
             return Partitions.none();
         }
         if (asked) {
-            reading = failed(reading, now);
+            reading = failed(reading, clock.nowMillis());
             remember(draft, reading);
         }
-        boolean fresh =
-                reading.readAtMillis() != LeaderMemory.NEVER && now < reading.readAtMillis() + intervalMillis(draft);
-        if (now < reading.notBeforeMillis() || (fresh && !reading.again())) {
+        boolean fresh = reading.readAtMillis() != LeaderMemory.NEVER
+                && clock.isBefore(reading.readAtMillis() + intervalMillis(draft));
+        if (clock.isBefore(reading.notBeforeMillis()) || (fresh && !reading.again())) {
             return Partitions.none();
         }
         Partitions<String> changelogs = CHANGELOGS.of(draft, StreamsGroup.of(draft));
         if (!changelogs.isEmpty()) {
-            remember(draft, reading.askedAt(now));
+            remember(draft, reading.askedAt(clock.nowMillis()));
         }
         return changelogs;
     }
@@ -77,7 +78,7 @@ final class EndOffsets {
         }
         Map<Topology.TaskId, Long> sums = new HashMap<>();
         boolean all = sum(draft, command.ends(), sums);
-        long now = draft.context().nowMillis();
+        long now = draft.clock().nowMillis();
         List<TaskOffset> ends = new ArrayList<>();
         new TreeMap<>(sums)
                 .forEach((task, end) -> ends.add(new TaskOffset(task.subtopologyId(), task.partition(), end)));
@@ -93,7 +94,7 @@ final class EndOffsets {
     static List<TaskOffset> known(GroupDraft draft) {
         EndOffsetReading reading = reading(draft);
         long keptMillis = 2 * intervalMillis(draft) + ANSWER_MILLIS;
-        return draft.context().nowMillis() < reading.readAtMillis() + keptMillis ? reading.ends() : List.of();
+        return draft.clock().isBefore(reading.readAtMillis() + keptMillis) ? reading.ends() : List.of();
     }
 
     /**

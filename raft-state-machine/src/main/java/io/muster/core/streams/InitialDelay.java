@@ -15,13 +15,13 @@ final class InitialDelay {
     static void start(GroupDraft draft) {
         int delay = draft.config(GroupConfigs.STREAMS_INITIAL_REBALANCE_DELAY);
         if (delay > 0 && !runs(draft)) {
-            remember(draft, draft.context().nowMillis() + delay);
+            remember(draft, draft.clock().nowMillis() + delay);
             draft.arm(TIMER, delay, StreamsGroup.of(draft).groupEpoch());
         }
     }
 
     static boolean runs(GroupDraft draft) {
-        return draft.memory().streams().delayEndsAtMillis() > draft.context().nowMillis();
+        return draft.clock().isBefore(draft.memory().streams().delayEndsAtMillis());
     }
 
     static void stop(GroupDraft draft) {

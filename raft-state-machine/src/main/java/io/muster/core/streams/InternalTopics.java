@@ -36,7 +36,7 @@ final class InternalTopics {
             }
             return List.of();
         }
-        if (draft.context().nowMillis() < creation.notBeforeMillis()) {
+        if (draft.clock().isBefore(creation.notBeforeMillis())) {
             return List.of();
         }
         int tries = creation.tries() + 1;
@@ -81,8 +81,7 @@ final class InternalTopics {
         int tries = creation(draft).tries();
         int doublings = Math.min(Math.max(tries - 1, 0), 16);
         long wait = Math.min(FIRST_BACKOFF_MILLIS << doublings, LONGEST_BACKOFF_MILLIS);
-        remember(
-                draft, new TopicCreation(false, failures, tries, draft.context().nowMillis() + wait));
+        remember(draft, new TopicCreation(false, failures, tries, draft.clock().nowMillis() + wait));
     }
 
     private static TopicCreation creation(GroupDraft draft) {

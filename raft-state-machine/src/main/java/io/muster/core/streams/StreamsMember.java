@@ -22,8 +22,8 @@ import java.util.Optional;
  */
 record StreamsMember(MemberSet profile, CurrentSet current, TaskAssignment target, TaskOffsetsSet offsets)
         implements GroupMember {
-    /** Whether it has exactly what the target of this epoch gives it. */
-    boolean isReconciledTo(int assignmentEpoch) {
+    @Override
+    public boolean isReconciledTo(int assignmentEpoch) {
         return current.memberEpoch() == assignmentEpoch
                 && current.pendingRevocation().isEmpty()
                 && current.assigned().equals(target);

@@ -43,7 +43,7 @@ final class StreamsTargetAssignments {
 
     /** Whether the assignment interval since the last target is over. */
     static boolean intervalIsOver(GroupDraft draft) {
-        return draft.context()
+        return draft.clock()
                 .hasPassedSince(
                         StreamsGroup.of(draft).status().assignedAtMillis(),
                         draft.config(GroupConfigs.STREAMS_ASSIGNMENT_INTERVAL));
@@ -77,8 +77,8 @@ final class StreamsTargetAssignments {
                     draft.emit(new TargetSet(member.id(), tasks));
                 }
             }
-            draft.emit(group.status()
-                    .assignedAt(target.groupEpoch(), draft.context().wallMillis()));
+            draft.emit(
+                    group.status().assignedAt(target.groupEpoch(), draft.clock().wallMillis()));
             OrphanedTasks.note(draft, configured);
         });
     }

@@ -80,13 +80,14 @@ final class TopologyDescriptions {
                 && member.profile().topologyEpoch() == epoch
                 && !group.topologies().descriptions().containsKey(epoch);
         StreamsMemory memory = draft.memory().streams();
-        long now = draft.context().nowMillis();
-        boolean due = draft.context().hasPassedSince(group.status().assignedAtMillis(), SETTLED_MILLIS)
-                && now - memory.descriptionAskedAtMillis() >= PATIENCE_MILLIS;
-        if (!wanted || !due || group.state() != GroupState.STABLE) {
+        boolean due = wanted
+                && draft.clock().hasPassedSince(group.status().assignedAtMillis(), SETTLED_MILLIS)
+                && !draft.clock().isBefore(memory.descriptionAskedAtMillis() + PATIENCE_MILLIS);
+        if (!due || group.state() != GroupState.STABLE) {
             return false;
         }
-        draft.remember(draft.memory().withStreams(memory.withDescriptionAskedAtMillis(now)));
+        draft.remember(draft.memory()
+                .withStreams(memory.withDescriptionAskedAtMillis(draft.clock().nowMillis())));
         return true;
     }
 }

@@ -1,0 +1,83 @@
+package io.muster.runtime;
+
+import io.muster.core.Decision;
+import io.muster.core.MemberHeartbeat;
+import io.muster.core.Response;
+import java.util.ArrayList;
+import java.util.List;
+import java.util.concurrent.CompletableFuture;
+import java.util.function.LongSupplier;
+
+/**
+ * The quiet path (ADR 18): answers a keep-alive that equals the member's last one without a decision, in constant time. Confined to the
+ * shard's thread.
+ */
+final class KeepAlives {
+    /** A member's last keep-alive, and the reply that the core allowed to be reused. */
+    record Last(MemberHeartbeat heartbeat, Decision.Reply reply, ShardTimers.Armed session, long shardVersion) {}
+
+    /** A response that waits for the confirmation of the leadership. */
+    private record Unconfirmed(PendingCommand command, Response response) {}
+
+    private final ShardParts parts;
+    private final Proposals proposals;
+    private final LongSupplier shardVersion;
+    private List<Unconfirmed> unconfirmed = new ArrayList<>();
+
+    /** @param shardVersion see {@link GroupDecider#sharedInputsVersion} */
+    KeepAlives(ShardParts parts, Proposals proposals, LongSupplier shardVersion) {
+        this.parts = parts;
+        this.proposals = proposals;
+        this.shardVersion = shardVersion;
+    }
+
+    /** Keeps the reusable replies of a decision whose timers have been applied. */
+    void remember(GroupMailbox mailbox, PendingReplies replies) {
+        for (Decision.Reply reply : replies.decision().replies()) {
+            PendingCommand pending = replies.commands().get(reply.arrival());
+            if (pending.arrivedAtMillis() < reply.reusableUntilMillis()
+                    && pending.command() instanceof MemberHeartbeat heartbeat) {
+                ShardTimers.Armed session = parts.timers().sessionOf(mailbox.groupId(), heartbeat.memberId());
+                mailbox.keep(new Last(heartbeat, reply, session, shardVersion.getAsLong()));
+            }
+        }
+    }
+
+    /** Renews the sender's session and queues its last response for {@link #release}; false if the command needs a decision. */
+    boolean answer(GroupMailbox mailbox, PendingCommand pending) {
+        Last last = pending.command() instanceof MemberHeartbeat heartbeat
+                ? mailbox.lastKeepAlive(heartbeat.memberId())
+                : null;
+        if (last == null
+                || last.shardVersion() != shardVersion.getAsLong()
+                || !last.heartbeat().equals(pending.command())) {
+            return false;
+        }
+        long now = parts.ports().clock().monotonicMillis();
+        if (now >= last.reply().reusableUntilMillis() || !last.session().restart(now)) {
+            return false;
+        }
+        unconfirmed.add(new Unconfirmed(pending, last.reply().response()));
+        return true;
+    }
+
+    /** Sends the queued responses once the leadership of this term is confirmed, and refuses them otherwise. */
+    void release(long term) {
+        if (unconfirmed.isEmpty()) {
+            return;
+        }
+        List<Unconfirmed> batch = unconfirmed;
+        unconfirmed = new ArrayList<>();
+        parts.counters().reused(batch.size());
+        CompletableFuture<Void> unused = proposals
+                .confirmLeadership(term)
+                .thenAccept(leads -> batch.forEach(
+                        each -> each.command().answer(leads ? each.response() : PendingReplies.OUTCOME_UNKNOWN)));
+    }
+
+    /** Refuses the queued responses because the leadership has ended. */
+    void end() {
+        unconfirmed.forEach(each -> each.command().answer(PendingReplies.OUTCOME_UNKNOWN));
+        unconfirmed.clear();
+    }
+}

@@ -1,0 +1,177 @@
+package io.muster.runtime;
+
+import static org.assertj.core.api.Assertions.assertThat;
+
+import io.muster.core.CommitCommand;
+import io.muster.core.ConsumerHeartbeat;
+import io.muster.core.CoordinatorConfig;
+import io.muster.core.GroupCommand;
+import io.muster.core.GroupError;
+import io.muster.core.Response;
+import io.muster.core.Response.ConsumerHeartbeatAnswer;
+import io.muster.core.TopicInfo;
+import java.util.List;
+import java.util.Set;
+import java.util.UUID;
+import java.util.concurrent.CompletableFuture;
+import org.junit.jupiter.api.BeforeEach;
+import org.junit.jupiter.api.Test;
+
+/** When the leader answers a keep-alive without a decision, and what makes it decide again. */
+final class KeepAlivesTest {
+    private static final long SESSION_MILLIS = CoordinatorConfig.TypeDefaults.KAFKA.sessionTimeoutMillis();
+
+    private final ShardFixture shard = new ShardFixture();
+    private int epoch;
+
+    @BeforeEach
+    void becomeQuiet() {
+        shard.lead();
+        epoch = shard.joined("g", "m").memberEpoch();
+        assertThat(keepAlive()).isEqualTo(keepAlive());
+        assertThat(reused()).isEqualTo(1);
+    }
+
+    @Test
+    void keepAlives_renewTheSession_withoutADecision() {
+        long decided = shard.leader().counters().counts().commands();
+
+        for (int i = 0; i < 5; i++) {
+            shard.run(SESSION_MILLIS - 100);
+            keepAlive();
+        }
+
+        assertThat(shard.leader().counters().counts().commands()).isEqualTo(decided);
+        shard.run(SESSION_MILLIS + 100);
+        assertRefused(submitKeepAlive(), GroupError.UNKNOWN_MEMBER_ID);
+    }
+
+    @Test
+    void keepAlive_betweenCommits_needsNoDecision() {
+        commit("first");
+        keepAlive();
+        long before = reused();
+
+        commit("second");
+        keepAlive();
+
+        assertThat(reused()).isEqualTo(before + 1);
+    }
+
+    @Test
+    void keepAlive_ofAnotherEpoch_isFenced() {
+        assertRefused(shard.leader().submit(shard.beat("g", "m", epoch + 1)), GroupError.FENCED_MEMBER_EPOCH);
+    }
+
+    @Test
+    void keepAlive_thatAGatewayRepeats_getsTheAssignment() {
+        Response answer = shard.ask(shard.beat("g", "m", epoch).asRepeatedKeepAlive());
+
+        assertThat(((ConsumerHeartbeatAnswer) answer).assignment()).isNotNull();
+    }
+
+    @Test
+    void keepAlive_afterAJoin_revokesPartitions() {
+        shard.joined("g", "other");
+
+        assertThat(keepAlive().assignment()).isNotNull();
+    }
+
+    @Test
+    void keepAlive_afterTheTopicGrew_getsTheNewPartitions() {
+        TopicInfo grown = new TopicInfo("orders", new UUID(1, "orders".hashCode()), 6);
+        shard.leader().topicsReported(new TopicReport(List.of(grown), Set.of(), Set.of()));
+        shard.run(10);
+
+        assertThat(keepAlive().memberEpoch()).isEqualTo(epoch + 1);
+    }
+
+    @Test
+    void keepAlive_ofAPatternSubscriber_asksForTheLookUpWhenItIsDue() {
+        shard.ask(new ConsumerHeartbeat(shard.beat("g", "m", epoch).sender(), null, "unanswered.*", null, null));
+        keepAlive();
+        assertThat(keepAlive().patternsToResolve()).isEmpty();
+        assertThat(reused()).isEqualTo(2);
+
+        shard.run(10_000);
+
+        assertThat(keepAlive().patternsToResolve()).containsExactly("unanswered.*");
+    }
+
+    @Test
+    void keepAlive_afterTheSessionWasShortened_restoresIt() {
+        shard.ask(new GroupCommand.ShortenSession("g", "m"));
+
+        keepAlive();
+        shard.run(SESSION_MILLIS - 100);
+
+        assertThat(shard.members("g")).containsExactly("m");
+    }
+
+    @Test
+    void keepAlive_behindALeave_doesNotOvertakeIt() {
+        var unused = shard.leader().submit(shard.beat("g", "m", -1));
+
+        assertRefused(submitKeepAlive(), GroupError.UNKNOWN_MEMBER_ID);
+    }
+
+    @Test
+    void keepAlive_whileAChangeIsInFlight_waitsForIt() {
+        shard.holdOutcomes();
+        var unused = shard.leader().submit(shard.beat("g", "m", -1));
+        shard.run(10);
+
+        CompletableFuture<Response> answer = submitKeepAlive();
+        shard.run(10);
+        shard.letOutcomesGo();
+
+        assertRefused(answer, GroupError.UNKNOWN_MEMBER_ID);
+    }
+
+    @Test
+    void keepAlive_atADeposedLeader_isRefused() {
+        shard.confirms(false);
+
+        assertRefused(submitKeepAlive(), GroupError.NOT_COORDINATOR);
+    }
+
+    @Test
+    void keepAlive_justBeforeTheLeadershipEnds_isRefused() {
+        CompletableFuture<Response> answer = submitKeepAlive();
+        shard.leader().leaderLost();
+
+        assertRefused(answer, GroupError.NOT_COORDINATOR);
+    }
+
+    private void commit(String id) {
+        Response admission = shard.ask(new CommitCommand.Admit(
+                "g",
+                id,
+                CommitCommand.Connection.justOpened("connection"),
+                new CommitCommand.Committer("m", "", epoch),
+                CommitCommand.Kind.PLAIN,
+                9,
+                Set.of(new CommitCommand.TopicPartition("orders", 0))));
+        assertThat(admission).isNotInstanceOf(Response.Refused.class);
+        shard.ask(new CommitCommand.Settled("g", id, false));
+    }
+
+    private ConsumerHeartbeatAnswer keepAlive() {
+        return (ConsumerHeartbeatAnswer) shard.ask(shard.beat("g", "m", epoch));
+    }
+
+    private CompletableFuture<Response> submitKeepAlive() {
+        return shard.leader().submit(shard.beat("g", "m", epoch));
+    }
+
+    private long reused() {
+        return shard.leader().counters().counts().reusedAnswers();
+    }
+
+    private void assertRefused(CompletableFuture<Response> answer, GroupError error) {
+        shard.run(10);
+        assertThat(answer)
+                .isCompletedWithValueMatching(
+                        response -> response instanceof Response.Refused refused && refused.error() == error);
+    }
+}
