@@ -1,44 +1,89 @@
 package io.muster.core;
 
-/**
- * One thing that Muster's own member does in a group of the upstream cluster. All that act as the
- * member name its identity.
- */
+/** A request to the upstream cluster that acquires, keeps or releases the claim, which is Muster's own member in a group. */
 public sealed interface ClaimOperation {
+    /** One method per operation, so that an unhandled operation is a compile error. */
+    interface Handler<T> {
+        T on(Join operation);
+
+        T on(Hurry operation);
+
+        T on(Fence operation);
+
+        T on(Heartbeat operation);
+
+        T on(Leave operation);
+
+        T on(Look operation);
+    }
+
+    /** Calls the handler's method for this operation. */
+    <T> T accept(Handler<T> handler);
+
     /**
-     * First join; reports {@link ClaimOutcome.Locked} as soon as upstream lists the member, then {@link ClaimOutcome.Joined}.
+     * Joins the group. Reports {@link ClaimOutcome.Locked} as soon as upstream lists the member, then {@link ClaimOutcome.Joined}.
      *
-     * @param deferrable whether members may be served before it. If nobody lives in the group, it then reports
-     *     {@link ClaimOutcome.Vacant} instead of the lock, and waits behind the joins that somebody needs
+     * @param deferrable whether members may be served before the join. If the group is empty upstream, a deferrable join reports
+     *     {@link ClaimOutcome.Vacant} instead of {@link ClaimOutcome.Locked} and queues behind the urgent joins
      */
     record Join(int sessionTimeoutMillis, boolean deferrable) implements ClaimOperation {
         /** A join that members wait for. */
         public Join(int sessionTimeoutMillis) {
             this(sessionTimeoutMillis, false);
         }
+
+        @Override
+        public <T> T accept(Handler<T> handler) {
+            return handler.on(this);
+        }
     }
 
-    /** Moves the group's deferred join ahead of those that nobody waits for. Reports nothing. */
-    record Hurry() implements ClaimOperation {}
+    /** Moves the group's deferred join ahead of the other deferred joins. Reports nothing. */
+    record Hurry() implements ClaimOperation {
+        @Override
+        public <T> T accept(Handler<T> handler) {
+            return handler.on(this);
+        }
+    }
 
     /**
-     * Static replacement: JoinGroup with the instance id and an empty member id; reports {@link ClaimOutcome.Fenced}.
+     * Replaces our static member by a JoinGroup with its instance id and an empty member id. Reports {@link ClaimOutcome.Fenced}.
      *
-     * @param replaced the identity that stops counting; also tells the report of this fence from that of an earlier one
+     * @param replaced the identity that becomes invalid; it also matches a report to this fence
      */
-    record Fence(ClaimIdentity replaced, int sessionTimeoutMillis) implements ClaimOperation {}
+    record Fence(ClaimIdentity replaced, int sessionTimeoutMillis) implements ClaimOperation {
+        @Override
+        public <T> T accept(Handler<T> handler) {
+            return handler.on(this);
+        }
+    }
 
     /** Keeps the session alive. */
-    record Heartbeat(ClaimIdentity identity) implements ClaimOperation {}
+    record Heartbeat(ClaimIdentity identity) implements ClaimOperation {
+        @Override
+        public <T> T accept(Handler<T> handler) {
+            return handler.on(this);
+        }
+    }
 
-    /** Gives the group up upstream. */
-    record Leave(ClaimIdentity identity) implements ClaimOperation {}
+    /** Leaves the upstream group. */
+    record Leave(ClaimIdentity identity) implements ClaimOperation {
+        @Override
+        public <T> T accept(Handler<T> handler) {
+            return handler.on(this);
+        }
+    }
 
     /**
-     * Looks whether upstream has anything left of a group that is not claimed: {@link ClaimOutcome.Absent} or
+     * Checks whether an unclaimed group still exists upstream. Reports {@link ClaimOutcome.Absent} or
      * {@link ClaimOutcome.Present}.
      *
-     * @param askedAtMillis the leader's monotonic milliseconds; tells the report of this look from that of an earlier one
+     * @param askedAtMillis the leader's monotonic time; it matches a report to this look
      */
-    record Look(long askedAtMillis) implements ClaimOperation {}
+    record Look(long askedAtMillis) implements ClaimOperation {
+        @Override
+        public <T> T accept(Handler<T> handler) {
+            return handler.on(this);
+        }
+    }
 }

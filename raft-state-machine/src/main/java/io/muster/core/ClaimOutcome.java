@@ -1,24 +1,24 @@
 package io.muster.core;
 
-/** What upstream said to a {@link ClaimOperation}. */
+/** The upstream cluster's answer to a {@link ClaimOperation}. */
 public sealed interface ClaimOutcome {
     /** Whether the operation is over; if not, another outcome follows. */
     default boolean isFinal() {
         return !(this instanceof Vacant || this instanceof Locked);
     }
 
-    /** Nobody lives in the group, which has these offsets. The join is deferred, and nobody is locked out yet. */
+    /** The group is empty upstream and has these offsets. The join is deferred, so other clients can still join. */
     record Vacant(OffsetsDigest offsets) implements ClaimOutcome {}
 
-    /** Upstream lists our member though the join is not answered yet: others are locked out. */
+    /** Upstream lists our member but has not answered the join yet. Other clients can no longer join. */
     record Locked() implements ClaimOutcome {}
 
     /**
-     * Joined and synced: the claim is durable.
+     * Our member has joined and synced, so the claim is durable.
      *
-     * @param sessionTimeoutMillis the longest session timeout that the broker took, milliseconds
-     * @param inPlace whether a member of ours was there and was replaced; if not, the group stood open to others
-     * @param offsets read after the join, if it was deferrable
+     * @param sessionTimeoutMillis the longest session timeout that the broker accepted
+     * @param inPlace whether this replaced an existing member of ours; if not, other clients could have joined before
+     * @param offsets the group's offsets, read after the join, if it was deferrable
      */
     record Joined(ClaimIdentity identity, int sessionTimeoutMillis, boolean inPlace, OffsetsDigest offsets)
             implements ClaimOutcome {
@@ -40,7 +40,7 @@ public sealed interface ClaimOutcome {
     /**
      * Every commit with an older identity is refused from now on.
      *
-     * @param inPlace whether a member of ours was there and was replaced; if not, the group stood open to others
+     * @param inPlace whether this replaced an existing member of ours; if not, other clients could have joined before
      */
     record Fenced(ClaimIdentity identity, boolean inPlace) implements ClaimOutcome {
         /** Our member was replaced. */
@@ -53,32 +53,32 @@ public sealed interface ClaimOutcome {
 
     record Left() implements ClaimOutcome {}
 
-    /** Upstream has nothing of the group, no offsets either. */
+    /** Neither the group nor its offsets exist upstream. */
     record Absent() implements ClaimOutcome {}
 
-    /** Upstream has something of the group still. */
+    /** The group or its offsets still exist upstream. */
     record Present() implements ClaimOutcome {}
 
-    /** Others live in the group, or another Muster cluster claims it. */
+    /** The group has other members upstream, or another Muster cluster claims it. */
     record OwnedElsewhere(Occupants occupants, String detail) implements ClaimOutcome {}
 
-    /** Who lives in a group upstream, as far as it decides what a refused member is told. */
+    /** The kind of members that a group has upstream. It determines the error message for a refused join. */
     enum Occupants {
         /** Members of a classic group that speak the consumer protocol. */
         CONSUMERS,
         /** Members of a classic group that speak another protocol, for example Connect workers. */
         OTHER_CLASSIC_MEMBERS,
-        /** The group is of a type that has no classic members. */
+        /** The group is not a classic group. */
         OTHER_TYPE
     }
 
     /**
-     * Our identity is not upstream's any more.
+     * Upstream no longer accepts our identity.
      *
-     * @param gone whether upstream has no member of ours at all, so that the group stands open to others
+     * @param gone whether upstream has no member of ours at all, so that other clients can join
      */
     record Lost(String detail, boolean gone) implements ClaimOutcome {
-        /** Another member of ours lives there, or may. */
+        /** The group may still have a member of ours, with another identity. */
         public Lost(String detail) {
             this(detail, false);
         }

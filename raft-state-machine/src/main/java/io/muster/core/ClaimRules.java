@@ -3,48 +3,69 @@ package io.muster.core;
 import io.muster.core.CommitCommand.TopicPartition;
 
 /**
- * The claim as the group types see it: whether a group may have members, and whether a partition may go to another member.
- * Everything here works on the draft and is pure.
+ * Decides whether a group's claim lets members join, commit and take over partitions. All methods are pure and change only the draft.
+ * An {@code index} is the position of an arrival in the decision.
  */
 public interface ClaimRules {
     /**
-     * Whether members may join: the group is claimed, or was found vacant. If not, the claim is asked for and the arrival is left to wait,
-     * or answered when it may not wait or the group is owned elsewhere: the caller then does nothing more for it.
+     * Whether members may join, because the group is claimed or was found vacant. If not, this method requests the claim and lets the
+     * arrival wait. It refuses the arrival if that cannot wait or the group is owned elsewhere. The caller must not answer it again.
      */
     boolean admitsJoin(GroupDraft draft, int index, Arrival arrival);
 
     /**
-     * Whether this leadership knows that nobody else can commit the partition any more. If not, a fence is asked for, and the
-     * partition must stay without an owner in this decision.
+     * Whether this leader knows that no other member can still commit the partition. If not, this method requests a fence, and the
+     * caller must leave the partition unassigned in this decision.
      *
-     * @param newOwner the member that would get it; its own commits in flight do no harm
+     * @param newOwner the member that would get the partition; its own commits in flight are harmless
      */
     boolean mayHandOver(GroupDraft draft, TopicPartition partition, String newOwner);
 
-    /** Whether any hand-over is possible at all: members are served, and their commits in flight are known. */
+    /** Whether any hand-over is possible: members are being served, and the leader knows their commits in flight. */
     boolean handOversKnown(GroupDraft draft);
 
     /**
-     * Whether members may keep what they have. If not, they have to give it up, and get it again once the claim is held: the lock
-     * on whose strength they got it fell before it was durable.
+     * Whether members may keep their assignments. They may not while the claim is lost and other clients can join the group upstream.
      */
     boolean mayKeep(GroupDraft draft);
 
     /**
-     * Whether offsets of the group can be deleted upstream now, which they cannot under the claim. If not, the claim steps aside
-     * and the arrival is left to wait, or answered when it may not wait: the caller then does nothing more for it.
+     * Whether the group's offsets can be deleted upstream now. Brokers refuse that while the claim is held. If not, the claim leaves
+     * temporarily and the arrival waits, or is refused if it cannot wait. The caller must not answer it again.
      */
-    boolean admitsDelete(GroupDraft draft, int index, Arrival arrival);
+    boolean admitsDelete(GroupDraft draft, int index, Arrival arrival, CommitCommand.AdmitDelete delete);
+
+    /** Admits, refuses or delays a commit that the group type has not refused. */
+    void admitCommit(GroupDraft draft, int index, Arrival arrival, CommitCommand.Admit admit);
+
+    /** Admits an offset fetch if the group exists, and refuses it otherwise. */
+    void admitFetch(GroupDraft draft, int index);
+
+    /** Records that an admitted commit or offset deletion has finished. */
+    void settled(GroupDraft draft, int index, CommitCommand.Settled settled);
+
+    /** Deletes the group once its claim has left. Refuses if the group has members. */
+    void delete(GroupDraft draft, int index, Arrival arrival);
+
+    /** Like {@link #delete}, but the history says that the group was given back to the brokers. */
+    void release(GroupDraft draft, int index, Arrival arrival);
 
     /**
-     * Handles commands about the claim: its reports, its timers, admissions, release and deletion. Returns whether others may have
-     * had the group since its members joined: the caller then removes them all.
+     * Applies the outcome of a claim operation.
+     *
+     * @return whether other clients may have used the group upstream since its members joined; the caller then removes all members
      */
-    boolean accept(GroupDraft draft, int index, Arrival arrival);
+    boolean reported(GroupDraft draft, InternalCommand.ClaimReported report, long arrivedAtMillis);
 
-    /** Called once at the end of a decision: starts the operation that the decision turned out to need. */
+    /** Handles one of the claim's timers. Throws {@link IllegalStateException} for any other kind. */
+    void timerFired(GroupDraft draft, TimerKey.Kind kind);
+
+    /** Resumes a held claim after the leader has loaded the group. */
+    void loaded(GroupDraft draft);
+
+    /** Starts the claim operation that the decision needs, if any. Called once, at the end of each decision. */
     void conclude(GroupDraft draft);
 
-    /** The claim in words for operators. */
+    /** Describes the state of the claim for operators. */
     String describe(Group group, LeaderMemory memory);
 }

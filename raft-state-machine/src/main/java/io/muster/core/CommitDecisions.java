@@ -9,44 +9,44 @@ record CommitDecisions(GroupTypes types, ClaimRules claims, DraftedArrival draft
         implements CommitCommand.Handler<Optional<GroupLogic<?, ?>>> {
     @Override
     public Optional<GroupLogic<?, ?>> on(CommitCommand.Admit admit) {
-        return judged(logic -> logic.judgeCommit(drafted.group(), admit));
+        return judged(
+                logic -> logic.judgeCommit(drafted.group(), admit),
+                () -> claims.admitCommit(drafted.draft(), drafted.index(), drafted.arrival(), admit));
     }
 
     @Override
     public Optional<GroupLogic<?, ?>> on(CommitCommand.AdmitFetch fetch) {
-        return judged(logic -> logic.judgeFetch(drafted.group(), fetch));
+        return judged(
+                logic -> logic.judgeFetch(drafted.group(), fetch),
+                () -> claims.admitFetch(drafted.draft(), drafted.index()));
     }
 
     @Override
     public Optional<GroupLogic<?, ?>> on(CommitCommand.Settled settled) {
-        return claim();
+        claims.settled(drafted.draft(), drafted.index(), settled);
+        return Optional.empty();
     }
 
     @Override
     public Optional<GroupLogic<?, ?>> on(CommitCommand.AdmitDelete delete) {
         Optional<GroupLogic<?, ?>> logic = types.of(drafted.group());
         if (logic.isEmpty()) {
-            return claim();
+            drafted.reply(new Response.CommitRefused(GroupError.GROUP_ID_NOT_FOUND, false));
+            return Optional.empty();
         }
         TreeSet<String> allowed = new TreeSet<>(delete.topics());
         allowed.removeIf(topic -> logic.get().consumes(drafted.group(), topic));
-        if (allowed.isEmpty() || claims.admitsDelete(drafted.draft(), drafted.index(), drafted.arrival())) {
+        if (allowed.isEmpty() || claims.admitsDelete(drafted.draft(), drafted.index(), drafted.arrival(), delete)) {
             drafted.reply(new Response.TopicsAllowed(allowed));
         }
         return Optional.empty();
     }
 
-    private Optional<GroupLogic<?, ?>> judged(Function<GroupLogic<?, ?>, Optional<GroupError>> judge) {
-        Optional<GroupError> refusal = types.of(drafted.group()).flatMap(judge);
-        if (refusal.isEmpty()) {
-            return claim();
-        }
-        drafted.reply(new Response.CommitRefused(refusal.get(), true));
-        return Optional.empty();
-    }
-
-    private Optional<GroupLogic<?, ?>> claim() {
-        claims.accept(drafted.draft(), drafted.index(), drafted.arrival());
+    /** Runs the claim's step unless the group type refuses the request. */
+    private Optional<GroupLogic<?, ?>> judged(Function<GroupLogic<?, ?>, Optional<GroupError>> judge, Runnable step) {
+        types.of(drafted.group())
+                .flatMap(judge)
+                .ifPresentOrElse(error -> drafted.reply(new Response.CommitRefused(error, true)), step);
         return Optional.empty();
     }
 }

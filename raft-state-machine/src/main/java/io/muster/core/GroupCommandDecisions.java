@@ -49,12 +49,12 @@ record GroupCommandDecisions(GroupTypes types, ClaimRules claims, DraftedArrival
 
     @Override
     public Optional<GroupLogic<?, ?>> on(GroupCommand.Delete delete) {
-        return done(logic -> claims.accept(drafted.draft(), drafted.index(), drafted.arrival()));
+        return done(logic -> claims.delete(drafted.draft(), drafted.index(), drafted.arrival()));
     }
 
     @Override
     public Optional<GroupLogic<?, ?>> on(GroupCommand.Release release) {
-        return done(logic -> claims.accept(drafted.draft(), drafted.index(), drafted.arrival()));
+        return done(logic -> claims.release(drafted.draft(), drafted.index(), drafted.arrival()));
     }
 
     @Override

@@ -10,7 +10,10 @@ record InternalDecisions(GroupTypes types, ClaimRules claims, DraftedArrival dra
     @Override
     public Optional<GroupLogic<?, ?>> on(InternalCommand.TimerFired fired) {
         return switch (fired.timer().kind()) {
-            case CLAIM_HEARTBEAT, CLAIM_RETRY, CLAIM_RELEASE, CLAIM_HASTEN, CLAIM_SETTLE -> claim();
+            case CLAIM_HEARTBEAT, CLAIM_RETRY, CLAIM_RELEASE, CLAIM_HASTEN, CLAIM_SETTLE -> {
+                claims.timerFired(drafted.draft(), fired.timer().kind());
+                yield Optional.empty();
+            }
             case SESSION, REBALANCE, INITIAL_DELAY, INTERNAL_TOPICS ->
                 typed(logic -> logic.timerFired(drafted.draft(), fired));
             case PATIENCE -> Optional.empty();
@@ -25,7 +28,11 @@ record InternalDecisions(GroupTypes types, ClaimRules claims, DraftedArrival dra
 
     @Override
     public Optional<GroupLogic<?, ?>> on(InternalCommand.ClaimReported reported) {
-        return claim();
+        if (claims.reported(drafted.draft(), reported, drafted.arrival().arrivedAtMillis())) {
+            types.of(drafted.group())
+                    .ifPresent(logic -> logic.removeAll(drafted.draft(), "others may have had the group upstream"));
+        }
+        return Optional.empty();
     }
 
     @Override
@@ -35,7 +42,7 @@ record InternalDecisions(GroupTypes types, ClaimRules claims, DraftedArrival dra
 
     @Override
     public Optional<GroupLogic<?, ?>> on(InternalCommand.Loaded loaded) {
-        claims.accept(drafted.draft(), drafted.index(), drafted.arrival());
+        claims.loaded(drafted.draft());
         return typed(logic -> logic.loaded(drafted.draft()));
     }
 
@@ -52,14 +59,6 @@ record InternalDecisions(GroupTypes types, ClaimRules claims, DraftedArrival dra
         if (last + context.config().retention().historyMillis()
                 <= drafted.draft().clock().wallMillis()) {
             drafted.draft().emit(new CommonRecord.HistoryForgotten());
-        }
-        return Optional.empty();
-    }
-
-    private Optional<GroupLogic<?, ?>> claim() {
-        if (claims.accept(drafted.draft(), drafted.index(), drafted.arrival())) {
-            types.of(drafted.group())
-                    .ifPresent(logic -> logic.removeAll(drafted.draft(), "others may have had the group upstream"));
         }
         return Optional.empty();
     }

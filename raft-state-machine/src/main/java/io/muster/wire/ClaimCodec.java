@@ -15,28 +15,48 @@ public final class ClaimCodec {
 
     /** The message of an operation. */
     public static Wire.ClaimOperation encode(ClaimOperation operation) {
-        Wire.ClaimOperation.Builder message = Wire.ClaimOperation.newBuilder();
-        if (operation instanceof ClaimOperation.Join join) {
-            message.setJoin(Wire.ClaimOperation.Join.newBuilder()
+        return operation
+                .accept(new OperationEncoder(Wire.ClaimOperation.newBuilder()))
+                .build();
+    }
+
+    private record OperationEncoder(Wire.ClaimOperation.Builder message)
+            implements ClaimOperation.Handler<Wire.ClaimOperation.Builder> {
+        @Override
+        public Wire.ClaimOperation.Builder on(ClaimOperation.Join join) {
+            return message.setJoin(Wire.ClaimOperation.Join.newBuilder()
                     .setSessionTimeoutMillis(join.sessionTimeoutMillis())
                     .setDeferrable(join.deferrable()));
-        } else if (operation instanceof ClaimOperation.Hurry) {
-            message.setHurry(NOTHING);
-        } else if (operation instanceof ClaimOperation.Fence fence) {
-            message.setFence(Wire.ClaimOperation.Fence.newBuilder()
+        }
+
+        @Override
+        public Wire.ClaimOperation.Builder on(ClaimOperation.Hurry hurry) {
+            return message.setHurry(NOTHING);
+        }
+
+        @Override
+        public Wire.ClaimOperation.Builder on(ClaimOperation.Fence fence) {
+            return message.setFence(Wire.ClaimOperation.Fence.newBuilder()
                     .setReplaced(ValueCodec.encode(fence.replaced()))
                     .setSessionTimeoutMillis(fence.sessionTimeoutMillis()));
-        } else if (operation instanceof ClaimOperation.Heartbeat heartbeat) {
-            message.setHeartbeat(
-                    Wire.ClaimOperation.Heartbeat.newBuilder().setIdentity(ValueCodec.encode(heartbeat.identity())));
-        } else if (operation instanceof ClaimOperation.Leave leave) {
-            message.setLeave(Wire.ClaimOperation.Leave.newBuilder().setIdentity(ValueCodec.encode(leave.identity())));
-        } else if (operation instanceof ClaimOperation.Look look) {
-            message.setLook(Wire.ClaimOperation.Look.newBuilder().setAskedAtMillis(look.askedAtMillis()));
-        } else {
-            throw new IllegalArgumentException("no message for " + operation);
         }
-        return message.build();
+
+        @Override
+        public Wire.ClaimOperation.Builder on(ClaimOperation.Heartbeat heartbeat) {
+            return message.setHeartbeat(
+                    Wire.ClaimOperation.Heartbeat.newBuilder().setIdentity(ValueCodec.encode(heartbeat.identity())));
+        }
+
+        @Override
+        public Wire.ClaimOperation.Builder on(ClaimOperation.Leave leave) {
+            return message.setLeave(
+                    Wire.ClaimOperation.Leave.newBuilder().setIdentity(ValueCodec.encode(leave.identity())));
+        }
+
+        @Override
+        public Wire.ClaimOperation.Builder on(ClaimOperation.Look look) {
+            return message.setLook(Wire.ClaimOperation.Look.newBuilder().setAskedAtMillis(look.askedAtMillis()));
+        }
     }
 
     /** The operation of a message; {@link InvalidFrameException} if it is none that this version knows. */

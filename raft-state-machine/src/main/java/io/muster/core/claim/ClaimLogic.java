@@ -4,11 +4,9 @@ import io.muster.core.Arrival;
 import io.muster.core.Claim;
 import io.muster.core.ClaimOperation;
 import io.muster.core.ClaimRules;
-import io.muster.core.Command;
 import io.muster.core.CommitCommand;
 import io.muster.core.CommitCommand.TopicPartition;
 import io.muster.core.Group;
-import io.muster.core.GroupCommand;
 import io.muster.core.GroupDraft;
 import io.muster.core.GroupError;
 import io.muster.core.InternalCommand;
@@ -73,8 +71,7 @@ public final class ClaimLogic implements ClaimRules {
     }
 
     @Override
-    public boolean admitsDelete(GroupDraft draft, int index, Arrival arrival) {
-        CommitCommand.AdmitDelete delete = (CommitCommand.AdmitDelete) arrival.command();
+    public boolean admitsDelete(GroupDraft draft, int index, Arrival arrival, CommitCommand.AdmitDelete delete) {
         if (!isHeld(draft) && Progress.of(draft).operation().isEmpty()) {
             Progress.change(draft, progress -> progress.withDeletion(Optional.of(delete.admissionId())));
             Progress.armRetry(draft, ClaimReports.DELETION_WINDOW_MILLIS);
@@ -85,55 +82,24 @@ public final class ClaimLogic implements ClaimRules {
     }
 
     @Override
-    public boolean accept(GroupDraft draft, int index, Arrival arrival) {
-        if (arrival.command() instanceof InternalCommand.ClaimReported report) {
-            return ClaimReports.accept(draft, report, arrival.arrivedAtMillis());
-        }
-        decide(draft, index, arrival);
-        return false;
+    public void delete(GroupDraft draft, int index, Arrival arrival) {
+        giveUp(draft, index, arrival, "on request");
     }
 
-    private static void decide(GroupDraft draft, int index, Arrival arrival) {
-        Command command = arrival.command();
-        if (command instanceof CommitCommand commit) {
-            commit.accept(new Commits(draft, index, arrival));
-        } else if (command instanceof GroupCommand.Delete || command instanceof GroupCommand.Release) {
-            giveUp(draft, index, arrival);
-        } else if (command instanceof InternalCommand.TimerFired fired) {
-            fired(draft, fired.timer().kind());
-        } else if (command instanceof InternalCommand.Loaded) {
-            if (draft.group().claim() instanceof Claim.Held held) {
-                resume(draft, held);
-            }
-        } else {
-            throw new IllegalStateException("not about a claim: " + command);
-        }
+    @Override
+    public void release(GroupDraft draft, int index, Arrival arrival) {
+        giveUp(draft, index, arrival, "given back to the brokers");
     }
 
-    /** Decides on what is let through under the claim. */
-    private record Commits(GroupDraft draft, int index, Arrival arrival) implements CommitCommand.Handler<GroupDraft> {
-        @Override
-        public GroupDraft on(CommitCommand.Admit admit) {
-            admit(draft, index, arrival, admit);
-            return draft;
-        }
+    @Override
+    public boolean reported(GroupDraft draft, InternalCommand.ClaimReported report, long arrivedAtMillis) {
+        return ClaimReports.accept(draft, report, arrivedAtMillis);
+    }
 
-        @Override
-        public GroupDraft on(CommitCommand.Settled settled) {
-            settled(draft, index, settled);
-            return draft;
-        }
-
-        @Override
-        public GroupDraft on(CommitCommand.AdmitFetch fetch) {
-            admitFetch(draft, index);
-            return draft;
-        }
-
-        @Override
-        public GroupDraft on(CommitCommand.AdmitDelete delete) {
-            refuseWithoutGroup(draft, index);
-            return draft;
+    @Override
+    public void loaded(GroupDraft draft) {
+        if (draft.group().claim() instanceof Claim.Held held) {
+            resume(draft, held);
         }
     }
 
@@ -191,7 +157,8 @@ public final class ClaimLogic implements ClaimRules {
         }
     }
 
-    private static void admit(GroupDraft draft, int index, Arrival arrival, CommitCommand.Admit admit) {
+    @Override
+    public void admitCommit(GroupDraft draft, int index, Arrival arrival, CommitCommand.Admit admit) {
         if (!draft.group().exists() && !admit.memberId().isEmpty()) {
             draft.reply(index, new Response.CommitRefused(GroupError.UNKNOWN_MEMBER_ID, isClaimed(draft)));
         } else if (!isClaimed(draft) && !hasMembers(draft)) {
@@ -228,7 +195,8 @@ public final class ClaimLogic implements ClaimRules {
         }
     }
 
-    private static void settled(GroupDraft draft, int index, CommitCommand.Settled settled) {
+    @Override
+    public void settled(GroupDraft draft, int index, CommitCommand.Settled settled) {
         ClaimProgress progress = Progress.of(draft);
         if (Optional.of(settled.admissionId()).equals(progress.deletion())) {
             Progress.change(draft, before -> before.withDeletion(Optional.empty()));
@@ -241,26 +209,22 @@ public final class ClaimLogic implements ClaimRules {
         draft.reply(index, new Response.Done());
     }
 
-    private static void admitFetch(GroupDraft draft, int index) {
+    @Override
+    public void admitFetch(GroupDraft draft, int index) {
         if (draft.group().exists()) {
             draft.reply(index, new Response.Done());
         } else {
-            refuseWithoutGroup(draft, index);
+            draft.reply(index, new Response.CommitRefused(GroupError.GROUP_ID_NOT_FOUND, false));
         }
     }
 
-    private static void refuseWithoutGroup(GroupDraft draft, int index) {
-        draft.reply(index, new Response.CommitRefused(GroupError.GROUP_ID_NOT_FOUND, false));
-    }
-
-    private static void giveUp(GroupDraft draft, int index, Arrival arrival) {
+    private static void giveUp(GroupDraft draft, int index, Arrival arrival, String reason) {
         if (hasMembers(draft)) {
             draft.refuse(index, GroupError.NON_EMPTY_GROUP, "The group is not empty.");
         } else if (isHeld(draft) || Progress.of(draft).operation().isPresent()) {
             leaveFor(draft, index, arrival);
         } else {
-            draft.delete(
-                    arrival.command() instanceof GroupCommand.Release ? "given back to the brokers" : "on request");
+            draft.delete(reason);
             draft.reply(index, new Response.Done());
         }
     }
@@ -285,7 +249,8 @@ public final class ClaimLogic implements ClaimRules {
         }
     }
 
-    private static void fired(GroupDraft draft, TimerKey.Kind kind) {
+    @Override
+    public void timerFired(GroupDraft draft, TimerKey.Kind kind) {
         switch (kind) {
             case CLAIM_HEARTBEAT -> beat(draft);
             case CLAIM_RETRY -> {

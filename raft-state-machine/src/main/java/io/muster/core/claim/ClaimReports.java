@@ -11,9 +11,9 @@ import io.muster.core.LeaderMemory.ClaimProgress.Wanted;
 import io.muster.core.LeaderMemory.FirstJoin.Stage;
 import java.util.Optional;
 
-/** What follows from upstream's answers to claim operations. */
+/** Applies the outcomes of claim operations to a group. */
 final class ClaimReports {
-    /** How long the claim stays aside when whoever deletes offsets does not say that it is done. */
+    /** How long the claim waits before it rejoins, unless the gateway reports earlier that the offsets are deleted. */
     static final long DELETION_WINDOW_MILLIS = 5_000;
 
     /** The reason recorded when the claim leaves briefly on purpose. */
@@ -21,7 +21,7 @@ final class ClaimReports {
 
     private ClaimReports() {}
 
-    /** Returns whether the claim is held again after others may have had the group. */
+    /** Returns whether the claim is held again after a gap in which other clients may have used the group. */
     static boolean accept(GroupDraft draft, InternalCommand.ClaimReported report, long arrivedAtMillis) {
         if (!Optional.of(report.operation()).equals(Progress.of(draft).operation())) {
             return false;
@@ -52,7 +52,7 @@ final class ClaimReports {
         return Progress.of(draft).trouble().failures() == 0;
     }
 
-    /** Whether members came in after a look, or on a lock that an earlier leadership saw and that never became durable. */
+    /** Whether members joined without this leader's lock: the group was found vacant, or an earlier leader's join never finished. */
     private static boolean cameWithoutLock(GroupDraft draft) {
         return draft.group().claim() instanceof Claim.None
                 && hasMembers(draft)
@@ -60,8 +60,8 @@ final class ClaimReports {
     }
 
     /**
-     * Whether nobody came or went since the replaced identity: that raises the generation, and a replacement does not. The member
-     * that was replaced in place may be one that a late fence of ours brought into a group that others had left.
+     * Whether no member has joined or left since the replaced identity was issued. Joins and leaves raise the generation; a static
+     * replacement does not. A replacement alone proves nothing: a late fence of ours may have recreated our member after others left.
      */
     private static boolean isSameGeneration(ClaimOperation.Fence fence, ClaimOutcome.Fenced fenced) {
         return fence.replaced().generation() == fenced.identity().generation();
@@ -141,7 +141,7 @@ final class ClaimReports {
         }
     }
 
-    /** A group that still has members stepped aside for a deletion only; an absent one had a join that went away. */
+    /** If the group still has members, the claim left only for an offset deletion. If it does not exist, its first member never joined. */
     private static void left(GroupDraft draft) {
         Progress.succeeded(draft);
         Progress.wantNothing(draft);
@@ -182,17 +182,17 @@ final class ClaimReports {
 
     private static void lost(GroupDraft draft, ClaimOperation operation, ClaimOutcome.Lost lost) {
         if (EarlyService.isOn(draft)) {
-            // A late join of ours displaced this one. Members lose no lock by that, since they had none.
+            // A late join of ours displaced this one. The members were served without a lock, so a retry is enough.
             unavailable(draft, operation, lost.detail(), false);
             return;
         }
         if (operation instanceof ClaimOperation.Leave) {
-            // A fence happened upstream whose report was lost: leave under the identity that the next one brings.
+            // The report of an earlier fence was lost. Fence again to get a valid identity, then leave with it.
             Progress.change(draft, progress -> progress.wanting(Wanted.FENCE));
             return;
         }
         if (operation instanceof ClaimOperation.Heartbeat && !lost.gone()) {
-            // A late fence of ours, most likely: the next one tells by the generation whether others were there, too.
+            // The likely cause is a late fence of ours. The next fence's generation shows whether others joined.
             Progress.want(draft, Wanted.FENCE);
             return;
         }
@@ -215,7 +215,7 @@ final class ClaimReports {
             return;
         }
         if (operation instanceof ClaimOperation.Look) {
-            // Nobody waits for it: the next look comes with the timer.
+            // No request waits for a look, and the timer repeats it.
             return;
         }
         Progress.failed(draft, detail);

@@ -15,6 +15,7 @@ import io.muster.core.DecisionContext;
 import io.muster.core.Effect;
 import io.muster.core.FeatureLevel;
 import io.muster.core.Group;
+import io.muster.core.GroupCommand;
 import io.muster.core.GroupDraft;
 import io.muster.core.GroupRecord;
 import io.muster.core.InternalCommand;
@@ -109,19 +110,19 @@ final class ClaimStory {
     }
 
     Decision accept(Command command) {
-        return step(draft -> openedUp = claims.accept(draft, 0, arrival(command, true)));
+        return step(draft -> dispatch(draft, arrival(command, true)));
     }
 
     /** Decides on the command in the decision that emits this record. */
     Decision acceptAfter(GroupRecord record, Command command) {
         return step(draft -> {
             draft.emit(record);
-            openedUp = claims.accept(draft, 0, arrival(command, true));
+            dispatch(draft, arrival(command, true));
         });
     }
 
     Decision acceptImpatiently(Command command) {
-        return step(draft -> openedUp = claims.accept(draft, 0, arrival(command, false)));
+        return step(draft -> dispatch(draft, arrival(command, false)));
     }
 
     Decision report(ClaimOperation operation, ClaimOutcome outcome) {
@@ -142,7 +143,7 @@ final class ClaimStory {
         return step(draft -> {
             for (TimerKey.Kind kind : kinds) {
                 Command fired = new InternalCommand.TimerFired("g", new TimerKey(kind, ""), 0);
-                openedUp = claims.accept(draft, 0, arrival(fired, true));
+                dispatch(draft, arrival(fired, true));
             }
         });
     }
@@ -185,8 +186,8 @@ final class ClaimStory {
 
     boolean admitsDelete(String admissionId, boolean mayWait) {
         AtomicBoolean may = new AtomicBoolean();
-        Arrival arrival = arrival(new CommitCommand.AdmitDelete("g", admissionId, Set.of("t")), mayWait);
-        step(draft -> may.set(claims.admitsDelete(draft, 0, arrival)));
+        CommitCommand.AdmitDelete delete = new CommitCommand.AdmitDelete("g", admissionId, Set.of("t"));
+        step(draft -> may.set(claims.admitsDelete(draft, 0, arrival(delete, mayWait), delete)));
         return may.get();
     }
 
@@ -224,6 +225,30 @@ final class ClaimStory {
                 CommitCommand.Kind.PLAIN,
                 9,
                 Set.of(partitions));
+    }
+
+    private void dispatch(GroupDraft draft, Arrival arrival) {
+        Command command = arrival.command();
+        openedUp = false;
+        if (command instanceof InternalCommand.ClaimReported report) {
+            openedUp = claims.reported(draft, report, arrival.arrivedAtMillis());
+        } else if (command instanceof InternalCommand.TimerFired fired) {
+            claims.timerFired(draft, fired.timer().kind());
+        } else if (command instanceof InternalCommand.Loaded) {
+            claims.loaded(draft);
+        } else if (command instanceof CommitCommand.Admit admit) {
+            claims.admitCommit(draft, 0, arrival, admit);
+        } else if (command instanceof CommitCommand.AdmitFetch) {
+            claims.admitFetch(draft, 0);
+        } else if (command instanceof CommitCommand.Settled settled) {
+            claims.settled(draft, 0, settled);
+        } else if (command instanceof GroupCommand.Delete) {
+            claims.delete(draft, 0, arrival);
+        } else if (command instanceof GroupCommand.Release) {
+            claims.release(draft, 0, arrival);
+        } else {
+            throw new IllegalArgumentException("not about a claim: " + command);
+        }
     }
 
     private Arrival arrival(Command command, boolean mayWait) {

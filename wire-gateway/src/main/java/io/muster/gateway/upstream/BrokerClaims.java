@@ -50,23 +50,40 @@ final class BrokerClaims {
 
     /** Gives the end of the operation, or fails if the broker did not answer. */
     CompletableFuture<ClaimOutcome> execute(ClaimTask task) {
-        ClaimOperation operation = task.operation();
-        if (operation instanceof ClaimOperation.Join join) {
-            return join.deferrable() ? lookAndJoin(task, join) : joinNow(task, join);
-        }
-        if (operation instanceof ClaimOperation.Fence fence) {
-            return others.use(connection -> unlessStranger(
-                    task,
-                    fence.replaced().memberId(),
-                    () -> conversation(connection, task).fence(fence.sessionTimeoutMillis())));
-        }
-        if (operation instanceof ClaimOperation.Heartbeat heartbeat) {
-            return others.use(connection -> conversation(connection, task).heartbeat(heartbeat.identity()));
-        }
-        if (operation instanceof ClaimOperation.Leave leave) {
-            return others.use(connection -> conversation(connection, task).leave(leave.identity()));
-        }
-        return looks.describe(task.groupId()).thenApply(BrokerClaims::presence);
+        return task.operation().accept(new ClaimOperation.Handler<CompletableFuture<ClaimOutcome>>() {
+            @Override
+            public CompletableFuture<ClaimOutcome> on(ClaimOperation.Join join) {
+                return join.deferrable() ? lookAndJoin(task, join) : joinNow(task, join);
+            }
+
+            @Override
+            public CompletableFuture<ClaimOutcome> on(ClaimOperation.Hurry hurry) {
+                throw new IllegalArgumentException("a hurry is never sent to a broker");
+            }
+
+            @Override
+            public CompletableFuture<ClaimOutcome> on(ClaimOperation.Fence fence) {
+                return others.use(connection -> unlessStranger(
+                        task,
+                        fence.replaced().memberId(),
+                        () -> conversation(connection, task).fence(fence.sessionTimeoutMillis())));
+            }
+
+            @Override
+            public CompletableFuture<ClaimOutcome> on(ClaimOperation.Heartbeat heartbeat) {
+                return others.use(connection -> conversation(connection, task).heartbeat(heartbeat.identity()));
+            }
+
+            @Override
+            public CompletableFuture<ClaimOutcome> on(ClaimOperation.Leave leave) {
+                return others.use(connection -> conversation(connection, task).leave(leave.identity()));
+            }
+
+            @Override
+            public CompletableFuture<ClaimOutcome> on(ClaimOperation.Look look) {
+                return looks.describe(task.groupId()).thenApply(BrokerClaims::presence);
+            }
+        });
     }
 
     private CompletableFuture<ClaimOutcome> lookAndJoin(ClaimTask task, ClaimOperation.Join join) {
