@@ -55,13 +55,6 @@ public final class GroupEngine {
                 : next;
     }
 
-    /** Whether the command is read-only. Such commands see the group's final state, never an intermediate one. */
-    private static boolean reads(Command command) {
-        return command instanceof GroupCommand.Describe
-                || command instanceof GroupCommand.Inspect
-                || command instanceof GroupCommand.History;
-    }
-
     /** @param reading true to handle the read-only arrivals, false to handle the others */
     private void accept(
             GroupDraft draft,
@@ -70,7 +63,7 @@ public final class GroupEngine {
             Map<GroupType, SortedMap<Integer, Arrival>> accepted) {
         for (int index = 0; index < arrivals.size(); index++) {
             Arrival arrival = arrivals.get(index);
-            if (reads(arrival.command()) == reading) {
+            if (FinalStateReads.includes(arrival.command()) == reading) {
                 int place = index;
                 arrival.command()
                         .accept(new ArrivalDecision(types, claims, new DraftedArrival(draft, index, arrival)))
