@@ -37,9 +37,12 @@ import java.util.concurrent.ScheduledExecutorService;
 import java.util.concurrent.TimeUnit;
 import java.util.concurrent.atomic.AtomicReferenceArray;
 import java.util.concurrent.locks.LockSupport;
+import org.slf4j.Logger;
+import org.slf4j.LoggerFactory;
 
 /** The shards of this node: each a leader-to-be over its Raft log, and the gateways that work for them. */
 public final class NodeShards implements LocalShards, LocalNode, AutoCloseable {
+    private static final Logger LOG = LoggerFactory.getLogger(NodeShards.class);
     private static final int NO_SHARD = -1;
     private static final long DRAIN_MILLIS = 500;
     private static final long DRAIN_POLL_MILLIS = 2;
@@ -47,6 +50,7 @@ public final class NodeShards implements LocalShards, LocalNode, AutoCloseable {
 
     private final String nodeId;
     private final boolean takeOverClaims;
+    private final boolean alone;
     private final RatisNode raft;
     private final ShardRouter router;
     private final ConnectedGateways gateways;
@@ -70,6 +74,7 @@ public final class NodeShards implements LocalShards, LocalNode, AutoCloseable {
     public NodeShards(NodeConfig config, RatisNode raft, FatalHandler fatalHandler) {
         this.nodeId = config.nodeId();
         this.takeOverClaims = config.takeOverClaims();
+        this.alone = config.cluster().nodeIds().size() == 1;
         this.raft = raft;
         int shards = config.cluster().shards();
         this.router = new ShardRouter(shards);
@@ -214,6 +219,20 @@ public final class NodeShards implements LocalShards, LocalNode, AutoCloseable {
             leaving = NO_SHARD;
             if (leaderships.get(shard).here()) {
                 resume(shard);
+            }
+        }
+    }
+
+    /** Transfers every shard that this node leads, so that the other nodes need not detect its stop. Failures are only logged. */
+    public void handOverAll() {
+        if (alone) {
+            return;
+        }
+        for (int shard : led()) {
+            try {
+                transferLeadership(shard, "");
+            } catch (IOException | RuntimeException e) {
+                LOG.atWarn().addKeyValue("shard", shard).setCause(e).log("stopping without handing over a shard");
             }
         }
     }

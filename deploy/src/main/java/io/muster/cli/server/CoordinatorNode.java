@@ -1,9 +1,12 @@
 package io.muster.cli.server;
 
 import io.muster.cli.config.MusterConfig;
+import io.muster.node.ClusterMembership;
 import io.muster.node.LeaderSpread;
+import io.muster.node.MembershipConfig;
 import io.muster.node.NodeConfig;
 import io.muster.node.NodeShards;
+import io.muster.node.StartException;
 import io.muster.raft.FatalHandler;
 import io.muster.raft.RaftConfig;
 import io.muster.raft.RaftMember;
@@ -29,7 +32,6 @@ final class CoordinatorNode implements AutoCloseable {
     private static final Logger LOG = LoggerFactory.getLogger(CoordinatorNode.class);
     private static final Duration SPREAD_AFTER = Duration.ofSeconds(5);
 
-    private final boolean alone;
     private final ClusterMembership membership;
     private final RatisNode raft;
     private final NodeShards shards;
@@ -38,9 +40,7 @@ final class CoordinatorNode implements AutoCloseable {
     private final RpcServer server;
     private final LocalCoordinator local;
 
-    private CoordinatorNode(
-            boolean alone, ClusterMembership membership, Started started, NodeShards shards, AdminService admin) {
-        this.alone = alone;
+    private CoordinatorNode(ClusterMembership membership, Started started, NodeShards shards, AdminService admin) {
         this.membership = membership;
         this.raft = started.raft();
         this.shards = shards;
@@ -62,13 +62,17 @@ final class CoordinatorNode implements AutoCloseable {
         MusterConfig.ConfiguredNode self = config.self();
         Ports.requireFree("nodes[" + self.id() + "].raft", config.bound(self.raft()));
         Ports.requireFree("nodes[" + self.id() + "].rpc", config.bound(self.rpc()));
-        ClusterMembership membership = ClusterMembership.check(config);
+        ClusterMembership membership = ClusterMembership.check(new MembershipConfig(
+                config.node().id(),
+                config.node().dataDirectory(),
+                config.cluster().identity(),
+                members(config)));
         RpcServer server = listen(config, membership);
         try {
-            membership.meetPeers();
+            membership.meetPeers(peers(config), config.cluster().secret());
             RatisNode raft = startRaft(config, skippedEntries, fatalHandler);
             try {
-                membership.found(raft);
+                membership.adoptStoredIdentity(raft);
                 return serve(config, membership, new Started(raft, server), fatalHandler);
             } catch (StartException | RuntimeException e) {
                 close(raft);
@@ -113,14 +117,12 @@ final class CoordinatorNode implements AutoCloseable {
                 started.raft(),
                 fatalHandler);
         NodeIdentity identity = membership.identity();
-        AdminPeers peers = new AdminPeers(
-                ClusterMembership.peersOf(config), config.cluster().secret());
+        AdminPeers peers = new AdminPeers(peers(config), config.cluster().secret());
         AdminService admin = new AdminService(identity, shards, shards, peers, shards.gateways());
         RpcServer server = started.server();
         server.add(new CoordinatorService(shards.gateways(), shards, identity, server.loop()));
         server.add(admin);
-        CoordinatorNode node =
-                new CoordinatorNode(config.cluster().nodes().size() == 1, membership, started, shards, admin);
+        CoordinatorNode node = new CoordinatorNode(membership, started, shards, admin);
         shards.listen();
         if (config.raft().spreadLeaders()) {
             node.spread.start(SPREAD_AFTER);
@@ -129,16 +131,26 @@ final class CoordinatorNode implements AutoCloseable {
         return node;
     }
 
-    private static RaftConfig raftConfig(MusterConfig config, Set<SkippedEntry> skippedEntries) {
-        List<RaftMember> members = config.cluster().nodes().stream()
+    private static List<AdminPeers.Peer> peers(MusterConfig config) {
+        return config.cluster().nodes().stream()
+                .map(node -> new AdminPeers.Peer(
+                        node.id(), node.rpc().host(), node.rpc().port()))
+                .toList();
+    }
+
+    private static List<RaftMember> members(MusterConfig config) {
+        return config.cluster().nodes().stream()
                 .map(node -> new RaftMember(node.id(), node.raft().toString()))
                 .toList();
+    }
+
+    private static RaftConfig raftConfig(MusterConfig config, Set<SkippedEntry> skippedEntries) {
         return new RaftConfig(
                 new RaftConfig.Cluster(
                         config.cluster().name(),
                         config.cluster().shards(),
                         config.cluster().secret(),
-                        members),
+                        members(config)),
                 new RaftConfig.Self(
                         config.node().id(),
                         config.node().dataDirectory(),
@@ -152,20 +164,11 @@ final class CoordinatorNode implements AutoCloseable {
         return local;
     }
 
-    /** Hands the leadership of its shards to other nodes, so that they do not have to find out that this one is gone. */
+    /** Prepares for a stop: reports the node as not serving and hands its shards to other nodes. */
     void handOver() {
         server.setServing(false);
         spread.close();
-        if (alone) {
-            return;
-        }
-        for (int shard : shards.led()) {
-            try {
-                shards.transferLeadership(shard, "");
-            } catch (IOException | RuntimeException e) {
-                LOG.atWarn().addKeyValue("shard", shard).setCause(e).log("stopping without handing over a shard");
-            }
-        }
+        shards.handOverAll();
     }
 
     @Override

@@ -10,6 +10,7 @@ import io.muster.gateway.upstream.TopicPoller;
 import io.muster.gateway.upstream.UpstreamClaimExecutor;
 import io.muster.gateway.upstream.UpstreamConfig;
 import io.muster.node.RandomIds;
+import io.muster.node.StartException;
 import io.muster.session.LocalCoordinator;
 import java.time.Duration;
 import java.util.Optional;

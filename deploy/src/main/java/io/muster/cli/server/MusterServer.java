@@ -2,6 +2,7 @@ package io.muster.cli.server;
 
 import io.muster.cli.config.MusterConfig;
 import io.muster.cli.config.MusterConfig.Role;
+import io.muster.node.StartException;
 import io.muster.node.WarmUp;
 import io.muster.raft.SkippedEntry;
 import java.util.Optional;

@@ -3,6 +3,7 @@ package io.muster.cli.server;
 import io.muster.cli.config.ConfigException;
 import io.muster.cli.config.ConfigFile;
 import io.muster.cli.config.MusterConfig;
+import io.muster.node.StartException;
 import io.muster.raft.SkippedEntry;
 import java.io.PrintWriter;
 import java.nio.charset.StandardCharsets;

@@ -1,5 +1,6 @@
 package io.muster.cli.server;
 
+import io.muster.node.StartException;
 import java.io.IOException;
 import java.nio.channels.FileChannel;
 import java.nio.channels.FileLock;

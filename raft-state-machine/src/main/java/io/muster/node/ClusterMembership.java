@@ -1,11 +1,11 @@
-package io.muster.cli.server;
+package io.muster.node;
 
-import io.muster.cli.config.MusterConfig;
 import io.muster.raft.RatisNode;
 import io.muster.rpc.client.AdminPeers.Peer;
 import io.muster.rpc.client.PeerGreetings;
 import io.muster.rpc.transport.DaemonThreads;
 import io.muster.runtime.ClusterIdentity;
+import io.muster.runtime.ClusterSecret;
 import io.muster.session.NodeIdentity;
 import java.io.IOException;
 import java.time.Duration;
@@ -19,54 +19,49 @@ import org.slf4j.Logger;
 import org.slf4j.LoggerFactory;
 
 /**
- * Which cluster this node belongs to: by its data directory, by what the other nodes say, and, once Raft runs, by what is replicated.
+ * Keeps a node from joining the wrong cluster. It checks the configuration against the data directory, then against the other nodes,
+ * and finally against the replicated state.
  */
-final class ClusterMembership implements AutoCloseable {
+public final class ClusterMembership implements AutoCloseable {
     private static final Logger LOG = LoggerFactory.getLogger(ClusterMembership.class);
     private static final Duration GREETING_PATIENCE = Duration.ofSeconds(1);
-    private static final long NOTE_SECONDS = 1;
+    private static final long SAVE_INTERVAL_SECONDS = 1;
 
-    private final MusterConfig config;
+    private final MembershipConfig config;
     private final IdentityFile file;
     private final NodeIdentity identity;
     private final ScheduledExecutorService timer =
             Executors.newSingleThreadScheduledExecutor(DaemonThreads.named("identity"));
     private volatile @Nullable RatisNode raft;
 
-    private ClusterMembership(MusterConfig config, IdentityFile file, boolean empty) {
+    private ClusterMembership(MembershipConfig config, IdentityFile file, boolean empty) {
         this.config = config;
         this.file = file;
-        this.identity = new NodeIdentity(config.node().id(), config.cluster().identity(), this::incarnation, empty);
+        this.identity = new NodeIdentity(config.nodeId(), config.cluster(), this::incarnation, empty);
     }
 
     /** @throws StartException if the data directory belongs to another node or cluster */
-    static ClusterMembership check(MusterConfig config) throws StartException {
-        boolean empty = IdentityFile.isEmpty(config.node().dataDirectory());
+    public static ClusterMembership check(MembershipConfig config) throws StartException {
+        boolean empty = IdentityFile.isEmpty(config.dataDirectory());
         return new ClusterMembership(config, IdentityFile.check(config), empty);
     }
 
-    NodeIdentity identity() {
+    /** The identity that this node presents to other nodes and to gateways. */
+    public NodeIdentity identity() {
         return identity;
-    }
-
-    /** Where all nodes serve. */
-    static List<Peer> peersOf(MusterConfig config) {
-        return config.cluster().nodes().stream()
-                .map(node -> new Peer(node.id(), node.rpc().host(), node.rpc().port()))
-                .toList();
     }
 
     /**
      * Asks the other nodes for their identities. A node that already belongs to a cluster continues whatever they answer.
      *
-     * @throws StartException if this node knows of no cluster yet and one of them belongs to another
+     * @param peers the rpc addresses of all nodes; this node's own is skipped
+     * @throws StartException if this node has not joined a cluster yet and a peer belongs to a different one
      */
-    void meetPeers() throws StartException {
-        List<Peer> others = peersOf(config).stream()
-                .filter(peer -> !peer.nodeId().equals(config.node().id()))
+    public void meetPeers(List<Peer> peers, @Nullable ClusterSecret secret) throws StartException {
+        List<Peer> others = peers.stream()
+                .filter(peer -> !peer.nodeId().equals(config.nodeId()))
                 .toList();
-        for (PeerGreetings.Answer answer :
-                new PeerGreetings(identity, others, config.cluster().secret()).greetAll(GREETING_PATIENCE)) {
+        for (PeerGreetings.Answer answer : new PeerGreetings(identity, others, secret).greetAll(GREETING_PATIENCE)) {
             if (!(answer instanceof PeerGreetings.Answer.Stranger stranger)) {
                 continue;
             }
@@ -82,31 +77,29 @@ final class ClusterMembership implements AutoCloseable {
     }
 
     /**
-     * Adopts the cluster identity that Raft has stored, now or later.
+     * Adopts the cluster identity that Raft has stored, and writes it to the data directory as soon as it is known.
      *
-     * @throws StartException if that was founded with something else than is configured
+     * @throws StartException if a shard's stored identity differs from the configuration
      */
-    void found(RatisNode started) throws StartException {
+    public void adoptStoredIdentity(RatisNode started) throws StartException {
         for (int shard = 0; shard < config.cluster().shards(); shard++) {
             Optional<ClusterIdentity> stored = started.identity(shard);
             Optional<String> difference = stored.flatMap(each -> each.differenceTo(expected(each, started)));
             if (difference.isPresent()) {
                 throw new StartException(
-                        "the store of shard " + shard + " in " + config.node().dataDirectory()
+                        "the store of shard " + shard + " in " + config.dataDirectory()
                                 + " is of another cluster: there, " + difference.get(),
                         null);
             }
         }
         raft = started;
-        var unused = timer.scheduleWithFixedDelay(this::note, 0, NOTE_SECONDS, TimeUnit.SECONDS);
+        var unused = timer.scheduleWithFixedDelay(this::saveIncarnation, 0, SAVE_INTERVAL_SECONDS, TimeUnit.SECONDS);
     }
 
-    /** The incarnation is the cluster's in shard 0 only. */
+    /** Only shard 0 stores the cluster's incarnation, so the incarnations of other shards are not compared. */
     private ClusterIdentity expected(ClusterIdentity stored, RatisNode started) {
         boolean first = stored.incarnation().equals(started.incarnation());
-        return first
-                ? config.cluster().identity().of(file.cluster().incarnation())
-                : config.cluster().identity();
+        return first ? config.cluster().of(file.cluster().incarnation()) : config.cluster();
     }
 
     private String incarnation() {
@@ -116,7 +109,7 @@ final class ClusterMembership implements AutoCloseable {
                 : started.incarnation();
     }
 
-    private void note() {
+    private void saveIncarnation() {
         try {
             file.note(incarnation());
             if (!file.cluster().incarnation().isEmpty()) {

@@ -1,10 +1,10 @@
-package io.muster.cli.server;
+package io.muster.node;
 
 import org.jspecify.annotations.Nullable;
 
 /** The process cannot start; the message is one line for the operator. */
-final class StartException extends Exception {
-    StartException(String message, @Nullable Throwable cause) {
+public final class StartException extends Exception {
+    public StartException(String message, @Nullable Throwable cause) {
         super(message, cause);
     }
 }

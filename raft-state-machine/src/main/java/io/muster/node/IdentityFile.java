@@ -1,9 +1,8 @@
-package io.muster.cli.server;
+package io.muster.node;
 
 import com.fasterxml.jackson.core.JsonProcessingException;
 import com.fasterxml.jackson.databind.ObjectMapper;
 import com.fasterxml.jackson.databind.SerializationFeature;
-import io.muster.cli.config.MusterConfig;
 import io.muster.runtime.ClusterIdentity;
 import java.io.IOException;
 import java.nio.channels.FileChannel;
@@ -32,25 +31,20 @@ final class IdentityFile {
         this.content = content;
     }
 
-    /** @param raftAddresses by node id; Raft keeps those that it began with */
+    /** @param raftAddresses by node id; Raft keeps the addresses of its first start */
     record Content(String nodeId, ClusterIdentity cluster, Map<String, String> raftAddresses) {
         Content {
             raftAddresses = new TreeMap<>(raftAddresses);
         }
 
-        private static Content of(MusterConfig config, String incarnation) {
+        private static Content of(MembershipConfig config, String incarnation) {
             Map<String, String> addresses = new TreeMap<>();
-            config.cluster()
-                    .nodes()
-                    .forEach(node -> addresses.put(node.id(), node.raft().toString()));
-            return new Content(config.node().id(), config.cluster().identity().of(incarnation), addresses);
+            config.members().forEach(member -> addresses.put(member.id(), member.address()));
+            return new Content(config.nodeId(), config.cluster().of(incarnation), addresses);
         }
     }
 
-    /**
-     * Whether nothing of Muster's is kept in the directory, and the node that begins there knows of no cluster. A snapshot of Raft's
-     * or a store counts even if the identity is missing.
-     */
+    /** Whether the directory holds no identity, no Raft data and no store. */
     static boolean isEmpty(Path directory) throws StartException {
         try (Stream<Path> entries = Files.list(directory)) {
             return entries.map(path -> path.getFileName().toString())
@@ -65,11 +59,11 @@ final class IdentityFile {
      *
      * @throws StartException if the directory belongs to another node, or its cluster was founded with something else
      */
-    static IdentityFile check(MusterConfig config) throws StartException {
-        Path file = config.node().dataDirectory().resolve(NAME);
+    static IdentityFile check(MembershipConfig config) throws StartException {
+        Path file = config.dataDirectory().resolve(NAME);
         try {
             if (!Files.exists(file)) {
-                IdentityFile written = new IdentityFile(config.node().dataDirectory(), Content.of(config, ""));
+                IdentityFile written = new IdentityFile(config.dataDirectory(), Content.of(config, ""));
                 written.write();
                 return written;
             }
@@ -77,11 +71,11 @@ final class IdentityFile {
             Optional<String> difference = difference(stored, Content.of(config, ""));
             if (difference.isPresent()) {
                 throw new StartException(
-                        "the data in " + config.node().dataDirectory() + " was made by another configuration: there, "
+                        "the data in " + config.dataDirectory() + " was made by another configuration: there, "
                                 + difference.get() + ". Neither can be changed; see the README",
                         null);
             }
-            return new IdentityFile(config.node().dataDirectory(), stored);
+            return new IdentityFile(config.dataDirectory(), stored);
         } catch (JsonProcessingException e) {
             throw new StartException(
                     file + " is not readable as an identity: restore it, or start with an empty"
@@ -121,7 +115,7 @@ final class IdentityFile {
         }
     }
 
-    /** In one step: a crash leaves the old file or the new one. */
+    /** Writes atomically: a crash leaves the old file or the new one. */
     private void write() throws IOException {
         Path unfinished = directory.resolve(NAME + ".tmp");
         Files.write(unfinished, MAPPER.writeValueAsBytes(content));
