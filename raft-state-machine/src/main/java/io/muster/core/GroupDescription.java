@@ -59,7 +59,7 @@ public sealed interface GroupDescription extends Response {
             int groupEpoch,
             int assignmentEpoch,
             String assignorName,
-            List<ConsumerMember> members,
+            List<DescribedConsumerMember> members,
             SortedMap<UUID, String> topicNames)
             implements GroupDescription {
         @Override
@@ -69,7 +69,7 @@ public sealed interface GroupDescription extends Response {
     }
 
     /** A member of a consumer group; partitions by topic id. */
-    record ConsumerMember(
+    record DescribedConsumerMember(
             MemberIdentity identity,
             List<String> subscribedTopicNames,
             String subscribedTopicRegex,
@@ -90,7 +90,7 @@ public sealed interface GroupDescription extends Response {
             int assignmentEpoch,
             String assignorName,
             @Nullable Topology topology,
-            List<StreamsMember> members,
+            List<DescribedStreamsMember> members,
             Bytes topologyDescription)
             implements GroupDescription {
         @Override
@@ -100,7 +100,7 @@ public sealed interface GroupDescription extends Response {
     }
 
     /** A member of a Streams group. */
-    record StreamsMember(
+    record DescribedStreamsMember(
             MemberIdentity identity,
             int topologyEpoch,
             String processId,

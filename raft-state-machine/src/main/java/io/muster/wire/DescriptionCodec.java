@@ -5,8 +5,8 @@ import io.muster.codec.UnknownRecordException;
 import io.muster.codec.ValueCodec;
 import io.muster.codec.proto.Values;
 import io.muster.core.GroupDescription;
-import io.muster.core.GroupDescription.ConsumerMember;
-import io.muster.core.GroupDescription.StreamsMember;
+import io.muster.core.GroupDescription.DescribedConsumerMember;
+import io.muster.core.GroupDescription.DescribedStreamsMember;
 import io.muster.core.GroupInspection;
 import io.muster.core.HistoryEntry;
 import io.muster.core.Response;
@@ -51,7 +51,7 @@ public final class DescriptionCodec {
                 topicNames);
     }
 
-    private static Wire.ConsumerDescription.Member encode(ConsumerMember member) {
+    private static Wire.ConsumerDescription.Member encode(DescribedConsumerMember member) {
         Wire.ConsumerDescription.Member.Builder message = Wire.ConsumerDescription.Member.newBuilder()
                 .setMemberId(member.memberId())
                 .setMemberEpoch(member.memberEpoch())
@@ -69,8 +69,8 @@ public final class DescriptionCodec {
         return message.build();
     }
 
-    private static ConsumerMember decode(Wire.ConsumerDescription.Member message) {
-        return new ConsumerMember(
+    private static DescribedConsumerMember decode(Wire.ConsumerDescription.Member message) {
+        return new DescribedConsumerMember(
                 new GroupDescription.MemberIdentity(
                         message.getMemberId(),
                         message.hasInstanceId() ? message.getInstanceId() : null,
@@ -110,7 +110,7 @@ public final class DescriptionCodec {
                 ValueCodec.decode(message.getTopologyDescription()));
     }
 
-    private static Wire.StreamsDescription.Member encode(StreamsMember member) {
+    private static Wire.StreamsDescription.Member encode(DescribedStreamsMember member) {
         Wire.StreamsDescription.Member.Builder message = Wire.StreamsDescription.Member.newBuilder()
                 .setMemberId(member.memberId())
                 .setMemberEpoch(member.memberEpoch())
@@ -134,8 +134,8 @@ public final class DescriptionCodec {
         return message.build();
     }
 
-    private static StreamsMember decode(Wire.StreamsDescription.Member message) {
-        return new StreamsMember(
+    private static DescribedStreamsMember decode(Wire.StreamsDescription.Member message) {
+        return new DescribedStreamsMember(
                 new GroupDescription.MemberIdentity(
                         message.getMemberId(),
                         message.hasInstanceId() ? message.getInstanceId() : null,

@@ -128,12 +128,12 @@ final class GroupChecks {
         List<Holder> holders = new ArrayList<>();
         GroupDescription description = Describing.describe(group);
         if (description instanceof GroupDescription.Consumer consumer) {
-            for (GroupDescription.ConsumerMember member : consumer.members()) {
+            for (GroupDescription.DescribedConsumerMember member : consumer.members()) {
                 holders.add(
                         new Holder(member.memberId(), member.memberEpoch(), topics.partitions(member.assignment())));
             }
         } else if (description instanceof GroupDescription.Streams streams) {
-            for (GroupDescription.StreamsMember member : streams.members()) {
+            for (GroupDescription.DescribedStreamsMember member : streams.members()) {
                 holders.add(new Holder(
                         member.memberId(),
                         member.memberEpoch(),

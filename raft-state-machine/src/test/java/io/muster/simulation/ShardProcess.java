@@ -384,7 +384,7 @@ final class ShardProcess implements ReplicatedLog, TimerService, ShardAnnounceme
 
     @Override
     public void connectionRecorded(ShardTime recorded) {
-        cluster.tellGateways(this, recorded);
+        cluster.announceTime(this, recorded);
     }
 
     /** As a node does when it begins to lead: first what gateways are told, then the shard's thread. */
@@ -392,7 +392,7 @@ final class ShardProcess implements ReplicatedLog, TimerService, ShardAnnounceme
         @Override
         public void leaderReady(long term) {
             shard.leaderReady(term);
-            cluster.tellGateways(ShardProcess.this, new ShardTime(0, term, 0));
+            cluster.announceTime(ShardProcess.this, new ShardTime(0, term, 0));
         }
 
         @Override

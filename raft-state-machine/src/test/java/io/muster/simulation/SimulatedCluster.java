@@ -122,7 +122,7 @@ final class SimulatedCluster {
     }
 
     /** A gateway hears of it soon, late, or, when the node dies with it, never. */
-    void tellGateways(ShardProcess process, ShardTime recorded) {
+    void announceTime(ShardProcess process, ShardTime recorded) {
         for (SimulatedGateway gateway : gateways) {
             process.after(time.pick(3), () -> gateway.told(recorded));
         }

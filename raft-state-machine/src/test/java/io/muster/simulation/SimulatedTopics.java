@@ -58,19 +58,19 @@ final class SimulatedTopics {
             String name = LASTING.get(time.pick(LASTING.size()));
             int more = Math.min(MOST_PARTITIONS, topics.get(name).partitions() + 1);
             put(name, name, more);
-            tell(name, false);
+            scheduleReports(name, false);
         } else if (topics.containsKey(PASSING)) {
             topics.remove(PASSING);
-            tell(PASSING, time.chance(50));
+            scheduleReports(PASSING, time.chance(50));
         } else {
             put(PASSING, PASSING + "-" + ++incarnations, 1 + time.pick(3));
-            tell(PASSING, false);
+            scheduleReports(PASSING, false);
         }
         time.after(3_000 + time.pick(15_000), this::change);
     }
 
     /** @param seen whether the deletion passed through a gateway; otherwise two answers have to agree */
-    private void tell(String name, boolean seen) {
+    private void scheduleReports(String name, boolean seen) {
         for (int answer = 0; answer < 3; answer++) {
             long delay = answer * 2_500L + time.pick(800);
             time.after(

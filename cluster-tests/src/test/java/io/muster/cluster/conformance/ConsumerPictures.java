@@ -61,7 +61,7 @@ final class ConsumerPictures {
     }
 
     /** The answer to a heartbeat. */
-    static AnswerSummary words(JsonNode answer, RandomTarget target) {
+    static AnswerSummary summarize(JsonNode answer, RandomTarget target) {
         TreeMap<String, Integer> assigned = new TreeMap<>();
         ArrayNode none = RandomTarget.NODES.arrayNode();
         JsonNode topics =

@@ -41,8 +41,8 @@ enum Explanation {
         @Override
         boolean explains(RandomReply kafka, RandomReply muster) {
             return kafka.picture().equals(muster.picture())
-                    && kafka.words().rest().equals(muster.words().rest())
-                    && kafka.words().told().equals(AnswerSummary.AS_BEFORE);
+                    && kafka.summary().rest().equals(muster.summary().rest())
+                    && kafka.summary().told().equals(AnswerSummary.AS_BEFORE);
         }
     },
     /**
@@ -52,7 +52,7 @@ enum Explanation {
     COUNTS_NOT_DESCRIBED_YET {
         @Override
         boolean explains(RandomReply kafka, RandomReply muster) {
-            return kafka.words().equals(muster.words())
+            return kafka.summary().equals(muster.summary())
                     && (kafka.picture().equals(kafka.picture().withoutCounts())
                             || muster.picture().equals(muster.picture().withoutCounts()))
                     && kafka.picture().withoutCounts().equals(muster.picture().withoutCounts());
@@ -75,9 +75,9 @@ enum Explanation {
     JOINS_DECIDED_TOGETHER {
         @Override
         boolean explains(RandomReply kafka, RandomReply muster) {
-            return muster.words().rest().split("action=" + PipelinedAction.JOIN, -1).length > 2
-                    && withoutEpochs(kafka.words().rest())
-                            .equals(withoutEpochs(muster.words().rest()))
+            return muster.summary().rest().split("action=" + PipelinedAction.JOIN, -1).length > 2
+                    && withoutEpochs(kafka.summary().rest())
+                            .equals(withoutEpochs(muster.summary().rest()))
                     && withoutEpochs(kafka.picture().facts())
                             .equals(withoutEpochs(muster.picture().facts()))
                     && muster.picture().isSharedLike(kafka.picture());
@@ -101,7 +101,8 @@ enum Explanation {
         @Override
         boolean explains(RandomReply kafka, RandomReply muster) {
             return muster.picture().hasMemberBehind()
-                    && refusesCommitsOnly(kafka.words().errors(), muster.words().errors());
+                    && refusesCommitsOnly(
+                            kafka.summary().errors(), muster.summary().errors());
         }
 
         @Override
@@ -163,7 +164,7 @@ enum Explanation {
     static Optional<Explanation> of(RandomReply kafka, RandomReply muster) {
         boolean comparable = kafka.picture().doubles().isEmpty()
                 && muster.picture().doubles().isEmpty();
-        boolean sameErrors = kafka.words().errors().equals(muster.words().errors());
+        boolean sameErrors = kafka.summary().errors().equals(muster.summary().errors());
         boolean sameFacts = kafka.picture().facts().equals(muster.picture().facts());
         return Stream.of(values())
                 .filter(each -> comparable

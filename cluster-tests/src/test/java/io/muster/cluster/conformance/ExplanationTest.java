@@ -42,7 +42,7 @@ class ExplanationTest {
         RandomReply kafka = reply(TWO_JOINS, 3, 4, 4);
         RandomReply muster = reply(TWO_JOINS, 4, 4, 4);
         RandomReply refused = new RandomReply(
-                new AnswerSummary("[UNKNOWN_MEMBER_ID]", muster.words().rest()), muster.picture());
+                new AnswerSummary("[UNKNOWN_MEMBER_ID]", muster.summary().rest()), muster.picture());
 
         assertThat(Explanation.of(kafka, refused)).isEmpty();
     }
@@ -96,18 +96,18 @@ class ExplanationTest {
     /** Answers in a group at epoch 5. */
     private static RandomReply commits(int memberEpoch, String errors) {
         RandomReply reply = reply("[]", memberEpoch, 5, 5);
-        return new RandomReply(new AnswerSummary(errors, reply.words().rest()), reply.picture());
+        return new RandomReply(new AnswerSummary(errors, reply.summary().rest()), reply.picture());
     }
 
     private static RandomReply reply(String items, int first, int second, int group) {
         SortedMap<String, Integer> epochs = new TreeMap<>();
         epochs.put("m0", first);
         epochs.put("m2", second);
-        AnswerSummary words =
+        AnswerSummary summary =
                 new AnswerSummary("[NONE, NONE]", items + " [epoch " + first + ", epoch " + second + "], {}{}");
         String facts = "error 0, group epoch " + group + ", assignment epoch " + group + ", uniform";
         return new RandomReply(
-                words,
+                summary,
                 new GroupPicture(facts, "Stable", epochs, false, true, List.of(1, 1), new TreeMap<>(), List.of()));
     }
 }

@@ -70,8 +70,8 @@ final class PipelinedGroup<M extends RandomMember> implements RandomGroup {
             }
         }
         transaction.commit();
-        AnswerSummary words = new PipelinedAnswers(requests, pipeline).of(sent, answers, offsets(pipeline));
-        return new RandomReply(words, members.picture());
+        AnswerSummary summary = new PipelinedAnswers(requests, pipeline).of(sent, answers, offsets(pipeline));
+        return new RandomReply(summary, members.picture());
     }
 
     /** The offsets of both groups, once no transaction is pending. */

@@ -35,6 +35,6 @@ enum RandomAction {
     SWAP_STATIC,
     TAGS,
     TASK_OFFSETS,
-    TELL,
+    METADATA,
     UNKNOWN_TASKS
 }

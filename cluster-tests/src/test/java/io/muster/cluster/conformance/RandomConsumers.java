@@ -90,12 +90,12 @@ final class RandomConsumers extends RandomMembers<RandomConsumer> {
         if (step.oneOf(3) > 0) {
             send(member.heartbeat().put("memberEpoch", -2), 1);
         }
-        AnswerSummary words = words(replaced(member));
-        AnswerSummary ofOld = words(send(old, 1));
+        AnswerSummary summary = summarize(replaced(member));
+        AnswerSummary ofOld = summarize(send(old, 1));
         return new AnswerSummary(
-                words.errors() + ", " + ofOld.errors(),
-                words.told(),
-                words.rest() + ", " + ofOld.told() + ofOld.rest());
+                summary.errors() + ", " + ofOld.errors(),
+                summary.told(),
+                summary.rest() + ", " + ofOld.told() + ofOld.rest());
     }
 
     @Override
@@ -150,7 +150,7 @@ final class RandomConsumers extends RandomMembers<RandomConsumer> {
     }
 
     @Override
-    AnswerSummary words(JsonNode answer) {
-        return ConsumerPictures.words(answer, target);
+    AnswerSummary summarize(JsonNode answer) {
+        return ConsumerPictures.summarize(answer, target);
     }
 }

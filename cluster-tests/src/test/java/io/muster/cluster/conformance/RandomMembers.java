@@ -54,7 +54,7 @@ abstract class RandomMembers<M extends RandomMember> implements RandomGroup {
     abstract boolean reads(String topic);
 
     /** What an answer to a heartbeat says. */
-    abstract AnswerSummary words(JsonNode answer);
+    abstract AnswerSummary summarize(JsonNode answer);
 
     abstract GroupPicture picture() throws IOException;
 
@@ -64,24 +64,24 @@ abstract class RandomMembers<M extends RandomMember> implements RandomGroup {
 
     @Override
     public RandomReply play(RandomStep step) throws IOException {
-        return new RandomReply(words(members.get(step.member()), step), picture());
+        return new RandomReply(summarize(members.get(step.member()), step), picture());
     }
 
-    private AnswerSummary words(M member, RandomStep step) throws IOException {
+    private AnswerSummary summarize(M member, RandomStep step) throws IOException {
         return switch (step.action()) {
             case JOIN -> join(member, step);
             case HEARTBEAT -> taken(member, member.heartbeat());
             case ACKNOWLEDGE -> taken(member, member.heartbeat(member.assigned()));
             case KEEP_OWNING -> taken(member, member.heartbeat(member.before()));
             case LOST_REPLY -> lost(member, step);
-            case RESEND -> last.isEmpty() ? AnswerSummary.NOTHING : words(send(last, 1));
-            case PARTIAL_OWNERSHIP -> words(send(member.heartbeat(member.partly()), 1));
+            case RESEND -> last.isEmpty() ? AnswerSummary.NOTHING : summarize(send(last, 1));
+            case PARTIAL_OWNERSHIP -> summarize(send(member.heartbeat(member.partly()), 1));
             case STALE_EPOCH -> stale(member, step);
-            case EPOCH_AHEAD -> words(send(member.heartbeat().put("memberEpoch", member.epoch() + 1), 1));
+            case EPOCH_AHEAD -> summarize(send(member.heartbeat().put("memberEpoch", member.epoch() + 1), 1));
             case LEAVE -> leave(member, step);
             case SWAP_STATIC -> member.isStatic() ? swap(member, step) : AnswerSummary.NOTHING;
-            case STRANGER -> words(send(others.stranger(member, step), 1));
-            case INVALID -> words(send(others.invalid(member, step), 1));
+            case STRANGER -> summarize(send(others.stranger(member, step), 1));
+            case INVALID -> summarize(send(others.invalid(member, step), 1));
             case OLD_VERSION -> takenIn(member, member.heartbeat(member.assigned()), 0);
             case COMMIT -> others.commit(member, step);
             case FETCH -> others.fetch(member, step);
@@ -99,7 +99,7 @@ abstract class RandomMembers<M extends RandomMember> implements RandomGroup {
     }
 
     private AnswerSummary lost(M member, RandomStep step) throws IOException {
-        return words(
+        return summarize(
                 switch (step.oneOf(4)) {
                     case 0 -> send(member.heartbeat(), 1);
                     case 1 -> send(member.full(member.assigned()), 1);
@@ -117,7 +117,7 @@ abstract class RandomMembers<M extends RandomMember> implements RandomGroup {
             case 2 -> member.heartbeat(member.partly());
             default -> member.heartbeat(member.assigned());
         };
-        return words(send(body.put("memberEpoch", Math.max(1, member.epoch() - 1)), 1));
+        return summarize(send(body.put("memberEpoch", Math.max(1, member.epoch() - 1)), 1));
     }
 
     private AnswerSummary leave(M member, RandomStep step) throws IOException {
@@ -224,7 +224,7 @@ abstract class RandomMembers<M extends RandomMember> implements RandomGroup {
     private AnswerSummary takenIn(M member, ObjectNode body, int version) throws IOException {
         JsonNode answer = send(body, version);
         member.take(answer);
-        return words(answer);
+        return summarize(answer);
     }
 
     JsonNode send(ObjectNode body, int version) throws IOException {

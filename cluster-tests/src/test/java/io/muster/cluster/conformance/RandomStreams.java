@@ -20,7 +20,7 @@ final class RandomStreams extends RandomMembers<RandomInstance> {
             Map.entry(RandomAction.STALE_EPOCH, 4),
             Map.entry(RandomAction.EPOCH_AHEAD, 1),
             Map.entry(RandomAction.UNKNOWN_TASKS, 1),
-            Map.entry(RandomAction.TELL, 1),
+            Map.entry(RandomAction.METADATA, 1),
             Map.entry(RandomAction.PROCESS, 1),
             Map.entry(RandomAction.TAGS, 1),
             Map.entry(RandomAction.RACK, 1),
@@ -86,9 +86,9 @@ final class RandomStreams extends RandomMembers<RandomInstance> {
     @Override
     AnswerSummary playOwn(RandomInstance member, RandomStep step) throws IOException {
         return switch (step.action()) {
-            case UNKNOWN_TASKS -> words(send(others.unknownTasks(member, step), 1));
-            case TELL, PROCESS, TAGS, RACK, ENDPOINT -> tell(member, step);
-            case TASK_OFFSETS -> words(send(others.taskOffsets(member, step), 1));
+            case UNKNOWN_TASKS -> summarize(send(others.unknownTasks(member, step), 1));
+            case METADATA, PROCESS, TAGS, RACK, ENDPOINT -> sendMetadata(member, step);
+            case TASK_OFFSETS -> summarize(send(others.taskOffsets(member, step), 1));
             case SHUT_DOWN ->
                 step.oneOf(4) > 0
                         ? AnswerSummary.NOTHING
@@ -98,7 +98,7 @@ final class RandomStreams extends RandomMembers<RandomInstance> {
         };
     }
 
-    private AnswerSummary tell(RandomInstance member, RandomStep step) throws IOException {
+    private AnswerSummary sendMetadata(RandomInstance member, RandomStep step) throws IOException {
         switch (step.action()) {
             case PROCESS -> member.moveTo("p" + step.oneOf(4));
             case TAGS -> member.tag("zone-" + step.oneOf(3));
@@ -123,7 +123,7 @@ final class RandomStreams extends RandomMembers<RandomInstance> {
     @Override
     AnswerSummary swap(RandomInstance member, RandomStep step) throws IOException {
         send(member.heartbeat().put("memberEpoch", -2), 1);
-        return words(replaced(member));
+        return summarize(replaced(member));
     }
 
     private AnswerSummary standbys(RandomStep step) throws IOException {
@@ -187,7 +187,7 @@ final class RandomStreams extends RandomMembers<RandomInstance> {
     }
 
     @Override
-    AnswerSummary words(JsonNode answer) {
-        return StreamsPictures.words(answer, sentEndpointEpoch, target);
+    AnswerSummary summarize(JsonNode answer) {
+        return StreamsPictures.summarize(answer, sentEndpointEpoch, target);
     }
 }

@@ -76,7 +76,7 @@ final class StreamsPictures {
      *
      * @param endpointEpoch that the member knew of
      */
-    static AnswerSummary words(JsonNode answer, int endpointEpoch, RandomTarget target) {
+    static AnswerSummary summarize(JsonNode answer, int endpointEpoch, RandomTarget target) {
         TreeSet<Integer> status = new TreeSet<>();
         answer.path("status").forEach(each -> status.add(each.path("statusCode").asInt()));
         List<String> endpoints = new ArrayList<>();

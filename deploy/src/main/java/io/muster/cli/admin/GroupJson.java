@@ -1,8 +1,8 @@
 package io.muster.cli.admin;
 
 import io.muster.core.GroupDescription;
-import io.muster.core.GroupDescription.ConsumerMember;
-import io.muster.core.GroupDescription.StreamsMember;
+import io.muster.core.GroupDescription.DescribedConsumerMember;
+import io.muster.core.GroupDescription.DescribedStreamsMember;
 import io.muster.core.GroupInspection;
 import io.muster.core.HistoryEntry;
 import io.muster.core.Partitions;
@@ -57,7 +57,8 @@ final class GroupJson {
         return json;
     }
 
-    private static Map<String, @Nullable Object> json(ConsumerMember member, SortedMap<UUID, String> topicNames) {
+    private static Map<String, @Nullable Object> json(
+            DescribedConsumerMember member, SortedMap<UUID, String> topicNames) {
         Map<String, @Nullable Object> json = new LinkedHashMap<>();
         json.put("memberId", member.memberId());
         json.put("instanceId", member.instanceId());
@@ -72,7 +73,7 @@ final class GroupJson {
         return json;
     }
 
-    private static Map<String, @Nullable Object> json(StreamsMember member) {
+    private static Map<String, @Nullable Object> json(DescribedStreamsMember member) {
         Map<String, @Nullable Object> json = new LinkedHashMap<>();
         json.put("memberId", member.memberId());
         json.put("instanceId", member.instanceId());

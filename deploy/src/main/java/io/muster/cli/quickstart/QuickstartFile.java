@@ -27,7 +27,7 @@ record QuickstartFile(
     static QuickstartFile of(QuickstartLayout layout, QuickstartKafka kafka, QuickstartNodes nodes) {
         List<NodeEntry> entries = new ArrayList<>();
         for (int i = 0; i < layout.nodes().size(); i++) {
-            QuickstartLayout.LocalNode node = layout.nodes().get(i);
+            QuickstartLayout.NodeLayout node = layout.nodes().get(i);
             entries.add(new NodeEntry(
                     node.name(), node.gateway(), node.rpc(), nodes.pids().get(i)));
         }

@@ -12,7 +12,7 @@ import java.util.List;
  * @param kafkaPort the broker's port, of which clients need not know
  * @param nodes the Muster nodes
  */
-record QuickstartLayout(Path directory, int kafkaPort, int controllerPort, List<LocalNode> nodes) {
+record QuickstartLayout(Path directory, int kafkaPort, int controllerPort, List<NodeLayout> nodes) {
     static final int NODES = 3;
 
     /** Distance between the ports of two gateways, so that each has room for more brokers. */
@@ -27,7 +27,7 @@ record QuickstartLayout(Path directory, int kafkaPort, int controllerPort, List<
      * @param gatewayPort where clients connect
      * @param rpcPort where gateways and operators connect
      */
-    record LocalNode(int id, Path directory, int gatewayPort, int raftPort, int rpcPort) {
+    record NodeLayout(int id, Path directory, int gatewayPort, int raftPort, int rpcPort) {
         String name() {
             return "node-" + id;
         }
@@ -55,9 +55,9 @@ record QuickstartLayout(Path directory, int kafkaPort, int controllerPort, List<
             FreePorts.requireFree(gatewayPort(port, id));
         }
         List<Integer> kept = KeptPorts.of(directory, 2 + 2 * NODES);
-        List<LocalNode> nodes = new ArrayList<>();
+        List<NodeLayout> nodes = new ArrayList<>();
         for (int id = 1; id <= NODES; id++) {
-            nodes.add(new LocalNode(
+            nodes.add(new NodeLayout(
                     id,
                     directory.resolve("node-" + id),
                     gatewayPort(port, id),
@@ -78,6 +78,6 @@ record QuickstartLayout(Path directory, int kafkaPort, int controllerPort, List<
 
     /** All gateways, as a client's {@code bootstrap.servers}. */
     String bootstrap() {
-        return String.join(",", nodes.stream().map(LocalNode::gateway).toList());
+        return String.join(",", nodes.stream().map(NodeLayout::gateway).toList());
     }
 }

@@ -4,7 +4,7 @@ import static org.assertj.core.api.Assertions.assertThat;
 
 import io.muster.core.ClientInfo;
 import io.muster.core.GroupDescription;
-import io.muster.core.GroupDescription.ConsumerMember;
+import io.muster.core.GroupDescription.DescribedConsumerMember;
 import io.muster.core.GroupInspection;
 import io.muster.core.GroupState;
 import io.muster.core.HistoryEntry;
@@ -26,7 +26,7 @@ class GroupTextTest {
                     3,
                     3,
                     "uniform",
-                    List.of(new ConsumerMember(
+                    List.of(new DescribedConsumerMember(
                             new GroupDescription.MemberIdentity(
                                     "m1", null, null, 2, new ClientInfo("app", "/10.0.0.1")),
                             List.of("t"),

@@ -57,9 +57,10 @@ final class ConsumerDescriptions {
                         .isEmpty();
     }
 
-    private static GroupDescription.ConsumerMember describe(ConsumerMember member, SortedMap<UUID, String> names) {
+    private static GroupDescription.DescribedConsumerMember describe(
+            ConsumerMember member, SortedMap<UUID, String> names) {
         MemberSet profile = member.profile();
-        return new GroupDescription.ConsumerMember(
+        return new GroupDescription.DescribedConsumerMember(
                 new GroupDescription.MemberIdentity(
                         profile.memberId(), profile.instanceId(), profile.rackId(), member.epoch(), profile.client()),
                 profile.subscribedTopicNames(),

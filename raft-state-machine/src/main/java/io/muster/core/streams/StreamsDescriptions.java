@@ -47,9 +47,9 @@ final class StreamsDescriptions {
         return configured.isReady() ? configured.topology() : sent;
     }
 
-    private static GroupDescription.StreamsMember describe(StreamsMember member) {
+    private static GroupDescription.DescribedStreamsMember describe(StreamsMember member) {
         MemberSet profile = member.profile();
-        return new GroupDescription.StreamsMember(
+        return new GroupDescription.DescribedStreamsMember(
                 new GroupDescription.MemberIdentity(
                         profile.memberId(), profile.instanceId(), profile.rackId(), member.epoch(), profile.client()),
                 profile.topologyEpoch(),

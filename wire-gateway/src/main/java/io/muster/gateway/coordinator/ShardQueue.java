@@ -18,11 +18,11 @@ final class ShardQueue {
     /** Whether a request waits or is just taken from those that wait, so that later ones must not go before it. */
     private volatile boolean anyWaits;
 
-    private volatile @Nullable Route route;
+    private volatile @Nullable LeaderRoute route;
     private boolean sending;
     private boolean closed;
 
-    private record Route(long term, SessionTraffic leader) {}
+    private record LeaderRoute(long term, SessionTraffic leader) {}
 
     private record Outgoing(PendingRequest request, SessionTraffic leader) {}
 
@@ -32,18 +32,18 @@ final class ShardQueue {
 
     /** 0 if there is no leader. */
     long leaderTerm() {
-        Route known = route;
+        LeaderRoute known = route;
         return known == null ? 0 : known.term();
     }
 
     boolean goesTo(SessionTraffic traffic) {
-        Route known = route;
+        LeaderRoute known = route;
         return known != null && known.leader() == traffic;
     }
 
     /** Returns whether the request was taken; if not, nothing was done with it. */
     boolean submit(PendingRequest request) {
-        Route known = route;
+        LeaderRoute known = route;
         if (known != null && !anyWaits && known.leader().tryAdd(request)) {
             if (known.equals(route)) {
                 known.leader().session().send(request);
@@ -101,7 +101,7 @@ final class ShardQueue {
 
     /** The first request if it can be sent now; else the sending is over. */
     private synchronized @Nullable Outgoing takeFirst() {
-        Route known = route;
+        LeaderRoute known = route;
         PendingRequest first = waiting.isEmpty() ? null : waiting.get(waiting.firstKey());
         if (known == null || first == null || !known.leader().tryAdd(first)) {
             sending = false;
@@ -122,12 +122,12 @@ final class ShardQueue {
      * @return the leader that is none any more although it did not say so; null if there is none
      */
     synchronized @Nullable SessionTraffic learn(SessionTraffic from, ShardLeadership news) {
-        Route known = route;
+        LeaderRoute known = route;
         if (news.here()) {
             if (known != null && news.term() < known.term()) {
                 return null;
             }
-            route = new Route(news.term(), from);
+            route = new LeaderRoute(news.term(), from);
             return known == null || known.leader() == from ? null : known.leader();
         }
         if (known == null) {

@@ -89,7 +89,8 @@ final class ConsumerGroupDescribeApi implements Api {
                         .toList());
     }
 
-    private static Member member(GroupDescription.ConsumerMember member, SortedMap<UUID, String> names, short version) {
+    private static Member member(
+            GroupDescription.DescribedConsumerMember member, SortedMap<UUID, String> names, short version) {
         Member described = new Member()
                 .setMemberId(member.memberId())
                 .setInstanceId(member.instanceId())

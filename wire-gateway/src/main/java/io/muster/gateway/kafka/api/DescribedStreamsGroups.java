@@ -58,7 +58,7 @@ final class DescribedStreamsGroups {
                 .toList();
     }
 
-    private static Member member(GroupDescription.StreamsMember member) {
+    private static Member member(GroupDescription.DescribedStreamsMember member) {
         Member described = new Member()
                 .setMemberId(member.memberId())
                 .setMemberEpoch(member.memberEpoch())
