@@ -41,6 +41,6 @@ final class DecisionLog {
                 .addKeyValue("shard", shard)
                 .addKeyValue("reason", entry.reason())
                 .addKeyValue("detail", entry.detail())
-                .log("group epoch changed");
+                .log("group history entry added");
     }
 }
