@@ -85,7 +85,7 @@ upstream:
   # host:port of some brokers. Required with the role gateway.
   bootstrapServers: ["kafka1:9092", "kafka2:9092"]
   # Kafka client properties for Muster's own principal, for example security.protocol and sasl.jaas.config. Default: none.
-  # It needs READ on the groups that Muster owns and DESCRIBE on topics.
+  # It needs READ on the groups that Muster owns and DESCRIBE on topics. bootstrap.servers is refused here.
   properties: {}
   # How often the gateway polls the metadata of the topics that groups need. 100ms to 10m, default 2s.
   topicPollInterval: 2s
@@ -125,7 +125,7 @@ coordinator:
     maxSize: 2147483647
     # How long the first member of an empty group waits for others before tasks are assigned. 0ms to 10m, default 3s.
     initialRebalanceDelay: 3s
-    # Standby tasks of each stateful task. 0 to 100, default 0. Keep it at or below maxStandbyReplicas.
+    # Standby tasks of each stateful task. 0 to maxStandbyReplicas, default 0.
     numStandbyReplicas: 0
     # Upper bound of the group config streams.num.standby.replicas. 0 to 100, default 2.
     maxStandbyReplicas: 2

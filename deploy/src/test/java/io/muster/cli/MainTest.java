@@ -3,12 +3,18 @@ package io.muster.cli;
 import static org.assertj.core.api.Assertions.assertThat;
 
 import java.io.ByteArrayOutputStream;
+import java.io.IOException;
 import java.io.PrintStream;
 import java.nio.charset.StandardCharsets;
+import java.nio.file.Files;
+import java.nio.file.Path;
 import org.junit.jupiter.api.AfterEach;
 import org.junit.jupiter.api.BeforeEach;
 import org.junit.jupiter.api.Test;
+import org.junit.jupiter.api.Timeout;
+import org.junit.jupiter.api.io.TempDir;
 import org.junit.jupiter.params.ParameterizedTest;
+import org.junit.jupiter.params.provider.CsvSource;
 import org.junit.jupiter.params.provider.ValueSource;
 
 /** What the command line says when it is used wrongly or cannot reach anybody. */
@@ -65,6 +71,33 @@ class MainTest {
 
         assertThat(exit).isEqualTo(1);
         assertThat(said()).isEqualToIgnoringNewLines("muster: 127.0.0.1:1 cannot be reached");
+    }
+
+    @Test
+    @Timeout(60)
+    void quickstart_onceWithoutDemo_isWrongUsage() {
+        int exit = Main.execute("quickstart", "--once", "--no-demo");
+
+        assertThat(exit).isEqualTo(2);
+        assertThat(said()).contains("cannot be combined with --no-demo");
+    }
+
+    @ParameterizedTest
+    @CsvSource({"coordinator, 1", "gateway, 0"})
+    @Timeout(60)
+    void skipEntry_ofALogThatTheNodeLacks_isRefused(String role, int shard, @TempDir Path directory)
+            throws IOException {
+        Path file = Files.writeString(directory.resolve("muster.yaml"), """
+                cluster: {name: test}
+                node: {id: a, roles: [%s], dataDirectory: '%s'}
+                nodes: [{id: a, raft: 'localhost:1', rpc: 'localhost:2'}]
+                upstream: {bootstrapServers: ['localhost:3']}
+                """.formatted(role, directory));
+
+        int exit = Main.execute("server", "--config", file.toString(), "--skip-entry", shard + ":2:3");
+
+        assertThat(exit).isEqualTo(1);
+        assertThat(said()).contains("this node has no log of shard " + shard);
     }
 
     private String said() {

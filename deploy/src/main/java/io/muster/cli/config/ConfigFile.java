@@ -190,6 +190,10 @@ public final class ConfigFile {
                 section.millis("topicPollInterval", "2s", "100ms", "10m"),
                 section.integer("claimConnections", 500, 1, 10_000));
         section.requireNothingElse();
+        if (upstream.properties().containsKey("bootstrap.servers")) {
+            throw new ConfigException(
+                    "upstream.properties must not set bootstrap.servers: use upstream.bootstrapServers");
+        }
         for (String server : upstream.bootstrapServers()) {
             Address.parse("upstream.bootstrapServers", server);
         }

@@ -17,6 +17,10 @@ final class CoordinatorSection {
                 streams.integer("maxStandbyReplicas", 2, 0, 100),
                 streams.millis("taskOffsetInterval", "60s", "1s", "1h"),
                 streams.integer("acceptableRecoveryLag", 10_000, 0, Integer.MAX_VALUE));
+        if (onlyStreams.numStandbyReplicas() > onlyStreams.maxStandbyReplicas()) {
+            throw new ConfigException(streams.at("numStandbyReplicas") + " must be at most maxStandbyReplicas ("
+                    + onlyStreams.maxStandbyReplicas() + "), but is " + onlyStreams.numStandbyReplicas());
+        }
         CoordinatorConfig config = new CoordinatorConfig(
                 clusterName,
                 type(section.section("consumer")),

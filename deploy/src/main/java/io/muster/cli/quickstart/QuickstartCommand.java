@@ -14,6 +14,7 @@ import java.util.concurrent.CountDownLatch;
 import java.util.stream.Stream;
 import org.jspecify.annotations.Nullable;
 import picocli.CommandLine.Command;
+import picocli.CommandLine.ExitCode;
 import picocli.CommandLine.Model.CommandSpec;
 import picocli.CommandLine.Option;
 import picocli.CommandLine.Spec;
@@ -53,6 +54,10 @@ public final class QuickstartCommand implements Callable<Integer> {
 
     @Override
     public Integer call() throws IOException, InterruptedException {
+        if (once && noDemo) {
+            err().println("muster quickstart: --once runs the demo, so it cannot be combined with --no-demo");
+            return ExitCode.USAGE;
+        }
         Path directory = directory();
         Thread hook = new Thread(this::stopAndWait, "quickstart-shutdown");
         Runtime.getRuntime().addShutdownHook(hook);

@@ -34,6 +34,7 @@ final class MusterServer {
 
     /** Starts all roles; returns when clients and gateways can connect. */
     void start() throws StartException {
+        checkSkippedEntries();
         pidFile = PidFile.take(config.node().dataDirectory());
         try {
             if (config.node().has(Role.COORDINATOR)) {
@@ -57,6 +58,16 @@ final class MusterServer {
                 && config.raft().warmUp()
                 && config.cluster().nodes().size() > 1) {
             WarmUp.start();
+        }
+    }
+
+    private void checkSkippedEntries() throws StartException {
+        for (SkippedEntry entry : skippedEntries) {
+            if (!config.node().has(Role.COORDINATOR)
+                    || entry.shard() >= config.cluster().shards()) {
+                throw new StartException(
+                        "--skip-entry " + entry + ": this node has no log of shard " + entry.shard(), null);
+            }
         }
     }
 

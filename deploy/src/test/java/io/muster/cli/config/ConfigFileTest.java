@@ -32,6 +32,18 @@ class ConfigFileTest {
     }
 
     @Test
+    void read_withStandbyReplicas_acceptsUpToTheMaximum() throws Exception {
+        MusterConfig config = ConfigFile.read(file(minimal() + "coordinator: {streams: {numStandbyReplicas: 2}}"));
+        Path tooMany = file(minimal() + "coordinator: {streams: {numStandbyReplicas: 3}}");
+
+        assertThat(config.coordinator().onlyStreams().numStandbyReplicas()).isEqualTo(2);
+        assertThatThrownBy(() -> ConfigFile.read(tooMany))
+                .isInstanceOf(ConfigException.class)
+                .hasMessageEndingWith(
+                        "coordinator.streams.numStandbyReplicas must be at most maxStandbyReplicas (2), but is 3");
+    }
+
+    @Test
     void read_ofTheExample_saysWhatTheDefaultsSay() throws Exception {
         String example = Files.readString(Path.of("src/main/config/muster.yaml"))
                 .replace("/var/lib/muster", directory.toString())
@@ -64,6 +76,7 @@ class ConfigFileTest {
                 "topicPollInterval: 2s | topicPollInterval: soon           | upstream.topicPollInterval must be a duration",
                 "topicPollInterval: 2s | topicPollInterval: 1d             | upstream.topicPollInterval must be between 100ms and 10m",
                 "topicPollInterval: 2s | topicPollInterval: 2s, a: {b: [c] | is not valid YAML",
+                "topicPollInterval: 2s | properties: {bootstrap.servers: a} | upstream.properties must not set bootstrap.servers",
             })
     void read_withAMistake_saysItInOneLine(String right, String wrong, String complaint) throws IOException {
         Path file = file(minimal().replace(right.equals("DIRECTORY") ? directory.toString() : right, wrong));
