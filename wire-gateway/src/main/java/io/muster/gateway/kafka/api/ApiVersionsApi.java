@@ -63,7 +63,7 @@ final class ApiVersionsApi implements Api {
         request.body(ApiVersionsRequestData.class);
         Route.Pass pass = Route.Pass.rewritten(
                 body -> rewrite(body, request.version(), session.brokerId()).map(ApiVersionsResponseData.class::cast));
-        return versions.of(session.brokerId()).isEmpty()
+        return versions.isEmpty()
                 ? pass
                 : pass.orWhenAway(() -> shown(versions.of(session.brokerId()).orElseGet(ApiVersionsResponseData::new)));
     }
@@ -87,7 +87,7 @@ final class ApiVersionsApi implements Api {
 
     /** Upstream's answer as clients are to see it. */
     static ApiVersionsResponseData shown(ApiVersionsResponseData upstream) {
-        ApiVersionCollection shown = new ApiVersionCollection();
+        ApiVersionCollection shown = new ApiVersionCollection(upstream.apiKeys().size() + ANSWERED.size());
         ApiVersion metadata = upstream.apiKeys().find(ApiKeys.METADATA.id);
         boolean namesById = metadata != null && metadata.maxVersion() >= METADATA_BY_ID;
         for (ApiVersion range : upstream.apiKeys()) {
