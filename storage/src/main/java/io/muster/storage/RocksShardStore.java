@@ -12,11 +12,9 @@ import org.rocksdb.Checkpoint;
 import org.rocksdb.FlushOptions;
 import org.rocksdb.LRUCache;
 import org.rocksdb.Options;
-import org.rocksdb.ReadOptions;
 import org.rocksdb.RocksDB;
 import org.rocksdb.RocksDBException;
 import org.rocksdb.RocksIterator;
-import org.rocksdb.Snapshot;
 import org.rocksdb.Status;
 import org.rocksdb.WriteBatch;
 import org.rocksdb.WriteOptions;
@@ -162,9 +160,8 @@ public final class RocksShardStore implements ShardStore {
         byte[] within = userKey(prefix);
         byte[] start = userKey(Arrays.compareUnsigned(from, prefix) < 0 ? prefix : from);
         reading(() -> {
-            try (Snapshot snapshot = db.getSnapshot();
-                    ReadOptions read = new ReadOptions().setSnapshot(snapshot);
-                    RocksIterator entries = db.newIterator(read)) {
+            // An iterator reads from its own snapshot, and releases it when it is closed.
+            try (RocksIterator entries = db.newIterator()) {
                 visit(entries, within, start, visitor);
                 return true;
             } catch (RocksDBException e) {

@@ -9,6 +9,7 @@ import java.nio.ByteBuffer;
 import java.nio.charset.StandardCharsets;
 import java.nio.file.Files;
 import java.nio.file.Path;
+import java.util.Random;
 import java.util.stream.Stream;
 import org.junit.jupiter.api.Test;
 import org.rocksdb.RocksDB;
@@ -38,6 +39,29 @@ final class RocksShardStoreTest extends ShardStoreContract {
             // Then
             assertThat(store.get(bytes("a"))).isPresent();
             assertThat(store.appliedIndex()).isEqualTo(new AppliedIndex(2, 3));
+        }
+    }
+
+    @Test
+    void scan_thatHasEnded_keepsNoOverwrittenValueAlive() throws IOException {
+        // Given
+        Random random = new Random(1);
+        byte[] value = new byte[10_000];
+        Path copy = dir.resolve("copy");
+        try (ShardStore store = RocksShardStore.open(dir.resolve("scanned"))) {
+            for (int index = 0; index < 100; index++) {
+                random.nextBytes(value);
+                store.apply(new StoreBatch().put(bytes("a"), value), new AppliedIndex(1, index));
+                store.scan(bytes("a"), (key, found) -> true);
+            }
+
+            // When
+            store.checkpoint(copy);
+        }
+
+        // Then
+        try (Stream<Path> files = Files.list(copy)) {
+            assertThat(files.mapToLong(file -> file.toFile().length()).sum()).isLessThan(10L * value.length);
         }
     }
 
