@@ -153,6 +153,13 @@ public final class StoredRecords {
                 .isPresent();
     }
 
+    /** The group's history, oldest first. */
+    public static List<HistoryEntry> history(ShardStore store, String groupId) {
+        List<HistoryEntry> entries = new ArrayList<>();
+        store.scan(Section.HISTORY.of(groupId), (key, value) -> entries.add(decodeHistory(value)));
+        return entries;
+    }
+
     /** The last line of the group's history, if it has any. */
     public static Optional<HistoryEntry> lastHistory(ShardStore store, String groupId) {
         List<byte[]> last = new ArrayList<>(1);
@@ -161,10 +168,11 @@ public final class StoredRecords {
             last.add(value);
             return true;
         });
-        return last.stream()
-                .findFirst()
-                .map(bytes ->
-                        ((CommonRecord.HistoryAppended) GroupRecordCodec.decode(Section.HISTORY.key(), bytes)).entry());
+        return last.stream().findFirst().map(StoredRecords::decodeHistory);
+    }
+
+    private static HistoryEntry decodeHistory(byte[] bytes) {
+        return ((CommonRecord.HistoryAppended) GroupRecordCodec.decode(Section.HISTORY.key(), bytes)).entry();
     }
 
     private static Optional<String> firstGroupId(ShardStore store, byte[] from) {

@@ -1,8 +1,5 @@
 package io.muster.core;
 
-import java.util.ArrayList;
-import java.util.List;
-
 /** Applies the facts that all group types share. */
 record CommonEvolver(Group group) implements CommonRecord.Handler<Group> {
     @Override
@@ -17,14 +14,12 @@ record CommonEvolver(Group group) implements CommonRecord.Handler<Group> {
 
     @Override
     public Group on(CommonRecord.HistoryAppended appended) {
-        List<HistoryEntry> all = new ArrayList<>(group.history());
-        all.add(appended.entry());
-        return group.withHistory(List.copyOf(all.subList(Math.max(0, all.size() - HistoryEntry.LIMIT), all.size())));
+        return group.withHistory(group.history().with(appended.entry()));
     }
 
     @Override
     public Group on(CommonRecord.HistoryForgotten forgotten) {
-        return group.withHistory(List.of());
+        return group.withHistory(HistoryTail.EMPTY);
     }
 
     @Override

@@ -1,14 +1,13 @@
 package io.muster.core;
 
 import java.util.Collections;
-import java.util.List;
 import java.util.SortedMap;
 
 /**
  * The replicated state of a group. A deleted group keeps its history and configs. All components are immutable, so none is copied;
  * applying a record creates a new instance.
  *
- * @param history oldest first, at most {@link HistoryEntry#LIMIT}
+ * @param history what decisions need of it
  * @param configs the group's own configs by Kafka's names
  * @param topicBasis the topics, by name, from which the target of the current group epoch is computed
  * @param commitConnections by member id: the newest connection that it has committed by
@@ -17,7 +16,7 @@ public record Group(
         String id,
         TypedGroup typed,
         Claim claim,
-        List<HistoryEntry> history,
+        HistoryTail history,
         SortedMap<String, String> configs,
         SortedMap<String, TopicInfo> topicBasis,
         PersistentMap<String, CommitConnection> commitConnections) {
@@ -27,7 +26,7 @@ public record Group(
                 id,
                 new NoGroup(),
                 new Claim.None(),
-                List.of(),
+                HistoryTail.EMPTY,
                 Collections.emptySortedMap(),
                 Collections.emptySortedMap(),
                 PersistentMap.empty());
@@ -45,7 +44,7 @@ public record Group(
         return new Group(id, typed, next, history, configs, topicBasis, commitConnections);
     }
 
-    public Group withHistory(List<HistoryEntry> next) {
+    public Group withHistory(HistoryTail next) {
         return new Group(id, typed, claim, next, configs, topicBasis, commitConnections);
     }
 

@@ -32,15 +32,15 @@ record GroupCommandDecisions(GroupTypes types, ClaimRules claims, DraftedArrival
                     logic.describe(group, context),
                     claims.describe(group, drafted.draft().memory()),
                     logic.waiting(group, context),
-                    group.history()));
+                    drafted.draft().wholeHistory()));
         });
     }
 
     @Override
     public Optional<GroupLogic<?, ?>> on(GroupCommand.History command) {
         Group group = drafted.group();
-        if (group.exists() || !group.history().isEmpty()) {
-            drafted.reply(new Response.GroupHistory(group.history()));
+        if (group.exists() || group.history().last().isPresent()) {
+            drafted.reply(new Response.GroupHistory(drafted.draft().wholeHistory()));
         } else {
             drafted.refuseNotFound();
         }

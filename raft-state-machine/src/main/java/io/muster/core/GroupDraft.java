@@ -127,10 +127,22 @@ public final class GroupDraft {
 
     /** Adds a line of history about the epoch that the group has now. */
     public void history(HistoryEntry.Reason reason, String memberId, String detail) {
-        List<HistoryEntry> past = group.history();
-        long sequence = past.isEmpty() ? 1 : past.get(past.size() - 1).sequence() + 1;
+        long sequence = group.history().nextSequence();
         emit(new CommonRecord.HistoryAppended(
                 new HistoryEntry(sequence, clock.wallMillis(), group.typed().groupEpoch(), reason, memberId, detail)));
+    }
+
+    /** The stored history with this decision's changes, oldest first. Only for commands that {@link GroupEngine#showsHistory show it}. */
+    List<HistoryEntry> wholeHistory() {
+        List<HistoryEntry> all = new ArrayList<>(context.storedHistory());
+        for (GroupRecord record : records) {
+            if (record instanceof CommonRecord.HistoryAppended appended) {
+                all.add(appended.entry());
+            } else if (record instanceof CommonRecord.HistoryForgotten) {
+                all.clear();
+            }
+        }
+        return List.copyOf(all.subList(Math.max(0, all.size() - HistoryEntry.LIMIT), all.size()));
     }
 
     /**

@@ -55,6 +55,11 @@ public final class GroupEngine {
                 : next;
     }
 
+    /** Whether a decision on the command needs {@link DecisionContext#storedHistory}. */
+    public static boolean showsHistory(Command command) {
+        return command instanceof GroupCommand.Inspect || command instanceof GroupCommand.History;
+    }
+
     /** @param reading true to handle the read-only arrivals, false to handle the others */
     private void accept(
             GroupDraft draft,

@@ -1,6 +1,5 @@
 package io.muster.core;
 
-import java.util.List;
 import java.util.Optional;
 import java.util.function.Consumer;
 
@@ -50,13 +49,12 @@ record InternalDecisions(GroupTypes types, ClaimRules claims, DraftedArrival dra
     @Override
     public Optional<GroupLogic<?, ?>> on(InternalCommand.HistoryOutlived outlived) {
         Group group = drafted.group();
-        List<HistoryEntry> history = group.history();
-        if (group.exists() || !(group.claim() instanceof Claim.None) || history.isEmpty()) {
+        Optional<HistoryEntry> last = group.history().last();
+        if (group.exists() || !(group.claim() instanceof Claim.None) || last.isEmpty()) {
             return Optional.empty();
         }
         DecisionContext context = drafted.draft().context();
-        long last = history.get(history.size() - 1).atMillis();
-        if (last + context.config().retention().historyMillis()
+        if (last.get().atMillis() + context.config().retention().historyMillis()
                 <= drafted.draft().clock().wallMillis()) {
             drafted.draft().emit(new CommonRecord.HistoryForgotten());
         }

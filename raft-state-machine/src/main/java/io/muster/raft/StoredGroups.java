@@ -27,6 +27,11 @@ public final class StoredGroups implements AppliedGroups {
     }
 
     @Override
+    public List<HistoryEntry> history(String groupId) {
+        return StoredRecords.history(store.get(), groupId);
+    }
+
+    @Override
     public int featureLevel() {
         return StoredRecords.featureLevel(store.get());
     }

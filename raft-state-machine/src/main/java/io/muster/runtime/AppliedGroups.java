@@ -1,6 +1,7 @@
 package io.muster.runtime;
 
 import io.muster.core.GroupRecord;
+import io.muster.core.HistoryEntry;
 import java.util.List;
 import java.util.Optional;
 import java.util.OptionalLong;
@@ -10,6 +11,9 @@ import java.util.function.Consumer;
 public interface AppliedGroups {
     /** The current records of a group, in replay order; empty for an unknown group. */
     StoredGroup load(String groupId);
+
+    /** The history of a group, oldest first; at most {@link HistoryEntry#LIMIT} entries. */
+    List<HistoryEntry> history(String groupId);
 
     /** The shard's feature level, see {@link io.muster.core.FeatureLevel}. */
     int featureLevel();

@@ -7,6 +7,7 @@ import io.muster.core.DecisionContext;
 import io.muster.core.FeatureLevel;
 import io.muster.core.Group;
 import io.muster.core.GroupEngine;
+import io.muster.core.HistoryEntry;
 import io.muster.core.InternalCommand;
 import java.util.List;
 
@@ -48,7 +49,8 @@ final class GroupDecider {
                 config,
                 mailbox.memory(),
                 featureLevel,
-                parts.admissions().timeOf(commands));
+                parts.admissions().timeOf(commands),
+                historyFor(mailbox, commands));
         Decision decision = engine.decide(
                 mailbox.group(),
                 commands.stream()
@@ -63,6 +65,16 @@ final class GroupDecider {
     /** Rises whenever a part of the context changes that all groups share, except the time. */
     long sharedInputsVersion() {
         return parts.topics().version() + changes.version();
+    }
+
+    /** The store is up to date, because nothing of a group is in flight while it is decided on. */
+    private List<HistoryEntry> historyFor(GroupMailbox mailbox, List<PendingCommand> commands) {
+        for (PendingCommand pending : commands) {
+            if (GroupEngine.showsHistory(pending.command())) {
+                return parts.ports().groups().history(mailbox.groupId());
+            }
+        }
+        return List.of();
     }
 
     /** Rejects records above the agreed feature level. */

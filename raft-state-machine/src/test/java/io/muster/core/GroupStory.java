@@ -225,7 +225,8 @@ public final class GroupStory {
                 config,
                 remembered,
                 FeatureLevel.SUPPORTED,
-                ShardTime.NONE);
+                ShardTime.NONE,
+                List.of());
     }
 
     /** Decides on the command, and discards the outcome. */

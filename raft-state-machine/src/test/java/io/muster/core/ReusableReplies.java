@@ -56,7 +56,8 @@ final class ReusableReplies {
                         then.config(),
                         memory,
                         then.featureLevel(),
-                        then.time()));
+                        then.time(),
+                        then.storedHistory()));
         if (!again.replies().equals(List.of(made.reply()))) {
             throw new AssertionError(made.reply() + " is not reusable: " + again);
         }

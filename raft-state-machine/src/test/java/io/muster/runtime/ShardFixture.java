@@ -15,6 +15,7 @@ import io.muster.core.ConsumerHeartbeat;
 import io.muster.core.CoordinatorConfig;
 import io.muster.core.GroupEngine;
 import io.muster.core.GroupRecord;
+import io.muster.core.HistoryEntry;
 import io.muster.core.MemberHeartbeat.Sender;
 import io.muster.core.Partitions;
 import io.muster.core.Response;
@@ -278,6 +279,11 @@ final class ShardFixture implements ReplicatedLog, TimerService, AppliedGroups, 
             throw new IllegalStateException("made to fail");
         }
         return stored.load(groupId);
+    }
+
+    @Override
+    public List<HistoryEntry> history(String groupId) {
+        return stored.history(groupId);
     }
 
     @Override

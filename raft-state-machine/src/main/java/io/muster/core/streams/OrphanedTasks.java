@@ -39,10 +39,8 @@ final class OrphanedTasks {
     /** Adds a history entry if the set of orphaned tasks changed. */
     static void note(GroupDraft draft, ConfiguredTopology configured) {
         SortedSet<String> tasks = of(StreamsGroup.of(draft), configured);
-        String last = draft.group().history().stream()
-                .filter(entry -> entry.reason() == Reason.TASKS_ORPHANED)
-                .map(HistoryEntry::detail)
-                .reduce(NONE, (earlier, later) -> later);
+        String last =
+                draft.group().history().lastOrphaned().map(HistoryEntry::detail).orElse(NONE);
         String now = tasks.isEmpty() ? NONE : sentence(tasks, configured);
         if (!now.equals(last)) {
             draft.history(Reason.TASKS_ORPHANED, "", now);

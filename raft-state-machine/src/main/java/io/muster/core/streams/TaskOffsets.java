@@ -1,7 +1,6 @@
 package io.muster.core.streams;
 
 import io.muster.core.GroupDraft;
-import io.muster.core.HistoryEntry;
 import io.muster.core.HistoryEntry.Reason;
 import io.muster.core.HistoryMessages;
 import io.muster.core.Partitions;
@@ -11,7 +10,6 @@ import io.muster.core.TaskAssignment;
 import io.muster.core.Topology.TaskId;
 import io.muster.core.group.EpochRecords;
 import java.util.HashSet;
-import java.util.List;
 import java.util.Map;
 import java.util.Set;
 import java.util.TreeMap;
@@ -85,8 +83,11 @@ final class TaskOffsets {
 
     /** Whether the latest history entry is about copies that caught up. */
     private static boolean isDueToCopies(GroupDraft draft) {
-        List<HistoryEntry> history = draft.group().history();
-        return !history.isEmpty() && history.get(history.size() - 1).reason() == Reason.TASKS_CAUGHT_UP;
+        return draft.group()
+                .history()
+                .last()
+                .filter(entry -> entry.reason() == Reason.TASKS_CAUGHT_UP)
+                .isPresent();
     }
 
     /** Lists the tasks of all roles, for the history. */

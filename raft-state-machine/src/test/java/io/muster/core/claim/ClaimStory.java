@@ -99,7 +99,8 @@ final class ClaimStory {
                 CoordinatorConfig.defaults("blue"),
                 memory,
                 FeatureLevel.SUPPORTED,
-                time);
+                time,
+                List.of());
         GroupDraft draft = new GroupDraft(group, context, ClaimStory::evolve);
         decide.accept(draft);
         claims.conclude(draft);

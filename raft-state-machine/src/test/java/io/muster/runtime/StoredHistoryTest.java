@@ -1,0 +1,48 @@
+package io.muster.runtime;
+
+import static org.assertj.core.api.Assertions.assertThat;
+
+import io.muster.core.GroupCommand;
+import io.muster.core.GroupInspection;
+import io.muster.core.HistoryEntry;
+import io.muster.core.HistoryTail;
+import io.muster.core.Response;
+import java.util.List;
+import java.util.Optional;
+import org.junit.jupiter.api.BeforeEach;
+import org.junit.jupiter.api.Test;
+
+/** A group's history is answered from the store. */
+final class StoredHistoryTest {
+    private final ShardFixture shard = new ShardFixture();
+
+    @BeforeEach
+    void fillTheHistory() {
+        shard.lead();
+        for (int i = 1; i <= HistoryEntry.LIMIT; i++) {
+            shard.joined("g", "m" + i);
+        }
+    }
+
+    @Test
+    void inspect_showsAllEntries_thoughOnlyTheLastIsInMemory() {
+        List<HistoryEntry> shown = ((GroupInspection) shard.ask(new GroupCommand.Inspect("g"))).history();
+
+        assertThat(shown).hasSize(HistoryEntry.LIMIT);
+        assertThat(shard.leader().settledGroup("g").orElseThrow().history())
+                .isEqualTo(new HistoryTail(Optional.of(shown.get(HistoryEntry.LIMIT - 1)), Optional.empty()));
+    }
+
+    @Test
+    void history_decidedTogetherWithAJoin_includesIt_andDropsTheOldestEntry() {
+        var unused = shard.leader().submit(shard.join("g", "newest"));
+
+        Response.GroupHistory shown = (Response.GroupHistory) shard.ask(new GroupCommand.History("g"));
+
+        assertThat(shown.entries())
+                .isEqualTo(shard.history("g"))
+                .extracting(HistoryEntry::memberId)
+                .startsWith("m2")
+                .endsWith("newest");
+    }
+}
