@@ -46,6 +46,7 @@ final class DecisionOutcomes implements Proposals.Steps {
         Decision decision = proposed.replies().decision();
         boolean existed = mailbox.group().exists();
         mailbox.applied(decision, proposed.batch().tokenAfter(entry));
+        parts.reader().directory().note(mailbox.group());
         applyTimers(mailbox, decision);
         owned.changed(entry.term(), mailbox.groupId(), existed, mailbox.group().exists());
         decisionLog.applied(decision);

@@ -5,9 +5,7 @@ import io.muster.core.GroupEngine;
 import io.muster.core.GroupRecord;
 import java.util.ArrayList;
 import java.util.List;
-import java.util.SortedMap;
 import java.util.SortedSet;
-import java.util.TreeSet;
 import java.util.function.Consumer;
 import org.slf4j.Logger;
 import org.slf4j.LoggerFactory;
@@ -21,6 +19,7 @@ final class GroupReader {
     private final AppliedGroups groups;
     private final TimerService service;
     private final Clock clock;
+    private GroupDirectory directory;
     private long leadsSinceMillis;
 
     GroupReader(int shard, GroupEngine engine, ShardPorts ports) {
@@ -29,6 +28,7 @@ final class GroupReader {
         this.groups = ports.groups();
         this.service = ports.timers();
         this.clock = ports.clock();
+        this.directory = new GroupDirectory(groups, this::read);
     }
 
     /** A leadership begins. */
@@ -36,11 +36,26 @@ final class GroupReader {
         leadsSinceMillis = clock.monotonicMillis();
     }
 
+    /** A leadership ends. Scans that still run keep its directory to themselves. */
+    void end() {
+        directory = new GroupDirectory(groups, this::read);
+    }
+
+    /** The directory of the current leadership. */
+    GroupDirectory directory() {
+        return directory;
+    }
+
     /** Loads a group into its mailbox. */
     void load(GroupMailbox mailbox) {
         AppliedGroups.StoredGroup stored = groups.load(mailbox.groupId());
         mailbox.load(
                 fold(mailbox.groupId(), stored.records()), stored.token(), leadsSinceMillis, clock.monotonicMillis());
+        directory.note(mailbox.group());
+    }
+
+    private Group read(String groupId) {
+        return fold(groupId, groups.load(groupId).records());
     }
 
     private Group fold(String groupId, List<GroupRecord> records) {
@@ -53,10 +68,11 @@ final class GroupReader {
 
     /** Gives the ids of all groups that exist to {@code then}, or calls {@code failed}, on some other thread. */
     void readIds(Consumer<SortedSet<String>> then, Runnable failed) {
+        GroupDirectory current = directory;
         service.executeAside(() -> {
-            SortedSet<String> ids = new TreeSet<>();
+            SortedSet<String> ids;
             try {
-                groups.forEachId(ids::add);
+                ids = current.scan();
             } catch (RuntimeException e) {
                 LOG.atWarn().addKeyValue("shard", shard).setCause(e).log("the shard's groups cannot be read");
                 failed.run();
@@ -101,18 +117,13 @@ final class GroupReader {
         });
     }
 
-    /**
-     * Gives a summary of every group to {@code then}, or none if they cannot be read, on some other thread.
-     *
-     * @param known groups that need not be read; handed over
-     */
-    void summarize(SortedMap<String, Group> known, Consumer<List<GroupSummary>> then) {
+    /** Gives a summary of every group to {@code then}, or none if they cannot be read, on some other thread. */
+    void summarize(Consumer<List<GroupSummary>> then) {
+        GroupDirectory current = directory;
         service.executeAside(() -> {
             List<GroupSummary> summaries;
             try {
-                groups.forEachId(id -> known.computeIfAbsent(
-                        id, missing -> fold(id, groups.load(id).records())));
-                summaries = GroupSummary.of(known.values());
+                summaries = current.list();
             } catch (RuntimeException e) {
                 LOG.atWarn().addKeyValue("shard", shard).setCause(e).log("the shard's groups cannot be listed");
                 summaries = List.of();

@@ -11,8 +11,6 @@ import io.muster.core.MemberHeartbeat;
 import io.muster.core.Response;
 import java.util.List;
 import java.util.Optional;
-import java.util.SortedMap;
-import java.util.TreeMap;
 import java.util.concurrent.CompletableFuture;
 import org.jspecify.annotations.Nullable;
 import org.slf4j.Logger;
@@ -277,6 +275,7 @@ public final class ShardLeader implements LeadershipListener {
         decisions.keepAlives().end();
         parts.mailboxes().refuseAll(GroupError.NOT_COORDINATOR, NOT_LEADER);
         parts.mailboxes().clear();
+        parts.reader().end();
         parts.timers().end();
         parts.topics().clear();
         owned.clear();
@@ -308,24 +307,20 @@ public final class ShardLeader implements LeadershipListener {
 
     // ---- lists
 
-    /** Groups that are not in memory are read in the background: a list must not hold up the heartbeats. */
+    /** A list is made and delivered in the background: it must not hold up the heartbeats. */
     private void list(CompletableFuture<List<GroupSummary>> answer) {
         long askedTerm = term;
         if (askedTerm == 0) {
             answer.complete(List.of());
             return;
         }
-        SortedMap<String, Group> groups = new TreeMap<>();
-        parts.mailboxes().all().stream()
-                .filter(GroupMailbox::isLoaded)
-                .forEach(mailbox -> groups.put(mailbox.groupId(), mailbox.group()));
-        parts.reader().summarize(groups, summaries -> enqueue(() -> answerList(answer, askedTerm, summaries)));
+        parts.reader().summarize(summaries -> enqueue(() -> answerList(answer, askedTerm, summaries)));
     }
 
     private void answerList(
             CompletableFuture<List<GroupSummary>> answer, long askedTerm, List<GroupSummary> summaries) {
         CompletableFuture<Void> unused = proposals
                 .confirmLeadership(askedTerm)
-                .thenAccept(leads -> answer.complete(leads ? summaries : List.of()));
+                .thenAcceptAsync(leads -> answer.complete(leads ? summaries : List.of()), ports.timers()::executeAside);
     }
 }

@@ -80,6 +80,8 @@ final class ShardFixture implements ReplicatedLog, TimerService, AppliedGroups, 
     private long index;
     private long term;
     private int entries;
+    private int loads;
+    private int scans;
     private int tooLarge;
     private int mostBytes = Integer.MAX_VALUE;
     private int lastId;
@@ -278,7 +280,18 @@ final class ShardFixture implements ReplicatedLog, TimerService, AppliedGroups, 
         if (broken.contains(groupId)) {
             throw new IllegalStateException("made to fail");
         }
+        loads++;
         return stored.load(groupId);
+    }
+
+    /** How many groups the leader has read from the store. */
+    int loads() {
+        return loads;
+    }
+
+    /** How often the leader has gone through all groups of the store. */
+    int scans() {
+        return scans;
     }
 
     @Override
@@ -312,11 +325,13 @@ final class ShardFixture implements ReplicatedLog, TimerService, AppliedGroups, 
 
     @Override
     public void forEachId(Consumer<String> visitor) {
+        scans++;
         stored.forEachId(visitor);
     }
 
     @Override
     public void forEachRemnant(Consumer<Remnant> visitor) {
+        scans++;
         stored.forEachRemnant(visitor);
     }
 
@@ -434,6 +449,13 @@ final class ShardFixture implements ReplicatedLog, TimerService, AppliedGroups, 
         for (int wait = 0; wait < 100 && !answer.isDone(); wait++) {
             run(1);
         }
+        assertThat(answer).isDone();
+        return answer.join();
+    }
+
+    List<GroupSummary> list() {
+        CompletableFuture<List<GroupSummary>> answer = leader.listGroups();
+        run(0);
         assertThat(answer).isDone();
         return answer.join();
     }

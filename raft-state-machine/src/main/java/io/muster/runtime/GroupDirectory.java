@@ -1,0 +1,77 @@
+package io.muster.runtime;
+
+import io.muster.core.Group;
+import java.util.ArrayList;
+import java.util.List;
+import java.util.Optional;
+import java.util.SortedSet;
+import java.util.TreeSet;
+import java.util.concurrent.ConcurrentMap;
+import java.util.concurrent.ConcurrentSkipListMap;
+import java.util.function.Function;
+
+/**
+ * The groups of one leadership, as lists show them. The shard's thread notes each group that it loads or changes. Other threads list
+ * without its help, and read from the store only what nobody has read yet (ADR 20).
+ */
+final class GroupDirectory {
+    private final ConcurrentMap<String, Listing> listings = new ConcurrentSkipListMap<>();
+    private final AppliedGroups store;
+    private final Function<String, Group> read;
+    private volatile boolean scanned;
+
+    /** Gives a group's summary; empty if the group does not exist. */
+    private interface Listing {
+        Optional<GroupSummary> summary();
+    }
+
+    /** @param read reads a group from the store */
+    GroupDirectory(AppliedGroups store, Function<String, Group> read) {
+        this.store = store;
+        this.read = read;
+    }
+
+    /** Notes a group as it is applied. Summarizing costs O(members), so it is left to the thread that lists. */
+    void note(Group group) {
+        if (group.exists()) {
+            listings.put(group.id(), () -> GroupSummary.of(group));
+        } else {
+            listings.remove(group.id());
+        }
+    }
+
+    /** Adds the groups that the store holds, and returns their ids. Slow. */
+    SortedSet<String> scan() {
+        SortedSet<String> ids = new TreeSet<>();
+        store.forEachId(ids::add);
+        ids.forEach(id -> listings.putIfAbsent(id, new Unread(id)));
+        scanned = true;
+        return ids;
+    }
+
+    /** All groups by id. Slow while many are unread. */
+    List<GroupSummary> list() {
+        if (!scanned) {
+            scan();
+        }
+        List<GroupSummary> summaries = new ArrayList<>();
+        listings.values().forEach(listing -> listing.summary().ifPresent(summaries::add));
+        return summaries;
+    }
+
+    /** A group that only a scan has seen. Compared by identity, so that a slow read never replaces a newer listing. */
+    private final class Unread implements Listing {
+        private final String groupId;
+
+        Unread(String groupId) {
+            this.groupId = groupId;
+        }
+
+        @Override
+        public Optional<GroupSummary> summary() {
+            Optional<GroupSummary> summary = GroupSummary.of(read.apply(groupId));
+            listings.replace(groupId, this, () -> summary);
+            return summary;
+        }
+    }
+}

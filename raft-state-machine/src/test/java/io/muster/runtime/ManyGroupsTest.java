@@ -1,0 +1,72 @@
+package io.muster.runtime;
+
+import static org.assertj.core.api.Assertions.assertThat;
+
+import io.muster.core.ConsumerHeartbeat;
+import io.muster.core.Group;
+import io.muster.core.GroupCommand;
+import java.util.List;
+import java.util.Objects;
+import java.util.concurrent.atomic.AtomicReference;
+import org.junit.jupiter.api.BeforeEach;
+import org.junit.jupiter.api.Test;
+
+/** A shard with more groups than a new leader reads at once. */
+final class ManyGroupsTest {
+    private static final int GROUPS = 300;
+
+    private final ShardFixture shard = new ShardFixture();
+
+    @BeforeEach
+    void createGroups() {
+        shard.lead();
+        for (int i = 0; i < GROUPS; i++) {
+            shard.joined("g" + i, "m");
+        }
+    }
+
+    @Test
+    void list_ofANewLeader_readsTheStoreOnlyOnce() {
+        shard.lead();
+        List<GroupSummary> first = shard.list();
+        int reads = shard.loads() + shard.scans();
+
+        assertThat(shard.list()).hasSize(GROUPS).isEqualTo(first);
+        assertThat(shard.loads() + shard.scans()).isEqualTo(reads);
+    }
+
+    @Test
+    void list_showsWhatChangedSinceTheLastOne() {
+        // Given
+        shard.lead();
+        shard.list();
+
+        // When
+        shard.joined("a", "m");
+        shard.ask(shard.beat("g0", "m", ConsumerHeartbeat.LEAVE_EPOCH));
+        shard.ask(new GroupCommand.Delete("g0"));
+        shard.joined("g1", "n");
+
+        // Then
+        assertThat(shard.list())
+                .extracting(group -> group.groupId() + ":" + group.members())
+                .startsWith("a:1", "g1:2", "g10:1");
+    }
+
+    @Test
+    void directory_listedBeforeItsScan_keepsAChangeThatOvertakesItsRead() {
+        // Given
+        AtomicReference<Runnable> duringRead = new AtomicReference<>();
+        GroupDirectory directory = new GroupDirectory(shard, id -> {
+            Objects.requireNonNull(duringRead.get()).run();
+            return shard.leader().settledGroup(id).orElseThrow();
+        });
+        duringRead.set(() -> directory.note(Group.absent("g0")));
+
+        // When
+        assertThat(directory.list()).hasSize(GROUPS);
+
+        // Then
+        assertThat(directory.list()).extracting(GroupSummary::groupId).doesNotContain("g0");
+    }
+}
