@@ -137,6 +137,7 @@ coordinator:
   # default 30m: a restart within it claims nothing again.
   claimSessionTimeout: 30m
   # How long a group is empty before Muster gives its claim up, after which Kafka's own offset retention runs.
+  # A group without members and claim leaves the leader's memory once nobody has asked for it for this long.
   # 1s to 20d, default 10m.
   emptyGroupRelease: 10m
   # How often Muster checks whether the brokers still have an empty group whose claim it released. Muster deletes the group once its offsets

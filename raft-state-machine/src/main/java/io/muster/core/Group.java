@@ -36,6 +36,11 @@ public record Group(
         return typed.type().isPresent();
     }
 
+    /** Whether the group has no members and holds no claim. It only waits for its offsets to expire upstream. */
+    public boolean isDormant() {
+        return typed.isEmpty() && exists() && !(claim instanceof Claim.Held);
+    }
+
     public Group withTyped(TypedGroup next) {
         return new Group(id, next, claim, history, configs, topicBasis, commitConnections);
     }

@@ -48,6 +48,17 @@ public record LeaderMemory(
                 other.commits, other.connections, claim, streams, patterns, largeTarget, other.derived));
     }
 
+    /** Whether nothing is under way or wanted, and only the {@link TimerKey#RELEASE} timer is awaited. */
+    public boolean awaitsOnlyRelease() {
+        return claim.releaseArmed()
+                && !claim.retryArmed()
+                && claim.operation().isEmpty()
+                && claim.wanted() == ClaimProgress.Wanted.NOTHING
+                && claim.deletion().isEmpty()
+                && largeTarget.underWay() == 0
+                && !streams.creation().inFlight();
+    }
+
     public LeaderMemory withCommits(CommitLedger next) {
         return new LeaderMemory(next, connections, claim, streams, patterns, largeTarget, derived);
     }

@@ -6,6 +6,9 @@ package io.muster.core;
  * @param subject a member id, or empty for a timer of the whole group
  */
 public record TimerKey(Kind kind, String subject) {
+    /** Releases the claim of an empty group, and from then on looks whether upstream keeps its offsets. */
+    public static final TimerKey RELEASE = new TimerKey(Kind.CLAIM_RELEASE, "");
+
     /** What a timer is for. */
     public enum Kind {
         SESSION,

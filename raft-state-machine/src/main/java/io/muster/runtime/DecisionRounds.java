@@ -106,13 +106,16 @@ final class DecisionRounds {
         return !after.claim().equals(before.claim()) || !after.commits().equals(before.commits());
     }
 
-    /** Updates the group's topic interest and the deadline of its waiting commands, and drops the mailbox of an absent group. */
+    /** Updates the group's topic interest and the deadline of its waiting commands, and drops a mailbox that is not needed. */
     private void settle(GroupMailbox mailbox) {
         parts.topics().noteInterest(mailbox);
         parts.timers().followPatience(mailbox);
         if (mailbox.isIdleAndAbsent()) {
             parts.mailboxes().remove(mailbox);
             parts.timers().cancelAll(mailbox.groupId());
+        } else if (mailbox.isEvictable(parts.ports().clock())) {
+            parts.mailboxes().remove(mailbox);
+            parts.reader().directory().keepOnlySummary(mailbox.group());
         }
     }
 

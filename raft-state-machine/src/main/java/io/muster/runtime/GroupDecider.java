@@ -9,6 +9,7 @@ import io.muster.core.Group;
 import io.muster.core.GroupEngine;
 import io.muster.core.HistoryEntry;
 import io.muster.core.InternalCommand;
+import io.muster.core.TimerKey;
 import java.util.List;
 
 /** Loads a group, builds the decision context and calls the engine. Confined to the shard's thread. */
@@ -31,6 +32,10 @@ final class GroupDecider {
             return;
         }
         parts.reader().load(mailbox);
+        if (parts.timers().isArmed(mailbox.groupId(), TimerKey.RELEASE)) {
+            // The timer outlived an eviction. Arming it again would let every reader postpone the group's end.
+            mailbox.remember(mailbox.memory().withClaim(mailbox.memory().claim().withReleaseArmed(true)));
+        }
         Group group = mailbox.group();
         if (group.exists() || !(group.claim() instanceof Claim.None)) {
             mailbox.putBack(List.of(parts.pending(new InternalCommand.Loaded(mailbox.groupId()))));

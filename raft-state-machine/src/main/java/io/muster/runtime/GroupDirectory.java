@@ -40,6 +40,12 @@ final class GroupDirectory {
         }
     }
 
+    /** Lets go of an evicted group. */
+    void keepOnlySummary(Group group) {
+        Optional<GroupSummary> summary = GroupSummary.of(group);
+        listings.put(group.id(), () -> summary);
+    }
+
     /** Adds the groups that the store holds, and returns their ids. Slow. */
     SortedSet<String> scan() {
         SortedSet<String> ids = new TreeSet<>();

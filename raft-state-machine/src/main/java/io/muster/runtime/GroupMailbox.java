@@ -43,6 +43,7 @@ final class GroupMailbox {
     private boolean doubted;
     private boolean forgotten;
     private int failures;
+    private long neededUntilMillis = LeaderMemory.NEVER;
     private boolean toBeVisited;
 
     GroupMailbox(String groupId) {
@@ -65,7 +66,7 @@ final class GroupMailbox {
      */
     void load(Group loaded, Token loadedToken, long leadsSinceMillis, long nowMillis) {
         group = loaded;
-        groupTopics = loaded.typed().topicsOfInterest();
+        groupTopics = topicsOf(loaded);
         token = loadedToken;
         memory = LeaderMemory.UNKNOWN.withConnections(
                 CommitConnections.completeSince(forgotten ? nowMillis : leadsSinceMillis));
@@ -121,7 +122,7 @@ final class GroupMailbox {
     void applied(Decision decision, Token next) {
         keepAlives = null;
         group = decision.after();
-        groupTopics = group.typed().topicsOfInterest();
+        groupTopics = topicsOf(group);
         token = next;
         memory = decision.memory();
     }
@@ -271,5 +272,24 @@ final class GroupMailbox {
                 && !group.exists()
                 && group.claim() instanceof Claim.None
                 && memory.claim().operation().isEmpty();
+    }
+
+    /** Keeps the group in memory until this time, in monotonic milliseconds. */
+    void keepUntil(long millis) {
+        neededUntilMillis = millis;
+    }
+
+    /** Whether the group is dormant, nothing is pending, and nobody has asked for it lately (ADR 19). */
+    boolean isEvictable(Clock clock) {
+        return memory.awaitsOnlyRelease()
+                && group().isDormant()
+                && !inFlight
+                && arrived.isEmpty()
+                && waiting.isEmpty()
+                && neededUntilMillis <= clock.monotonicMillis();
+    }
+
+    private static SortedSet<String> topicsOf(Group group) {
+        return group.isDormant() ? Collections.emptySortedSet() : group.typed().topicsOfInterest();
     }
 }

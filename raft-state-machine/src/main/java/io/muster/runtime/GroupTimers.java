@@ -78,6 +78,10 @@ final class GroupTimers {
                 .orElseThrow();
     }
 
+    boolean isArmed(String groupId, TimerKey key) {
+        return timers.find(new TimerId(groupId, key)).isPresent();
+    }
+
     void cancelAll(String groupId) {
         timers.cancelAll(groupId);
     }

@@ -1,8 +1,8 @@
 package io.muster.runtime;
 
 import java.util.Collection;
-import java.util.HashSet;
-import java.util.Set;
+import java.util.HashMap;
+import java.util.Map;
 import java.util.SortedSet;
 import java.util.TreeSet;
 
@@ -13,7 +13,11 @@ import java.util.TreeSet;
 final class OwnedGroupsAnnouncer {
     private final int shard;
     private final ShardAnnouncements listener;
-    private final Set<String> goneMeanwhile = new HashSet<>();
+
+    /** Whether each group exists that was created or deleted during the scan. */
+    private final Map<String, Boolean> changedMeanwhile = new HashMap<>();
+
+    private boolean started;
 
     OwnedGroupsAnnouncer(int shard, ShardAnnouncements listener) {
         this.shard = shard;
@@ -21,14 +25,22 @@ final class OwnedGroupsAnnouncer {
     }
 
     void clear() {
-        goneMeanwhile.clear();
+        changedMeanwhile.clear();
+        started = false;
     }
 
     /** Announces and returns the scanned and in-memory groups, except those deleted since. */
     SortedSet<String> start(long term, SortedSet<String> read, Collection<GroupMailbox> inMemory) {
         SortedSet<String> owned = new TreeSet<>(read);
-        owned.removeAll(goneMeanwhile);
-        goneMeanwhile.clear();
+        changedMeanwhile.forEach((groupId, exists) -> {
+            if (exists) {
+                owned.add(groupId);
+            } else {
+                owned.remove(groupId);
+            }
+        });
+        changedMeanwhile.clear();
+        started = true;
         inMemory.stream()
                 .filter(mailbox -> mailbox.isLoaded() && mailbox.group().exists())
                 .forEach(mailbox -> owned.add(mailbox.groupId()));
@@ -37,11 +49,12 @@ final class OwnedGroupsAnnouncer {
     }
 
     void changed(long term, String groupId, boolean existed, boolean exists) {
+        if (!started && existed != exists) {
+            changedMeanwhile.put(groupId, exists);
+        }
         if (existed && !exists) {
-            goneMeanwhile.add(groupId);
             listener.disowned(shard, term, groupId);
         } else if (exists && !existed) {
-            goneMeanwhile.remove(groupId);
             listener.owned(shard, term, groupId);
         }
     }

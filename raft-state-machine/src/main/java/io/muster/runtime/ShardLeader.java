@@ -9,6 +9,7 @@ import io.muster.core.GroupError;
 import io.muster.core.InternalCommand;
 import io.muster.core.MemberHeartbeat;
 import io.muster.core.Response;
+import io.muster.core.TimerKey;
 import java.util.List;
 import java.util.Optional;
 import java.util.concurrent.CompletableFuture;
@@ -139,6 +140,11 @@ public final class ShardLeader implements LeadershipListener {
                 .map(GroupMailbox::group);
     }
 
+    /** Whether the group has left memory, except for its timer. On the shard's thread. */
+    boolean isEvicted(String groupId) {
+        return parts.mailboxes().find(groupId).isEmpty() && parts.timers().isArmed(groupId, TimerKey.RELEASE);
+    }
+
     /** What this shard's leader did so far. */
     public ShardCounters counters() {
         return parts.counters();
@@ -186,6 +192,7 @@ public final class ShardLeader implements LeadershipListener {
         }
         GroupMailbox mailbox = parts.mailboxes().of(pending.command().groupId());
         if (!decisions.keepAlives().answer(mailbox, pending)) {
+            mailbox.keepUntil(pending.arrivedAtMillis() + config.retention().emptyGroupReleaseMillis());
             mailbox.add(pending);
             parts.mailboxes().touch(mailbox);
         }

@@ -16,4 +16,9 @@ public final class InspectedLeader {
     public static Optional<Group> settledGroup(ShardLeader leader, String groupId) {
         return leader.settledGroup(groupId);
     }
+
+    /** Whether the group has left the leader's memory, except for its timer. */
+    public static boolean isEvicted(ShardLeader leader, String groupId) {
+        return leader.isEvicted(groupId);
+    }
 }

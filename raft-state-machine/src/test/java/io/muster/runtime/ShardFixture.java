@@ -16,12 +16,15 @@ import io.muster.core.CoordinatorConfig;
 import io.muster.core.GroupEngine;
 import io.muster.core.GroupRecord;
 import io.muster.core.HistoryEntry;
+import io.muster.core.MemberHeartbeat;
 import io.muster.core.MemberHeartbeat.Sender;
 import io.muster.core.Partitions;
 import io.muster.core.Response;
 import io.muster.core.Response.ConsumerHeartbeatAnswer;
 import io.muster.core.ShardTime;
+import io.muster.core.StreamsHeartbeat;
 import io.muster.core.TopicInfo;
+import io.muster.core.Topology;
 import io.muster.core.claim.ClaimLogic;
 import io.muster.core.consumer.ConsumerGroupLogic;
 import io.muster.core.streams.StreamsGroupLogic;
@@ -68,6 +71,8 @@ final class ShardFixture implements ReplicatedLog, TimerService, AppliedGroups, 
     private final ShardLeader leader;
     private @Nullable ProposalOutcome nextOutcome;
     private long claimMillis;
+    private Set<String> watched = Set.of();
+    private boolean offsetsExpired;
     private Optional<WrittenEntry> late = Optional.empty();
     private boolean nextIsLate;
     private boolean storeFailsOnce;
@@ -376,7 +381,12 @@ final class ShardFixture implements ReplicatedLog, TimerService, AppliedGroups, 
         }
     }
 
-    private static void claim(String groupId, ClaimOperation operation, Consumer<ClaimOutcome> report) {
+    /** Looks find nothing of any group from now on. */
+    void expireOffsets() {
+        offsetsExpired = true;
+    }
+
+    private void claim(String groupId, ClaimOperation operation, Consumer<ClaimOutcome> report) {
         ClaimIdentity identity = new ClaimIdentity("claim-of-" + groupId, 1);
         if (operation instanceof ClaimOperation.Join join) {
             report.accept(new ClaimOutcome.Joined(identity, join.sessionTimeoutMillis()));
@@ -384,6 +394,8 @@ final class ShardFixture implements ReplicatedLog, TimerService, AppliedGroups, 
             report.accept(new ClaimOutcome.Fenced(identity));
         } else if (operation instanceof ClaimOperation.Leave) {
             report.accept(new ClaimOutcome.Left());
+        } else if (operation instanceof ClaimOperation.Look) {
+            report.accept(offsetsExpired ? new ClaimOutcome.Absent() : new ClaimOutcome.Present());
         } else {
             report.accept(new ClaimOutcome.HeartbeatOk());
         }
@@ -398,7 +410,12 @@ final class ShardFixture implements ReplicatedLog, TimerService, AppliedGroups, 
         topicsSilent = true;
     }
 
+    Set<String> watched() {
+        return watched;
+    }
+
     private void watch(Set<String> names) {
+        watched = names;
         if (!topicsSilent) {
             List<TopicInfo> topics = names.stream()
                     .map(name -> new TopicInfo(name, new UUID(1, name.hashCode()), partitions))
@@ -475,6 +492,20 @@ final class ShardFixture implements ReplicatedLog, TimerService, AppliedGroups, 
         List<String> names =
                 IntStream.range(0, topics).mapToObj(number -> "topic-" + number).toList();
         return heartbeat(groupId, memberId, 0, names, Partitions.none());
+    }
+
+    /** A heartbeat of a Streams member that reads one topic and owns no tasks. */
+    StreamsHeartbeat streams(String groupId, String memberId, int epoch, String topic) {
+        Topology.Subtopology subtopology =
+                new Topology.Subtopology("0", List.of(topic), List.of(), List.of(), List.of(), List.of(), List.of());
+        return new StreamsHeartbeat(
+                new Sender(groupId, memberId, epoch, null, null, 30_000, new ClientInfo("bench", "/127.0.0.1"), 1),
+                0,
+                epoch == MemberHeartbeat.JOIN_EPOCH ? new Topology(0, List.of(subtopology)) : null,
+                new StreamsHeartbeat.OwnedTasks(Partitions.none(), Partitions.none(), Partitions.none()),
+                new StreamsHeartbeat.ProcessDetails(memberId, null, null),
+                StreamsHeartbeat.OffsetReport.UNCHANGED,
+                false);
     }
 
     ConsumerHeartbeat beat(String groupId, String memberId, int epoch) {

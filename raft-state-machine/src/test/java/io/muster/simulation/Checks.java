@@ -17,6 +17,7 @@ final class Checks {
     private final SessionChecks sessions;
     private final OffsetChecks offsets;
     private final RequestChecks requests;
+    private final EvictionChecks evictions = new EvictionChecks();
     private final VirtualTime time;
     /** By term: its leader. */
     private final Map<Long, Integer> leaders = new HashMap<>();
@@ -56,6 +57,10 @@ final class Checks {
         return requests;
     }
 
+    EvictionChecks evictions() {
+        return evictions;
+    }
+
     /** What happened how often: a simulation that does not do a thing says nothing about it. */
     Map<String, Integer> seen() {
         return Map.ofEntries(
@@ -72,6 +77,8 @@ final class Checks {
                 Map.entry("deferred joins that found an occupant", offsets.occupantsFound()),
                 Map.entry("deferred joins that found new offsets", offsets.commitsFound()),
                 Map.entry("groups deleted", groups.deletions()),
+                Map.entry("groups evicted", evictions.evictions()),
+                Map.entry("evicted groups joined again", evictions.returns()),
                 Map.entry("sessions expired", groups.expirations()),
                 Map.entry("entries too large with one group", requests.refusedEntries()),
                 Map.entry("entries too large with several groups", requests.splitEntries()),

@@ -183,6 +183,7 @@ final class SimulatedCluster {
         if (!leads) {
             return;
         }
+        groupIds.forEach(groupId -> checks.evictions().check(process, groupId));
         groupIds.forEach(groupId -> InspectedLeader.settledGroup(process.shard(), groupId)
                 .filter(inMemory -> isNews(process, inMemory))
                 .ifPresent(inMemory -> {

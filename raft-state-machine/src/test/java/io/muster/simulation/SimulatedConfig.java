@@ -2,6 +2,7 @@ package io.muster.simulation;
 
 import io.muster.core.CoordinatorConfig;
 import io.muster.core.CoordinatorConfig.TypeDefaults;
+import java.util.List;
 
 /** The cluster's configuration: Kafka's, with times that pass within a short life. */
 final class SimulatedConfig {
@@ -9,6 +10,9 @@ final class SimulatedConfig {
     private static final int CLAIM_SESSION_MILLIS = 40_000;
     private static final TypeDefaults TYPE =
             new TypeDefaults(SESSION_MILLIS, 5_000, 60_000, 2_000, 1_000, 15_000, 0, Integer.MAX_VALUE);
+
+    /** The short times let claims leave, and groups be evicted, before their members come back. */
+    private static final List<Integer> RELEASE_MILLIS = List.of(5_000, 1_000, 600_000);
 
     private SimulatedConfig() {}
 
@@ -22,7 +26,7 @@ final class SimulatedConfig {
                 defaults.onlyStreams(),
                 new CoordinatorConfig.Retention(
                         CLAIM_SESSION_MILLIS,
-                        time.pick(3) == 0 ? 5_000 : defaults.retention().emptyGroupReleaseMillis(),
+                        RELEASE_MILLIS.get(time.pick(RELEASE_MILLIS.size())),
                         time.pick(3) == 0 ? 5_000 : defaults.retention().emptyGroupLookMillis(),
                         10_000),
                 defaults.patternRefreshMillis(),

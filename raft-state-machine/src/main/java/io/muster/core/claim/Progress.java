@@ -17,7 +17,6 @@ import java.util.function.UnaryOperator;
 final class Progress {
     private static final TimerKey HEARTBEAT = new TimerKey(TimerKey.Kind.CLAIM_HEARTBEAT, "");
     private static final TimerKey RETRY = new TimerKey(TimerKey.Kind.CLAIM_RETRY, "");
-    private static final TimerKey RELEASE = new TimerKey(TimerKey.Kind.CLAIM_RELEASE, "");
     private static final long FIRST_BACK_OFF_MILLIS = 100;
     private static final int MOST_DOUBLINGS = 6;
 
@@ -115,13 +114,13 @@ final class Progress {
             boolean held = draft.group().claim() instanceof Claim.Held;
             CoordinatorConfig config = draft.context().config();
             draft.arm(
-                    RELEASE,
+                    TimerKey.RELEASE,
                     held
                             ? config.retention().emptyGroupReleaseMillis()
                             : config.retention().emptyGroupLookMillis(),
                     0);
         } else {
-            draft.cancel(RELEASE);
+            draft.cancel(TimerKey.RELEASE);
         }
         change(draft, progress -> progress.withReleaseArmed(idle));
     }

@@ -84,12 +84,15 @@ final class StreamsMembership {
     private boolean mayJoin(GroupDraft draft, int index, Arrival arrival, StreamsHeartbeat heartbeat) {
         TreeSet<String> required = new TreeSet<>(StreamsGroup.of(draft).topicsOfInterest());
         required.addAll(Objects.requireNonNull(heartbeat.topology()).requiredTopics());
-        TreeSet<String> unknown = KnownTopics.of(draft).unknownAmong(required);
+        // The stored topics of an empty group may be days old: the application may have been reset since.
+        boolean known = StreamsGroup.of(draft).isEmpty()
+                ? required.stream().allMatch(draft.context().topics()::knows)
+                : KnownTopics.of(draft).unknownAmong(required).isEmpty();
         boolean admitted = claims.admitsJoin(draft, index, arrival);
         if (draft.isAnswered(index)) {
             return false;
         }
-        if (arrival.mayWait() && !(admitted && unknown.isEmpty())) {
+        if (arrival.mayWait() && !(admitted && known)) {
             // Ask for the known topics too, or they could be dropped from the catalogue while the claim is pending.
             draft.awaitTopics(index, required);
             return false;
