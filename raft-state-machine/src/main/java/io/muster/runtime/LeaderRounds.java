@@ -2,7 +2,7 @@ package io.muster.runtime;
 
 import io.muster.core.CoordinatorConfig;
 import io.muster.core.InternalCommand;
-import java.util.List;
+import java.util.Iterator;
 import java.util.SortedSet;
 import java.util.concurrent.Executor;
 import java.util.function.Consumer;
@@ -16,7 +16,13 @@ final class LeaderRounds {
     static final long RETRY_MILLIS = 1_000;
     private static final long MOST_BETWEEN_SWEEPS_MILLIS = 3_600_000;
     private static final int MOST_DOUBLINGS = 6;
-    private static final int AT_ONCE = 100;
+
+    /** A shard with fewer groups visits them all at once. */
+    private static final int FEW_GROUPS = 100;
+
+    /** The most visits that a heartbeat waits for on a larger shard. */
+    private static final int VISITS_PER_STEP = 20;
+
     private static final int FORGOTTEN_AT_ONCE = 500;
 
     /**
@@ -47,7 +53,6 @@ final class LeaderRounds {
     void begin(long newTerm) {
         term = newTerm;
         readIds(newTerm);
-        sweep(newTerm);
     }
 
     void end() {
@@ -76,17 +81,34 @@ final class LeaderRounds {
                 () -> shardThread.execute(() -> later(RETRY_MILLIS, () -> readIds(ofTerm))));
     }
 
-    /** Visits every group within a third of a session timeout, so that members whose clients died do expire. */
+    /**
+     * Visits every group, so that members whose clients died do expire. On a large shard the first heartbeat interval belongs to the live
+     * groups, which load themselves; the visits are then spread over half a session timeout (ADR 20).
+     */
     private void visitAll(long ofTerm, SortedSet<String> ids) {
         if (!isIn(ofTerm)) {
             return;
         }
-        List<String> groupIds = List.copyOf(visits.begin().apply(ids));
-        long span = config.consumer().sessionTimeoutMillis() / 3;
-        for (int i = 0; i < groupIds.size(); i++) {
-            String groupId = groupIds.get(i);
-            long delay = groupIds.size() < AT_ONCE ? 0 : span * i / groupIds.size();
-            later(delay, () -> visits.visit().accept(groupId));
+        SortedSet<String> groupIds = visits.begin().apply(ids);
+        if (groupIds.size() < FEW_GROUPS) {
+            groupIds.forEach(visits.visit());
+            sweep(ofTerm);
+            return;
+        }
+        long spanMillis = config.consumer().sessionTimeoutMillis() / 2;
+        long pauseMillis = Math.max(1, spanMillis * VISITS_PER_STEP / groupIds.size());
+        later(config.consumer().heartbeatIntervalMillis(), () -> visitSome(groupIds.iterator(), pauseMillis));
+    }
+
+    /** Each step schedules the next, so steps never pile up on a busy thread. */
+    private void visitSome(Iterator<String> groupIds, long pauseMillis) {
+        for (int i = 0; i < VISITS_PER_STEP && groupIds.hasNext(); i++) {
+            visits.visit().accept(groupIds.next());
+        }
+        if (groupIds.hasNext()) {
+            later(pauseMillis, () -> visitSome(groupIds, pauseMillis));
+        } else {
+            sweep(term);
         }
     }
 

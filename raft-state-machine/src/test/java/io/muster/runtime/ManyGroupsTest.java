@@ -3,6 +3,7 @@ package io.muster.runtime;
 import static org.assertj.core.api.Assertions.assertThat;
 
 import io.muster.core.ConsumerHeartbeat;
+import io.muster.core.CoordinatorConfig;
 import io.muster.core.Group;
 import io.muster.core.GroupCommand;
 import java.util.List;
@@ -14,6 +15,7 @@ import org.junit.jupiter.api.Test;
 /** A shard with more groups than a new leader reads at once. */
 final class ManyGroupsTest {
     private static final int GROUPS = 300;
+    private static final CoordinatorConfig.TypeDefaults DEFAULTS = CoordinatorConfig.TypeDefaults.KAFKA;
 
     private final ShardFixture shard = new ShardFixture();
 
@@ -68,5 +70,34 @@ final class ManyGroupsTest {
 
         // Then
         assertThat(directory.list()).extracting(GroupSummary::groupId).doesNotContain("g0");
+    }
+
+    @Test
+    void newLeader_leavesTheFirstHeartbeatsAlone_andVisitsAllWithinASession() {
+        int loads = shard.loads();
+        int scans = shard.scans();
+
+        shard.lead();
+        shard.run(DEFAULTS.heartbeatIntervalMillis() - 100);
+        assertThat(shard.loads()).isEqualTo(loads);
+        assertThat(shard.scans()).as("only the ids are scanned").isEqualTo(scans + 1);
+
+        shard.run(DEFAULTS.sessionTimeoutMillis() / 2);
+        assertThat(shard.loads()).isEqualTo(loads + GROUPS);
+        assertThat(shard.scans()).as("the remnants follow").isEqualTo(scans + 2);
+
+        shard.run(DEFAULTS.sessionTimeoutMillis());
+        assertThat(shard.list()).hasSize(GROUPS).allMatch(group -> group.members() == 0);
+    }
+
+    @Test
+    void visits_doNotPileUp_whileTheThreadIsBusy() {
+        shard.lead();
+        int loads = shard.loads();
+
+        shard.work(DEFAULTS.sessionTimeoutMillis());
+        shard.run(10);
+
+        assertThat(shard.loads() - loads).isBetween(1, 20);
     }
 }
