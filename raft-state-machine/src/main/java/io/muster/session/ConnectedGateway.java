@@ -58,14 +58,15 @@ public interface ConnectedGateway {
             long operationId, String groupId, long patienceMillis, ClaimOperation operation, ClaimMarks marks) {}
 
     /**
-     * The topics of a shard that the gateway watches; a higher lease of a shard replaces all lower ones.
+     * A change of the topics that the gateway watches for a shard. A lease begins with none; a higher lease of a shard replaces all lower ones.
      *
      * @param version of the names within the lease, from 0
      * @param ended whether the lease ended: no names then, and no reports
      */
-    record LeasedWatch(int shard, long lease, long version, Set<String> names, boolean ended) {
+    record LeasedWatch(int shard, long lease, long version, Set<String> added, Set<String> removed, boolean ended) {
         public LeasedWatch {
-            names = Set.copyOf(names);
+            added = Set.copyOf(added);
+            removed = Set.copyOf(removed);
         }
     }
 

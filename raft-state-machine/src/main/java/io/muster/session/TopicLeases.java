@@ -9,6 +9,7 @@ import java.util.List;
 import java.util.Map;
 import java.util.Set;
 import java.util.TreeSet;
+import java.util.stream.Collectors;
 import org.jspecify.annotations.Nullable;
 
 /** Tracks which gateway watches each shard's topics. Only reports under the current lease count. */
@@ -48,7 +49,7 @@ final class TopicLeases {
     synchronized void end(int shard) {
         Lease lease = leases.remove(shard);
         if (lease != null && lease.holder != null) {
-            lease.holder.topics(new LeasedWatch(shard, lease.number, 0, Set.of(), true));
+            lease.holder.topics(new LeasedWatch(shard, lease.number, 0, Set.of(), Set.of(), true));
         }
     }
 
@@ -106,12 +107,19 @@ final class TopicLeases {
                             .thenComparing(ConnectedGateway::gatewayId))
                     .orElse(null);
             lease.number = ++lastLease;
+            lease.sentNames = new TreeSet<>();
         }
         if (lease.holder == null || lease.sent || !lease.holder.isReady()) {
             return;
         }
         lease.sent = true;
-        lease.holder.topics(new LeasedWatch(shard, lease.number, lease.version, lease.names, false));
+        lease.holder.topics(new LeasedWatch(
+                shard,
+                lease.number,
+                lease.version,
+                minus(lease.names, lease.sentNames),
+                minus(lease.sentNames, lease.names),
+                false));
         // The holder sees no change in a topic that was dropped and added again, but the shard forgot its report.
         lease.dropped.retainAll(lease.names);
         if (!lease.dropped.isEmpty()) {
@@ -119,5 +127,9 @@ final class TopicLeases {
         }
         lease.dropped.clear();
         lease.sentNames = lease.names;
+    }
+
+    private static Set<String> minus(Set<String> names, Set<String> others) {
+        return names.stream().filter(name -> !others.contains(name)).collect(Collectors.toSet());
     }
 }

@@ -84,7 +84,8 @@ public final class NodeFrames {
                 .setShard(watch.shard())
                 .setLease(watch.lease())
                 .setVersion(watch.version())
-                .addAllNames(new TreeSet<>(watch.names()))
+                .addAllAdded(new TreeSet<>(watch.added()))
+                .addAllRemoved(new TreeSet<>(watch.removed()))
                 .setEnded(watch.ended())
                 .build();
     }
@@ -95,7 +96,8 @@ public final class NodeFrames {
                 message.getShard(),
                 message.getLease(),
                 message.getVersion(),
-                Set.copyOf(message.getNamesList()),
+                Set.copyOf(message.getAddedList()),
+                Set.copyOf(message.getRemovedList()),
                 message.getEnded());
     }
 

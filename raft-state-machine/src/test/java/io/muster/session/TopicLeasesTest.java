@@ -21,8 +21,8 @@ class TopicLeasesTest {
     private final RecordedFrames gateway = new RecordedFrames();
     private final ScheduledExecutorService timer = Executors.newSingleThreadScheduledExecutor();
     private final NoShards shards = new NoShards();
-    private final TopicLeases leases =
-            new TopicLeases(List.of(gateway.gateway(new ConnectedGateways(shards, timer), shards)), shards);
+    private final ConnectedGateway holder = gateway.gateway(new ConnectedGateways(shards, timer), shards);
+    private final TopicLeases leases = new TopicLeases(List.of(holder), shards);
 
     @AfterEach
     void stop() {
@@ -48,7 +48,7 @@ class TopicLeasesTest {
                         Wire.NodeFrame.FrameCase.TOPIC_LEASE,
                         Wire.NodeFrame.FrameCase.TOPIC_LEASE,
                         Wire.NodeFrame.FrameCase.TOPIC_LOOK);
-        assertThat(gateway.frames.get(1).getTopicLease().getNamesList()).containsExactly("dropped", "kept", "new");
+        assertThat(gateway.frames.get(1).getTopicLease().getAddedList()).containsExactly("new");
         assertThat(gateway.frames.get(2).getTopicLook().getNamesList()).containsExactly("dropped");
     }
 
@@ -60,6 +60,20 @@ class TopicLeasesTest {
 
         // Then
         assertThat(gateway.frames).allMatch(Wire.NodeFrame::hasTopicLease);
+    }
+
+    @Test
+    void holder_hearsDifferences_andAllNamesUnderANewLease() {
+        // When
+        leases.watch(0, Set.of("dropped", "kept"));
+        leases.watch(0, Set.of("kept", "new"));
+        leases.gone(holder);
+
+        // Then
+        assertThat(gateway.frames)
+                .map(Wire.NodeFrame::getTopicLease)
+                .map(lease -> "+" + lease.getAddedList() + " -" + lease.getRemovedList())
+                .containsExactly("+[dropped, kept] -[]", "+[new] -[dropped]", "+[kept, new] -[]");
     }
 
     /** A node without shards of its own. */

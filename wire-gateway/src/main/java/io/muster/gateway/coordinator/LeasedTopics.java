@@ -2,15 +2,20 @@ package io.muster.gateway.coordinator;
 
 import io.muster.session.ConnectedGateway.LeasedWatch;
 import io.muster.session.ConnectedGateway.TopicLook;
+import java.util.Collections;
 import java.util.HashMap;
+import java.util.HashSet;
 import java.util.Map;
+import java.util.Set;
 
 /** The topic watches that nodes leased to this gateway. They end with their session. */
 final class LeasedTopics {
     private final TopicWatcher watcher;
-    private final Map<Source, TopicLease> leases = new HashMap<>();
+    private final Map<Source, Watched> leases = new HashMap<>();
 
     private record Source(NodeSession session, int shard) {}
+
+    private record Watched(TopicLease lease, Set<String> names) {}
 
     LeasedTopics(TopicWatcher watcher) {
         this.watcher = watcher;
@@ -19,19 +24,24 @@ final class LeasedTopics {
     synchronized void leased(NodeSession session, LeasedWatch watch) {
         Source source = new Source(session, watch.shard());
         TopicLease lease = new TopicLease(session.nodeId(), watch.shard(), watch.lease());
-        TopicLease before = watch.ended() ? leases.remove(source) : leases.put(source, lease);
-        if (before != null && (watch.ended() || !before.equals(lease))) {
-            watcher.end(before);
+        Watched before = leases.remove(source);
+        Set<String> names = new HashSet<>(watch.added());
+        if (before != null && (watch.ended() || !before.lease().equals(lease))) {
+            watcher.end(before.lease());
+        } else if (before != null) {
+            names.addAll(before.names());
+            names.removeAll(watch.removed());
         }
         if (!watch.ended()) {
-            watcher.watch(lease, watch.names(), report -> session.topicsReported(lease, report));
+            leases.put(source, new Watched(lease, names));
+            watcher.watch(lease, Collections.unmodifiableSet(names), report -> session.topicsReported(lease, report));
         }
     }
 
     synchronized void look(NodeSession session, TopicLook look) {
-        TopicLease lease = leases.get(new Source(session, look.shard()));
-        if (lease != null && lease.number() == look.lease()) {
-            watcher.look(lease, look.names(), look.deleted());
+        Watched watched = leases.get(new Source(session, look.shard()));
+        if (watched != null && watched.lease().number() == look.lease()) {
+            watcher.look(watched.lease(), look.names(), look.deleted());
         }
     }
 
@@ -39,7 +49,7 @@ final class LeasedTopics {
         leases.entrySet().removeIf(entry -> {
             boolean itsOwn = entry.getKey().session() == session;
             if (itsOwn) {
-                watcher.end(entry.getValue());
+                watcher.end(entry.getValue().lease());
             }
             return itsOwn;
         });

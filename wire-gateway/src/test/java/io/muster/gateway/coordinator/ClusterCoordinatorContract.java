@@ -347,6 +347,17 @@ abstract class ClusterCoordinatorContract {
     }
 
     @Test
+    void topics_thatChange_areAppliedToThoseWatchedBefore() {
+        one.lead(1);
+        one.gateways.topicWatch(0).watch(Set.of("dropped", "kept"));
+        await().atMost(PATIENCE).until(() -> watcher.names.contains(Set.of("dropped", "kept")));
+
+        one.gateways.topicWatch(0).watch(Set.of("kept", "new"));
+
+        await().atMost(PATIENCE).until(() -> watcher.names.contains(Set.of("kept", "new")));
+    }
+
+    @Test
     void listGroups_askTheLeader() {
         one.lead(1);
         assertThat(coordinator.submit(new GroupCommand.Delete("g"))).succeedsWithin(PATIENCE);
