@@ -35,6 +35,7 @@
       <id>bench</id>
       <properties>
         <bench>.*Benchmark</bench>
+        <bench.main>org.openjdk.jmh.Main</bench.main>
         <bench.options>-foe true</bench.options>
       </properties>
       <dependencies>
@@ -94,7 +95,7 @@
                 <configuration>
                   <executable>java</executable>
                   <classpathScope>test</classpathScope>
-                  <commandlineArgs>-cp %classpath org.openjdk.jmh.Main ${bench} ${bench.options}</commandlineArgs>
+                  <commandlineArgs>-cp %classpath ${bench.main} ${bench} ${bench.options}</commandlineArgs>
                 </configuration>
               </execution>
             </executions>

@@ -1,0 +1,180 @@
+package io.muster.node;
+
+import io.muster.codec.LogEntryCodec;
+import io.muster.core.ClaimIdentity;
+import io.muster.core.ClaimOperation;
+import io.muster.core.ClaimOutcome;
+import io.muster.core.Command;
+import io.muster.core.CoordinatorConfig;
+import io.muster.core.Response;
+import io.muster.core.ShardTime;
+import io.muster.core.TopicInfo;
+import io.muster.raft.EntryApplier;
+import io.muster.raft.StoredGroups;
+import io.muster.rpc.transport.DaemonThreads;
+import io.muster.runtime.Clock;
+import io.muster.runtime.ClusterIdentity;
+import io.muster.runtime.GroupSummary;
+import io.muster.runtime.LogEntry;
+import io.muster.runtime.ProposalOutcome;
+import io.muster.runtime.ReplicatedLog;
+import io.muster.runtime.ShardAnnouncements;
+import io.muster.runtime.ShardLeader;
+import io.muster.runtime.ShardPorts;
+import io.muster.runtime.TopicReport;
+import io.muster.storage.AppliedIndex;
+import io.muster.storage.ShardStore;
+import io.muster.wire.CommandCodec;
+import java.io.IOException;
+import java.io.UncheckedIOException;
+import java.util.Collections;
+import java.util.List;
+import java.util.Set;
+import java.util.SortedSet;
+import java.util.TreeSet;
+import java.util.UUID;
+import java.util.concurrent.CompletableFuture;
+import java.util.concurrent.Executors;
+import java.util.concurrent.ScheduledExecutorService;
+import java.util.concurrent.atomic.AtomicInteger;
+import org.slf4j.LoggerFactory;
+
+/** A real shard leader with its threads and RocksDB. The log applies at once, and the brokers agree to everything. */
+final class MeasuredShard implements ReplicatedLog, ShardAnnouncements, AutoCloseable {
+    private static final int PARTITIONS = 6;
+
+    private final ScheduledExecutorService aside = Executors.newScheduledThreadPool(2, DaemonThreads.named("aside"));
+    private final ShardThread thread =
+            new ShardThread(0, aside, aside, LoggerFactory.getLogger(MeasuredShard.class)::error);
+
+    /** A node keeps this set for its gateways. */
+    private final Set<String> owned = Collections.synchronizedSet(new TreeSet<>());
+
+    private final AtomicInteger fences = new AtomicInteger();
+    private final AtomicInteger leaves = new AtomicInteger();
+    private final EntryApplier applier;
+    private final ShardLeader leader;
+    private long index;
+    private long term;
+
+    MeasuredShard(ShardStore store, CoordinatorConfig config, Clock clock) {
+        ShardPorts ports = new ShardPorts(
+                this,
+                new StoredGroups(() -> store),
+                new ShardPorts.UpstreamPorts(
+                        (groupId, operation, report) -> report.accept(outcome(operation)), this::watch),
+                this,
+                thread,
+                clock,
+                new RandomIds(),
+                new ClusterIdentity("sizing", "sizing", 1, List.of("1")));
+        this.applier = new EntryApplier(store);
+        this.leader = new ShardLeader(0, NodeShards.newEngine(), config, ports);
+    }
+
+    /** Begins a leadership that has nothing in memory. */
+    void lead() {
+        owned.clear();
+        fences.set(0);
+        leader.leaderReady(++term);
+    }
+
+    /** Decides on the commands together. Each is decoded from bytes, so that they share no strings. */
+    List<Response> ask(List<? extends Command> commands) {
+        List<Command> received = commands.stream().map(MeasuredShard::received).toList();
+        return CompletableFuture.supplyAsync(
+                        () -> received.stream().map(leader::submit).toList(), thread::execute)
+                .join()
+                .stream()
+                .map(CompletableFuture::join)
+                .toList();
+    }
+
+    private static Command received(Command command) {
+        var message = CommandCodec.encode(command);
+        try {
+            return CommandCodec.decode(message.getParserForType().parseFrom(message.toByteArray()));
+        } catch (IOException e) {
+            throw new UncheckedIOException(e);
+        }
+    }
+
+    List<GroupSummary> list() {
+        return leader.listGroups().join();
+    }
+
+    long reusedAnswers() {
+        return leader.counters().counts().reusedAnswers();
+    }
+
+    int announced() {
+        return owned.size();
+    }
+
+    /** A leadership fences each live group when it loads it. */
+    int fences() {
+        return fences.get();
+    }
+
+    int leaves() {
+        return leaves.get();
+    }
+
+    private ClaimOutcome outcome(ClaimOperation operation) {
+        ClaimIdentity identity = new ClaimIdentity("muster-" + UUID.randomUUID(), 1);
+        if (operation instanceof ClaimOperation.Join join) {
+            return new ClaimOutcome.Joined(identity, join.sessionTimeoutMillis());
+        }
+        if (operation instanceof ClaimOperation.Fence) {
+            fences.incrementAndGet();
+            return new ClaimOutcome.Fenced(identity);
+        }
+        if (operation instanceof ClaimOperation.Leave) {
+            leaves.incrementAndGet();
+            return new ClaimOutcome.Left();
+        }
+        return operation instanceof ClaimOperation.Look ? new ClaimOutcome.Present() : new ClaimOutcome.HeartbeatOk();
+    }
+
+    private void watch(Set<String> names) {
+        List<TopicInfo> topics = names.stream()
+                .map(name -> new TopicInfo(name, new UUID(1, name.hashCode()), PARTITIONS))
+                .toList();
+        leader.topicsReported(new TopicReport(topics, Set.of(), Set.of()));
+    }
+
+    @Override
+    public CompletableFuture<ProposalOutcome> propose(LogEntry entry) {
+        return CompletableFuture.completedFuture(new ProposalOutcome.Judged(applier.apply(
+                new AppliedIndex(entry.evalTerm(), index++), LogEntryCodec.decode(LogEntryCodec.encode(entry)))));
+    }
+
+    @Override
+    public CompletableFuture<Boolean> confirmLeadership(long ofTerm) {
+        return CompletableFuture.completedFuture(true);
+    }
+
+    @Override
+    public void ownedAtStart(int shard, long ofTerm, SortedSet<String> groupIds) {
+        owned.addAll(groupIds);
+    }
+
+    @Override
+    public void owned(int shard, long ofTerm, String groupId) {
+        owned.add(groupId);
+    }
+
+    @Override
+    public void disowned(int shard, long ofTerm, String groupId) {
+        owned.remove(groupId);
+    }
+
+    @Override
+    public void connectionRecorded(ShardTime time) {}
+
+    @Override
+    public void close() {
+        thread.close();
+        aside.shutdownNow();
+    }
+}
