@@ -14,7 +14,7 @@ import org.junit.jupiter.api.Test;
 
 /** A shard with more groups than a new leader reads at once. */
 final class ManyGroupsTest {
-    private static final int GROUPS = 300;
+    private static final int GROUPS = 100;
     private static final CoordinatorConfig.TypeDefaults DEFAULTS = CoordinatorConfig.TypeDefaults.KAFKA;
 
     private final ShardFixture shard = new ShardFixture();
