@@ -70,12 +70,12 @@ public record ConsumerHeartbeat(
 
     /** The same heartbeat under another member id. */
     public ConsumerHeartbeat withMemberId(String id) {
+        return withSender(sender.withMemberId(id));
+    }
+
+    @Override
+    public ConsumerHeartbeat withSender(Sender next) {
         return new ConsumerHeartbeat(
-                sender.withMemberId(id),
-                subscribedTopicNames,
-                subscribedTopicRegex,
-                serverAssignor,
-                ownedPartitions,
-                repeated);
+                next, subscribedTopicNames, subscribedTopicRegex, serverAssignor, ownedPartitions, repeated);
     }
 }

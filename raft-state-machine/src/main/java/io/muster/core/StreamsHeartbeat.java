@@ -77,6 +77,12 @@ public record StreamsHeartbeat(
         return keepAlive(true);
     }
 
+    @Override
+    public StreamsHeartbeat withSender(Sender next) {
+        return new StreamsHeartbeat(
+                next, endpointInformationEpoch, topology, tasks, process, offsets, shutdownApplication, repeated);
+    }
+
     private StreamsHeartbeat keepAlive(boolean again) {
         return new StreamsHeartbeat(
                 sender.unchanged(),

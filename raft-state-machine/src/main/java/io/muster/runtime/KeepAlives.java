@@ -38,7 +38,8 @@ final class KeepAlives {
             if (pending.arrivedAtMillis() < reply.reusableUntilMillis()
                     && pending.command() instanceof MemberHeartbeat heartbeat) {
                 ShardTimers.Armed session = parts.timers().sessionOf(mailbox.groupId(), heartbeat.memberId());
-                mailbox.keep(new Last(heartbeat, reply, session, shardVersion.getAsLong()));
+                MemberHeartbeat kept = heartbeat.withSender(heartbeat.sender().sharingWith(mailbox.group()));
+                mailbox.keep(new Last(kept, reply, session, shardVersion.getAsLong()));
             }
         }
     }

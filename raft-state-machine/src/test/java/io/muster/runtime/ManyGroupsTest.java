@@ -6,6 +6,7 @@ import io.muster.core.ConsumerHeartbeat;
 import io.muster.core.CoordinatorConfig;
 import io.muster.core.Group;
 import io.muster.core.GroupCommand;
+import io.muster.core.MemberHeartbeat;
 import java.util.List;
 import java.util.Objects;
 import java.util.concurrent.atomic.AtomicReference;
@@ -99,5 +100,18 @@ final class ManyGroupsTest {
         shard.run(10);
 
         assertThat(shard.loads() - loads).isBetween(1, 20);
+    }
+
+    @Test
+    void sender_thatIsKept_sharesTheStringsOfItsGroup() {
+        Group group = shard.leader().settledGroup("g0").orElseThrow();
+        MemberHeartbeat.Sender sent = shard.beat("g0", "m", 1).sender();
+
+        MemberHeartbeat.Sender kept = sent.sharingWith(group);
+
+        assertThat(kept).isEqualTo(sent);
+        assertThat(kept.groupId()).isSameAs(group.id());
+        assertThat(kept.client())
+                .isSameAs(group.typed().find("m").orElseThrow().profile().client());
     }
 }
