@@ -1,7 +1,5 @@
 package io.muster.core;
 
-import java.util.List;
-
 /**
  * All that a decision may know besides the group and the commands.
  *
@@ -14,7 +12,6 @@ import java.util.List;
  * @param memory what this leadership remembers of the group
  * @param featureLevel what the cluster has agreed to write, see {@link FeatureLevel}
  * @param time the decision's logical time; its own if it admits a commit
- * @param storedHistory the group's history, oldest first, if a command {@link GroupEngine#showsHistory shows it}; otherwise empty
  */
 public record DecisionContext(
         long nowMillis,
@@ -24,19 +21,9 @@ public record DecisionContext(
         CoordinatorConfig config,
         LeaderMemory memory,
         int featureLevel,
-        ShardTime time,
-        List<HistoryEntry> storedHistory) {
+        ShardTime time) {
     /** A context at the highest supported feature level, with both clocks at the same time. */
     public DecisionContext(long nowMillis, TopicCatalogue topics, CoordinatorConfig config, LeaderMemory memory) {
-        this(
-                nowMillis,
-                nowMillis,
-                LeaderMemory.NEVER,
-                topics,
-                config,
-                memory,
-                FeatureLevel.SUPPORTED,
-                ShardTime.NONE,
-                List.of());
+        this(nowMillis, nowMillis, LeaderMemory.NEVER, topics, config, memory, FeatureLevel.SUPPORTED, ShardTime.NONE);
     }
 }

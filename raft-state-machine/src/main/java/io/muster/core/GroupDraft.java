@@ -23,11 +23,21 @@ public final class GroupDraft {
     private final TreeSet<Integer> waiting = new TreeSet<>();
     private final Set<Integer> answered = new HashSet<>();
     private final TreeSet<String> topicsNeeded = new TreeSet<>();
+    private final List<HistoryEntry> storedHistory;
     private final Group before;
     private Group group;
     private LeaderMemory memory;
 
     public GroupDraft(Group group, DecisionContext context, BiFunction<Group, GroupRecord, Group> evolver) {
+        this(group, context, evolver, List.of());
+    }
+
+    GroupDraft(
+            Group group,
+            DecisionContext context,
+            BiFunction<Group, GroupRecord, Group> evolver,
+            List<HistoryEntry> storedHistory) {
+        this.storedHistory = storedHistory;
         this.before = group;
         this.group = group;
         this.context = context;
@@ -134,7 +144,7 @@ public final class GroupDraft {
 
     /** The stored history with this decision's changes, oldest first. Only for commands that {@link GroupEngine#showsHistory show it}. */
     List<HistoryEntry> wholeHistory() {
-        List<HistoryEntry> all = new ArrayList<>(context.storedHistory());
+        List<HistoryEntry> all = new ArrayList<>(storedHistory);
         for (GroupRecord record : records) {
             if (record instanceof CommonRecord.HistoryAppended appended) {
                 all.add(appended.entry());
@@ -184,7 +194,8 @@ public final class GroupDraft {
     }
 
     private boolean onlyRenewsSessions(List<Arrival> arrivals) {
-        return !arrivals.isEmpty() && records.isEmpty()
+        return !arrivals.isEmpty()
+                && records.isEmpty()
                 && effects.isEmpty()
                 && arrivals.stream()
                         .allMatch(arrival ->

@@ -23,7 +23,13 @@ public final class GroupEngine {
 
     /** Decides on all arrivals in order, computing at most one new target. */
     public Decision decide(Group group, List<Arrival> arrivals, DecisionContext context) {
-        GroupDraft draft = new GroupDraft(group, context, this::evolve);
+        return decide(group, arrivals, context, List.of());
+    }
+
+    /** @param storedHistory the group's history, oldest first; needed only if an arrival {@link #showsHistory shows it} */
+    public Decision decide(
+            Group group, List<Arrival> arrivals, DecisionContext context, List<HistoryEntry> storedHistory) {
+        GroupDraft draft = new GroupDraft(group, context, this::evolve, storedHistory);
         Map<GroupType, SortedMap<Integer, Arrival>> accepted = new EnumMap<>(GroupType.class);
         accept(draft, arrivals, false, accepted);
         accepted.forEach((type, some) -> types.of(type).conclude(draft, some));
@@ -55,7 +61,7 @@ public final class GroupEngine {
                 : next;
     }
 
-    /** Whether a decision on the command needs {@link DecisionContext#storedHistory}. */
+    /** Whether a decision on the command needs the group's stored history. */
     public static boolean showsHistory(Command command) {
         return command instanceof GroupCommand.Inspect || command instanceof GroupCommand.History;
     }

@@ -54,14 +54,14 @@ final class GroupDecider {
                 config,
                 mailbox.memory(),
                 featureLevel,
-                parts.admissions().timeOf(commands),
-                historyFor(mailbox, commands));
+                parts.admissions().timeOf(commands));
         Decision decision = engine.decide(
                 mailbox.group(),
                 commands.stream()
                         .map(command -> command.arrival(now < mailbox.patienceEnd(command)))
                         .toList(),
-                context);
+                context,
+                historyFor(mailbox, commands));
         requireAgreed(decision, featureLevel);
         parts.admissions().decided(decision.records());
         return decision;

@@ -225,8 +225,7 @@ public final class GroupStory {
                 config,
                 remembered,
                 FeatureLevel.SUPPORTED,
-                ShardTime.NONE,
-                List.of());
+                ShardTime.NONE);
     }
 
     /** Decides on the command, and discards the outcome. */

@@ -56,8 +56,7 @@ final class ReusableReplies {
                         then.config(),
                         memory,
                         then.featureLevel(),
-                        then.time(),
-                        then.storedHistory()));
+                        then.time()));
         if (!again.replies().equals(List.of(made.reply()))) {
             throw new AssertionError(made.reply() + " is not reusable: " + again);
         }

@@ -99,8 +99,7 @@ final class ClaimStory {
                 CoordinatorConfig.defaults("blue"),
                 memory,
                 FeatureLevel.SUPPORTED,
-                time,
-                List.of());
+                time);
         GroupDraft draft = new GroupDraft(group, context, ClaimStory::evolve);
         decide.accept(draft);
         claims.conclude(draft);
