@@ -14,6 +14,7 @@ import io.muster.session.ConnectedGateway;
 import io.muster.session.ConnectedGateways;
 import io.muster.session.CoordinatorAnswer;
 import io.muster.session.CoordinatorSession;
+import io.muster.session.GatewayPresence;
 import io.muster.session.LocalShards;
 import io.muster.session.NodeIdentity;
 import io.muster.session.ShardLeadership;
@@ -22,7 +23,9 @@ import io.muster.wire.CommandCodec;
 import io.muster.wire.InvalidFrameException;
 import io.muster.wire.ListingCodec;
 import io.muster.wire.NodeFrames;
+import io.muster.wire.PresenceCodec;
 import io.muster.wire.ResponseCodec;
+import java.util.List;
 import java.util.Optional;
 import java.util.Set;
 import java.util.concurrent.Executor;
@@ -120,6 +123,13 @@ final class GatewayStream implements StreamObserver<Wire.GatewayFrame>, Connecte
         send(Wire.NodeFrame.newBuilder().setTopicLook(NodeFrames.encode(look)).build());
     }
 
+    @Override
+    public void liveGateways(List<GatewayPresence> live) {
+        send(Wire.NodeFrame.newBuilder()
+                .setLiveGateways(PresenceCodec.encode(live))
+                .build());
+    }
+
     /** Sends pending replies first, to keep the order. */
     private synchronized void send(Wire.NodeFrame frame) {
         writeReplies();
@@ -194,6 +204,7 @@ final class GatewayStream implements StreamObserver<Wire.GatewayFrame>, Connecte
                 opened.topicsTouched(Set.copyOf(touched.getNamesList()), Set.copyOf(touched.getDeletedList()));
             }
             case TROUBLES -> opened.troubles(frame.getTroubles().getTroublesList());
+            case PRESENCE -> opened.presence(PresenceCodec.decode(frame.getPresence()));
             case HELLO, FRAME_NOT_SET -> throw new InvalidFrameException("unknown frame");
         }
     }

@@ -30,6 +30,9 @@ public interface ConnectedGateway {
     /** Asks the gateway to refresh some watched topics immediately. */
     void look(TopicLook look);
 
+    /** The gateways that this node has heard from lately. Sent only to a gateway that announces its own presence. */
+    void liveGateways(List<GatewayPresence> gateways);
+
     /**
      * The groups that a shard's leader owns. A snapshot may have several parts, and replaces the gateway's set once it is complete.
      *

@@ -29,6 +29,7 @@ public final class ConnectedGateways implements ShardAnnouncements {
     private final OwnedGroups owned;
     private final ClaimRequests claims;
     private final TopicLeases topics;
+    private final GatewayDirectory directory = new GatewayDirectory(System::nanoTime);
 
     public ConnectedGateways(LocalShards shards, ScheduledExecutorService timer) {
         this.shards = shards;
@@ -119,6 +120,10 @@ public final class ConnectedGateways implements ShardAnnouncements {
         return claims;
     }
 
+    GatewayDirectory directory() {
+        return directory;
+    }
+
     TopicLeases topics() {
         return topics;
     }
@@ -144,6 +149,7 @@ public final class ConnectedGateways implements ShardAnnouncements {
         LOG.atInfo().addKeyValue("gatewayId", gateway.gatewayId()).log("a gateway disconnected");
         troubles.remove(gateway);
         behind.remove(gateway);
+        directory.gone(gateway);
         owned.forget(gateway);
         claims.gone(gateway);
         topics.gone(gateway);

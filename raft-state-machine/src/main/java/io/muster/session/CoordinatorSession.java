@@ -102,6 +102,11 @@ public final class CoordinatorSession implements AutoCloseable {
         gateways.troubles(gateway, lines);
     }
 
+    /** Notes where the gateway takes clients, and sends it the live gateways. */
+    public void presence(GatewayPresence presence) {
+        gateways.directory().announced(gateway, presence);
+    }
+
     /** The gateway keeps up again, see {@link ConnectedGateway#isReady}. */
     public void readyAgain() {
         gateways.readyAgain(gateway);

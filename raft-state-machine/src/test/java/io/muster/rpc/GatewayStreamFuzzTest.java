@@ -106,7 +106,7 @@ class GatewayStreamFuzzTest {
     private static Wire.GatewayFrame frame(Random random) {
         RandomValues values = new RandomValues(random.nextLong());
         Wire.GatewayFrame.Builder frame = Wire.GatewayFrame.newBuilder();
-        return switch (random.nextInt(10)) {
+        return switch (random.nextInt(11)) {
             case 0 ->
                 frame.setClaimReport(Wire.ClaimReport.newBuilder()
                                 .setOperationId(FIRST)
@@ -130,6 +130,12 @@ class GatewayStreamFuzzTest {
                 frame.setTroubles(Wire.Troubles.newBuilder().addTroubles("a port is taken"))
                         .build();
             case 5 -> OneShard.hello("gateway");
+            case 6 ->
+                frame.setPresence(Wire.GatewayPresence.newBuilder()
+                                .setHost("gateway")
+                                .setBasePort(19_092)
+                                .addBrokerIds(1))
+                        .build();
             default ->
                 requests(
                         frame,

@@ -73,7 +73,7 @@ class LateCommitTest {
             toBroker = new BrokerProxy(port);
             return toBroker.port();
         });
-        muster = MusterCluster.start(
+        muster = MusterCluster.startPinned(
                 brokers,
                 SHORT_SESSIONS,
                 port -> toNodes.computeIfAbsent(port, RpcProxy::new).port());

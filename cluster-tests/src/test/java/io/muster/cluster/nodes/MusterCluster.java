@@ -36,16 +36,17 @@ public final class MusterCluster implements AutoCloseable {
      * @param extra more sections of the configuration, in YAML; may be empty
      */
     public static MusterCluster start(KafkaBrokers upstream, String extra) {
-        return start(upstream, extra, IntUnaryOperator.identity());
+        return start(MusterLayout.of(NODES, upstream, extra, IntUnaryOperator.identity()), upstream);
     }
 
     /**
-     * Starts nodes that find each other's services at other ports than their own.
+     * Starts nodes that find each other's services at other ports than their own. A client stays with the gateway that it
+     * bootstraps from ({@code advertise: self}).
      *
      * @param rpcProxies from the port where a node serves gateways, the one where the others find it
      */
-    public static MusterCluster start(KafkaBrokers upstream, String extra, IntUnaryOperator rpcProxies) {
-        return start(MusterLayout.of(NODES, upstream, extra, rpcProxies), upstream);
+    public static MusterCluster startPinned(KafkaBrokers upstream, String extra, IntUnaryOperator rpcProxies) {
+        return start(MusterLayout.of(NODES, upstream, extra, rpcProxies).pinned(), upstream);
     }
 
     /** Starts a cluster of a single node, for what does not depend on their number. */

@@ -19,8 +19,9 @@ import java.util.stream.Collectors;
  * @param upstream {@code host:port} of the brokers, separated by commas
  * @param extra more sections of every node's configuration
  * @param rpcProxies from the port where a node serves gateways, the one where the other nodes find it
+ * @param advertise the value of {@code gateway.advertise}
  */
-record MusterLayout(List<Place> places, String upstream, String extra, IntUnaryOperator rpcProxies) {
+record MusterLayout(List<Place> places, String upstream, String extra, IntUnaryOperator rpcProxies, String advertise) {
     static final String SECRET = "known to the test's cluster only";
 
     MusterLayout {
@@ -86,7 +87,12 @@ record MusterLayout(List<Place> places, String upstream, String extra, IntUnaryO
                     gateways + i * brokers,
                     directory));
         }
-        return new MusterLayout(places, upstream.bootstrap(), extra, rpcProxies);
+        return new MusterLayout(places, upstream.bootstrap(), extra, rpcProxies, "all");
+    }
+
+    /** The same places, with gateways that name only themselves. */
+    MusterLayout pinned() {
+        return new MusterLayout(places, upstream, extra, rpcProxies, "self");
     }
 
     /** The file that holds the cluster's secret. */
@@ -121,6 +127,7 @@ record MusterLayout(List<Place> places, String upstream, String extra, IntUnaryO
                   listenHost: %s
                   basePort: %d
                   advertisedHost: %s
+                  advertise: %s
                 raft:
                   warmUp: false
                 upstream:
@@ -133,6 +140,7 @@ record MusterLayout(List<Place> places, String upstream, String extra, IntUnaryO
                         place.host().address(),
                         place.gatewayPort(),
                         place.host().address(),
+                        advertise,
                         quoted(upstream),
                         extra);
     }

@@ -12,6 +12,7 @@ import io.muster.cli.config.MusterConfig.OwnNode;
 import io.muster.cli.config.MusterConfig.Role;
 import io.muster.cli.config.MusterConfig.Upstream;
 import io.muster.gateway.netty.ConnectionLimits;
+import io.muster.gateway.netty.GatewayConfig.Advertise;
 import io.muster.raft.RaftConfig;
 import java.io.IOException;
 import java.nio.file.Files;
@@ -63,7 +64,7 @@ public final class ConfigFile {
         MusterConfig config = new MusterConfig(
                 cluster,
                 node,
-                gateway(root.section("gateway")),
+                gateway(root.section("gateway"), cluster),
                 upstream(root.section("upstream"), node.roles()),
                 CoordinatorSection.read(root.section("coordinator"), cluster.name()),
                 raft(root.section("raft")));
@@ -146,17 +147,34 @@ public final class ConfigFile {
         return nodes;
     }
 
-    private static ConfiguredGateway gateway(ConfigSection section) throws ConfigException {
+    private static ConfiguredGateway gateway(ConfigSection section, ConfiguredCluster cluster) throws ConfigException {
         String listenHost = section.string("listenHost", "0.0.0.0");
+        String advertisedHost =
+                section.string("advertisedHost", listenHost.equals("0.0.0.0") ? "localhost" : listenHost);
         ConfiguredGateway gateway = new ConfiguredGateway(
                 listenHost,
                 section.integer("basePort", 19_092, 1, MAX_PORT),
-                section.string("advertisedHost", listenHost.equals("0.0.0.0") ? "localhost" : listenHost),
+                advertisedHost,
+                advertise(section, advertisedHost, cluster),
                 section.millis("requestPatience", "25s", "1s", "29s"),
                 section.millis("permissionRefresh", "1m", "1s", "1h"),
                 limits(section));
         section.requireNothingElse();
         return gateway;
+    }
+
+    /** By default, a loopback address is not offered to the clients of other machines. */
+    private static Advertise advertise(ConfigSection section, String advertisedHost, ConfiguredCluster cluster)
+            throws ConfigException {
+        boolean localOnly = Loopback.is(advertisedHost)
+                && Loopback.firstOther(cluster.nodes(), "").isPresent();
+        String value = section.string("advertise", localOnly ? "self" : "all");
+        return switch (value) {
+            case "all" -> Advertise.ALL;
+            case "self" -> Advertise.SELF;
+            default ->
+                throw new ConfigException(section.at("advertise") + " must be all or self, but is '" + value + "'");
+        };
     }
 
     private static ConnectionLimits limits(ConfigSection section) throws ConfigException {

@@ -2,6 +2,7 @@ package io.muster.cli.config;
 
 import io.muster.core.CoordinatorConfig;
 import io.muster.gateway.netty.ConnectionLimits;
+import io.muster.gateway.netty.GatewayConfig.Advertise;
 import io.muster.raft.RaftConfig;
 import io.muster.runtime.ClusterIdentity;
 import io.muster.runtime.ClusterSecret;
@@ -98,6 +99,7 @@ public record MusterConfig(
     /**
      * @param basePort the port of broker 0; that of broker n is {@code basePort + n}
      * @param advertisedHost the host that clients are told
+     * @param advertise which gateways clients are sent to
      * @param requestPatienceMillis how long commits are tried again, and requests wait for earlier ones
      * @param permissionRefreshMillis how long a granted permission is cached before the broker is asked again
      * @param limits resource limits for clients
@@ -106,6 +108,7 @@ public record MusterConfig(
             String listenHost,
             int basePort,
             String advertisedHost,
+            Advertise advertise,
             int requestPatienceMillis,
             int permissionRefreshMillis,
             ConnectionLimits limits) {}

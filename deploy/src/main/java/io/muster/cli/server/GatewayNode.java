@@ -59,6 +59,7 @@ final class GatewayNode implements AutoCloseable {
                                 config.gateway().listenHost(),
                                 config.gateway().advertisedHost(),
                                 config.gateway().basePort())
+                        .with(config.gateway().advertise())
                         .with(config.gateway().limits())
                         .withRequestPatience(Duration.ofMillis(config.gateway().requestPatienceMillis()))
                         .withPermissionRefresh(

@@ -6,6 +6,7 @@ import static org.assertj.core.api.Assertions.assertThatThrownBy;
 import io.muster.cli.config.MusterConfig.Role;
 import io.muster.core.CoordinatorConfig;
 import io.muster.gateway.netty.ConnectionLimits;
+import io.muster.gateway.netty.GatewayConfig.Advertise;
 import java.io.IOException;
 import java.nio.file.Files;
 import java.nio.file.Path;
@@ -147,6 +148,7 @@ class ConfigFileTest {
                 "maxGroupRequestBytes: 0   | gateway.maxGroupRequestBytes must be between 1024 and 4194304",
                 "requestMemoryMegabytes: 9 | gateway.requestMemoryMegabytes must hold gateway.maxRequestBytes",
                 "replyMemoryMegabytes: 0   | gateway.replyMemoryMegabytes must be between 1 and 1048576",
+                "advertise: some           | gateway.advertise must be all or self",
                 "idleTimeout: 1s           | gateway.idleTimeout must be between 10s and 7d",
             })
     void read_withAMistakeOfTheGateway_saysIt(String wrong, String complaint) throws IOException {
@@ -155,6 +157,27 @@ class ConfigFileTest {
         assertThatThrownBy(() -> ConfigFile.read(file))
                 .isInstanceOf(ConfigException.class)
                 .hasMessageContaining(complaint);
+    }
+
+    @ParameterizedTest
+    @CsvSource(
+            delimiter = '|',
+            value = {
+                "localhost | basePort: 19092          | ALL",
+                "localhost | advertise: self          | SELF",
+                "muster1   | advertisedHost: muster1  | ALL",
+                "muster1   | basePort: 19092          | SELF",
+                "muster1   | advertise: all           | ALL",
+            })
+    void advertise_isAllByDefault_unlessOtherMachinesWouldBeToldALoopbackAddress(
+            String nodeHost, String gateway, Advertise expected) throws Exception {
+        String rest = minimal()
+                .replace("localhost:707", nodeHost + ":707")
+                .replace("name: test", "name: test, secretFile: " + secret("rw-------", "sixteen characters or more"));
+
+        MusterConfig config = ConfigFile.read(file(rest + "gateway: {" + gateway + "}"));
+
+        assertThat(config.gateway().advertise()).isEqualTo(expected);
     }
 
     @Test

@@ -14,6 +14,7 @@ import io.muster.session.ConnectedGateway.LeasedWatch;
 import io.muster.session.ConnectedGateway.OwnedChange;
 import io.muster.session.ConnectedGateway.TopicLook;
 import io.muster.session.CoordinatorAnswer;
+import io.muster.session.GatewayPresence;
 import io.muster.session.LocalCoordinator;
 import io.muster.session.ShardLeadership;
 import java.util.ArrayList;
@@ -38,6 +39,7 @@ public final class ClusterCoordinator implements Coordinator, AutoCloseable {
     private final ShardRouting routing = new ShardRouting();
     private final OwnedGroupIds owned = new OwnedGroupIds();
     private final HeardTimes times = new HeardTimes();
+    private final PresenceExchange presences = new PresenceExchange(routing::hasAllLeaders, System::nanoTime);
     private final AtomicLong lastNumber = new AtomicLong();
     private final RpcLoop loop = new RpcLoop("coordinator-io");
     private final ScheduledExecutorService timer =
@@ -72,6 +74,7 @@ public final class ClusterCoordinator implements Coordinator, AutoCloseable {
         links.forEach(NodeLink::open);
         every(TICK_MILLIS, () -> routing.expire(System.nanoTime()));
         every(NUDGE_MILLIS, () -> links.forEach(NodeLink::nudge));
+        every(GatewayPresence.INTERVAL.toMillis(), presences::announce);
     }
 
     @Override
@@ -167,6 +170,11 @@ public final class ClusterCoordinator implements Coordinator, AutoCloseable {
     }
 
     @Override
+    public void advertise(AdvertisedGateway gateway) {
+        presences.advertise(gateway);
+    }
+
+    @Override
     public void close() {
         timer.shutdownNow();
         routing.close();
@@ -228,6 +236,7 @@ public final class ClusterCoordinator implements Coordinator, AutoCloseable {
         public void opened(NodeSession session, int shards, int maxInFlight) {
             routing.opened(session, shards, maxInFlight);
             session.troubles(troubles);
+            presences.opened(session);
         }
 
         @Override
@@ -271,6 +280,11 @@ public final class ClusterCoordinator implements Coordinator, AutoCloseable {
         }
 
         @Override
+        public void liveGateways(NodeSession session, List<GatewayPresence> gateways) {
+            presences.answered(session, gateways);
+        }
+
+        @Override
         public void ready(NodeSession session) {
             routing.readyAgain(session);
         }
@@ -280,6 +294,7 @@ public final class ClusterCoordinator implements Coordinator, AutoCloseable {
             routing.closed(session);
             owned.closed(session);
             topics.closed(session);
+            presences.closed(session);
         }
     }
 }

@@ -7,6 +7,7 @@ import io.muster.runtime.TopicReport;
 import io.muster.session.ConnectedGateway;
 import io.muster.session.CoordinatorAnswer;
 import io.muster.session.CoordinatorSession;
+import io.muster.session.GatewayPresence;
 import io.muster.session.LocalCoordinator;
 import io.muster.session.ShardLeadership;
 import java.util.List;
@@ -116,6 +117,11 @@ final class LocalSession implements NodeSession, AutoCloseable {
         ifOpen(opened -> opened.troubles(lines));
     }
 
+    @Override
+    public void presence(GatewayPresence presence) {
+        ifOpen(opened -> opened.presence(presence));
+    }
+
     private void ifOpen(Consumer<CoordinatorSession> report) {
         CoordinatorSession opened = session;
         if (opened != null && !ended) {
@@ -180,6 +186,11 @@ final class LocalSession implements NodeSession, AutoCloseable {
         @Override
         public void look(TopicLook look) {
             later(() -> events.look(LocalSession.this, look));
+        }
+
+        @Override
+        public void liveGateways(List<GatewayPresence> gateways) {
+            later(() -> events.liveGateways(LocalSession.this, gateways));
         }
     }
 }

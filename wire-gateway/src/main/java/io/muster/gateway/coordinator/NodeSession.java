@@ -7,6 +7,7 @@ import io.muster.session.ConnectedGateway.LeasedWatch;
 import io.muster.session.ConnectedGateway.OwnedChange;
 import io.muster.session.ConnectedGateway.TopicLook;
 import io.muster.session.CoordinatorAnswer;
+import io.muster.session.GatewayPresence;
 import io.muster.session.ShardLeadership;
 import java.util.List;
 import java.util.Set;
@@ -35,6 +36,9 @@ interface NodeSession {
     /** Tells what operators should know of this gateway, instead of what was told before. */
     void troubles(List<String> lines);
 
+    /** Announces where this gateway takes clients. The node answers with {@link Events#liveGateways}. */
+    void presence(GatewayPresence presence);
+
     /** Told of what happens on the sessions: of one session one call after the other, except for answers and owned groups. */
     interface Events {
         /**
@@ -56,6 +60,8 @@ interface NodeSession {
         void topics(NodeSession session, LeasedWatch watch);
 
         void look(NodeSession session, TopicLook look);
+
+        void liveGateways(NodeSession session, List<GatewayPresence> gateways);
 
         /** The session is ready again, see {@link #isReady}. */
         void ready(NodeSession session);

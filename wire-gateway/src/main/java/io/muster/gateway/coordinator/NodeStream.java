@@ -14,10 +14,12 @@ import io.muster.session.ConnectedGateway.ClaimTask;
 import io.muster.session.ConnectedGateway.LeasedWatch;
 import io.muster.session.ConnectedGateway.TopicLook;
 import io.muster.session.CoordinatorAnswer;
+import io.muster.session.GatewayPresence;
 import io.muster.session.ShardLeadership;
 import io.muster.wire.ClaimCodec;
 import io.muster.wire.InvalidFrameException;
 import io.muster.wire.NodeFrames;
+import io.muster.wire.PresenceCodec;
 import java.util.List;
 import java.util.Set;
 import java.util.TreeSet;
@@ -167,6 +169,13 @@ final class NodeStream implements NodeSession, ClientResponseObserver<Wire.Gatew
                 .build());
     }
 
+    @Override
+    public void presence(GatewayPresence presence) {
+        send(Wire.GatewayFrame.newBuilder()
+                .setPresence(PresenceCodec.encode(presence))
+                .build());
+    }
+
     /** Begins the conversation. */
     void hello(Wire.Hello hello) {
         send(Wire.GatewayFrame.newBuilder().setHello(hello).build());
@@ -232,6 +241,10 @@ final class NodeStream implements NodeSession, ClientResponseObserver<Wire.Gatew
             case TOPIC_LOOK -> {
                 TopicLook look = NodeFrames.decode(frame.getTopicLook());
                 news.execute(() -> events.look(this, look));
+            }
+            case LIVE_GATEWAYS -> {
+                List<GatewayPresence> live = PresenceCodec.decode(frame.getLiveGateways());
+                news.execute(() -> events.liveGateways(this, live));
             }
             case FRAME_NOT_SET -> throw new InvalidFrameException("unknown frame");
         }

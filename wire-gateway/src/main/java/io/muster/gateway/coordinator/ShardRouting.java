@@ -58,6 +58,12 @@ final class ShardRouting {
                 && known.queues().get(known.router().shardOf(groupId)).hasLeader();
     }
 
+    /** Whether every shard has a leader to which a session is open; false until a node was reached. */
+    boolean hasAllLeaders() {
+        Shards known = shards;
+        return known.areKnown() && known.queues().stream().allMatch(ShardQueue::hasLeader);
+    }
+
     /** The term of this shard's leader, 0 if none is known. */
     long leaderTerm(int shard) {
         return shards.queues().get(shard).leaderTerm();

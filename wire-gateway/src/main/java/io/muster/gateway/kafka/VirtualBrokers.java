@@ -21,7 +21,7 @@ import org.slf4j.LoggerFactory;
  * The upstream brokers that are known, and the gateway's port for each: base port + broker id. Any thread.
  *
  * <p>A broker is never forgotten: its port stays, and leads to the address it was last seen at. A broker whose port cannot be opened
- * is not shown to clients; the others are.
+ * is not shown to clients, unless another gateway has a port for it.
  */
 public final class VirtualBrokers {
     private static final Logger LOG = LoggerFactory.getLogger(VirtualBrokers.class);
@@ -34,6 +34,7 @@ public final class VirtualBrokers {
     private final Map<Integer, BrokerAddress> upstream = new ConcurrentHashMap<>();
     private final ConcurrentSkipListMap<Integer, BrokerPort> ports = new ConcurrentSkipListMap<>();
     private SortedMap<Integer, String> reported = Collections.emptySortedMap();
+    private volatile Map<Integer, BrokerAddress> spread = Map.of();
 
     /**
      * @param host the gateway as clients reach it
@@ -159,8 +160,17 @@ public final class VirtualBrokers {
         return Optional.ofNullable(upstream.get(brokerId));
     }
 
-    /** The broker's address at the gateway; empty while it has no port. */
+    /** Shows these brokers at these gateway addresses from now on, and all others at this gateway. */
+    public void showAt(Map<Integer, BrokerAddress> addresses) {
+        spread = Map.copyOf(addresses);
+    }
+
+    /** The address that clients are told for the broker; empty while no gateway is known to have a port for it. */
     public Optional<BrokerAddress> shown(int brokerId) {
+        return Optional.ofNullable(spread.get(brokerId)).or(() -> ownPort(brokerId));
+    }
+
+    private Optional<BrokerAddress> ownPort(int brokerId) {
         return ports.get(brokerId) instanceof BrokerPort.Bound
                 ? Optional.of(new BrokerAddress(host, basePort + brokerId))
                 : Optional.empty();

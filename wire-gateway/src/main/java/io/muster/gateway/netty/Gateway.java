@@ -54,6 +54,7 @@ public final class Gateway implements AutoCloseable {
     private final Transport transport;
     private final Services services;
     private final BrokerWatch watch;
+    private final Advertisement advertisement;
     private final EndOffsetReader endOffsets;
     private final HostNames names = new HostNames();
     private final EventLoopGroup acceptors;
@@ -102,6 +103,7 @@ public final class Gateway implements AutoCloseable {
                 new DefaultThreadFactory("gateway"),
                 transport.ioHandlers());
         this.watch = new BrokerWatch(upstream, brokers, versions);
+        this.advertisement = new Advertisement(config, brokers, coordinator);
     }
 
     /** Starts; completes when the ports of the first brokers are open, exceptionally if none can be. */
@@ -110,6 +112,7 @@ public final class Gateway implements AutoCloseable {
             return CompletableFuture.failedFuture(
                     new IllegalStateException("there is no address " + config.bindHost()));
         }
+        advertisement.announce();
         return watch.start();
     }
 
@@ -133,6 +136,7 @@ public final class Gateway implements AutoCloseable {
 
     /** Closes the ports, and each connection as soon as its requests are answered. Returns then, or after {@code patience}. */
     public void drain(Duration patience) {
+        advertisement.withdraw();
         var unusedPorts = channels.close(ChannelMatchers.isServerChannel()).awaitUninterruptibly(patience.toMillis());
         unfinished.forEach(ClientConnection::drain);
         var unusedClients = channels.newCloseFuture().awaitUninterruptibly(patience.toMillis());

@@ -9,6 +9,7 @@ import java.util.Optional;
  * @param bindHost the address to listen on, for example {@code 0.0.0.0}
  * @param advertisedHost the name or address by which clients reach this gateway
  * @param basePort the port of broker 0; broker n has this plus n; 1 to 65535
+ * @param advertise which gateways clients are sent to
  * @param limits resource limits for clients
  * @param permissionRefresh how long a granted permission is cached before the broker is asked again
  */
@@ -16,6 +17,7 @@ public record GatewayConfig(
         String bindHost,
         String advertisedHost,
         int basePort,
+        Advertise advertise,
         ConnectionLimits limits,
         Patience patience,
         Duration permissionRefresh) {
@@ -23,6 +25,14 @@ public record GatewayConfig(
         if (basePort < 1 || basePort > 65_535) {
             throw new IllegalArgumentException("the base port must be between 1 and 65535, but is " + basePort);
         }
+    }
+
+    /** Which gateways stand for the brokers in the answers to clients (docs/adr/0021). */
+    public enum Advertise {
+        /** The brokers are spread over all live gateways that have this setting. */
+        ALL,
+        /** This gateway names itself for every broker, and no other gateway names it. */
+        SELF
     }
 
     /**
@@ -43,6 +53,7 @@ public record GatewayConfig(
                 bindHost,
                 advertisedHost,
                 basePort,
+                Advertise.ALL,
                 ConnectionLimits.defaults(),
                 new Patience(asClientsWait, asClientsWait, Duration.ofSeconds(10), Optional.empty()),
                 Duration.ofMinutes(1));
@@ -52,14 +63,19 @@ public record GatewayConfig(
         return with(new Patience(patience.lateAfter, patience.request, patience.finishWithin, Optional.of(next)));
     }
 
+    /** A copy that names other gateways. */
+    public GatewayConfig with(Advertise other) {
+        return new GatewayConfig(bindHost, advertisedHost, basePort, other, limits, patience, permissionRefresh);
+    }
+
     /** A copy with different limits. */
     public GatewayConfig with(ConnectionLimits others) {
-        return new GatewayConfig(bindHost, advertisedHost, basePort, others, patience, permissionRefresh);
+        return new GatewayConfig(bindHost, advertisedHost, basePort, advertise, others, patience, permissionRefresh);
     }
 
     /** A copy with different timeouts. */
     public GatewayConfig with(Patience other) {
-        return new GatewayConfig(bindHost, advertisedHost, basePort, limits, other, permissionRefresh);
+        return new GatewayConfig(bindHost, advertisedHost, basePort, advertise, limits, other, permissionRefresh);
     }
 
     /** A copy with a different timeout for queueing and retrying requests. */
@@ -74,6 +90,6 @@ public record GatewayConfig(
 
     /** A copy with a different refresh interval for permissions. */
     public GatewayConfig withPermissionRefresh(Duration next) {
-        return new GatewayConfig(bindHost, advertisedHost, basePort, limits, patience, next);
+        return new GatewayConfig(bindHost, advertisedHost, basePort, advertise, limits, patience, next);
     }
 }

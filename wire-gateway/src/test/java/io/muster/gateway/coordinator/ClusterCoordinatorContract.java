@@ -138,6 +138,21 @@ abstract class ClusterCoordinatorContract {
     }
 
     @Test
+    void gateways_knowEachOther_withAndWithoutALeader_untilOneCloses() {
+        PresenceRecorder a = new PresenceRecorder("a");
+        PresenceRecorder b = new PresenceRecorder("b");
+        coordinator.advertise(a);
+        try (ClusterCoordinator other = coordinator(PATIENCE)) {
+            other.advertise(b);
+            await().atMost(PATIENCE).until(() -> a.live.equals(List.of(a.presence(true), b.presence(true))));
+
+            two.lead(1);
+            await().atMost(PATIENCE).until(() -> b.live.equals(List.of(a.presence(false), b.presence(false))));
+        }
+        await().atMost(PATIENCE).until(() -> a.live.equals(List.of(a.presence(false))));
+    }
+
+    @Test
     void submit_toALeaderThatIsReplacedSilently_isAnsweredNotCoordinator() {
         one.silent = true;
         one.lead(1);

@@ -9,6 +9,7 @@ import io.muster.core.Response;
 import io.muster.gateway.coordinator.PendingRequest.Question;
 import io.muster.runtime.TopicReport;
 import io.muster.session.CoordinatorAnswer;
+import io.muster.session.GatewayPresence;
 import io.muster.session.ShardLeadership;
 import java.util.ArrayList;
 import java.util.List;
@@ -353,5 +354,8 @@ class ShardRoutingTest {
 
         @Override
         public void troubles(List<String> lines) {}
+
+        @Override
+        public void presence(GatewayPresence presence) {}
     }
 }

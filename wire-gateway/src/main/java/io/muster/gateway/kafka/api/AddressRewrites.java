@@ -19,7 +19,7 @@ import org.apache.kafka.common.message.ShareAcknowledgeResponseData;
 import org.apache.kafka.common.message.ShareFetchResponseData;
 import org.apache.kafka.common.protocol.ApiKeys;
 
-/** Replaces broker addresses in responses with the gateway's addresses. */
+/** Replaces broker addresses in responses with gateway addresses. */
 final class AddressRewrites {
     static final int FIRST_PRODUCE_WITH_ENDPOINTS = 10;
     private static final int FIRST_FETCH_WITH_ENDPOINTS = 16;
@@ -119,7 +119,7 @@ final class AddressRewrites {
 
     /** Any broker accepts requests for the controller, so an unreachable one can be replaced. */
     private static int controller(int brokerId, VirtualBrokers brokers) {
-        return brokerId < 0 || brokers.ids().contains(brokerId)
+        return brokerId < 0 || brokers.shown(brokerId).isPresent()
                 ? brokerId
                 : brokers.ids().first();
     }

@@ -1,0 +1,74 @@
+package io.muster.session;
+
+import static org.assertj.core.api.Assertions.assertThat;
+
+import io.muster.rpc.RecordedFrames;
+import io.muster.wire.PresenceCodec;
+import java.util.List;
+import java.util.Set;
+import java.util.concurrent.Executors;
+import java.util.concurrent.ScheduledExecutorService;
+import org.junit.jupiter.api.AfterEach;
+import org.junit.jupiter.api.BeforeEach;
+import org.junit.jupiter.api.Test;
+
+class GatewayDirectoryTest {
+    private static final GatewayPresence A = new GatewayPresence("a", 100, Set.of(1, 2), false);
+    private static final GatewayPresence B = new GatewayPresence("b", 200, Set.of(1), true);
+
+    private final ScheduledExecutorService timer = Executors.newSingleThreadScheduledExecutor();
+    private final RecordedFrames toA = new RecordedFrames();
+    private final ConnectedGateway a = gateway(toA);
+    private final ConnectedGateway b = gateway(new RecordedFrames());
+    private long nowNanos;
+    private final GatewayDirectory directory = new GatewayDirectory(() -> nowNanos);
+
+    @BeforeEach
+    void announceBoth() {
+        directory.announced(a, A);
+        directory.announced(b, B);
+    }
+
+    @AfterEach
+    void stop() {
+        timer.shutdownNow();
+    }
+
+    @Test
+    void gateway_thatComesOrGoes_isReportedAtOnce() {
+        directory.gone(b);
+
+        assertThat(heardByA()).containsExactly(List.of(A), List.of(A, B), List.of(A));
+    }
+
+    @Test
+    void repeatedPresence_isAnsweredToItsSenderOnly() {
+        toA.frames.clear();
+
+        directory.announced(b, B);
+        directory.announced(a, A);
+
+        assertThat(heardByA()).containsExactly(List.of(A, B));
+    }
+
+    @Test
+    void silentGateway_isLeftOut_untilItSpeaksAgain() {
+        toA.frames.clear();
+
+        nowNanos += GatewayPresence.LIFETIME.toNanos() + 1;
+        directory.announced(a, A);
+        directory.announced(b, B);
+
+        assertThat(heardByA()).containsExactly(List.of(A), List.of(A, B));
+    }
+
+    private List<List<GatewayPresence>> heardByA() {
+        return toA.frames.stream()
+                .map(frame -> PresenceCodec.decode(frame.getLiveGateways()))
+                .toList();
+    }
+
+    private ConnectedGateway gateway(RecordedFrames frames) {
+        return frames.gateway(new ConnectedGateways(new OneShard(), timer), new OneShard());
+    }
+}

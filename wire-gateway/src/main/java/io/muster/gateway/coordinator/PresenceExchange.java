@@ -1,0 +1,91 @@
+package io.muster.gateway.coordinator;
+
+import io.muster.session.GatewayPresence;
+import java.time.Duration;
+import java.util.HashMap;
+import java.util.HashSet;
+import java.util.List;
+import java.util.Map;
+import java.util.Set;
+import java.util.TreeMap;
+import java.util.function.BooleanSupplier;
+import java.util.function.LongSupplier;
+import org.jspecify.annotations.Nullable;
+
+/**
+ * Announces this gateway to all nodes, and merges their answers. A gateway is live while any answering node lists it, so one node is
+ * enough (docs/adr/0021). Thread-safe.
+ */
+final class PresenceExchange {
+    /** Longer than an election, which must not move any broker. */
+    static final Duration CUT_OFF_AFTER = Duration.ofSeconds(5);
+
+    private final BooleanSupplier hasAllLeaders;
+    private final LongSupplier nanoClock;
+    private final Map<NodeSession, NodeAnswer> answers = new HashMap<>();
+    private List<GatewayPresence> published = List.of();
+    private @Nullable AdvertisedGateway own;
+    private long cutOffAtNanos;
+
+    private record NodeAnswer(List<GatewayPresence> gateways, long atNanos) {}
+
+    PresenceExchange(BooleanSupplier hasAllLeaders, LongSupplier nanoClock) {
+        this.hasAllLeaders = hasAllLeaders;
+        this.nanoClock = nanoClock;
+        this.cutOffAtNanos = nanoClock.getAsLong();
+    }
+
+    synchronized void advertise(AdvertisedGateway gateway) {
+        own = gateway;
+        announce();
+    }
+
+    /** Must be called every {@link GatewayPresence#INTERVAL}. Also drops the answers of silent nodes. */
+    synchronized void announce() {
+        if (own == null) {
+            return;
+        }
+        long nowNanos = nanoClock.getAsLong();
+        if (hasAllLeaders.getAsBoolean()) {
+            cutOffAtNanos = nowNanos + CUT_OFF_AFTER.toNanos();
+        }
+        GatewayPresence presence = own.presence(nowNanos - cutOffAtNanos >= 0);
+        answers.keySet().forEach(session -> session.presence(presence));
+        publish();
+    }
+
+    synchronized void opened(NodeSession session) {
+        answers.put(session, new NodeAnswer(List.of(), nanoClock.getAsLong()));
+    }
+
+    synchronized void answered(NodeSession session, List<GatewayPresence> gateways) {
+        answers.replace(session, new NodeAnswer(gateways, nanoClock.getAsLong()));
+        publish();
+    }
+
+    synchronized void closed(NodeSession session) {
+        answers.remove(session);
+        publish();
+    }
+
+    private void publish() {
+        long nowNanos = nanoClock.getAsLong();
+        Map<String, GatewayPresence> byAddress = new TreeMap<>();
+        answers.values().stream()
+                .filter(answer -> nowNanos - answer.atNanos() <= GatewayPresence.LIFETIME.toNanos())
+                .flatMap(answer -> answer.gateways().stream())
+                .forEach(gateway -> byAddress.merge(gateway.address(), gateway, PresenceExchange::agreed));
+        List<GatewayPresence> live = List.copyOf(byAddress.values());
+        if (own != null && !live.equals(published)) {
+            published = live;
+            own.liveGateways(live);
+        }
+    }
+
+    /** One of two reports of an address may be outdated, so a port counts only if both name it. */
+    private static GatewayPresence agreed(GatewayPresence one, GatewayPresence other) {
+        Set<Integer> brokerIds = new HashSet<>(one.brokerIds());
+        brokerIds.retainAll(other.brokerIds());
+        return new GatewayPresence(one.host(), one.basePort(), brokerIds, one.cutOff() || other.cutOff());
+    }
+}

@@ -1,0 +1,120 @@
+package io.muster.gateway.coordinator;
+
+import static org.assertj.core.api.Assertions.assertThat;
+
+import io.muster.core.ClaimOutcome;
+import io.muster.runtime.TopicReport;
+import io.muster.session.GatewayPresence;
+import java.util.ArrayList;
+import java.util.List;
+import java.util.Set;
+import org.junit.jupiter.api.BeforeEach;
+import org.junit.jupiter.api.Test;
+
+class PresenceExchangeTest {
+    private static final GatewayPresence A = new GatewayPresence("a", 100, Set.of(1, 2), false);
+    private static final GatewayPresence B = new GatewayPresence("b", 100, Set.of(1, 2), false);
+
+    private final PresenceRecorder own = new PresenceRecorder("a");
+    private final ListeningNode one = new ListeningNode();
+    private final ListeningNode two = new ListeningNode();
+    private long nowNanos;
+    private boolean led = true;
+    private final PresenceExchange exchange = new PresenceExchange(() -> led, () -> nowNanos);
+
+    @BeforeEach
+    void connect() {
+        exchange.opened(one);
+        exchange.opened(two);
+        exchange.advertise(own);
+    }
+
+    @Test
+    void gateway_isLive_whileAnyConnectedNodeListsIt() {
+        exchange.answered(one, List.of(A));
+        exchange.answered(two, List.of(B, A));
+        assertThat(own.live).containsExactly(A, B);
+
+        exchange.closed(two);
+        exchange.answered(two, List.of(B, A));
+
+        assertThat(own.live).containsExactly(A);
+    }
+
+    @Test
+    void answer_ofASilentNode_expires() {
+        exchange.answered(two, List.of(A, B));
+        nowNanos += GatewayPresence.LIFETIME.toNanos();
+        exchange.answered(one, List.of(A));
+        assertThat(own.live).containsExactly(A, B);
+
+        nowNanos++;
+        exchange.announce();
+
+        assertThat(own.live).containsExactly(A);
+    }
+
+    @Test
+    void port_thatOneNodeListsAsClosed_isClosed() {
+        GatewayPresence draining = new GatewayPresence("b", 100, Set.of(), false);
+
+        exchange.answered(one, List.of(draining));
+        exchange.answered(two, List.of(B));
+
+        assertThat(own.live).containsExactly(draining);
+    }
+
+    @Test
+    void gateway_withoutALeader_isCutOffOnlyAfterTheTimeOfAnElection() {
+        one.heard.clear();
+
+        led = false;
+        nowNanos += PresenceExchange.CUT_OFF_AFTER.toNanos() - 1;
+        exchange.announce();
+        nowNanos++;
+        exchange.announce();
+        led = true;
+        exchange.announce();
+
+        assertThat(one.heard).extracting(GatewayPresence::cutOff).containsExactly(false, true, false);
+    }
+
+    private static final class ListeningNode implements NodeSession {
+        private final List<GatewayPresence> heard = new ArrayList<>();
+
+        @Override
+        public void presence(GatewayPresence presence) {
+            heard.add(presence);
+        }
+
+        @Override
+        public String nodeId() {
+            return "node";
+        }
+
+        @Override
+        public boolean isReady() {
+            return true;
+        }
+
+        @Override
+        public boolean hasEnded() {
+            return false;
+        }
+
+        @Override
+        public void send(PendingRequest request) {}
+
+        @Override
+        public void claimReported(long operationId, ClaimOutcome outcome) {}
+
+        @Override
+        public void topicsReported(TopicLease lease, TopicReport report) {}
+
+        @Override
+        public void topicsTouched(Set<String> names, Set<String> deleted) {}
+
+        @Override
+        public void troubles(List<String> lines) {}
+    }
+}
