@@ -62,9 +62,16 @@ public final class BrokerPulse {
         return pulse == null ? 0 : pulse.silentNanos();
     }
 
-    /** Whether the broker was asked some time ago, and has not answered. */
+    /**
+     * Whether the broker was asked some time ago, and has not answered. If so it is probed again: its clients may all use another gateway,
+     * and then nothing else would tell this one that it is back.
+     */
     public boolean isSilent(int brokerId) {
-        return silentNanos(brokerId) > SILENT_NANOS;
+        boolean silent = silentNanos(brokerId) > SILENT_NANOS;
+        if (silent) {
+            ask(brokerId, Duration.ZERO);
+        }
+        return silent;
     }
 
     private Pulse of(int brokerId) {
