@@ -41,6 +41,9 @@ final class ConnectionPool {
     private int inUse;
     private boolean sweepScheduled;
 
+    /** Set after a failure until the other attempts end. New attempts would keep the users of a silent broker waiting for ever. */
+    private boolean openingPaused;
+
     private record Idle(Node connection, long sinceNanos) {}
 
     ConnectionPool(BrokerNetwork network, Node broker, int limit) {
@@ -104,7 +107,7 @@ final class ConnectionPool {
                 closed.add(connection);
             }
         }
-        while (opening < Math.min(MOST_OPENING, usersDue()) && opening + inUse < limit) {
+        while (!openingPaused && opening < Math.min(MOST_OPENING, usersDue()) && opening + inUse < limit) {
             open(closed.isEmpty() ? network.newConnection(broker) : closed.removeLast());
         }
     }
@@ -122,6 +125,7 @@ final class ConnectionPool {
         opening++;
         var unused = network.open(connection, CONNECT_TIMEOUT_MILLIS).whenComplete((opened, failure) -> {
             opening--;
+            openingPaused = failure != null && inUse == 0 && opening > 0;
             if (failure == null) {
                 offer(connection);
             } else {
@@ -131,9 +135,9 @@ final class ConnectionPool {
         });
     }
 
-    /** A broker may limit connections: users go on waiting while others are open. */
+    /** A broker may limit connections: users go on waiting while others are open or opening. */
     private void notOpened(Throwable failure) {
-        if (inUse == 0) {
+        if (inUse == 0 && opening == 0) {
             List<CompletableFuture<Node>> failed = new ArrayList<>(waiting);
             failed.addAll(deferred.values());
             waiting.clear();

@@ -63,12 +63,12 @@ public final class StandInBroker implements AutoCloseable {
     }
 
     /** From now on it takes connections and requests, and says nothing to anybody. */
-    void silence() {
+    public void silence() {
         speech = new CountDownLatch(1);
     }
 
     /** Answers all that it was asked meanwhile, and goes on. */
-    void speak() {
+    public void speak() {
         speech.countDown();
     }
 
@@ -76,6 +76,14 @@ public final class StandInBroker implements AutoCloseable {
     void awaitPulses(int count) {
         int before = pulses.get();
         Awaitility.await().until(() -> pulses.get() >= before + count);
+    }
+
+    /** Closes any one connection, as a broker does that has too many. */
+    public void dropOneConnection() throws IOException {
+        Socket client = clients.iterator().next();
+        clients.remove(client);
+        client.shutdownOutput();
+        client.close();
     }
 
     public int connections() {

@@ -6,6 +6,7 @@ import static org.assertj.core.api.Assertions.assertThatThrownBy;
 import io.muster.gateway.netty.StandInBroker;
 import java.io.IOException;
 import java.time.Duration;
+import java.util.ArrayList;
 import java.util.List;
 import java.util.Map;
 import java.util.Optional;
@@ -23,6 +24,8 @@ import org.junit.jupiter.api.AfterEach;
 import org.junit.jupiter.api.Test;
 
 class ConnectionPoolTest {
+    private static final Duration PATIENCE = Duration.ofSeconds(20);
+
     private final StandInBroker broker;
     private final BrokerNetwork network;
     private final ConnectionPool pool;
@@ -37,6 +40,7 @@ class ConnectionPoolTest {
     @AfterEach
     void stop() throws IOException {
         network.close();
+        broker.speak();
         broker.close();
     }
 
@@ -63,6 +67,60 @@ class ConnectionPoolTest {
 
         // Then
         assertThat(heartbeat(20_000)).isInstanceOf(HeartbeatResponse.class);
+    }
+
+    @Test
+    void refusedConnection_ofAColdPool_failsNobodyWhileAnotherIsOpening() throws Exception {
+        // Given
+        ConnectionPool cold = new ConnectionPool(network, new Node(0, "127.0.0.1", broker.port()), 4);
+        List<CompletableFuture<Node>> users = refuseOneOfTwo(cold);
+
+        // When
+        broker.speak();
+
+        // Then
+        assertThat(users).allSatisfy(user -> assertThat(user).succeedsWithin(PATIENCE));
+    }
+
+    @Test
+    void lastConnection_thatFailsToOpen_failsAllUsers_howeverManyCameMeanwhile() throws Exception {
+        // Given
+        ConnectionPool cold = new ConnectionPool(network, new Node(0, "127.0.0.1", broker.port()), 4);
+        List<CompletableFuture<Node>> users = new ArrayList<>(refuseOneOfTwo(cold));
+        users.add(use(cold));
+
+        // When
+        broker.dropOneConnection();
+
+        // Then
+        assertThat(users)
+                .allSatisfy(user -> assertThat(user)
+                        .failsWithin(PATIENCE)
+                        .withThrowableThat()
+                        .withMessageContaining("cannot be reached"));
+    }
+
+    private List<CompletableFuture<Node>> refuseOneOfTwo(ConnectionPool cold) throws IOException {
+        broker.silence();
+        List<CompletableFuture<Node>> users = List.of(use(cold), use(cold));
+        Awaitility.await().until(() -> broker.connections() == 2);
+        broker.dropOneConnection();
+        awaitPoll();
+        return users;
+    }
+
+    private CompletableFuture<Node> use(ConnectionPool from) {
+        CompletableFuture<Node> user = CompletableFuture.completedFuture(from)
+                .thenComposeAsync(same -> same.use(CompletableFuture::completedFuture), network);
+        awaitPoll();
+        return user;
+    }
+
+    /** The network polls its sockets between two rounds of tasks. */
+    private void awaitPoll() {
+        CompletableFuture<Void> polled = new CompletableFuture<>();
+        network.execute(() -> network.execute(() -> polled.complete(null)));
+        polled.join();
     }
 
     private void answerHeartbeats() {
