@@ -1,6 +1,8 @@
 package io.muster.node;
 
 import static org.assertj.core.api.Assertions.assertThat;
+import static org.assertj.core.api.Assertions.assertThatCode;
+import static org.assertj.core.api.Assertions.catchThrowable;
 import static org.awaitility.Awaitility.await;
 
 import io.muster.core.CoordinatorConfig;
@@ -9,6 +11,10 @@ import io.muster.raft.RaftConfig;
 import io.muster.raft.RaftMember;
 import io.muster.raft.RatisNode;
 import io.muster.runtime.ClusterIdentity;
+import io.muster.session.ConnectedGateway;
+import io.muster.session.CoordinatorSession;
+import io.muster.session.GatewayPresence;
+import io.muster.session.ShardLeadership;
 import java.io.IOException;
 import java.net.ServerSocket;
 import java.nio.file.Files;
@@ -57,17 +63,13 @@ final class LeaderSpreadTest {
     }
 
     @Test
-    void leaders_spreadOverTheNodes_andReturnAfterARestart() throws Exception {
+    void leaders_spreadOverTheNodes_outlastAFailedTransfer_andReturnAfterARestart() throws Exception {
         // Given
-        List<RaftMember> members = members();
-        for (Future<SpreadingNode> started :
-                IDS.stream().map(id -> starts.submit(() -> start(id, members))).toList()) {
-            started.get();
-        }
+        List<RaftMember> members = startAll();
         awaitOneShardEach();
 
         // When
-        nodes.remove("n2").stop();
+        stopSecondNodeDuringATransferToIt();
         await().atMost(PATIENCE).until(() -> led("n1").contains(1) || led("n3").contains(1));
         assertThat(nodes.get("n1").raft().readySuccessor(0, "n2")).isEmpty();
         start("n2", members);
@@ -75,6 +77,70 @@ final class LeaderSpreadTest {
         // Then
         awaitOneShardEach();
         assertThat(fatal).isEmpty();
+    }
+
+    /** Stops n2 after n1 has chosen it as a successor. The transfer fails, and n1 must call its gateway back. */
+    private void stopSecondNodeDuringATransferToIt() {
+        NodeShards leader = nodes.get("n1").shards();
+        SuccessorStopper gateway = new SuccessorStopper();
+        var unused = CoordinatorSession.open(gateway, leader.gateways(), leader);
+        // A transfer to a lagging successor has no drain. The shard then returns, and is transferred again.
+        await().atMost(PATIENCE)
+                .pollInSameThread()
+                .until(() -> catchThrowable(() -> leader.transferLeadership(0, "n2")) instanceof IOException
+                        && !nodes.containsKey("n2"));
+        await("the gateway is called back").atMost(PATIENCE).until(() -> gateway.sendsHere);
+    }
+
+    /** A gateway that stops n2 when a transfer on the test's thread tells it to keep its requests. */
+    private final class SuccessorStopper implements ConnectedGateway {
+        private final Thread test = Thread.currentThread();
+        private volatile boolean sendsHere;
+
+        @Override
+        public void leadership(ShardLeadership leadership) {
+            if (leadership.shard() != 0) {
+                return;
+            }
+            sendsHere = leadership.here();
+            if (!leadership.here() && Thread.currentThread().equals(test) && nodes.containsKey("n2")) {
+                assertThatCode(nodes.remove("n2")::stop).doesNotThrowAnyException();
+            }
+        }
+
+        @Override
+        public String gatewayId() {
+            return "gateway";
+        }
+
+        @Override
+        public boolean isReady() {
+            return true;
+        }
+
+        @Override
+        public void ownedGroups(OwnedChange change) {}
+
+        @Override
+        public void claim(ClaimTask task) {}
+
+        @Override
+        public void topics(LeasedWatch watch) {}
+
+        @Override
+        public void look(TopicLook look) {}
+
+        @Override
+        public void liveGateways(List<GatewayPresence> gateways) {}
+    }
+
+    private List<RaftMember> startAll() throws Exception {
+        List<RaftMember> members = members();
+        for (Future<SpreadingNode> started :
+                IDS.stream().map(id -> starts.submit(() -> start(id, members))).toList()) {
+            started.get();
+        }
+        return members;
     }
 
     private void awaitOneShardEach() {

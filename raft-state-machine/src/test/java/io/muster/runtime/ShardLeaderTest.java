@@ -2,6 +2,7 @@ package io.muster.runtime;
 
 import static org.assertj.core.api.Assertions.assertThat;
 
+import io.muster.core.ClientInfo;
 import io.muster.core.Command;
 import io.muster.core.CommitCommand;
 import io.muster.core.CommitCommand.Kind;
@@ -14,11 +15,16 @@ import io.muster.core.GroupDescription;
 import io.muster.core.GroupError;
 import io.muster.core.GroupInspection;
 import io.muster.core.GroupType;
+import io.muster.core.MemberHeartbeat;
+import io.muster.core.Partitions;
 import io.muster.core.Response;
 import io.muster.core.Response.ConsumerHeartbeatAnswer;
 import io.muster.core.Response.Refused;
+import io.muster.core.Response.StreamsHeartbeatAnswer;
 import io.muster.core.ShardTime;
 import io.muster.core.StreamsCommand;
+import io.muster.core.StreamsHeartbeat;
+import io.muster.core.Topology;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.Set;
@@ -65,6 +71,44 @@ final class ShardLeaderTest {
 
         // Then
         assertThat(repeated.assignment()).isNotNull().isEqualTo(lost.assignment());
+    }
+
+    @Test
+    void repeatedStreamsKeepAlive_carriesTheRevocationWhoseAnswerWasLost() {
+        // Given
+        bench.lead();
+        int joinEpoch = askStreams(streams("m", 0)).memberEpoch();
+        bench.run(5_000);
+        int epoch = askStreams(streams("m", joinEpoch).asKeepAlive()).memberEpoch();
+        askStreams(streams("other", 0));
+        StreamsHeartbeat keepAlive = streams("m", epoch).asKeepAlive();
+        StreamsHeartbeatAnswer lost = askStreams(keepAlive);
+
+        // When
+        bench.lead();
+
+        // Then
+        assertThat(askStreams(keepAlive.asRepeatedKeepAlive()).assignment())
+                .isNotNull()
+                .isEqualTo(lost.assignment());
+        assertThat(askStreams(keepAlive).assignment()).isNull();
+    }
+
+    private StreamsHeartbeatAnswer askStreams(StreamsHeartbeat heartbeat) {
+        return (StreamsHeartbeatAnswer) bench.ask(heartbeat);
+    }
+
+    private static StreamsHeartbeat streams(String memberId, int epoch) {
+        Topology.Subtopology subtopology =
+                new Topology.Subtopology("0", List.of("orders"), List.of(), List.of(), List.of(), List.of(), List.of());
+        return new StreamsHeartbeat(
+                new MemberHeartbeat.Sender("g", memberId, epoch, null, null, 30_000, new ClientInfo("client", ""), 1),
+                0,
+                new Topology(0, List.of(subtopology)),
+                new StreamsHeartbeat.OwnedTasks(Partitions.none(), Partitions.none(), Partitions.none()),
+                new StreamsHeartbeat.ProcessDetails(memberId, null, null),
+                StreamsHeartbeat.OffsetReport.UNCHANGED,
+                false);
     }
 
     @Test
