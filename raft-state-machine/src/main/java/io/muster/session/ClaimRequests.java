@@ -80,7 +80,7 @@ final class ClaimRequests implements UpstreamClaims {
     @Override
     public void start(String groupId, ClaimOperation operation, Consumer<ClaimOutcome> report) {
         if (operation instanceof ClaimOperation.Hurry) {
-            hurry(new ClaimTask(0, groupId, PATIENCE_MILLIS, operation, ClaimMarks.NONE));
+            hurry(new ClaimTask(0, groupId, termOf(groupId), PATIENCE_MILLIS, operation, ClaimMarks.NONE));
             return;
         }
         String trouble;
@@ -129,14 +129,23 @@ final class ClaimRequests implements UpstreamClaims {
         long operationId = ++lastOperationId;
         boolean join = operation instanceof ClaimOperation.Join;
         long patienceMillis = join ? JOIN_PATIENCE_MILLIS : PATIENCE_MILLIS;
-        ClaimMarks marks = shards.claimMarks(new ShardRouter(shards.count()).shardOf(groupId));
-        ClaimTask task = new ClaimTask(operationId, groupId, patienceMillis - AHEAD_MILLIS, operation, marks);
+        ClaimMarks marks = shards.claimMarks(shardOf(groupId));
+        ClaimTask task =
+                new ClaimTask(operationId, groupId, termOf(groupId), patienceMillis - AHEAD_MILLIS, operation, marks);
         ScheduledFuture<?> deadline = timer.schedule(
                 () -> reported(chosen.get(), operationId, TOO_LATE), patienceMillis, TimeUnit.MILLISECONDS);
         pending.computeIfAbsent(chosen.get(), gateway -> new Operations())
                 .add(task, new Pending(groupId, System.nanoTime(), report, deadline));
         chosen.get().claim(task);
         return true;
+    }
+
+    private int shardOf(String groupId) {
+        return new ShardRouter(shards.count()).shardOf(groupId);
+    }
+
+    private long termOf(String groupId) {
+        return shards.leadership(shardOf(groupId)).term();
     }
 
     /** Only the gateway that holds the join can move it ahead. */

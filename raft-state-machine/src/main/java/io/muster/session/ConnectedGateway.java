@@ -55,10 +55,16 @@ public interface ConnectedGateway {
     /**
      * A claim operation that the gateway executes upstream.
      *
+     * @param term of the leader that asks; the operation is given up once the shard has a later leader
      * @param patienceMillis after which it must not be sent upstream any more
      */
     record ClaimTask(
-            long operationId, String groupId, long patienceMillis, ClaimOperation operation, ClaimMarks marks) {}
+            long operationId,
+            String groupId,
+            long term,
+            long patienceMillis,
+            ClaimOperation operation,
+            ClaimMarks marks) {}
 
     /**
      * A change of the topics that the gateway watches for a shard. A lease begins with none; a higher lease of a shard replaces all lower ones.

@@ -63,6 +63,7 @@ public final class NodeFrames {
         return Wire.ClaimRequest.newBuilder()
                 .setOperationId(task.operationId())
                 .setGroupId(task.groupId())
+                .setTerm(task.term())
                 .setPatienceMillis(task.patienceMillis())
                 .setOperation(ClaimCodec.encode(task.operation()))
                 .setMarks(ClaimCodec.encode(task.marks()))
@@ -74,6 +75,7 @@ public final class NodeFrames {
         return new ClaimTask(
                 message.getOperationId(),
                 message.getGroupId(),
+                message.getTerm(),
                 message.getPatienceMillis(),
                 ClaimCodec.decode(message.getOperation()),
                 ClaimCodec.decode(message.getMarks()));

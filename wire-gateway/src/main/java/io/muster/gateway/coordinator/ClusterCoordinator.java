@@ -259,13 +259,12 @@ public final class ClusterCoordinator implements Coordinator, AutoCloseable {
         public void claim(NodeSession session, ClaimTask task) {
             long startedNanos = System.nanoTime();
             long patienceNanos = TimeUnit.MILLISECONDS.toNanos(task.patienceMillis());
-            long term = leaderTermOf(task.groupId());
             // A later leader knows nothing of this operation: a deferred join would leave a claim without an owner.
             claims.start(
                     new ClaimExecutor.Task(task.groupId(), task.operation(), task.marks()),
                     () -> session.hasEnded()
                             || System.nanoTime() - startedNanos > patienceNanos
-                            || (term > 0 && leaderTermOf(task.groupId()) > term),
+                            || leaderTermOf(task.groupId()) > task.term(),
                     outcome -> session.claimReported(task.operationId(), outcome));
         }
 

@@ -332,6 +332,24 @@ abstract class ClusterCoordinatorContract {
     }
 
     @Test
+    void claim_thatArrivesWhileItsLeaderDrains_isGivenUpInTheNextTermOnly() {
+        // Given
+        one.lead(1);
+        one.follow(1, "");
+        one.gateways.upstreamClaims().start("g", new ClaimOperation.Join(1_000), outcome -> {});
+        await().atMost(PATIENCE).until(() -> !claims.givenUp.isEmpty());
+
+        // When the transfer fails
+        one.lead(1);
+        await().atMost(PATIENCE).until(() -> coordinator.hasLeader("g"));
+        assertThat(claims.givenUp.get(0).getAsBoolean()).isFalse();
+
+        // When the next one succeeds
+        two.lead(2);
+        await().atMost(PATIENCE).until(claims.givenUp.get(0)::getAsBoolean);
+    }
+
+    @Test
     void claim_withoutAGateway_isUnavailable() {
         coordinator.close();
         await().atMost(PATIENCE).until(() -> one.gateways.count() == 0);
