@@ -1,5 +1,6 @@
 package io.muster.gateway.kafka.api;
 
+import io.muster.core.MemberHeartbeat;
 import io.muster.gateway.kafka.ClientSession;
 import io.muster.gateway.kafka.permissions.RememberedMembers;
 import java.util.Set;
@@ -35,10 +36,15 @@ final class HeartbeatAdmission {
         }
     }
 
-    /** Whether the connection's cached READ on the group covers the heartbeat. */
+    /** Whether the connection's cached READ on the group covers the heartbeat. An expired entry covers only keep-alives. */
     boolean passesUnasked(ClientSession session, GroupHeartbeat heartbeat) {
-        return !heartbeat.command().joins() && heartbeat.topics().isEmpty()
-                && session.permissions().couldRead(heartbeat.command().groupId());
+        MemberHeartbeat command = heartbeat.command();
+        if (command.isKeepAlive()) {
+            return session.permissions().couldRead(command.groupId());
+        }
+        return !command.joins()
+                && heartbeat.topics().isEmpty()
+                && session.permissions().couldReadLately(command.groupId());
     }
 
     /** Asks the broker, with a fallback if it does not answer. Never completes exceptionally. */

@@ -11,13 +11,15 @@ final class AllowedNames {
     private static final int MOST_NAMES = 1_000;
 
     private final PermissionRefresh refresh;
-    private final Map<String, Long> askAgainAt = new LinkedHashMap<>(16, 0.75f, true) {
+    private final Map<String, Grant> grants = new LinkedHashMap<>(16, 0.75f, true) {
         @Override
-        protected boolean removeEldestEntry(Map.Entry<String, Long> eldest) {
+        protected boolean removeEldestEntry(Map.Entry<String, Grant> eldest) {
             return size() > MOST_NAMES;
         }
     };
     private long authentications;
+
+    private record Grant(long atNanos, long askAgainAtNanos) {}
 
     AllowedNames(PermissionRefresh refresh) {
         this.refresh = refresh;
@@ -38,21 +40,29 @@ final class AllowedNames {
 
     /** Looks up a name. The caller must refresh one that is due; it becomes due again soon in case that fails. */
     synchronized Known look(String name) {
-        Long at = askAgainAt.get(name);
-        if (at == null) {
+        Grant grant = grants.get(name);
+        if (grant == null) {
             return Known.NOT_ALLOWED;
         }
         long now = refresh.nanoClock().getAsLong();
-        if (now - at < 0) {
+        if (now - grant.askAgainAtNanos() < 0) {
             return Known.ALLOWED;
         }
-        askAgainAt.put(name, refresh.afterFailure(now));
+        grants.put(name, new Grant(grant.atNanos(), refresh.afterFailure(now)));
         return Known.ALLOWED_AND_DUE;
+    }
+
+    /** Whether the broker granted the name within the refresh interval. */
+    synchronized boolean isFresh(String name) {
+        Grant grant = grants.get(name);
+        return grant != null
+                && refresh.nanoClock().getAsLong() - grant.atNanos()
+                        < refresh.interval().toNanos();
     }
 
     /** The names that are not cached as allowed. */
     synchronized List<String> missing(Collection<String> names) {
-        return names.stream().filter(name -> !askAgainAt.containsKey(name)).toList();
+        return names.stream().filter(name -> !grants.containsKey(name)).toList();
     }
 
     /** Takes the names that the caller must refresh now. They become due again soon in case that fails. */
@@ -68,15 +78,16 @@ final class AllowedNames {
             return;
         }
         if (allowed) {
-            askAgainAt.put(name, refresh.afterAnswer(refresh.nanoClock().getAsLong()));
+            long now = refresh.nanoClock().getAsLong();
+            grants.put(name, new Grant(now, refresh.afterAnswer(now)));
         } else {
-            askAgainAt.remove(name);
+            grants.remove(name);
         }
     }
 
     /** Clears the cache because the client is re-authenticating. */
     synchronized void forget() {
         authentications++;
-        askAgainAt.clear();
+        grants.clear();
     }
 }

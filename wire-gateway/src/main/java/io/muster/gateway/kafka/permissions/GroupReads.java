@@ -54,6 +54,11 @@ final class GroupReads {
         return known != AllowedNames.Known.NOT_ALLOWED;
     }
 
+    /** Like {@link #wereAllowed}, but an answer older than the refresh interval does not count. */
+    boolean wereAllowedLately(String groupId) {
+        return allowed.isFresh(groupId) && wereAllowed(groupId);
+    }
+
     /** Clears the cache because the client is re-authenticating. */
     void forget() {
         allowed.forget();

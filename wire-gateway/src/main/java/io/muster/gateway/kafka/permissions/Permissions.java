@@ -54,6 +54,11 @@ public final class Permissions {
         return reads.wereAllowed(groupId);
     }
 
+    /** Like {@link #couldRead}, but an expired entry does not count. */
+    public boolean couldReadLately(String groupId) {
+        return reads.wereAllowedLately(groupId);
+    }
+
     /**
      * Whether it may READ the group, as {@link #couldRead} knows it or else as the broker says it. Answers come in the order of the
      * calls; to be called on the connection's event loop.

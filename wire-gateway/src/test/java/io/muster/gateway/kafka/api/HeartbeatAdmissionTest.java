@@ -86,20 +86,35 @@ class HeartbeatAdmissionTest {
 
     @Test
     void acknowledgementAndLeave_ofAConnectionThatWasAllowed_passUnasked() throws MalformedRequestException {
-// Given
-assertThat(send(session, join())).isEqualTo(Errors.NONE);
-session.asked.clear();
+        // Given
+        assertThat(send(session, join())).isEqualTo(Errors.NONE);
+        session.asked.clear();
 
-// Then
-assertThat(send(session, keepAlive().setTopicPartitions(List.of()))).isEqualTo(Errors.NONE);
-assertThat(send(session, leave())).isEqualTo(Errors.NONE);
-assertThat(session.asked).isEmpty();
-session.read = Errors.GROUP_AUTHORIZATION_FAILED;
-assertThat(send(session, leave().setGroupId("other"))).isEqualTo(Errors.GROUP_AUTHORIZATION_FAILED);
-}
+        // Then
+        assertThat(send(session, keepAlive().setTopicPartitions(List.of()))).isEqualTo(Errors.NONE);
+        assertThat(send(session, leave())).isEqualTo(Errors.NONE);
+        assertThat(session.asked).isEmpty();
+        session.read = Errors.GROUP_AUTHORIZATION_FAILED;
+        assertThat(send(session, leave().setGroupId("other"))).isEqualTo(Errors.GROUP_AUTHORIZATION_FAILED);
+    }
 
-@Test
-void subscription_whileTheBrokerIsAway_isRefusedAndKeepsTheMemberAlive() throws MalformedRequestException {
+    @Test
+    void leave_afterThePermissionExpired_isRefused_evenWhileItsRefreshIsDelayed() throws MalformedRequestException {
+        // Given
+        assertThat(send(session, join())).isEqualTo(Errors.NONE);
+        session.read = Errors.GROUP_AUTHORIZATION_FAILED;
+        session.advance(Duration.ofMinutes(1));
+        session.answers = false;
+        assertThat(send(session, keepAlive())).isEqualTo(Errors.NONE);
+        session.answers = true;
+
+        // Then
+        assertThat(send(session, leave())).isEqualTo(Errors.GROUP_AUTHORIZATION_FAILED);
+        assertThat(coordinator.heard).noneMatch(ConsumerHeartbeat::leaves);
+    }
+
+    @Test
+    void subscription_whileTheBrokerIsAway_isRefusedAndKeepsTheMemberAlive() throws MalformedRequestException {
         // Given
         assertThat(send(session, join())).isEqualTo(Errors.NONE);
         session.failure = () -> new ConnectException("nobody is there");
