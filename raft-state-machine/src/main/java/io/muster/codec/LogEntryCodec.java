@@ -96,9 +96,9 @@ public final class LogEntryCodec {
         try {
             Records.Entry message = parse(bytes);
             WrittenEntry entry = decode(message);
-            if (entry.featureLevel() > FeatureLevel.SUPPORTED) {
-                throw new UnknownRecordException(
-                        "feature level " + entry.featureLevel() + " is unknown to this version");
+            int level = Math.max(entry.featureLevel(), entry.change().featureLevel());
+            if (level > FeatureLevel.SUPPORTED) {
+                throw new UnknownRecordException("feature level " + level + " is unknown to this version");
             }
             if (entry.evalTerm() < 0 || entry.sequence() < 0) {
                 throw new UnknownRecordException("a negative term or sequence in entry " + entry.token());

@@ -2,6 +2,7 @@ package io.muster.codec;
 
 import static org.assertj.core.api.Assertions.assertThat;
 
+import io.muster.core.FeatureLevel;
 import io.muster.core.GroupRecord;
 import io.muster.raft.EntryApplier;
 import io.muster.runtime.LogEntry;
@@ -62,6 +63,7 @@ class EntryFuzzTest {
         }
         InMemoryShardStore store = new InMemoryShardStore();
         new EntryApplier(store).apply(new AppliedIndex(entry.evalTerm(), 0), entry);
+        assertThat(StoredRecords.featureLevel(store)).isLessThanOrEqualTo(FeatureLevel.SUPPORTED);
         StoredRecords.forEachGroupId(store, groupId -> StoredRecords.load(store, groupId));
         return true;
     }
