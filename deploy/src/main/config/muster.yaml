@@ -49,7 +49,7 @@ gateway:
   # Which gateways clients are sent to. all: the brokers are spread over the live gateways that say all, so clients must be able to reach
   # each of them. self: this gateway names itself for every broker, and no other gateway names it; for a sidecar, a load balancer or a
   # gateway per zone. Default all, but self if advertisedHost is a loopback address and an address under nodes is not.
-  advertise: all
+  # advertise: all
   # Largest request, bytes; a larger one ends its connection. 1024 to 1073741823, default 104857600 as Kafka's
   # socket.request.max.bytes.
   maxRequestBytes: 104857600

@@ -44,7 +44,7 @@ class ClientsThroughFaultsTest {
 
     @BeforeAll
     void start() throws ExecutionException, InterruptedException {
-        muster = MusterCluster.start(KAFKA.brokers(), "coordinator: {patternRefresh: 10s}\n");
+        muster = MusterCluster.startPinned(KAFKA.brokers(), "coordinator: {patternRefresh: 10s}\n", port -> port);
         workload = Workload.start(KAFKA.brokers(), muster, Workload.Names.of("faults"), stateDir);
     }
 

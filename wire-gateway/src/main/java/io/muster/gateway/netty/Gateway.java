@@ -30,7 +30,6 @@ import io.netty.util.concurrent.DefaultThreadFactory;
 import io.netty.util.concurrent.GlobalEventExecutor;
 import java.net.InetSocketAddress;
 import java.time.Duration;
-import java.util.List;
 import java.util.Set;
 import java.util.concurrent.CompletableFuture;
 import java.util.concurrent.ConcurrentHashMap;
@@ -114,14 +113,6 @@ public final class Gateway implements AutoCloseable {
         }
         advertisement.announce();
         return watch.start();
-    }
-
-    /** {@code host:port} of each broker known now, for {@code bootstrap.servers}. */
-    public List<String> bootstrapServers() {
-        return services.upstream().addresses().ids().stream()
-                .flatMap(id -> services.upstream().addresses().shown(id).stream())
-                .map(at -> at.host() + ":" + at.port())
-                .toList();
     }
 
     /** The number of client connections, including closed ones with unfinished requests. */
