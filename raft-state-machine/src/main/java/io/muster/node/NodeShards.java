@@ -135,6 +135,11 @@ public final class NodeShards implements LocalShards, LocalNode, AutoCloseable {
     }
 
     @Override
+    public long lastTermLed(int shard) {
+        return leaderships.get(shard).term();
+    }
+
+    @Override
     public ShardLeadership leadership(int shard) {
         ShardLeadership known = leaderships.get(shard);
         if (known.here()) {

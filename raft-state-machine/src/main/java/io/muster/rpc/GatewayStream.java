@@ -107,7 +107,7 @@ final class GatewayStream implements StreamObserver<Wire.GatewayFrame>, Connecte
     }
 
     @Override
-    public void claim(ClaimTask task) {
+    public void claim(RequestedClaim task) {
         send(Wire.NodeFrame.newBuilder()
                 .setClaimRequest(NodeFrames.encode(task))
                 .build());

@@ -25,7 +25,7 @@ public final class ShardCounters {
      * @param unknownOutcomes decisions whose outcome is unknown
      * @param failures decisions that ended in an exception
      */
-    public record Counts(
+    public record Totals(
             long commands,
             long reusedAnswers,
             long quietDecisions,
@@ -35,8 +35,8 @@ public final class ShardCounters {
             long unknownOutcomes,
             long failures) {}
 
-    public Counts counts() {
-        return new Counts(
+    public Totals counts() {
+        return new Totals(
                 commands.sum(),
                 reusedAnswers.sum(),
                 quietDecisions.sum(),

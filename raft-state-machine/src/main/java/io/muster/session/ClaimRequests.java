@@ -5,7 +5,7 @@ import io.muster.core.ClaimOperation;
 import io.muster.core.ClaimOutcome;
 import io.muster.runtime.ShardRouter;
 import io.muster.runtime.UpstreamClaims;
-import io.muster.session.ConnectedGateway.ClaimTask;
+import io.muster.session.ConnectedGateway.RequestedClaim;
 import java.util.Comparator;
 import java.util.HashMap;
 import java.util.LinkedHashMap;
@@ -56,7 +56,7 @@ final class ClaimRequests implements UpstreamClaims {
         /** The operation id of the latest first join, by group id. */
         private final Map<String, Long> joins = new HashMap<>();
 
-        void add(ClaimTask task, Pending asked) {
+        void add(RequestedClaim task, Pending asked) {
             all.put(task.operationId(), asked);
             if (task.operation() instanceof ClaimOperation.Join) {
                 joins.put(task.groupId(), task.operationId());
@@ -80,7 +80,7 @@ final class ClaimRequests implements UpstreamClaims {
     @Override
     public void start(String groupId, ClaimOperation operation, Consumer<ClaimOutcome> report) {
         if (operation instanceof ClaimOperation.Hurry) {
-            hurry(new ClaimTask(0, groupId, termOf(groupId), PATIENCE_MILLIS, operation, ClaimMarks.NONE));
+            hurry(new RequestedClaim(0, groupId, termOf(groupId), PATIENCE_MILLIS, operation, ClaimMarks.NONE));
             return;
         }
         String trouble;
@@ -130,8 +130,8 @@ final class ClaimRequests implements UpstreamClaims {
         boolean join = operation instanceof ClaimOperation.Join;
         long patienceMillis = join ? JOIN_PATIENCE_MILLIS : PATIENCE_MILLIS;
         ClaimMarks marks = shards.claimMarks(shardOf(groupId));
-        ClaimTask task =
-                new ClaimTask(operationId, groupId, termOf(groupId), patienceMillis - AHEAD_MILLIS, operation, marks);
+        RequestedClaim task = new RequestedClaim(
+                operationId, groupId, termOf(groupId), patienceMillis - AHEAD_MILLIS, operation, marks);
         ScheduledFuture<?> deadline = timer.schedule(
                 () -> reported(chosen.get(), operationId, TOO_LATE), patienceMillis, TimeUnit.MILLISECONDS);
         pending.computeIfAbsent(chosen.get(), gateway -> new Operations())
@@ -145,11 +145,11 @@ final class ClaimRequests implements UpstreamClaims {
     }
 
     private long termOf(String groupId) {
-        return shards.leadership(shardOf(groupId)).term();
+        return shards.lastTermLed(shardOf(groupId));
     }
 
     /** Only the gateway that holds the join can move it ahead. */
-    private synchronized void hurry(ClaimTask task) {
+    private synchronized void hurry(RequestedClaim task) {
         gateways.stream()
                 .filter(gateway -> operationsOf(gateway).joins.containsKey(task.groupId()))
                 .forEach(gateway -> gateway.claim(task));

@@ -22,7 +22,7 @@ public interface ConnectedGateway {
     void ownedGroups(OwnedChange change);
 
     /** Asks the gateway to execute a claim operation. */
-    void claim(ClaimTask task);
+    void claim(RequestedClaim task);
 
     /** Starts, changes or ends the gateway's topic watch for a shard. */
     void topics(LeasedWatch watch);
@@ -58,7 +58,7 @@ public interface ConnectedGateway {
      * @param term of the leader that asks; the operation is given up once the shard has a later leader
      * @param patienceMillis after which it must not be sent upstream any more
      */
-    record ClaimTask(
+    record RequestedClaim(
             long operationId,
             String groupId,
             long term,

@@ -2,9 +2,9 @@ package io.muster.wire;
 
 import io.muster.codec.ValueCodec;
 import io.muster.rpc.proto.Wire;
-import io.muster.session.ConnectedGateway.ClaimTask;
 import io.muster.session.ConnectedGateway.LeasedWatch;
 import io.muster.session.ConnectedGateway.OwnedChange;
+import io.muster.session.ConnectedGateway.RequestedClaim;
 import io.muster.session.ConnectedGateway.TopicLook;
 import io.muster.session.NodeIdentity;
 import io.muster.session.ShardLeadership;
@@ -59,7 +59,7 @@ public final class NodeFrames {
                 message.getRemovedList());
     }
 
-    public static Wire.ClaimRequest encode(ClaimTask task) {
+    public static Wire.ClaimRequest encode(RequestedClaim task) {
         return Wire.ClaimRequest.newBuilder()
                 .setOperationId(task.operationId())
                 .setGroupId(task.groupId())
@@ -71,8 +71,8 @@ public final class NodeFrames {
     }
 
     /** A claim operation to be executed. */
-    public static ClaimTask decode(Wire.ClaimRequest message) {
-        return new ClaimTask(
+    public static RequestedClaim decode(Wire.ClaimRequest message) {
+        return new RequestedClaim(
                 message.getOperationId(),
                 message.getGroupId(),
                 message.getTerm(),

@@ -122,7 +122,7 @@ final class LeaderSpreadTest {
         public void ownedGroups(OwnedChange change) {}
 
         @Override
-        public void claim(ClaimTask task) {}
+        public void claim(RequestedClaim task) {}
 
         @Override
         public void topics(LeasedWatch watch) {}

@@ -145,7 +145,7 @@ final class ShardLeaderTest {
         }
 
         assertThat(bench.entries()).isEqualTo(entries);
-        ShardCounters.Counts counts = bench.leader().counters().counts();
+        ShardCounters.Totals counts = bench.leader().counters().counts();
         assertThat(counts.quietDecisions() + counts.reusedAnswers()).isGreaterThanOrEqualTo(10_000);
     }
 

@@ -32,6 +32,11 @@ public class OneShard implements LocalShards {
     }
 
     @Override
+    public long lastTermLed(int shard) {
+        return leadership(shard).term();
+    }
+
+    @Override
     public ShardLeadership leadership(int shard) {
         return new ShardLeadership(shard, 1, "node1", true);
     }

@@ -84,6 +84,11 @@ class TopicLeasesTest {
         }
 
         @Override
+        public long lastTermLed(int shard) {
+            return leadership(shard).term();
+        }
+
+        @Override
         public ShardLeadership leadership(int shard) {
             throw new UnsupportedOperationException();
         }

@@ -9,9 +9,9 @@ import io.muster.gateway.coordinator.PendingRequest.Question;
 import io.muster.rpc.transport.DaemonThreads;
 import io.muster.rpc.transport.RpcLoop;
 import io.muster.runtime.GroupSummary;
-import io.muster.session.ConnectedGateway.ClaimTask;
 import io.muster.session.ConnectedGateway.LeasedWatch;
 import io.muster.session.ConnectedGateway.OwnedChange;
+import io.muster.session.ConnectedGateway.RequestedClaim;
 import io.muster.session.ConnectedGateway.TopicLook;
 import io.muster.session.CoordinatorAnswer;
 import io.muster.session.GatewayPresence;
@@ -27,9 +27,12 @@ import java.util.concurrent.ScheduledExecutorService;
 import java.util.concurrent.TimeUnit;
 import java.util.concurrent.atomic.AtomicLong;
 import java.util.function.Consumer;
+import org.slf4j.Logger;
+import org.slf4j.LoggerFactory;
 
 /** Talks to the coordinator nodes: calls the one of its own process directly, and all others over gRPC. */
 public final class ClusterCoordinator implements Coordinator, AutoCloseable {
+    private static final Logger LOG = LoggerFactory.getLogger(ClusterCoordinator.class);
     private static final long TICK_MILLIS = 50;
     private static final long NUDGE_MILLIS = 250;
 
@@ -195,8 +198,16 @@ public final class ClusterCoordinator implements Coordinator, AutoCloseable {
         return sessions;
     }
 
+    /** Repeats the task even after a failure, which would otherwise end the schedule in silence. */
     private void every(long intervalMillis, Runnable task) {
-        var unused = timer.scheduleWithFixedDelay(task, intervalMillis, intervalMillis, TimeUnit.MILLISECONDS);
+        Runnable guarded = () -> {
+            try {
+                task.run();
+            } catch (RuntimeException e) {
+                LOG.warn("a periodic task failed", e);
+            }
+        };
+        var unused = timer.scheduleWithFixedDelay(guarded, intervalMillis, intervalMillis, TimeUnit.MILLISECONDS);
     }
 
     private void ask(Question question, long deadlineNanos, Consumer<CoordinatorAnswer> answer) {
@@ -256,7 +267,7 @@ public final class ClusterCoordinator implements Coordinator, AutoCloseable {
         }
 
         @Override
-        public void claim(NodeSession session, ClaimTask task) {
+        public void claim(NodeSession session, RequestedClaim task) {
             long startedNanos = System.nanoTime();
             long patienceNanos = TimeUnit.MILLISECONDS.toNanos(task.patienceMillis());
             // A later leader knows nothing of this operation: a deferred join would leave a claim without an owner.

@@ -174,7 +174,7 @@ final class LocalSession implements NodeSession, AutoCloseable {
         }
 
         @Override
-        public void claim(ClaimTask task) {
+        public void claim(RequestedClaim task) {
             later(() -> events.claim(LocalSession.this, task));
         }
 

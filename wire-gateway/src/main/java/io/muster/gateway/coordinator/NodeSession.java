@@ -2,9 +2,9 @@ package io.muster.gateway.coordinator;
 
 import io.muster.core.ClaimOutcome;
 import io.muster.runtime.TopicReport;
-import io.muster.session.ConnectedGateway.ClaimTask;
 import io.muster.session.ConnectedGateway.LeasedWatch;
 import io.muster.session.ConnectedGateway.OwnedChange;
+import io.muster.session.ConnectedGateway.RequestedClaim;
 import io.muster.session.ConnectedGateway.TopicLook;
 import io.muster.session.CoordinatorAnswer;
 import io.muster.session.GatewayPresence;
@@ -55,7 +55,7 @@ interface NodeSession {
 
         void ownedGroups(NodeSession session, OwnedChange change);
 
-        void claim(NodeSession session, ClaimTask task);
+        void claim(NodeSession session, RequestedClaim task);
 
         void topics(NodeSession session, LeasedWatch watch);
 

@@ -10,8 +10,8 @@ import io.muster.core.Response;
 import io.muster.rpc.proto.Wire;
 import io.muster.rpc.transport.SendQueue;
 import io.muster.runtime.TopicReport;
-import io.muster.session.ConnectedGateway.ClaimTask;
 import io.muster.session.ConnectedGateway.LeasedWatch;
+import io.muster.session.ConnectedGateway.RequestedClaim;
 import io.muster.session.ConnectedGateway.TopicLook;
 import io.muster.session.CoordinatorAnswer;
 import io.muster.session.GatewayPresence;
@@ -217,7 +217,9 @@ final class NodeStream implements NodeSession, ClientResponseObserver<Wire.Gatew
         try {
             accept(frame);
         } catch (InvalidFrameException e) {
-            cancel(e);
+            refuse(Status.CANCELLED
+                    .withDescription("the node sent an invalid frame")
+                    .withCause(e));
         }
     }
 
@@ -231,7 +233,7 @@ final class NodeStream implements NodeSession, ClientResponseObserver<Wire.Gatew
             }
             case OWNED_GROUPS -> events.ownedGroups(this, NodeFrames.decode(frame.getOwnedGroups()));
             case CLAIM_REQUEST -> {
-                ClaimTask task = NodeFrames.decode(frame.getClaimRequest());
+                RequestedClaim task = NodeFrames.decode(frame.getClaimRequest());
                 news.execute(() -> events.claim(this, task));
             }
             case TOPIC_LEASE -> {

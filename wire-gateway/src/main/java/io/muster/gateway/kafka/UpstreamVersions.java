@@ -12,16 +12,16 @@ public final class UpstreamVersions {
     private final Map<Integer, ApiVersionsResponseData> byBroker = new ConcurrentHashMap<>();
 
     /** Keeps a copy of the answer if it is new. Every new client connection brings one, and copying it is slow. */
-public void learn(int brokerId, ApiVersionsResponseData answer) {
-if (!answer.equals(byBroker.get(brokerId))) {
-byBroker.put(brokerId, answer.duplicate());
-}
-}
+    public void learn(int brokerId, ApiVersionsResponseData answer) {
+        if (!answer.equals(byBroker.get(brokerId))) {
+            byBroker.put(brokerId, answer.duplicate());
+        }
+    }
 
-/** Whether no broker has answered yet. */
-public boolean isEmpty() {
-return byBroker.isEmpty();
-}
+    /** Whether no broker has answered yet. */
+    public boolean isEmpty() {
+        return byBroker.isEmpty();
+    }
 
     /** The broker's last answer, as a copy; another broker's if it never gave one. */
     public Optional<ApiVersionsResponseData> of(int brokerId) {

@@ -78,6 +78,11 @@ final class ScriptedNode implements LocalShards {
     }
 
     @Override
+    public long lastTermLed(int shard) {
+        return leadership(shard).term();
+    }
+
+    @Override
     public ShardLeadership leadership(int shard) {
         return leadership;
     }
