@@ -117,8 +117,8 @@ final class GroupReader {
         });
     }
 
-    /** Gives a summary of every group to {@code then}, or none if they cannot be read, on some other thread. */
-    void summarize(Consumer<List<GroupSummary>> then) {
+    /** Gives a summary of every group to {@code then}, or calls {@code failed}, on some other thread. */
+    void summarize(Consumer<List<GroupSummary>> then, Consumer<RuntimeException> failed) {
         GroupDirectory current = directory;
         service.executeAside(() -> {
             List<GroupSummary> summaries;
@@ -126,7 +126,8 @@ final class GroupReader {
                 summaries = current.list();
             } catch (RuntimeException e) {
                 LOG.atWarn().addKeyValue("shard", shard).setCause(e).log("the shard's groups cannot be listed");
-                summaries = List.of();
+                failed.accept(e);
+                return;
             }
             then.accept(summaries);
         });

@@ -95,7 +95,7 @@ public final class ShardLeader implements LeadershipListener {
         enqueue(() -> parts.topics().created(ports.clock().monotonicMillis()));
     }
 
-    /** All groups of the shard by id; empty, not an error, if this node does not lead it. Never completes exceptionally. */
+    /** All groups of the shard by id; completes exceptionally if this node does not lead it, or cannot read its store. */
     public CompletableFuture<List<GroupSummary>> listGroups() {
         CompletableFuture<List<GroupSummary>> answer = new CompletableFuture<>();
         enqueue(() -> list(answer));
@@ -318,16 +318,25 @@ public final class ShardLeader implements LeadershipListener {
     private void list(CompletableFuture<List<GroupSummary>> answer) {
         long askedTerm = term;
         if (askedTerm == 0) {
-            answer.complete(List.of());
+            answer.completeExceptionally(notLeading());
             return;
         }
-        parts.reader().summarize(summaries -> enqueue(() -> answerList(answer, askedTerm, summaries)));
+        parts.reader()
+                .summarize(
+                        summaries -> enqueue(() -> answerList(answer, askedTerm, summaries)),
+                        answer::completeExceptionally);
     }
 
     private void answerList(
             CompletableFuture<List<GroupSummary>> answer, long askedTerm, List<GroupSummary> summaries) {
-        CompletableFuture<Void> unused = proposals
+        CompletableFuture<Boolean> unused = proposals
                 .confirmLeadership(askedTerm)
-                .thenAcceptAsync(leads -> answer.complete(leads ? summaries : List.of()), ports.timers()::executeAside);
+                .thenApplyAsync(
+                        leads -> leads ? answer.complete(summaries) : answer.completeExceptionally(notLeading()),
+                        ports.timers()::executeAside);
+    }
+
+    private IllegalStateException notLeading() {
+        return new IllegalStateException("this node does not lead shard " + shard);
     }
 }

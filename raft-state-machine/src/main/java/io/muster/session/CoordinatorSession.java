@@ -22,6 +22,8 @@ public final class CoordinatorSession implements AutoCloseable {
     public static final int MAX_IN_FLIGHT = 4_096;
 
     private static final Logger LOG = LoggerFactory.getLogger(CoordinatorSession.class);
+    private static final CoordinatorAnswer NOT_LISTED = new CoordinatorAnswer.Decided(
+            new Response.Refused(GroupError.COORDINATOR_NOT_AVAILABLE, "The groups cannot be listed at the moment."));
 
     private final ConnectedGateway gateway;
     private final ConnectedGateways gateways;
@@ -70,7 +72,7 @@ public final class CoordinatorSession implements AutoCloseable {
         }
         var unused = shards.listGroups(shard)
                 .whenComplete((groups, failure) ->
-                        answer.accept(groups != null ? new CoordinatorAnswer.Listed(groups) : unavailable(failure)));
+                        answer.accept(groups != null ? new CoordinatorAnswer.Listed(groups) : NOT_LISTED));
     }
 
     private CoordinatorAnswer unavailable(@Nullable Throwable failure) {

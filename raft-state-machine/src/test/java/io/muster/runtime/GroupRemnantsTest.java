@@ -16,7 +16,7 @@ import org.junit.jupiter.api.Test;
 
 /** What is left of groups that are gone, and who clears it away. */
 final class GroupRemnantsTest {
-    private final ShardFixture bench = new ShardFixture();
+    private final ShardFixture shard = new ShardFixture();
 
     @Test
     void historyOfADeletedGroup_isAnswered_andForgottenOnceItsRetentionIsOver() {
@@ -68,25 +68,25 @@ final class GroupRemnantsTest {
 
     @Test
     void claimWithoutAGroup_isReleasedByANewLeader() {
-        bench.lead();
-        bench.topicsAreSilent();
-        CompletableFuture<Response> join = bench.leader().submit(bench.join("g", "m"));
-        bench.run(100);
-        bench.leader().leaderLost();
-        bench.run(10);
+        shard.lead();
+        shard.topicsAreSilent();
+        CompletableFuture<Response> join = shard.leader().submit(shard.join("g", "m"));
+        shard.run(100);
+        shard.leader().leaderLost();
+        shard.run(10);
         assertThat(join).isCompletedWithValueMatching(GroupRemnantsTest::isNotCoordinator);
-        assertThat(bench.records("g")).hasOnlyElementsOfType(CommonRecord.ClaimSet.class);
+        assertThat(shard.records("g")).hasOnlyElementsOfType(CommonRecord.ClaimSet.class);
 
-        bench.lead();
-        bench.run(CoordinatorConfig.defaults("test").retention().emptyGroupReleaseMillis() + 1_000);
+        shard.lead();
+        shard.run(CoordinatorConfig.defaults("test").retention().emptyGroupReleaseMillis() + 1_000);
 
-        assertThat(bench.records("g")).isEmpty();
+        assertThat(shard.records("g")).isEmpty();
     }
 
-    private static void deletedGroup(ShardFixture bench, String groupId) {
-        bench.joined(groupId, "m");
-        bench.ask(bench.beat(groupId, "m", ConsumerHeartbeat.LEAVE_EPOCH));
-        assertThat(bench.ask(new GroupCommand.Delete(groupId))).isEqualTo(new Response.Done());
+    private static void deletedGroup(ShardFixture shard, String groupId) {
+        shard.joined(groupId, "m");
+        shard.ask(shard.beat(groupId, "m", ConsumerHeartbeat.LEAVE_EPOCH));
+        assertThat(shard.ask(new GroupCommand.Delete(groupId))).isEqualTo(new Response.Done());
     }
 
     private static HistoryEntry.Reason lastReason(Response response) {

@@ -16,75 +16,75 @@ final class LeaderFaultsTest {
     private static final long SESSION_MILLIS =
             CoordinatorConfig.defaults("test").consumer().sessionTimeoutMillis();
 
-    private final ShardFixture bench = new ShardFixture();
+    private final ShardFixture shard = new ShardFixture();
 
     @Test
     void groupThatFails_onceItsChangeIsApplied_leavesTheOthersOfTheEntryAlone() {
         // Given
-        bench.lead();
+        shard.lead();
 
         // When
-        CompletableFuture<Response> failing = bench.leader().submit(bench.join(ShardFixture.UNANNOUNCED, "m"));
-        CompletableFuture<Response> other = bench.leader().submit(bench.join("z", "m"));
-        bench.run(100);
+        CompletableFuture<Response> failing = shard.leader().submit(shard.join(ShardFixture.UNANNOUNCED, "m"));
+        CompletableFuture<Response> other = shard.leader().submit(shard.join("z", "m"));
+        shard.run(100);
 
         // Then
         assertThat(failing)
                 .isCompletedWithValueMatching(answer ->
                         answer instanceof Refused refused && refused.error() == GroupError.COORDINATOR_NOT_AVAILABLE);
         assertThat(other).isCompletedWithValueMatching(answer -> answer instanceof ConsumerHeartbeatAnswer);
-        assertThat(bench.joined(ShardFixture.UNANNOUNCED, "m").memberEpoch()).isPositive();
+        assertThat(shard.joined(ShardFixture.UNANNOUNCED, "m").memberEpoch()).isPositive();
     }
 
     @Test
     void storeThatFails_whenALeadershipBegins_doesNotEndTheRounds() {
         // Given
-        bench.lead();
-        bench.joined("g", "m");
-        bench.leader().leaderLost();
+        shard.lead();
+        shard.joined("g", "m");
+        shard.leader().leaderLost();
 
         // When
-        bench.failStoreOnce();
-        bench.lead();
-        bench.run(2 * SESSION_MILLIS);
+        shard.failStoreOnce();
+        shard.lead();
+        shard.run(2 * SESSION_MILLIS);
 
         // Then
-        assertThat(bench.members("g")).isEmpty();
-        assertThat(bench.claimMarks()).hasSize(2);
+        assertThat(shard.members("g")).isEmpty();
+        assertThat(shard.claimMarks()).hasSize(2);
     }
 
     @Test
     void firstEntry_ofUnknownOutcome_isProposedAgain_andNothingIsDecidedBefore() {
         // Given
-        bench.nextIsLate();
-        bench.lead();
+        shard.nextIsLate();
+        shard.lead();
 
         // When
-        CompletableFuture<Response> join = bench.leader().submit(bench.join("g", "m"));
-        bench.run(500);
+        CompletableFuture<Response> join = shard.leader().submit(shard.join("g", "m"));
+        shard.run(500);
 
         // Then
         assertThat(join).isNotDone();
-        assertThat(bench.records("g")).isEmpty();
-        bench.run(2_000);
-        assertThat(bench.identity()).isPresent();
-        assertThat(bench.claimMarks()).hasSize(1);
+        assertThat(shard.records("g")).isEmpty();
+        shard.run(2_000);
+        assertThat(shard.identity()).isPresent();
+        assertThat(shard.claimMarks()).hasSize(1);
         assertThat(join).isCompletedWithValueMatching(answer -> answer instanceof ConsumerHeartbeatAnswer);
     }
 
     @Test
     void commandsThatArrive_whileTheFirstEntryIsUnderWay_areRefusedWithIt() {
         // Given
-        bench.holdOutcomes();
-        bench.nextOutcome(new Unknown("no answer"));
-        bench.lead();
-        CompletableFuture<Response> join = bench.leader().submit(bench.join("g", "m"));
-        bench.run(100);
+        shard.holdOutcomes();
+        shard.nextOutcome(new Unknown("no answer"));
+        shard.lead();
+        CompletableFuture<Response> join = shard.leader().submit(shard.join("g", "m"));
+        shard.run(100);
         assertThat(join).isNotDone();
 
         // When
-        bench.letOutcomesGo();
-        bench.run(10);
+        shard.letOutcomesGo();
+        shard.run(10);
 
         // Then
         assertThat(join)
@@ -94,33 +94,33 @@ final class LeaderFaultsTest {
 
     @Test
     void groupOnWhichNoDecisionCouldBeMade_isVisitedAgain_andItsMembersExpire() {
-        bench.lead();
-        bench.joined("g", "m");
-        bench.changeBehindItsBack("g");
-        bench.breakStoreFor("g");
-        assertThat(bench.ask(bench.join("g", "n"))).isInstanceOf(Refused.class);
-        bench.run(10_000);
-        long failures = bench.leader().counters().counts().failures();
+        shard.lead();
+        shard.joined("g", "m");
+        shard.changeBehindItsBack("g");
+        shard.breakStoreFor("g");
+        assertThat(shard.ask(shard.join("g", "n"))).isInstanceOf(Refused.class);
+        shard.run(10_000);
+        long failures = shard.leader().counters().counts().failures();
         assertThat(failures).isBetween(3L, 6L);
 
-        bench.repairStore();
-        bench.run(8_000 + SESSION_MILLIS);
+        shard.repairStore();
+        shard.run(8_000 + SESSION_MILLIS);
 
-        assertThat(bench.leader().counters().counts().failures()).isEqualTo(failures);
-        assertThat(bench.members("g")).isEmpty();
+        assertThat(shard.leader().counters().counts().failures()).isEqualTo(failures);
+        assertThat(shard.members("g")).isEmpty();
     }
 
     @Test
     void defect_isAnswered_andHarmsNobodyElse() {
-        bench.lead();
-        bench.breakStoreFor("broken");
+        shard.lead();
+        shard.breakStoreFor("broken");
 
-        Response answer = bench.ask(bench.join("broken", "m"));
+        Response answer = shard.ask(shard.join("broken", "m"));
 
         assertThat(answer)
                 .isInstanceOfSatisfying(
                         Refused.class,
                         refused -> assertThat(refused.error()).isEqualTo(GroupError.COORDINATOR_NOT_AVAILABLE));
-        assertThat(bench.joined("g", "m").memberEpoch()).isPositive();
+        assertThat(shard.joined("g", "m").memberEpoch()).isPositive();
     }
 }

@@ -15,88 +15,88 @@ import org.junit.jupiter.api.Test;
 
 /** What becomes of commands when the outcome of their proposal is unknown, or the guard refuses it. */
 final class ProposalOutcomeTest {
-    private final ShardFixture bench = new ShardFixture();
+    private final ShardFixture shard = new ShardFixture();
 
     @Test
     void unknownOutcome_isAnsweredNotCoordinator_andTheGroupIsLoadedAgain() {
-        bench.lead();
-        bench.joined("g", "m");
+        shard.lead();
+        shard.joined("g", "m");
 
-        bench.nextOutcome(new Unknown("timeout"));
-        Response answer = bench.ask(bench.join("g", "n"));
+        shard.nextOutcome(new Unknown("timeout"));
+        Response answer = shard.ask(shard.join("g", "n"));
 
         assertThat(answer).matches(ProposalOutcomeTest::isNotCoordinator);
-        assertThat(bench.members("g")).containsExactly("m", "n");
-        assertThat(bench.joined("g", "n").memberEpoch()).isPositive();
-        assertThat(bench.leader().counters().counts().unknownOutcomes()).isEqualTo(1);
+        assertThat(shard.members("g")).containsExactly("m", "n");
+        assertThat(shard.joined("g", "n").memberEpoch()).isPositive();
+        assertThat(shard.leader().counters().counts().unknownOutcomes()).isEqualTo(1);
     }
 
     @Test
     void lateEntry_thatIsAppliedAfterAll_isPartOfWhatIsDecidedOnNext() {
-        bench.lead();
-        bench.joined("g", "m");
-        bench.nextIsLate();
-        CompletableFuture<Response> lost = bench.leader().submit(bench.join("g", "n"));
-        bench.holdOutcomes();
-        bench.run(5);
+        shard.lead();
+        shard.joined("g", "m");
+        shard.nextIsLate();
+        CompletableFuture<Response> lost = shard.leader().submit(shard.join("g", "n"));
+        shard.holdOutcomes();
+        shard.run(5);
         assertThat(lost).isCompletedWithValueMatching(ProposalOutcomeTest::isNotCoordinator);
 
-        CompletableFuture<Response> next = bench.leader().submit(bench.join("g", "o"));
-        bench.run(100);
+        CompletableFuture<Response> next = shard.leader().submit(shard.join("g", "o"));
+        shard.run(100);
         assertThat(next).as("nothing is decided on a state that may change yet").isNotDone();
-        assertThat(bench.appendLate()).containsExactly(Verdict.APPLIED);
-        bench.letOutcomesGo();
-        bench.run(100);
+        assertThat(shard.appendLate()).containsExactly(Verdict.APPLIED);
+        shard.letOutcomesGo();
+        shard.run(100);
 
         assertThat(next).isCompletedWithValueMatching(answer -> answer instanceof ConsumerHeartbeatAnswer);
-        assertThat(bench.members("g")).containsExactly("m", "n", "o");
-        assertThat(bench.leader().counters().counts().conflicts()).isZero();
+        assertThat(shard.members("g")).containsExactly("m", "n", "o");
+        assertThat(shard.leader().counters().counts().conflicts()).isZero();
     }
 
     @Test
     void lateEntry_thatComesAfterTheGroupWasLoadedAgain_changesNothing() {
-        bench.lead();
-        bench.joined("g", "m");
-        bench.nextIsLate();
-        CompletableFuture<Response> lost = bench.leader().submit(bench.join("g", "n"));
-        bench.run(100);
+        shard.lead();
+        shard.joined("g", "m");
+        shard.nextIsLate();
+        CompletableFuture<Response> lost = shard.leader().submit(shard.join("g", "n"));
+        shard.run(100);
         assertThat(lost).isDone();
 
-        bench.ask(bench.beat("g", "m", ConsumerHeartbeat.LEAVE_EPOCH));
-        bench.ask(new GroupCommand.Delete("g"));
+        shard.ask(shard.beat("g", "m", ConsumerHeartbeat.LEAVE_EPOCH));
+        shard.ask(new GroupCommand.Delete("g"));
 
-        assertThat(bench.appendLate()).containsExactly(Verdict.CONFLICT);
-        assertThat(bench.members("g")).isEmpty();
-        assertThat(bench.joined("g", "o").memberEpoch()).isPositive();
-        assertThat(bench.members("g")).containsExactly("o");
+        assertThat(shard.appendLate()).containsExactly(Verdict.CONFLICT);
+        assertThat(shard.members("g")).isEmpty();
+        assertThat(shard.joined("g", "o").memberEpoch()).isPositive();
+        assertThat(shard.members("g")).containsExactly("o");
     }
 
     @Test
     void groupOfUnknownOutcome_isSettledAgainAndAgain_untilALaterEntryIsApplied() {
-        bench.lead();
-        bench.joined("g", "m");
-        bench.nextIsLate();
-        bench.nextOutcome(new Unknown("the settling entry's, too"));
-        bench.ask(bench.join("g", "n"));
+        shard.lead();
+        shard.joined("g", "m");
+        shard.nextIsLate();
+        shard.nextOutcome(new Unknown("the settling entry's, too"));
+        shard.ask(shard.join("g", "n"));
 
-        CompletableFuture<Response> next = bench.leader().submit(bench.join("g", "o"));
-        bench.run(500);
+        CompletableFuture<Response> next = shard.leader().submit(shard.join("g", "o"));
+        shard.run(500);
         assertThat(next).isNotDone();
-        bench.run(1_500);
+        shard.run(1_500);
 
         assertThat(next).isCompletedWithValueMatching(answer -> answer instanceof ConsumerHeartbeatAnswer);
     }
 
     @Test
     void conflict_isDecidedAgainOnFreshState() {
-        bench.lead();
-        bench.joined("g", "m");
+        shard.lead();
+        shard.joined("g", "m");
 
-        bench.changeBehindItsBack("g");
-        Response answer = bench.ask(bench.join("g", "n"));
+        shard.changeBehindItsBack("g");
+        Response answer = shard.ask(shard.join("g", "n"));
 
         assertThat(answer).isInstanceOf(ConsumerHeartbeatAnswer.class);
-        assertThat(bench.leader().counters().counts().conflicts()).isPositive();
+        assertThat(shard.leader().counters().counts().conflicts()).isPositive();
     }
 
     private static boolean isNotCoordinator(Response response) {

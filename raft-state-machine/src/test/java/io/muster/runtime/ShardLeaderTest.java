@@ -1,6 +1,7 @@
 package io.muster.runtime;
 
 import static org.assertj.core.api.Assertions.assertThat;
+import static org.assertj.core.api.Assertions.assertThatThrownBy;
 
 import io.muster.core.ClientInfo;
 import io.muster.core.Command;
@@ -33,41 +34,41 @@ import java.util.concurrent.CompletableFuture;
 import org.junit.jupiter.api.Test;
 
 final class ShardLeaderTest {
-    private final ShardFixture bench = new ShardFixture();
+    private final ShardFixture shard = new ShardFixture();
 
     @Test
     void command_withoutLeadership_isRefused() {
-        CompletableFuture<Response> answer = bench.leader().submit(bench.join("g", "m"));
-        bench.run(10);
+        CompletableFuture<Response> answer = shard.leader().submit(shard.join("g", "m"));
+        shard.run(10);
 
         assertThat(answer).isCompletedWithValueMatching(ShardLeaderTest::isNotCoordinator);
     }
 
     @Test
     void join_getsItsAssignment_inTwoEntriesAtMost() {
-        bench.lead();
-        int before = bench.entries();
+        shard.lead();
+        int before = shard.entries();
 
-        ConsumerHeartbeatAnswer joined = bench.joined("g", "m");
+        ConsumerHeartbeatAnswer joined = shard.joined("g", "m");
 
         assertThat(joined.memberEpoch()).isPositive();
-        assertThat(bench.entries() - before).isLessThanOrEqualTo(2);
-        assertThat(bench.leader().counters().counts().entries()).isEqualTo(bench.entries());
+        assertThat(shard.entries() - before).isLessThanOrEqualTo(2);
+        assertThat(shard.leader().counters().counts().entries()).isEqualTo(shard.entries());
     }
 
     @Test
     void repeatedKeepAlive_carriesTheRevocationWhoseAnswerWasLost() {
         // Given
-        bench.lead();
-        int epoch = bench.joined("g", "m").memberEpoch();
-        bench.run(2_000);
-        bench.joined("g", "other");
-        var lost = (ConsumerHeartbeatAnswer) bench.ask(bench.beat("g", "m", epoch));
+        shard.lead();
+        int epoch = shard.joined("g", "m").memberEpoch();
+        shard.run(2_000);
+        shard.joined("g", "other");
+        var lost = (ConsumerHeartbeatAnswer) shard.ask(shard.beat("g", "m", epoch));
 
         // When
-        bench.lead();
+        shard.lead();
         var repeated =
-                (ConsumerHeartbeatAnswer) bench.ask(bench.beat("g", "m", epoch).asRepeatedKeepAlive());
+                (ConsumerHeartbeatAnswer) shard.ask(shard.beat("g", "m", epoch).asRepeatedKeepAlive());
 
         // Then
         assertThat(repeated.assignment()).isNotNull().isEqualTo(lost.assignment());
@@ -76,16 +77,16 @@ final class ShardLeaderTest {
     @Test
     void repeatedStreamsKeepAlive_carriesTheRevocationWhoseAnswerWasLost() {
         // Given
-        bench.lead();
+        shard.lead();
         int joinEpoch = askStreams(streams("m", 0)).memberEpoch();
-        bench.run(5_000);
+        shard.run(5_000);
         int epoch = askStreams(streams("m", joinEpoch).asKeepAlive()).memberEpoch();
         askStreams(streams("other", 0));
         StreamsHeartbeat keepAlive = streams("m", epoch).asKeepAlive();
         StreamsHeartbeatAnswer lost = askStreams(keepAlive);
 
         // When
-        bench.lead();
+        shard.lead();
 
         // Then
         assertThat(askStreams(keepAlive.asRepeatedKeepAlive()).assignment())
@@ -95,7 +96,7 @@ final class ShardLeaderTest {
     }
 
     private StreamsHeartbeatAnswer askStreams(StreamsHeartbeat heartbeat) {
-        return (StreamsHeartbeatAnswer) bench.ask(heartbeat);
+        return (StreamsHeartbeatAnswer) shard.ask(heartbeat);
     }
 
     private static StreamsHeartbeat streams(String memberId, int epoch) {
@@ -114,19 +115,19 @@ final class ShardLeaderTest {
     @Test
     void isDrained_onlyOnceTheLogHasAnswered() {
         // Given
-        bench.lead();
-        bench.joined("g", "m");
-        bench.holdOutcomes();
-        CompletableFuture<Response> join = bench.leader().submit(bench.join("g", "other"));
-        bench.run(5);
+        shard.lead();
+        shard.joined("g", "m");
+        shard.holdOutcomes();
+        CompletableFuture<Response> join = shard.leader().submit(shard.join("g", "other"));
+        shard.run(5);
 
         // When
-        CompletableFuture<Boolean> during = bench.leader().isDrained();
-        bench.run(5);
-        bench.letOutcomesGo();
-        bench.run(5);
-        CompletableFuture<Boolean> afterwards = bench.leader().isDrained();
-        bench.run(5);
+        CompletableFuture<Boolean> during = shard.leader().isDrained();
+        shard.run(5);
+        shard.letOutcomesGo();
+        shard.run(5);
+        CompletableFuture<Boolean> afterwards = shard.leader().isDrained();
+        shard.run(5);
 
         // Then
         assertThat(during).isCompletedWithValue(false);
@@ -136,31 +137,31 @@ final class ShardLeaderTest {
 
     @Test
     void tenThousandHeartbeatsThatChangeNothing_addNothingToTheLog() {
-        bench.lead();
-        int epoch = bench.joined("g", "m").memberEpoch();
-        int entries = bench.entries();
+        shard.lead();
+        int epoch = shard.joined("g", "m").memberEpoch();
+        int entries = shard.entries();
 
         for (int i = 0; i < 10_000; i++) {
-            assertThat(bench.ask(bench.beat("g", "m", epoch))).isInstanceOf(ConsumerHeartbeatAnswer.class);
+            assertThat(shard.ask(shard.beat("g", "m", epoch))).isInstanceOf(ConsumerHeartbeatAnswer.class);
         }
 
-        assertThat(bench.entries()).isEqualTo(entries);
-        ShardCounters.Totals counts = bench.leader().counters().counts();
+        assertThat(shard.entries()).isEqualTo(entries);
+        ShardCounters.Totals counts = shard.leader().counters().counts();
         assertThat(counts.quietDecisions() + counts.reusedAnswers()).isGreaterThanOrEqualTo(10_000);
     }
 
     @Test
     void settledCommit_isTakenWithoutAskingWhetherTheNodeStillLeads() {
         // Given
-        bench.lead();
-        int epoch = bench.joined("g", "m").memberEpoch();
-        bench.confirms(false);
+        shard.lead();
+        int epoch = shard.joined("g", "m").memberEpoch();
+        shard.confirms(false);
 
         // When
-        CompletableFuture<Response> settled = bench.leader().submit(new CommitCommand.Settled("g", "admission", false));
-        bench.run(1);
-        CompletableFuture<Response> heartbeat = bench.leader().submit(bench.beat("g", "m", epoch));
-        bench.run(1);
+        CompletableFuture<Response> settled = shard.leader().submit(new CommitCommand.Settled("g", "admission", false));
+        shard.run(1);
+        CompletableFuture<Response> heartbeat = shard.leader().submit(shard.beat("g", "m", epoch));
+        shard.run(1);
 
         // Then
         assertThat(settled).isCompletedWithValue(new Response.Done());
@@ -169,78 +170,78 @@ final class ShardLeaderTest {
 
     @Test
     void groupsThatAreDecidedTogether_shareOneEntry() {
-        bench.lead();
-        int before = bench.entries();
+        shard.lead();
+        int before = shard.entries();
 
         List<CompletableFuture<Response>> answers = new ArrayList<>();
         for (int i = 0; i < 50; i++) {
-            answers.add(bench.leader().submit(bench.join("g" + i, "m")));
+            answers.add(shard.leader().submit(shard.join("g" + i, "m")));
         }
-        bench.run(1_000);
+        shard.run(1_000);
 
         assertThat(answers).allMatch(CompletableFuture::isDone);
-        assertThat(bench.entries() - before).isLessThan(10);
+        assertThat(shard.entries() - before).isLessThan(10);
     }
 
     @Test
     void quietReply_isRefused_whenLeadershipCannotBeConfirmed() {
-        bench.lead();
-        int epoch = bench.joined("g", "m").memberEpoch();
+        shard.lead();
+        int epoch = shard.joined("g", "m").memberEpoch();
 
-        bench.confirms(false);
-        Response answer = bench.ask(bench.beat("g", "m", epoch));
-        bench.confirms(true);
+        shard.confirms(false);
+        Response answer = shard.ask(shard.beat("g", "m", epoch));
+        shard.confirms(true);
 
         assertThat(answer).matches(ShardLeaderTest::isNotCoordinator);
-        assertThat(bench.ask(bench.beat("g", "m", epoch))).isInstanceOf(ConsumerHeartbeatAnswer.class);
+        assertThat(shard.ask(shard.beat("g", "m", epoch))).isInstanceOf(ConsumerHeartbeatAnswer.class);
     }
 
     @Test
     void stepDown_answersWhatIsPending_andForgetsEverything() {
-        bench.lead();
-        bench.holdOutcomes();
-        CompletableFuture<Response> answer = bench.leader().submit(bench.join("g", "m"));
-        bench.run(1);
+        shard.lead();
+        shard.holdOutcomes();
+        CompletableFuture<Response> answer = shard.leader().submit(shard.join("g", "m"));
+        shard.run(1);
         assertThat(answer).isNotDone();
 
-        bench.leader().leaderLost();
-        bench.letOutcomesGo();
-        bench.run(10);
+        shard.leader().leaderLost();
+        shard.letOutcomesGo();
+        shard.run(10);
 
         assertThat(answer).isCompletedWithValueMatching(ShardLeaderTest::isNotCoordinator);
     }
 
     @Test
     void reportsForAGroupThatIsGone_areAnswered() {
-        bench.lead();
+        shard.lead();
         Command patterns = new ConsumerCommand.PatternsResolved("gone", new TreeMap<>());
         Command topics = new StreamsCommand.InternalTopicsReported("gone", new TreeMap<>());
         Command ends = new StreamsCommand.EndOffsetsRead("gone", List.of());
 
-        assertThat(List.of(bench.ask(patterns), bench.ask(topics), bench.ask(ends)))
+        assertThat(List.of(shard.ask(patterns), shard.ask(topics), shard.ask(ends)))
                 .containsOnly(new Response.Done());
     }
 
     @Test
     void reportsForAGroupOfAnotherType_areAnswered() {
-        bench.lead();
-        bench.joined("g", "m");
+        shard.lead();
+        shard.joined("g", "m");
 
-        assertThat(bench.ask(new StreamsCommand.EndOffsetsRead("g", List.of()))).isEqualTo(new Response.Done());
-        assertThat(bench.ask(new StreamsCommand.InternalTopicsReported("g", new TreeMap<>())))
+        assertThat(shard.ask(new StreamsCommand.EndOffsetsRead("g", List.of()))).isEqualTo(new Response.Done());
+        assertThat(shard.ask(new StreamsCommand.InternalTopicsReported("g", new TreeMap<>())))
                 .isEqualTo(new Response.Done());
     }
 
     @Test
     void join_whoseMemberAndGroupGoInTheSameDecision_isAnswered() {
-        bench.lead();
-        bench.joined("g", "m");
+        shard.lead();
+        shard.joined("g", "m");
 
-        CompletableFuture<Response> join = bench.leader().submit(bench.join("g", "m"));
-        CompletableFuture<Response> remove = bench.leader()
+        CompletableFuture<Response> join = shard.leader().submit(shard.join("g", "m"));
+        CompletableFuture<Response> remove = shard.leader()
                 .submit(new GroupCommand.RemoveMembers("g", List.of(new GroupCommand.MemberKey("m", "")), true));
-        CompletableFuture<Response> delete = bench.leader().submit(new GroupCommand.Delete("g"));
-        bench.run(100);
+        CompletableFuture<Response> delete = shard.leader().submit(new GroupCommand.Delete("g"));
+        shard.run(100);
 
         assertThat(join).isDone();
         assertThat(remove).isDone();
@@ -249,25 +250,25 @@ final class ShardLeaderTest {
 
     @Test
     void joinThatWaitsForTopics_isAnsweredOnceItsPatienceEnds() {
-        bench.lead();
-        bench.topicsAreSilent();
+        shard.lead();
+        shard.topicsAreSilent();
 
-        CompletableFuture<Response> answer = bench.leader().submit(bench.join("g", "m"));
-        bench.run(CoordinatorConfig.defaults("test").patienceMillis() + 600);
+        CompletableFuture<Response> answer = shard.leader().submit(shard.join("g", "m"));
+        shard.run(CoordinatorConfig.defaults("test").patienceMillis() + 600);
 
         assertThat(answer).isDone();
     }
 
     @Test
     void join_ofANewGroup_outwaitsASlowLook_butNotASilentOne() {
-        bench.lead();
-        bench.claimsTake(6_000);
-        CompletableFuture<Response> slow = bench.leader().submit(bench.join("slow", "m"));
-        bench.run(100);
-        bench.claimsTake(60_000);
-        CompletableFuture<Response> silent = bench.leader().submit(bench.join("silent", "m"));
+        shard.lead();
+        shard.claimsTake(6_000);
+        CompletableFuture<Response> slow = shard.leader().submit(shard.join("slow", "m"));
+        shard.run(100);
+        shard.claimsTake(60_000);
+        CompletableFuture<Response> silent = shard.leader().submit(shard.join("silent", "m"));
 
-        bench.run(9_000);
+        shard.run(9_000);
 
         assertThat(slow).isCompletedWithValueMatching(ConsumerHeartbeatAnswer.class::isInstance);
         assertThat(silent).isCompletedWithValueMatching(Response.Refused.class::isInstance);
@@ -275,28 +276,28 @@ final class ShardLeaderTest {
 
     @Test
     void ownedGroups_areAnnounced_whenTheyComeAndGo() {
-        bench.lead();
-        int epoch = bench.joined("g", "m").memberEpoch();
-        assertThat(bench.owned()).containsExactly("g");
+        shard.lead();
+        int epoch = shard.joined("g", "m").memberEpoch();
+        assertThat(shard.owned()).containsExactly("g");
 
-        bench.ask(bench.beat("g", "m", ConsumerHeartbeat.LEAVE_EPOCH));
+        shard.ask(shard.beat("g", "m", ConsumerHeartbeat.LEAVE_EPOCH));
         assertThat(epoch).isPositive();
-        bench.ask(new GroupCommand.Delete("g"));
+        shard.ask(new GroupCommand.Delete("g"));
 
-        assertThat(bench.owned()).isEmpty();
+        assertThat(shard.owned()).isEmpty();
     }
 
     @Test
     void list_showsGroupsInMemoryAndInTheStore() {
-        bench.lead();
-        bench.joined("a", "m");
-        bench.joined("b", "m");
-        bench.leader().leaderLost();
-        bench.lead();
-        bench.joined("c", "m");
+        shard.lead();
+        shard.joined("a", "m");
+        shard.joined("b", "m");
+        shard.leader().leaderLost();
+        shard.lead();
+        shard.joined("c", "m");
 
-        CompletableFuture<List<GroupSummary>> list = bench.leader().listGroups();
-        bench.run(10);
+        CompletableFuture<List<GroupSummary>> list = shard.leader().listGroups();
+        shard.run(10);
 
         assertThat(list.getNow(List.of())).extracting(GroupSummary::groupId).containsExactly("a", "b", "c");
         assertThat(list.getNow(List.of()))
@@ -304,84 +305,99 @@ final class ShardLeaderTest {
     }
 
     @Test
-    void describe_ofAMissingGroup_leavesNothingInMemory() {
-        bench.lead();
-        int before = bench.entries();
+    void list_thatCannotBeMade_failsInsteadOfShowingNoGroups() {
+        assertThatThrownBy(shard::list).hasMessageContaining("does not lead");
 
-        Response answer = bench.ask(new GroupCommand.Describe("nobody", GroupType.CONSUMER));
+        shard.lead();
+        shard.joined("g", "m");
+        shard.confirms(false);
+        assertThatThrownBy(shard::list).hasMessageContaining("does not lead");
+
+        shard.confirms(true);
+        shard.breakStoreFor("g");
+        shard.lead();
+        assertThatThrownBy(shard::list).hasMessageContaining("made to fail");
+    }
+
+    @Test
+    void describe_ofAMissingGroup_leavesNothingInMemory() {
+        shard.lead();
+        int before = shard.entries();
+
+        Response answer = shard.ask(new GroupCommand.Describe("nobody", GroupType.CONSUMER));
 
         assertThat(answer).isNotInstanceOf(GroupDescription.class);
-        assertThat(bench.entries()).isEqualTo(before);
+        assertThat(shard.entries()).isEqualTo(before);
     }
 
     @Test
     void newShard_startsAtTheLevelOfItsFirstLeader() {
-        assertThat(bench.featureLevel()).isEqualTo(FeatureLevel.FIRST);
+        assertThat(shard.featureLevel()).isEqualTo(FeatureLevel.FIRST);
 
-        bench.lead();
+        shard.lead();
 
-        assertThat(bench.featureLevel()).isEqualTo(FeatureLevel.SUPPORTED);
+        assertThat(shard.featureLevel()).isEqualTo(FeatureLevel.SUPPORTED);
     }
 
     @Test
     void newShard_isFoundedOnce_andGetsAMarkForEachLeadership() {
         // When
-        bench.lead();
-        ClusterIdentity founded = bench.identity().orElseThrow();
-        bench.lead();
+        shard.lead();
+        ClusterIdentity founded = shard.identity().orElseThrow();
+        shard.lead();
 
         // Then
         assertThat(founded).isEqualTo(new ClusterIdentity("test", "incarnation", 1, List.of("1")));
-        assertThat(bench.identity()).contains(founded);
-        assertThat(bench.claimMarks()).hasSize(2).doesNotHaveDuplicates();
+        assertThat(shard.identity()).contains(founded);
+        assertThat(shard.claimMarks()).hasSize(2).doesNotHaveDuplicates();
     }
 
     @Test
     void featureLevel_isRaisedByTheLeaderOnly_andNoFurtherThanItKnows() {
         assertThat(raised(FeatureLevel.FIRST)).matches(ShardLeaderTest::isNotCoordinator);
-        bench.lead();
+        shard.lead();
 
         assertThat(raised(FeatureLevel.SUPPORTED)).isEqualTo(new Response.Done());
         assertThat(raised(FeatureLevel.SUPPORTED + 1)).isInstanceOf(Refused.class);
-        assertThat(bench.joined("g", "m").memberEpoch()).isPositive();
+        assertThat(shard.joined("g", "m").memberEpoch()).isPositive();
     }
 
     private Response raised(int level) {
-        CompletableFuture<Response> answer = bench.leader().raiseFeatureLevel(level);
-        bench.run(10);
+        CompletableFuture<Response> answer = shard.leader().raiseFeatureLevel(level);
+        shard.run(10);
         return answer.join();
     }
 
     @Test
     void firstCommitByAConnection_isAnnouncedToGateways_evenIfNobodyHearsOfItsEnd() {
         // Given
-        bench.lead();
-        int epoch = bench.joined("g", "m").memberEpoch();
-        bench.run(10_000);
+        shard.lead();
+        int epoch = shard.joined("g", "m").memberEpoch();
+        shard.run(10_000);
 
         // When
-        bench.ask(commit("c1", epoch));
-        bench.ask(commit("c1", epoch));
-        bench.nextOutcome(new ProposalOutcome.Unknown("no answer"));
-        bench.ask(commit("c2", epoch));
+        shard.ask(commit("c1", epoch));
+        shard.ask(commit("c1", epoch));
+        shard.nextOutcome(new ProposalOutcome.Unknown("no answer"));
+        shard.ask(commit("c2", epoch));
 
         // Then
-        assertThat(bench.recorded()).containsExactly(new ShardTime(0, 1, 1), new ShardTime(0, 1, 3));
+        assertThat(shard.recorded()).containsExactly(new ShardTime(0, 1, 1), new ShardTime(0, 1, 3));
     }
 
     @Test
     void newLeader_hasFencedAGroupWithMembers_beforeAnybodyWaitsForIt() {
         // Given
-        bench.lead();
-        bench.joined("g", "m");
-        bench.run(10_000);
+        shard.lead();
+        shard.joined("g", "m");
+        shard.run(10_000);
 
         // When
-        bench.lead();
-        bench.run(500);
+        shard.lead();
+        shard.run(500);
 
         // Then
-        assertThat(bench.ask(new GroupCommand.Inspect("g")))
+        assertThat(shard.ask(new GroupCommand.Inspect("g")))
                 .isInstanceOfSatisfying(
                         GroupInspection.class,
                         inspection -> assertThat(inspection.claim()).isEqualTo("held as claim-of-g, generation 1"));
