@@ -64,7 +64,6 @@ public class EntryBenchmark {
     private static final TopicInfo TOPIC = new TopicInfo("orders", new UUID(1, 7), 2 * MEMBERS);
 
     private final GroupEngine engine = engine();
-    private final ShardFixture shard = new ShardFixture();
     private LogEntry entry = new LogEntry(1, 1, List.of());
     private byte[] bytes = {};
 
@@ -109,7 +108,7 @@ public class EntryBenchmark {
     }
 
     private ConsumerHeartbeat join(int number) {
-        return shard.join(GROUP, String.format("3c1f9a52-77de-4b6c-8a1e-%012d", number));
+        return SampleHeartbeats.join(GROUP, String.format("3c1f9a52-77de-4b6c-8a1e-%012d", number));
     }
 
     private Decision decide(Group group) {

@@ -1,5 +1,6 @@
 package io.muster.runtime;
 
+import static io.muster.runtime.SampleHeartbeats.beat;
 import io.muster.core.Arrival;
 import io.muster.core.Command;
 import io.muster.core.CoordinatorConfig;
@@ -69,7 +70,7 @@ public class ShardLeaderBenchmark {
         shard.lead();
         List<CompletableFuture<Response>> joins = new ArrayList<>();
         for (int i = 0; i < members; i++) {
-            joins.add(shard.leader().submit(shard.join(GROUP, String.format("m%05d", i))));
+            joins.add(shard.leader().submit(SampleHeartbeats.join(GROUP, String.format("m%05d", i))));
         }
         shard.run(100);
         joins.forEach(CompletableFuture::join);
@@ -106,14 +107,14 @@ public class ShardLeaderBenchmark {
 
     /** Lets a member take what it is given; returns its epoch. */
     private int settle(String memberId, int joinedAt) {
-        Response answer = shard.ask(shard.join(GROUP, memberId));
+        Response answer = shard.ask(SampleHeartbeats.join(GROUP, memberId));
         return answer instanceof ConsumerHeartbeatAnswer settled ? settled.memberEpoch() : joinedAt;
     }
 
     /** A heartbeat that changes nothing, from the command's arrival to its answer. */
     @Benchmark
     public boolean heartbeat() {
-        CompletableFuture<Response> answer = shard.leader().submit(shard.beat(GROUP, FIRST, epoch));
+        CompletableFuture<Response> answer = shard.leader().submit(beat(GROUP, FIRST, epoch));
         shard.run(2);
         return answer.isDone();
     }
@@ -131,7 +132,7 @@ public class ShardLeaderBenchmark {
     }
 
     private Decision decide(CoordinatorConfig config) {
-        Command join = shard.join(GROUP, "newcomer");
+        Command join = SampleHeartbeats.join(GROUP, "newcomer");
         return engine.decide(
                 group,
                 List.of(new Arrival(join, NOW_MILLIS, "fresh", true)),

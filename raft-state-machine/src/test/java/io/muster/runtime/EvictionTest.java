@@ -1,5 +1,7 @@
 package io.muster.runtime;
 
+import static io.muster.runtime.SampleHeartbeats.beat;
+import static io.muster.runtime.SampleHeartbeats.streams;
 import static org.assertj.core.api.Assertions.assertThat;
 
 import io.muster.core.Command;
@@ -30,7 +32,7 @@ final class EvictionTest {
     void createAnEmptyGroup() {
         shard.lead();
         shard.joined("g", "m");
-        shard.ask(shard.beat("g", "m", MemberHeartbeat.LEAVE_EPOCH));
+        shard.ask(beat("g", "m", MemberHeartbeat.LEAVE_EPOCH));
     }
 
     @Test
@@ -115,15 +117,15 @@ final class EvictionTest {
     @Test
     void evictedStreamsGroup_watchesNoTopics_soItsNextJoinWaitsForThem() {
         // Given
-        shard.ask(shard.streams("s", "m", MemberHeartbeat.JOIN_EPOCH, "orders"));
-        shard.ask(shard.streams("s", "m", MemberHeartbeat.LEAVE_EPOCH, "orders"));
+        shard.ask(streams("s", "m", MemberHeartbeat.JOIN_EPOCH, "orders"));
+        shard.ask(streams("s", "m", MemberHeartbeat.LEAVE_EPOCH, "orders"));
         awaitEviction("s");
         assertThat(shard.watched()).isEmpty();
         shard.topicsAreSilent();
 
         // When
         CompletableFuture<Response> join =
-                shard.leader().submit(shard.streams("s", "m", MemberHeartbeat.JOIN_EPOCH, "orders"));
+                shard.leader().submit(streams("s", "m", MemberHeartbeat.JOIN_EPOCH, "orders"));
         shard.run(100);
         assertThat(join).isNotDone();
         shard.leader().topicsReported(new TopicReport(List.of(), shard.watched(), Set.of()));

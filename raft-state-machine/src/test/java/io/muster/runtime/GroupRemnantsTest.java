@@ -1,5 +1,7 @@
 package io.muster.runtime;
 
+import static io.muster.runtime.SampleHeartbeats.beat;
+import static io.muster.runtime.SampleHeartbeats.join;
 import static org.assertj.core.api.Assertions.assertThat;
 
 import io.muster.core.CommonRecord;
@@ -70,7 +72,7 @@ final class GroupRemnantsTest {
     void claimWithoutAGroup_isReleasedByANewLeader() {
         shard.lead();
         shard.topicsAreSilent();
-        CompletableFuture<Response> join = shard.leader().submit(shard.join("g", "m"));
+        CompletableFuture<Response> join = shard.leader().submit(join("g", "m"));
         shard.run(100);
         shard.leader().leaderLost();
         shard.run(10);
@@ -85,7 +87,7 @@ final class GroupRemnantsTest {
 
     private static void deletedGroup(ShardFixture shard, String groupId) {
         shard.joined(groupId, "m");
-        shard.ask(shard.beat(groupId, "m", ConsumerHeartbeat.LEAVE_EPOCH));
+        shard.ask(beat(groupId, "m", ConsumerHeartbeat.LEAVE_EPOCH));
         assertThat(shard.ask(new GroupCommand.Delete(groupId))).isEqualTo(new Response.Done());
     }
 

@@ -1,5 +1,6 @@
 package io.muster.runtime;
 
+import static io.muster.runtime.SampleHeartbeats.beat;
 import static org.assertj.core.api.Assertions.assertThat;
 
 import io.muster.core.CommitCommand;
@@ -60,12 +61,12 @@ final class KeepAlivesTest {
 
     @Test
     void keepAlive_ofAnotherEpoch_isFenced() {
-        assertRefused(shard.leader().submit(shard.beat("g", "m", epoch + 1)), GroupError.FENCED_MEMBER_EPOCH);
+        assertRefused(shard.leader().submit(beat("g", "m", epoch + 1)), GroupError.FENCED_MEMBER_EPOCH);
     }
 
     @Test
     void keepAlive_thatAGatewayRepeats_getsTheAssignment() {
-        Response answer = shard.ask(shard.beat("g", "m", epoch).asRepeatedKeepAlive());
+        Response answer = shard.ask(beat("g", "m", epoch).asRepeatedKeepAlive());
 
         assertThat(((ConsumerHeartbeatAnswer) answer).assignment()).isNotNull();
     }
@@ -88,7 +89,7 @@ final class KeepAlivesTest {
 
     @Test
     void keepAlive_ofAPatternSubscriber_asksForTheLookUpWhenItIsDue() {
-        shard.ask(new ConsumerHeartbeat(shard.beat("g", "m", epoch).sender(), null, "unanswered.*", null, null));
+        shard.ask(new ConsumerHeartbeat(beat("g", "m", epoch).sender(), null, "unanswered.*", null, null));
         keepAlive();
         assertThat(keepAlive().patternsToResolve()).isEmpty();
         assertThat(reused()).isEqualTo(2);
@@ -110,7 +111,7 @@ final class KeepAlivesTest {
 
     @Test
     void keepAlive_behindALeave_doesNotOvertakeIt() {
-        var unused = shard.leader().submit(shard.beat("g", "m", -1));
+        var unused = shard.leader().submit(beat("g", "m", -1));
 
         assertRefused(submitKeepAlive(), GroupError.UNKNOWN_MEMBER_ID);
     }
@@ -118,7 +119,7 @@ final class KeepAlivesTest {
     @Test
     void keepAlive_whileAChangeIsInFlight_waitsForIt() {
         shard.holdOutcomes();
-        var unused = shard.leader().submit(shard.beat("g", "m", -1));
+        var unused = shard.leader().submit(beat("g", "m", -1));
         shard.run(10);
 
         CompletableFuture<Response> answer = submitKeepAlive();
@@ -157,11 +158,11 @@ final class KeepAlivesTest {
     }
 
     private ConsumerHeartbeatAnswer keepAlive() {
-        return (ConsumerHeartbeatAnswer) shard.ask(shard.beat("g", "m", epoch));
+        return (ConsumerHeartbeatAnswer) shard.ask(beat("g", "m", epoch));
     }
 
     private CompletableFuture<Response> submitKeepAlive() {
-        return shard.leader().submit(shard.beat("g", "m", epoch));
+        return shard.leader().submit(beat("g", "m", epoch));
     }
 
     private long reused() {

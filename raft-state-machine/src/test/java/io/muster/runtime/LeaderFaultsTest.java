@@ -1,5 +1,6 @@
 package io.muster.runtime;
 
+import static io.muster.runtime.SampleHeartbeats.join;
 import static org.assertj.core.api.Assertions.assertThat;
 
 import io.muster.core.CoordinatorConfig;
@@ -24,8 +25,8 @@ final class LeaderFaultsTest {
         shard.lead();
 
         // When
-        CompletableFuture<Response> failing = shard.leader().submit(shard.join(ShardFixture.UNANNOUNCED, "m"));
-        CompletableFuture<Response> other = shard.leader().submit(shard.join("z", "m"));
+        CompletableFuture<Response> failing = shard.leader().submit(join(ShardFixture.UNANNOUNCED, "m"));
+        CompletableFuture<Response> other = shard.leader().submit(join("z", "m"));
         shard.run(100);
 
         // Then
@@ -60,7 +61,7 @@ final class LeaderFaultsTest {
         shard.lead();
 
         // When
-        CompletableFuture<Response> join = shard.leader().submit(shard.join("g", "m"));
+        CompletableFuture<Response> join = shard.leader().submit(join("g", "m"));
         shard.run(500);
 
         // Then
@@ -78,7 +79,7 @@ final class LeaderFaultsTest {
         shard.holdOutcomes();
         shard.nextOutcome(new Unknown("no answer"));
         shard.lead();
-        CompletableFuture<Response> join = shard.leader().submit(shard.join("g", "m"));
+        CompletableFuture<Response> join = shard.leader().submit(join("g", "m"));
         shard.run(100);
         assertThat(join).isNotDone();
 
@@ -98,7 +99,7 @@ final class LeaderFaultsTest {
         shard.joined("g", "m");
         shard.changeBehindItsBack("g");
         shard.breakStoreFor("g");
-        assertThat(shard.ask(shard.join("g", "n"))).isInstanceOf(Refused.class);
+        assertThat(shard.ask(join("g", "n"))).isInstanceOf(Refused.class);
         shard.run(10_000);
         long failures = shard.leader().counters().counts().failures();
         assertThat(failures).isBetween(3L, 6L);
@@ -115,7 +116,7 @@ final class LeaderFaultsTest {
         shard.lead();
         shard.breakStoreFor("broken");
 
-        Response answer = shard.ask(shard.join("broken", "m"));
+        Response answer = shard.ask(join("broken", "m"));
 
         assertThat(answer)
                 .isInstanceOfSatisfying(

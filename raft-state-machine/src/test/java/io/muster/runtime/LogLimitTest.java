@@ -1,5 +1,7 @@
 package io.muster.runtime;
 
+import static io.muster.runtime.SampleHeartbeats.beat;
+import static io.muster.runtime.SampleHeartbeats.join;
 import static org.assertj.core.api.Assertions.assertThat;
 
 import io.muster.core.CoordinatorConfig;
@@ -29,7 +31,7 @@ final class LogLimitTest {
         // When
         List<CompletableFuture<Response>> answers = new ArrayList<>();
         for (int i = 0; i < 100; i++) {
-            answers.add(shard.leader().submit(shard.join("g" + i, "m")));
+            answers.add(shard.leader().submit(join("g" + i, "m")));
         }
         shard.run(1_000);
 
@@ -51,7 +53,7 @@ final class LogLimitTest {
 
         // When
         groupIds.forEach(groupId -> {
-            CompletableFuture<Response> unused = shard.leader().submit(shard.join(groupId, "n"));
+            CompletableFuture<Response> unused = shard.leader().submit(join(groupId, "n"));
         });
         shard.runOne();
 
@@ -69,7 +71,7 @@ final class LogLimitTest {
         // When
         List<CompletableFuture<Response>> answers = new ArrayList<>();
         for (int i = 0; i < 30; i++) {
-            answers.add(shard.leader().submit(shard.join("g", "m" + i, 200)));
+            answers.add(shard.leader().submit(join("g", "m" + i, 200)));
         }
         shard.run(1_000);
 
@@ -86,9 +88,9 @@ final class LogLimitTest {
         shard.mostBytes(20_000);
 
         // When
-        CompletableFuture<Response> large = shard.leader().submit(shard.join("g", "large", 5_000));
-        CompletableFuture<Response> small = shard.leader().submit(shard.join("g", "small"));
-        CompletableFuture<Response> elsewhere = shard.leader().submit(shard.join("h", "m"));
+        CompletableFuture<Response> large = shard.leader().submit(join("g", "large", 5_000));
+        CompletableFuture<Response> small = shard.leader().submit(join("g", "small"));
+        CompletableFuture<Response> elsewhere = shard.leader().submit(join("h", "m"));
         shard.run(1_000);
 
         // Then
@@ -99,7 +101,7 @@ final class LogLimitTest {
         assertThat(small).matches(LogLimitTest::isJoined);
         assertThat(elsewhere).matches(LogLimitTest::isJoined);
         assertThat(shard.members("g")).containsExactly("other", "small");
-        assertThat(shard.ask(shard.beat("g", "other", epoch))).isInstanceOf(ConsumerHeartbeatAnswer.class);
+        assertThat(shard.ask(beat("g", "other", epoch))).isInstanceOf(ConsumerHeartbeatAnswer.class);
     }
 
     @Test
@@ -110,7 +112,7 @@ final class LogLimitTest {
         shard.mostBytes(20_000);
 
         // When
-        shard.ask(shard.join("g", "large", 5_000));
+        shard.ask(join("g", "large", 5_000));
         shard.run(SESSION_MILLIS + 1_000);
 
         // Then
@@ -129,7 +131,7 @@ final class LogLimitTest {
         int epoch = aside.joined("g", "m").memberEpoch();
         for (int beats = 0; beats < 20; beats++) {
             aside.run(3_000);
-            assertThat(aside.ask(aside.beat("g", "m", epoch))).isInstanceOf(ConsumerHeartbeatAnswer.class);
+            assertThat(aside.ask(beat("g", "m", epoch))).isInstanceOf(ConsumerHeartbeatAnswer.class);
         }
 
         // Then
@@ -151,7 +153,7 @@ final class LogLimitTest {
         shard.mostBytes(10);
 
         // When a join waits for topics, and the claim that is begun does not fit
-        CompletableFuture<Response> join = shard.leader().submit(shard.join("g", "m"));
+        CompletableFuture<Response> join = shard.leader().submit(join("g", "m"));
         shard.run(60_000);
 
         // Then
@@ -168,10 +170,10 @@ final class LogLimitTest {
         shard.run(SESSION_MILLIS - 100);
 
         // When the session ends while the heartbeat lies in the mailbox, before joins that are too large together
-        CompletableFuture<Response> beat = shard.leader().submit(shard.beat("g", "m", epoch));
+        CompletableFuture<Response> beat = shard.leader().submit(beat("g", "m", epoch));
         List<CompletableFuture<Response>> joins = new ArrayList<>();
         for (int i = 0; i < 40; i++) {
-            joins.add(shard.leader().submit(shard.join("g", "n" + i)));
+            joins.add(shard.leader().submit(join("g", "n" + i)));
         }
         shard.work(200);
         shard.run(100);
@@ -196,8 +198,8 @@ final class LogLimitTest {
 
         // When two come in the time of one decision, and two do not fit into one entry
         for (int i = 0; i < 60; i++) {
-            CompletableFuture<Response> unused = shard.leader().submit(shard.join("g", "a" + i + large));
-            CompletableFuture<Response> unusedToo = shard.leader().submit(shard.join("g", "b" + i + large));
+            CompletableFuture<Response> unused = shard.leader().submit(join("g", "a" + i + large));
+            CompletableFuture<Response> unusedToo = shard.leader().submit(join("g", "b" + i + large));
             shard.run(1);
         }
 

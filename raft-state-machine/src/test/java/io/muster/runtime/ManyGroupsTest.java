@@ -1,5 +1,6 @@
 package io.muster.runtime;
 
+import static io.muster.runtime.SampleHeartbeats.beat;
 import static org.assertj.core.api.Assertions.assertThat;
 
 import io.muster.core.ConsumerHeartbeat;
@@ -46,7 +47,7 @@ final class ManyGroupsTest {
 
         // When
         shard.joined("a", "m");
-        shard.ask(shard.beat("g0", "m", ConsumerHeartbeat.LEAVE_EPOCH));
+        shard.ask(beat("g0", "m", ConsumerHeartbeat.LEAVE_EPOCH));
         shard.ask(new GroupCommand.Delete("g0"));
         shard.joined("g1", "n");
 
@@ -105,7 +106,7 @@ final class ManyGroupsTest {
     @Test
     void sender_thatIsKept_sharesTheStringsOfItsGroup() {
         Group group = shard.leader().settledGroup("g0").orElseThrow();
-        MemberHeartbeat.Sender sent = shard.beat("g0", "m", 1).sender();
+        MemberHeartbeat.Sender sent = beat("g0", "m", 1).sender();
 
         MemberHeartbeat.Sender kept = sent.sharingWith(group);
 

@@ -1,5 +1,7 @@
 package io.muster.runtime;
 
+import static io.muster.runtime.SampleHeartbeats.beat;
+import static io.muster.runtime.SampleHeartbeats.join;
 import static org.assertj.core.api.Assertions.assertThat;
 
 import io.muster.core.CoordinatorConfig;
@@ -35,7 +37,7 @@ final class MemberExpiryTest {
         shard.standStill(2 * SESSION_MILLIS);
         shard.run(1_000);
 
-        assertThat(shard.ask(shard.beat("g", "m", epoch))).isInstanceOf(ConsumerHeartbeatAnswer.class);
+        assertThat(shard.ask(beat("g", "m", epoch))).isInstanceOf(ConsumerHeartbeatAnswer.class);
         shard.run(SESSION_MILLIS + 1_000);
         assertThat(shard.members("g")).isEmpty();
     }
@@ -49,7 +51,7 @@ final class MemberExpiryTest {
         shard.runShardFirst(1_000);
         shard.run(1_000);
 
-        assertThat(shard.ask(shard.beat("g", "m", epoch))).isInstanceOf(ConsumerHeartbeatAnswer.class);
+        assertThat(shard.ask(beat("g", "m", epoch))).isInstanceOf(ConsumerHeartbeatAnswer.class);
     }
 
     @Test
@@ -76,7 +78,7 @@ final class MemberExpiryTest {
 
         for (long passed = 0; passed < SESSION_MILLIS + 1_000; passed += 100) {
             shard.work(100);
-            CompletableFuture<Response> unused = shard.leader().submit(shard.beat("g", "loud", epoch));
+            CompletableFuture<Response> unused = shard.leader().submit(beat("g", "loud", epoch));
             shard.run(0);
         }
 
@@ -128,9 +130,9 @@ final class MemberExpiryTest {
         shard.run(SESSION_MILLIS - 300);
 
         shard.holdOutcomes();
-        CompletableFuture<Response> other = shard.leader().submit(shard.join("g", "n"));
+        CompletableFuture<Response> other = shard.leader().submit(join("g", "n"));
         shard.run(1);
-        CompletableFuture<Response> beat = shard.leader().submit(shard.beat("g", "m", epoch));
+        CompletableFuture<Response> beat = shard.leader().submit(beat("g", "m", epoch));
         shard.run(1_000);
         shard.letOutcomesGo();
         shard.run(100);

@@ -1,5 +1,7 @@
 package io.muster.runtime;
 
+import static io.muster.runtime.SampleHeartbeats.beat;
+import static io.muster.runtime.SampleHeartbeats.join;
 import static org.assertj.core.api.Assertions.assertThat;
 
 import io.muster.core.ConsumerHeartbeat;
@@ -23,7 +25,7 @@ final class ProposalOutcomeTest {
         shard.joined("g", "m");
 
         shard.nextOutcome(new Unknown("timeout"));
-        Response answer = shard.ask(shard.join("g", "n"));
+        Response answer = shard.ask(join("g", "n"));
 
         assertThat(answer).matches(ProposalOutcomeTest::isNotCoordinator);
         assertThat(shard.members("g")).containsExactly("m", "n");
@@ -36,12 +38,12 @@ final class ProposalOutcomeTest {
         shard.lead();
         shard.joined("g", "m");
         shard.nextIsLate();
-        CompletableFuture<Response> lost = shard.leader().submit(shard.join("g", "n"));
+        CompletableFuture<Response> lost = shard.leader().submit(join("g", "n"));
         shard.holdOutcomes();
         shard.run(5);
         assertThat(lost).isCompletedWithValueMatching(ProposalOutcomeTest::isNotCoordinator);
 
-        CompletableFuture<Response> next = shard.leader().submit(shard.join("g", "o"));
+        CompletableFuture<Response> next = shard.leader().submit(join("g", "o"));
         shard.run(100);
         assertThat(next).as("nothing is decided on a state that may change yet").isNotDone();
         assertThat(shard.appendLate()).containsExactly(Verdict.APPLIED);
@@ -58,11 +60,11 @@ final class ProposalOutcomeTest {
         shard.lead();
         shard.joined("g", "m");
         shard.nextIsLate();
-        CompletableFuture<Response> lost = shard.leader().submit(shard.join("g", "n"));
+        CompletableFuture<Response> lost = shard.leader().submit(join("g", "n"));
         shard.run(100);
         assertThat(lost).isDone();
 
-        shard.ask(shard.beat("g", "m", ConsumerHeartbeat.LEAVE_EPOCH));
+        shard.ask(beat("g", "m", ConsumerHeartbeat.LEAVE_EPOCH));
         shard.ask(new GroupCommand.Delete("g"));
 
         assertThat(shard.appendLate()).containsExactly(Verdict.CONFLICT);
@@ -77,9 +79,9 @@ final class ProposalOutcomeTest {
         shard.joined("g", "m");
         shard.nextIsLate();
         shard.nextOutcome(new Unknown("the settling entry's, too"));
-        shard.ask(shard.join("g", "n"));
+        shard.ask(join("g", "n"));
 
-        CompletableFuture<Response> next = shard.leader().submit(shard.join("g", "o"));
+        CompletableFuture<Response> next = shard.leader().submit(join("g", "o"));
         shard.run(500);
         assertThat(next).isNotDone();
         shard.run(1_500);
@@ -93,7 +95,7 @@ final class ProposalOutcomeTest {
         shard.joined("g", "m");
 
         shard.changeBehindItsBack("g");
-        Response answer = shard.ask(shard.join("g", "n"));
+        Response answer = shard.ask(join("g", "n"));
 
         assertThat(answer).isInstanceOf(ConsumerHeartbeatAnswer.class);
         assertThat(shard.leader().counters().counts().conflicts()).isPositive();

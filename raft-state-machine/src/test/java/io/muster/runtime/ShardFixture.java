@@ -8,23 +8,16 @@ import io.muster.codec.WrittenEntry;
 import io.muster.core.ClaimIdentity;
 import io.muster.core.ClaimOperation;
 import io.muster.core.ClaimOutcome;
-import io.muster.core.ClientInfo;
 import io.muster.core.Command;
 import io.muster.core.ConsumerGroupRecord;
-import io.muster.core.ConsumerHeartbeat;
 import io.muster.core.CoordinatorConfig;
 import io.muster.core.GroupEngine;
 import io.muster.core.GroupRecord;
 import io.muster.core.HistoryEntry;
-import io.muster.core.MemberHeartbeat;
-import io.muster.core.MemberHeartbeat.Sender;
-import io.muster.core.Partitions;
 import io.muster.core.Response;
 import io.muster.core.Response.ConsumerHeartbeatAnswer;
 import io.muster.core.ShardTime;
-import io.muster.core.StreamsHeartbeat;
 import io.muster.core.TopicInfo;
-import io.muster.core.Topology;
 import io.muster.core.claim.ClaimLogic;
 import io.muster.core.consumer.ConsumerGroupLogic;
 import io.muster.core.streams.StreamsGroupLogic;
@@ -48,7 +41,6 @@ import java.util.UUID;
 import java.util.concurrent.CompletableFuture;
 import java.util.function.Consumer;
 import java.util.function.Predicate;
-import java.util.stream.IntStream;
 import org.jspecify.annotations.Nullable;
 
 /** One shard's leader with a log of its own that obeys the test, in virtual time. */
@@ -478,59 +470,8 @@ final class ShardFixture implements ReplicatedLog, TimerService, AppliedGroups, 
     }
 
     ConsumerHeartbeatAnswer joined(String groupId, String memberId) {
-        Response answer = ask(join(groupId, memberId));
+        Response answer = ask(SampleHeartbeats.join(groupId, memberId));
         assertThat(answer).isInstanceOf(ConsumerHeartbeatAnswer.class);
         return (ConsumerHeartbeatAnswer) answer;
-    }
-
-    ConsumerHeartbeat join(String groupId, String memberId) {
-        return heartbeat(groupId, memberId, 0, List.of("orders"), Partitions.none());
-    }
-
-    /** A join with a subscription to as many topics. */
-    ConsumerHeartbeat join(String groupId, String memberId, int topics) {
-        List<String> names =
-                IntStream.range(0, topics).mapToObj(number -> "topic-" + number).toList();
-        return heartbeat(groupId, memberId, 0, names, Partitions.none());
-    }
-
-    /** A heartbeat of a Streams member that reads one topic and owns no tasks. */
-    StreamsHeartbeat streams(String groupId, String memberId, int epoch, String topic) {
-        Topology.Subtopology subtopology =
-                new Topology.Subtopology("0", List.of(topic), List.of(), List.of(), List.of(), List.of(), List.of());
-        return new StreamsHeartbeat(
-                new Sender(groupId, memberId, epoch, null, null, 30_000, new ClientInfo("bench", "/127.0.0.1"), 1),
-                0,
-                epoch == MemberHeartbeat.JOIN_EPOCH ? new Topology(0, List.of(subtopology)) : null,
-                new StreamsHeartbeat.OwnedTasks(Partitions.none(), Partitions.none(), Partitions.none()),
-                new StreamsHeartbeat.ProcessDetails(memberId, null, null),
-                StreamsHeartbeat.OffsetReport.UNCHANGED,
-                false);
-    }
-
-    ConsumerHeartbeat beat(String groupId, String memberId, int epoch) {
-        return heartbeat(groupId, memberId, epoch, null, null);
-    }
-
-    private static ConsumerHeartbeat heartbeat(
-            String groupId,
-            String memberId,
-            int epoch,
-            @Nullable List<String> topics,
-            @Nullable Partitions<UUID> partitions) {
-        return new ConsumerHeartbeat(
-                new Sender(
-                        groupId,
-                        memberId,
-                        epoch,
-                        null,
-                        null,
-                        topics == null ? -1 : 30_000,
-                        new ClientInfo("bench", "/127.0.0.1"),
-                        1),
-                topics,
-                null,
-                null,
-                partitions);
     }
 }

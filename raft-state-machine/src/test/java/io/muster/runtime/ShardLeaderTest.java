@@ -1,5 +1,7 @@
 package io.muster.runtime;
 
+import static io.muster.runtime.SampleHeartbeats.beat;
+import static io.muster.runtime.SampleHeartbeats.join;
 import static org.assertj.core.api.Assertions.assertThat;
 import static org.assertj.core.api.Assertions.assertThatThrownBy;
 
@@ -38,7 +40,7 @@ final class ShardLeaderTest {
 
     @Test
     void command_withoutLeadership_isRefused() {
-        CompletableFuture<Response> answer = shard.leader().submit(shard.join("g", "m"));
+        CompletableFuture<Response> answer = shard.leader().submit(join("g", "m"));
         shard.run(10);
 
         assertThat(answer).isCompletedWithValueMatching(ShardLeaderTest::isNotCoordinator);
@@ -63,12 +65,11 @@ final class ShardLeaderTest {
         int epoch = shard.joined("g", "m").memberEpoch();
         shard.run(2_000);
         shard.joined("g", "other");
-        var lost = (ConsumerHeartbeatAnswer) shard.ask(shard.beat("g", "m", epoch));
+        var lost = (ConsumerHeartbeatAnswer) shard.ask(beat("g", "m", epoch));
 
         // When
         shard.lead();
-        var repeated =
-                (ConsumerHeartbeatAnswer) shard.ask(shard.beat("g", "m", epoch).asRepeatedKeepAlive());
+        var repeated = (ConsumerHeartbeatAnswer) shard.ask(beat("g", "m", epoch).asRepeatedKeepAlive());
 
         // Then
         assertThat(repeated.assignment()).isNotNull().isEqualTo(lost.assignment());
@@ -118,7 +119,7 @@ final class ShardLeaderTest {
         shard.lead();
         shard.joined("g", "m");
         shard.holdOutcomes();
-        CompletableFuture<Response> join = shard.leader().submit(shard.join("g", "other"));
+        CompletableFuture<Response> join = shard.leader().submit(join("g", "other"));
         shard.run(5);
 
         // When
@@ -142,7 +143,7 @@ final class ShardLeaderTest {
         int entries = shard.entries();
 
         for (int i = 0; i < 10_000; i++) {
-            assertThat(shard.ask(shard.beat("g", "m", epoch))).isInstanceOf(ConsumerHeartbeatAnswer.class);
+            assertThat(shard.ask(beat("g", "m", epoch))).isInstanceOf(ConsumerHeartbeatAnswer.class);
         }
 
         assertThat(shard.entries()).isEqualTo(entries);
@@ -160,7 +161,7 @@ final class ShardLeaderTest {
         // When
         CompletableFuture<Response> settled = shard.leader().submit(new CommitCommand.Settled("g", "admission", false));
         shard.run(1);
-        CompletableFuture<Response> heartbeat = shard.leader().submit(shard.beat("g", "m", epoch));
+        CompletableFuture<Response> heartbeat = shard.leader().submit(beat("g", "m", epoch));
         shard.run(1);
 
         // Then
@@ -175,7 +176,7 @@ final class ShardLeaderTest {
 
         List<CompletableFuture<Response>> answers = new ArrayList<>();
         for (int i = 0; i < 50; i++) {
-            answers.add(shard.leader().submit(shard.join("g" + i, "m")));
+            answers.add(shard.leader().submit(join("g" + i, "m")));
         }
         shard.run(1_000);
 
@@ -189,18 +190,18 @@ final class ShardLeaderTest {
         int epoch = shard.joined("g", "m").memberEpoch();
 
         shard.confirms(false);
-        Response answer = shard.ask(shard.beat("g", "m", epoch));
+        Response answer = shard.ask(beat("g", "m", epoch));
         shard.confirms(true);
 
         assertThat(answer).matches(ShardLeaderTest::isNotCoordinator);
-        assertThat(shard.ask(shard.beat("g", "m", epoch))).isInstanceOf(ConsumerHeartbeatAnswer.class);
+        assertThat(shard.ask(beat("g", "m", epoch))).isInstanceOf(ConsumerHeartbeatAnswer.class);
     }
 
     @Test
     void stepDown_answersWhatIsPending_andForgetsEverything() {
         shard.lead();
         shard.holdOutcomes();
-        CompletableFuture<Response> answer = shard.leader().submit(shard.join("g", "m"));
+        CompletableFuture<Response> answer = shard.leader().submit(join("g", "m"));
         shard.run(1);
         assertThat(answer).isNotDone();
 
@@ -237,7 +238,7 @@ final class ShardLeaderTest {
         shard.lead();
         shard.joined("g", "m");
 
-        CompletableFuture<Response> join = shard.leader().submit(shard.join("g", "m"));
+        CompletableFuture<Response> join = shard.leader().submit(join("g", "m"));
         CompletableFuture<Response> remove = shard.leader()
                 .submit(new GroupCommand.RemoveMembers("g", List.of(new GroupCommand.MemberKey("m", "")), true));
         CompletableFuture<Response> delete = shard.leader().submit(new GroupCommand.Delete("g"));
@@ -253,7 +254,7 @@ final class ShardLeaderTest {
         shard.lead();
         shard.topicsAreSilent();
 
-        CompletableFuture<Response> answer = shard.leader().submit(shard.join("g", "m"));
+        CompletableFuture<Response> answer = shard.leader().submit(join("g", "m"));
         shard.run(CoordinatorConfig.defaults("test").patienceMillis() + 600);
 
         assertThat(answer).isDone();
@@ -263,10 +264,10 @@ final class ShardLeaderTest {
     void join_ofANewGroup_outwaitsASlowLook_butNotASilentOne() {
         shard.lead();
         shard.claimsTake(6_000);
-        CompletableFuture<Response> slow = shard.leader().submit(shard.join("slow", "m"));
+        CompletableFuture<Response> slow = shard.leader().submit(join("slow", "m"));
         shard.run(100);
         shard.claimsTake(60_000);
-        CompletableFuture<Response> silent = shard.leader().submit(shard.join("silent", "m"));
+        CompletableFuture<Response> silent = shard.leader().submit(join("silent", "m"));
 
         shard.run(9_000);
 
@@ -280,7 +281,7 @@ final class ShardLeaderTest {
         int epoch = shard.joined("g", "m").memberEpoch();
         assertThat(shard.owned()).containsExactly("g");
 
-        shard.ask(shard.beat("g", "m", ConsumerHeartbeat.LEAVE_EPOCH));
+        shard.ask(beat("g", "m", ConsumerHeartbeat.LEAVE_EPOCH));
         assertThat(epoch).isPositive();
         shard.ask(new GroupCommand.Delete("g"));
 

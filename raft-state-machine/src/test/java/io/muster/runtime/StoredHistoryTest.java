@@ -1,5 +1,6 @@
 package io.muster.runtime;
 
+import static io.muster.runtime.SampleHeartbeats.join;
 import static org.assertj.core.api.Assertions.assertThat;
 
 import io.muster.core.GroupCommand;
@@ -35,7 +36,7 @@ final class StoredHistoryTest {
 
     @Test
     void history_decidedTogetherWithAJoin_includesIt_andDropsTheOldestEntry() {
-        var unused = shard.leader().submit(shard.join("g", "newest"));
+        var unused = shard.leader().submit(join("g", "newest"));
 
         Response.GroupHistory shown = (Response.GroupHistory) shard.ask(new GroupCommand.History("g"));
 

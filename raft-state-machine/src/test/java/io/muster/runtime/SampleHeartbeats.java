@@ -1,0 +1,69 @@
+package io.muster.runtime;
+
+import io.muster.core.ClientInfo;
+import io.muster.core.ConsumerHeartbeat;
+import io.muster.core.MemberHeartbeat;
+import io.muster.core.MemberHeartbeat.Sender;
+import io.muster.core.Partitions;
+import io.muster.core.StreamsHeartbeat;
+import io.muster.core.Topology;
+import java.util.List;
+import java.util.UUID;
+import java.util.stream.IntStream;
+import org.jspecify.annotations.Nullable;
+
+/** The heartbeats that the tests of a shard's leader send. */
+final class SampleHeartbeats {
+    private SampleHeartbeats() {}
+
+    static ConsumerHeartbeat join(String groupId, String memberId) {
+        return heartbeat(groupId, memberId, 0, List.of("orders"), Partitions.none());
+    }
+
+    /** A join with a subscription to as many topics. */
+    static ConsumerHeartbeat join(String groupId, String memberId, int topics) {
+        List<String> names =
+                IntStream.range(0, topics).mapToObj(number -> "topic-" + number).toList();
+        return heartbeat(groupId, memberId, 0, names, Partitions.none());
+    }
+
+    /** A heartbeat of a Streams member that reads one topic and owns no tasks. */
+    static StreamsHeartbeat streams(String groupId, String memberId, int epoch, String topic) {
+        Topology.Subtopology subtopology =
+                new Topology.Subtopology("0", List.of(topic), List.of(), List.of(), List.of(), List.of(), List.of());
+        return new StreamsHeartbeat(
+                new Sender(groupId, memberId, epoch, null, null, 30_000, new ClientInfo("bench", "/127.0.0.1"), 1),
+                0,
+                epoch == MemberHeartbeat.JOIN_EPOCH ? new Topology(0, List.of(subtopology)) : null,
+                new StreamsHeartbeat.OwnedTasks(Partitions.none(), Partitions.none(), Partitions.none()),
+                new StreamsHeartbeat.ProcessDetails(memberId, null, null),
+                StreamsHeartbeat.OffsetReport.UNCHANGED,
+                false);
+    }
+
+    static ConsumerHeartbeat beat(String groupId, String memberId, int epoch) {
+        return heartbeat(groupId, memberId, epoch, null, null);
+    }
+
+    private static ConsumerHeartbeat heartbeat(
+            String groupId,
+            String memberId,
+            int epoch,
+            @Nullable List<String> topics,
+            @Nullable Partitions<UUID> partitions) {
+        return new ConsumerHeartbeat(
+                new Sender(
+                        groupId,
+                        memberId,
+                        epoch,
+                        null,
+                        null,
+                        topics == null ? -1 : 30_000,
+                        new ClientInfo("bench", "/127.0.0.1"),
+                        1),
+                topics,
+                null,
+                null,
+                partitions);
+    }
+}
