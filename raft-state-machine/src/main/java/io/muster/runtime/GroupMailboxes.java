@@ -1,5 +1,6 @@
 package io.muster.runtime;
 
+import java.util.Iterator;
 import io.muster.core.GroupError;
 import java.util.ArrayList;
 import java.util.Collection;
@@ -47,14 +48,16 @@ final class GroupMailboxes {
         return !touched.isEmpty();
     }
 
-    /** Takes the touched mailboxes, in the order in which they were touched. */
-    List<GroupMailbox> takeTouched() {
-        List<GroupMailbox> taken = new ArrayList<>(touched);
-        touched.clear();
-        return taken;
-    }
+    /** Takes at most this many touched mailboxes, in the order in which they were touched. */
+List<GroupMailbox> takeTouched(int most) {
+List<GroupMailbox> taken = new ArrayList<>();
+for (Iterator<GroupMailbox> each = touched.iterator(); each.hasNext() && taken.size() < most; each.remove()) {
+taken.add(each.next());
+}
+return taken;
+}
 
-    /** Refuses every command that is not decided yet. */
+/** Refuses every command that is not decided yet. */
     void refuseAll(GroupError error, String message) {
         byGroup.values().forEach(mailbox -> mailbox.takeAll().forEach(pending -> pending.refuse(error, message)));
     }

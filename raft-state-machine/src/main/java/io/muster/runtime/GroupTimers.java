@@ -36,8 +36,9 @@ final class GroupTimers {
         timers.clear();
     }
 
-    /** Takes out what is due; those for which {@code held} answers true stay and are due again next time. */
-    List<ShardTimers.Due> takeDue(Predicate<TimerId> held) {
+    /** See {@link ShardTimers#takeDue}. Must be called whenever a group is no longer busy. */
+List<ShardTimers.Due> takeDue(Predicate<String> busy) {
+timers.resume(busy);
         long now = clock.monotonicMillis();
         if (watch.isDoubtful(now)) {
             return List.of();
@@ -47,7 +48,7 @@ final class GroupTimers {
             standstillsSeen = standstills;
             timers.restartAll(now);
         }
-        return timers.takeDue(now, held);
+        return timers.takeDue(now, busy);
     }
 
     void apply(String groupId, List<TimerChange> changes) {

@@ -176,9 +176,7 @@ public final class ShardLeader implements LeadershipListener {
         if (begun) {
             decisions.keepAlives().release(term);
             fireTimers();
-            while (parts.mailboxes().hasTouched()) {
-                decisions.run(term);
-            }
+            decisions.run(term);
             parts.topics().publish();
             parts.admissions().publish();
             parts.timers().scheduleLook(parts.inbox()::wakeUp);
@@ -305,9 +303,9 @@ public final class ShardLeader implements LeadershipListener {
      * Timers wait for a proposal in flight, which may extend a session. They do not wait for queued commands, or a busy group would
      * never expire a member.
      */
-    private boolean isBusy(TimerId timer) {
+    private boolean isBusy(String groupId) {
         return parts.mailboxes()
-                .find(timer.groupId())
+                .find(groupId)
                 .filter(GroupMailbox::isInFlight)
                 .isPresent();
     }

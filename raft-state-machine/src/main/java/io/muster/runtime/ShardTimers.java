@@ -15,6 +15,10 @@ import java.util.function.Predicate;
  * a session. Timers of one instant fire in the order in which they were first armed. Confined to the shard's thread.
  */
 final class ShardTimers {
+/** A keep-alive waits for the decisions on at most this many timers. */
+static final int MOST_AT_ONCE = 100;
+
+
     /** One armed timer. */
     static final class Armed {
         private final TimerId id;
@@ -32,7 +36,7 @@ final class ShardTimers {
             this.delayMillis = delayMillis;
             this.order = order;
             this.dueMillis = dueMillis;
-            this.queuedMillis = dueMillis;
+            
         }
 
         /** Gives the timer its full delay again; false if it has fired, or has been cancelled or replaced. */
@@ -48,7 +52,11 @@ final class ShardTimers {
     private final Map<String, Map<TimerKey, Armed>> armed = new HashMap<>();
     private final PriorityQueue<Armed> queue = new PriorityQueue<>(
             Comparator.<Armed>comparingLong(timer -> timer.queuedMillis).thenComparingLong(timer -> timer.order));
-    private long lastOrder;
+    
+/** Due timers of busy groups, by group id. They stay out of the queue, which every heartbeat looks at. */
+private final Map<String, List<Armed>> held = new HashMap<>();
+
+private long lastOrder;
 
     /** Arms a timer, or arms it again. */
     void arm(TimerId id, long nowMillis, long delayMillis, int epoch) {
@@ -63,8 +71,7 @@ final class ShardTimers {
             current.cancelled = true;
         }
         Armed timer = new Armed(id, epoch, delayMillis, ++lastOrder, due);
-        ofGroup.put(id.key(), timer);
-        queue.add(timer);
+        ofGroup.put(id.key(), timer); enqueue(timer);
     }
 
     Optional<Armed> find(TimerId id) {
@@ -90,36 +97,46 @@ final class ShardTimers {
         }
     }
 
-    /** Takes out the timers that are due; those for which {@code held} answers true stay and are due again next time. */
-    List<Due> takeDue(long nowMillis, Predicate<TimerId> held) {
-        List<Due> due = new ArrayList<>();
-        List<Armed> again = new ArrayList<>();
-        while (!queue.isEmpty() && queue.peek().queuedMillis <= nowMillis) {
-            Armed timer = queue.remove();
-            if (timer.cancelled) {
-                continue;
-            }
-            if (timer.dueMillis > nowMillis || held.test(timer.id)) {
-                timer.queuedMillis = Math.max(timer.dueMillis, nowMillis);
-                again.add(timer);
-            } else {
-                cancel(timer.id);
-                due.add(new Due(timer.id, timer.epoch));
-            }
-        }
-        queue.addAll(again);
-        return due;
-    }
+    /** Takes out up to {@link #MOST_AT_ONCE} due timers. Those of busy groups are held until {@link #resume}. */
+List<Due> takeDue(long nowMillis, Predicate<String> busy) {
+List<Due> due = new ArrayList<>();
+while (due.size() < MOST_AT_ONCE && nextMillis() <= nowMillis) {
+Armed timer = queue.remove();
+if (timer.cancelled) {
+continue;
+}
+if (timer.dueMillis > nowMillis) {
+enqueue(timer);
+} else if (busy.test(timer.id.groupId())) {
+held.computeIfAbsent(timer.id.groupId(), groupId -> new ArrayList<>()).add(timer);
+} else {
+cancel(timer.id);
+due.add(new Due(timer.id, timer.epoch));
+}
+}
+return due;
+}
 
-    /** Gives every timer its full delay again, from now. */
+/** Releases the held timers of groups that are no longer busy. */
+void resume(Predicate<String> busy) {
+if (!held.isEmpty()) {
+held.keySet().stream().filter(busy.negate()).toList().forEach(groupId -> queue.addAll(held.remove(groupId)));
+}
+}
+
+private void enqueue(Armed timer) {
+timer.queuedMillis = timer.dueMillis;
+queue.add(timer);
+}
+
+/** Gives every timer its full delay again, from now. */
     void restartAll(long nowMillis) {
         queue.clear();
+held.clear();
         armed.values()
                 .forEach(ofGroup -> ofGroup.values().forEach(timer -> {
                     timer.dueMillis = nowMillis + timer.delayMillis;
-                    timer.queuedMillis = timer.dueMillis;
-                    queue.add(timer);
-                }));
+                    enqueue(timer);}));
     }
 
     /** When to look again, monotonic milliseconds; {@link Long#MAX_VALUE} if nothing is armed. */
@@ -130,5 +147,6 @@ final class ShardTimers {
     void clear() {
         armed.clear();
         queue.clear();
+held.clear();
     }
 }

@@ -175,4 +175,23 @@ final class KeepAlivesTest {
                 .isCompletedWithValueMatching(
                         response -> response instanceof Response.Refused refused && refused.error() == error);
     }
+
+@Test
+void keepAlive_overtakesABurstOfNewGroups() {
+// Given
+ShardFixture busy = new ShardFixture();
+busy.lead();
+int memberEpoch = busy.joined("old", "m").memberEpoch();
+busy.ask(beat("old", "m", memberEpoch));
+for (int i = 0; i < 1_000; i++) { var unused = busy.leader().submit(SampleHeartbeats.join("new" + i, "m")); }
+busy.runOne();
+
+// When
+var loadsBeforeTheAnswer = busy.leader().submit(beat("old", "m", memberEpoch)).thenApply(answer -> busy.loads());
+busy.run(100);
+
+// Then
+assertThat(loadsBeforeTheAnswer).isCompletedWithValue(1 + DecisionRounds.MOST_GROUPS);
+assertThat(busy.owned()).hasSize(1_001);
+}
 }

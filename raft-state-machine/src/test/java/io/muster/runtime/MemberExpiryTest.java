@@ -1,5 +1,7 @@
 package io.muster.runtime;
 
+import io.muster.core.HistoryEntry;
+import java.util.stream.IntStream;
 import static io.muster.runtime.SampleHeartbeats.beat;
 import static io.muster.runtime.SampleHeartbeats.join;
 import static org.assertj.core.api.Assertions.assertThat;
@@ -141,4 +143,34 @@ final class MemberExpiryTest {
         assertThat(beat).isCompletedWithValueMatching(answer -> answer instanceof ConsumerHeartbeatAnswer);
         assertThat(shard.members("g")).contains("m");
     }
+
+@Test
+void massExpiry_isDecidedInSlices_withOneHistoryEntryEach() {
+shard.lead();
+IntStream.range(0, 1_000).forEach(i -> { var unused = shard.leader().submit(join("g", "m" + i)); });
+shard.run(SESSION_MILLIS - 1_000);
+assertThat(shard.members("g")).hasSize(1_000);
+
+shard.run(2_000);
+
+assertThat(shard.members("g")).isEmpty();
+assertThat(shard.history("g")).filteredOn(entry -> entry.reason() == HistoryEntry.Reason.SESSION_EXPIRED)
+.hasSize(1_000 / ShardTimers.MOST_AT_ONCE)
+.allMatch(entry -> entry.detail().endsWith("with 99 more"));
+}
+
+@Test
+void sessionThatEndsDuringAProposal_expiresAfterIt() {
+shard.lead();
+shard.joined("g", "m");
+shard.run(SESSION_MILLIS - 300);
+shard.holdOutcomes();
+var unused = shard.leader().submit(join("g", "n"));
+shard.run(1_000);
+
+shard.letOutcomesGo();
+shard.run(2);
+
+assertThat(shard.members("g")).containsExactly("n");
+}
 }
