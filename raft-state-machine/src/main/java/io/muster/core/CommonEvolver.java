@@ -36,4 +36,9 @@ record CommonEvolver(Group group) implements CommonRecord.Handler<Group> {
     public Group on(CommonRecord.CommitConnectionSet set) {
         return group.withCommitConnections(group.commitConnections().with(set.memberId(), set.connection()));
     }
+
+@Override
+public Group on(CommonRecord.SessionRemainderSet set) {
+return group.withSessionRemainders(set.leftMillis() == 0 ? group.sessionRemainders().without(set.memberId()) : group.sessionRemainders().with(set.memberId(), set.leftMillis()));
+}
 }

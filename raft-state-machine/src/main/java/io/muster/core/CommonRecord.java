@@ -21,6 +21,8 @@ public sealed interface CommonRecord extends GroupRecord {
         T on(TopicBasisSet record);
 
         T on(CommitConnectionSet record);
+
+T on(SessionRemainderSet record);
     }
 
     /** Calls the handler's method for this record. */
@@ -94,4 +96,16 @@ public sealed interface CommonRecord extends GroupRecord {
             return handler.on(this);
         }
     }
+
+/**
+ * What is left of a silent member's session, for the next leader (ADR 23). Forgotten with the member.
+ *
+ * @param leftMillis 0 once the member has been heard again, which restores its full session
+ */
+record SessionRemainderSet(String memberId, int leftMillis) implements CommonRecord {
+@Override
+public <T> T accept(Handler<T> handler) {
+return handler.on(this);
+}
+}
 }

@@ -20,8 +20,11 @@ public final class FeatureLevel {
     /** The level from which a group stores each member's commit connection. */
     public static final int COMMIT_CONNECTIONS = 3;
 
-    /** The highest level that this version reads. */
-    public static final int SUPPORTED = COMMIT_CONNECTIONS;
+    /** The level from which a silent member's session goes on through a change of leader. */
+public static final int SESSION_REMAINDERS = 4;
+
+/** The highest level that this version reads. */
+public static final int SUPPORTED = SESSION_REMAINDERS;
 
     private FeatureLevel() {}
 
@@ -30,7 +33,8 @@ public final class FeatureLevel {
         if (record instanceof CommonRecord.CommitConnectionSet) {
             return COMMIT_CONNECTIONS;
         }
-        boolean hasRacks = record instanceof CommonRecord.TopicBasisSet basis
+        if (record instanceof CommonRecord.SessionRemainderSet) { return SESSION_REMAINDERS; }
+boolean hasRacks = record instanceof CommonRecord.TopicBasisSet basis
                 && basis.topics().values().stream()
                         .anyMatch(topic -> topic.racks().isKnown());
         boolean hasConfigs = record instanceof StreamsGroupRecord.GroupSet set

@@ -11,6 +11,7 @@ import java.util.SortedMap;
  * @param configs the group's own configs by Kafka's names
  * @param topicBasis the topics, by name, from which the target of the current group epoch is computed
  * @param commitConnections by member id: the newest connection that it has committed by
+ * @param sessionRemainders by member id: the milliseconds that are left of its session; only for members that have gone silent
  */
 public record Group(
         String id,
@@ -19,7 +20,7 @@ public record Group(
         HistoryTail history,
         SortedMap<String, String> configs,
         SortedMap<String, TopicInfo> topicBasis,
-        PersistentMap<String, CommitConnection> commitConnections) {
+        PersistentMap<String, CommitConnection> commitConnections, PersistentMap<String, Integer> sessionRemainders) {
     /** A group of which nothing is known. */
     public static Group absent(String id) {
         return new Group(
@@ -29,7 +30,7 @@ public record Group(
                 HistoryTail.EMPTY,
                 Collections.emptySortedMap(),
                 Collections.emptySortedMap(),
-                PersistentMap.empty());
+                PersistentMap.empty(), PersistentMap.empty());
     }
 
     public boolean exists() {
@@ -42,26 +43,30 @@ public record Group(
     }
 
     public Group withTyped(TypedGroup next) {
-        return new Group(id, next, claim, history, configs, topicBasis, commitConnections);
+        return new Group(id, next, claim, history, configs, topicBasis, commitConnections, sessionRemainders);
     }
 
     public Group withClaim(Claim next) {
-        return new Group(id, typed, next, history, configs, topicBasis, commitConnections);
+        return new Group(id, typed, next, history, configs, topicBasis, commitConnections, sessionRemainders);
     }
 
     public Group withHistory(HistoryTail next) {
-        return new Group(id, typed, claim, next, configs, topicBasis, commitConnections);
+        return new Group(id, typed, claim, next, configs, topicBasis, commitConnections, sessionRemainders);
     }
 
     public Group withConfigs(SortedMap<String, String> next) {
-        return new Group(id, typed, claim, history, next, topicBasis, commitConnections);
+        return new Group(id, typed, claim, history, next, topicBasis, commitConnections, sessionRemainders);
     }
 
     public Group withTopicBasis(SortedMap<String, TopicInfo> next) {
-        return new Group(id, typed, claim, history, configs, next, commitConnections);
+        return new Group(id, typed, claim, history, configs, next, commitConnections, sessionRemainders);
     }
 
     public Group withCommitConnections(PersistentMap<String, CommitConnection> next) {
-        return new Group(id, typed, claim, history, configs, topicBasis, next);
+        return new Group(id, typed, claim, history, configs, topicBasis, next, sessionRemainders);
     }
+
+Group withSessionRemainders(PersistentMap<String, Integer> next) {
+return new Group(id, typed, claim, history, configs, topicBasis, commitConnections, next);
+}
 }

@@ -123,7 +123,12 @@ public final class GroupDraft {
         timers.add(new TimerChange.Arm(key, delayMillis, epoch));
     }
 
-    public void cancel(TimerKey key) {
+    /** Whether this decision has armed the timer so far. */
+public boolean arms(TimerKey key) {
+return timers.stream().anyMatch(change -> change instanceof TimerChange.Arm && change.key().equals(key));
+}
+
+public void cancel(TimerKey key) {
         timers.add(new TimerChange.Cancel(key));
     }
 

@@ -293,8 +293,9 @@ public final class ShardLeader implements LeadershipListener {
             String groupId = due.id().groupId();
             if (due.id().isPatience()) {
                 parts.mailboxes().touch(parts.mailboxes().of(groupId));
-            } else {
-                parts.deliver(new InternalCommand.TimerFired(groupId, due.id().key(), due.epoch()));
+            } else if (due.leftMillis() > 0) {
+parts.deliver(new InternalCommand.MemberSilent(groupId, due.id().key().subject(), due.leftMillis()));
+} else { parts.deliver(new InternalCommand.TimerFired(groupId, due.id().key(), due.epoch()));
             }
         }
     }

@@ -42,12 +42,32 @@ static final int MOST_AT_ONCE = 100;
         /** Gives the timer its full delay again; false if it has fired, or has been cancelled or replaced. */
         boolean restart(long nowMillis) {
             dueMillis = nowMillis + delayMillis;
-            return !cancelled;
-        }
+            return !cancelled; }
+
+/** The first time after this one at which the timer needs a decision, unless it is restarted. */
+private long nextStopMillis(long afterMillis) {
+if (id.key().kind() == TimerKey.Kind.SESSION) {
+for (int thirdsLeft = 2; thirdsLeft > 0; thirdsLeft--) {
+long stopMillis = dueMillis - thirdsLeft * delayMillis / 3;
+if (stopMillis > afterMillis) {
+return stopMillis;
+}
+}
+}
+return dueMillis;
+}
+
+private long firstStopMillis() {
+return nextStopMillis(Long.MIN_VALUE);
+}
     }
 
-    /** A timer that is due. */
-    record Due(TimerId id, int epoch) {}
+    /**
+ * A timer that needs a decision.
+ *
+ * @param leftMillis 0 if it has fired; above 0 for a session that has run down by another third
+ */
+record Due(TimerId id, int epoch, long leftMillis) {}
 
     private final Map<String, Map<TimerKey, Armed>> armed = new HashMap<>();
     private final PriorityQueue<Armed> queue = new PriorityQueue<>(
@@ -71,7 +91,7 @@ private long lastOrder;
             current.cancelled = true;
         }
         Armed timer = new Armed(id, epoch, delayMillis, ++lastOrder, due);
-        ofGroup.put(id.key(), timer); enqueue(timer);
+        ofGroup.put(id.key(), timer); enqueue(timer, nowMillis);
     }
 
     Optional<Armed> find(TimerId id) {
@@ -105,13 +125,14 @@ Armed timer = queue.remove();
 if (timer.cancelled) {
 continue;
 }
-if (timer.dueMillis > nowMillis) {
-enqueue(timer);
+if (timer.firstStopMillis() > nowMillis) {
+enqueue(timer, nowMillis);
 } else if (busy.test(timer.id.groupId())) {
 held.computeIfAbsent(timer.id.groupId(), groupId -> new ArrayList<>()).add(timer);
-} else {
-cancel(timer.id);
-due.add(new Due(timer.id, timer.epoch));
+} else if (timer.dueMillis > nowMillis) {
+enqueue(timer, nowMillis);
+due.add(new Due(timer.id, timer.epoch, timer.dueMillis - nowMillis));
+} else { cancel(timer.id); due.add(new Due(timer.id, timer.epoch, 0));
 }
 }
 return due;
@@ -124,8 +145,7 @@ held.keySet().stream().filter(busy.negate()).toList().forEach(groupId -> queue.a
 }
 }
 
-private void enqueue(Armed timer) {
-timer.queuedMillis = timer.dueMillis;
+private void enqueue(Armed timer, long nowMillis) { timer.queuedMillis = timer.nextStopMillis(nowMillis);
 queue.add(timer);
 }
 
@@ -136,7 +156,7 @@ held.clear();
         armed.values()
                 .forEach(ofGroup -> ofGroup.values().forEach(timer -> {
                     timer.dueMillis = nowMillis + timer.delayMillis;
-                    enqueue(timer);}));
+                    enqueue(timer, nowMillis);}));
     }
 
     /** When to look again, monotonic milliseconds; {@link Long#MAX_VALUE} if nothing is armed. */

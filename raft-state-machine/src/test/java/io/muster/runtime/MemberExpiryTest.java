@@ -1,5 +1,7 @@
 package io.muster.runtime;
 
+import io.muster.core.MemberHeartbeat;
+import io.muster.core.CommonRecord.SessionRemainderSet;
 import io.muster.core.HistoryEntry;
 import java.util.stream.IntStream;
 import static io.muster.runtime.SampleHeartbeats.beat;
@@ -96,24 +98,75 @@ final class MemberExpiryTest {
         assertThat(shard.members("g")).isEmpty();
     }
 
-    /** Each leader gives every member its session in full: fail-overs in a row keep a dead member, and no longer than that. */
     @Test
-    void memberThatDied_staysThroughFailOversInARow_andGoesOneSessionAfterTheLast() {
-        shard.lead();
-        shard.joined("g", "m");
-        for (int i = 0; i < 20; i++) {
-            shard.run(SESSION_MILLIS - 1_000);
-            shard.leader().leaderLost();
-            shard.lead();
-        }
-        assertThat(shard.members("g")).containsExactly("m");
+void sessionOfADeadMember_countsThroughFailOvers() {
+shard.lead();
+shard.joined("g", "m");
 
-        shard.run(SESSION_MILLIS + 1_000);
+failOverAfter(SESSION_MILLIS / 3 + 100, 0);
+failOverAfter(SESSION_MILLIS / 3 + 100, 0);
+shard.run(SESSION_MILLIS / 3 - 1_000);
+assertThat(shard.members("g")).containsExactly("m");
+shard.run(7_000);
 
-        assertThat(shard.members("g")).isEmpty();
-    }
+assertThat(shard.members("g")).isEmpty();
+assertThat(shard.records("g")).noneMatch(SessionRemainderSet.class::isInstance);
+}
 
-    @Test
+@Test
+void timeWithoutALeader_doesNotCount_andThreeHeartbeatIntervalsAreAlwaysLeft() {
+shard.lead();
+shard.joined("g", "m");
+
+failOverAfter(SESSION_MILLIS - 1_000, 10 * SESSION_MILLIS);
+failOverAfter(14_000, 10 * SESSION_MILLIS);
+shard.run(14_000);
+
+assertThat(shard.members("g")).containsExactly("m");
+}
+
+@Test
+void silentMemberThatIsHeardAgain_hasItsFullSessionAtTheNextLeader() {
+shard.lead();
+int epoch = shard.joined("g", "m").memberEpoch();
+shard.ask(beat("g", "m", epoch));
+shard.run(SESSION_MILLIS - 1_000);
+shard.ask(beat("g", "m", epoch));
+
+failOverAfter(0, 0);
+shard.run(SESSION_MILLIS - 1_000);
+
+assertThat(shard.members("g")).containsExactly("m");
+}
+
+@Test
+void staticMemberThatLeavesJustAsItsSilenceIsNoticed_hasItsFullSessionToComeBack() {
+shard.lead();
+shard.ask(SampleHeartbeats.ofInstance(join("g", "m"), "i"));
+shard.work(SESSION_MILLIS - 1_000);
+shard.ask(SampleHeartbeats.ofInstance(beat("g", "m", MemberHeartbeat.TEMPORARY_LEAVE_EPOCH), "i"));
+
+failOverAfter(0, 0);
+shard.run(SESSION_MILLIS - 1_000);
+
+assertThat(shard.members("g")).containsExactly("m");
+}
+
+@Test
+void memberThatMissesEveryOtherHeartbeat_writesNothing() {
+shard.lead();
+int epoch = shard.joined("g", "m").memberEpoch();
+int entries = shard.entries();
+
+for (int i = 0; i < 10; i++) {
+shard.run(10_000);
+shard.ask(beat("g", "m", epoch));
+}
+
+assertThat(shard.entries()).isEqualTo(entries);
+}
+
+@Test
     void newLeader_armsTheTimersOfGroupsThatNobodyAsksFor() {
         shard.lead();
         shard.joined("g", "m");
@@ -172,5 +225,12 @@ shard.letOutcomesGo();
 shard.run(2);
 
 assertThat(shard.members("g")).containsExactly("n");
+}
+
+private void failOverAfter(long ledMillis, long leaderlessMillis) {
+shard.run(ledMillis);
+shard.leader().leaderLost();
+shard.run(leaderlessMillis);
+shard.lead();
 }
 }

@@ -45,7 +45,12 @@ final class SampleHeartbeats {
         return heartbeat(groupId, memberId, epoch, null, null);
     }
 
-    private static ConsumerHeartbeat heartbeat(
+    /** The same heartbeat from a static member. */
+static MemberHeartbeat ofInstance(MemberHeartbeat heartbeat, String instanceId) {
+return heartbeat.withSender(new Sender(heartbeat.groupId(), heartbeat.memberId(), heartbeat.memberEpoch(), instanceId, null, 30_000, heartbeat.client(), 1));
+}
+
+private static ConsumerHeartbeat heartbeat(
             String groupId,
             String memberId,
             int epoch,

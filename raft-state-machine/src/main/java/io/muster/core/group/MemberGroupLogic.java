@@ -1,5 +1,6 @@
 package io.muster.core.group;
 
+import io.muster.core.InternalCommand.MemberSilent;
 import io.muster.core.Arrival;
 import io.muster.core.Command;
 import io.muster.core.CommitCommand.AdmitFetch;
@@ -45,8 +46,12 @@ public abstract class MemberGroupLogic<C extends Command, R extends GroupRecord>
 
     @Override
     public final void loaded(GroupDraft draft) {
-        MemberTimers.armAll(draft);
-    }
+        MemberTimers.armAll(draft); }
+
+@Override
+public final void memberSilent(GroupDraft draft, MemberSilent silent) {
+MemberTimers.recordRemainder(draft, silent);
+}
 
     @Override
     public final void conclude(GroupDraft draft, SortedMap<Integer, Arrival> accepted) {

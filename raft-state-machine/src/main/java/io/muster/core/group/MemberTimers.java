@@ -1,5 +1,8 @@
 package io.muster.core.group;
 
+import io.muster.core.FeatureLevel;
+import io.muster.core.CommonRecord.SessionRemainderSet;
+import io.muster.core.InternalCommand.MemberSilent;
 import io.muster.core.CurrentAssignment;
 import io.muster.core.GroupCommand.ShortenSession;
 import io.muster.core.GroupConfigs;
@@ -14,7 +17,11 @@ import java.util.Optional;
 public final class MemberTimers {
     private MemberTimers() {}
 
-    public static void armSession(GroupDraft draft, String memberId, int memberEpoch) {
+    /** Gives a member that was just heard its full session. */
+public static void armSession(GroupDraft draft, String memberId, int memberEpoch) {
+if (draft.group().sessionRemainders().find(memberId).isPresent()) {
+draft.emit(new SessionRemainderSet(memberId, 0));
+}
         armSession(draft, memberId, memberEpoch, sessionTimeoutMillis(draft));
     }
 
@@ -30,7 +37,23 @@ public final class MemberTimers {
         draft.reply(index, new Response.Done());
     }
 
-    /** Arms or cancels the rebalance timeout after a step of the member. */
+    /**
+ * Records what is left of the session of a member that has missed two heartbeats (ADR 23). It keeps at least three heartbeat intervals,
+ * so that it can reach the next leader.
+ */
+static void recordRemainder(GroupDraft draft, MemberSilent silent) {
+if (draft.context().featureLevel() < FeatureLevel.SESSION_REMAINDERS || draft.group().typed().find(silent.memberId()).isEmpty()
+|| draft.arms(new TimerKey(TimerKey.Kind.SESSION, silent.memberId()))) {
+return;
+}
+long intervalMillis = draft.config(GroupConfigs.heartbeatInterval(typeOf(draft)));
+long leftMillis = Math.max(silent.leftMillis(), 3 * intervalMillis);
+if (leftMillis < sessionTimeoutMillis(draft) - 2 * intervalMillis && leftMillis < remainderMillis(draft, silent.memberId())) {
+draft.emit(new SessionRemainderSet(silent.memberId(), (int) leftMillis));
+}
+}
+
+/** Arms or cancels the rebalance timeout after a step of the member. */
     public static void followStep(GroupDraft draft, GroupMember before, CurrentAssignment after) {
         if (after.isRevoking()) {
             armRebalance(draft, before.profile().rebalanceTimeoutMillis(), after);
@@ -39,10 +62,10 @@ public final class MemberTimers {
         }
     }
 
-    /** Arms all timers of a group that a new leader loaded, in full. */
+    /** Arms all timers of a group that a new leader loaded. Only the sessions of silent members do not start anew. */
     public static void armAll(GroupDraft draft) {
         for (GroupMember member : draft.group().typed().members().all()) {
-            armSession(draft, member.id(), member.epoch());
+            armSession(draft, member.id(), member.epoch(), remainderMillis(draft, member.id()));
             if (member.current().isRevoking()) {
                 armRebalance(draft, member.profile().rebalanceTimeoutMillis(), member.current());
             }
@@ -66,7 +89,12 @@ public final class MemberTimers {
                 current.memberEpoch());
     }
 
-    private static int sessionTimeoutMillis(GroupDraft draft) {
+    private static int remainderMillis(GroupDraft draft, String memberId) {
+int fullMillis = sessionTimeoutMillis(draft);
+return Math.min(fullMillis, draft.group().sessionRemainders().find(memberId).orElse(fullMillis));
+}
+
+private static int sessionTimeoutMillis(GroupDraft draft) {
         return draft.config(GroupConfigs.sessionTimeout(typeOf(draft)));
     }
 
