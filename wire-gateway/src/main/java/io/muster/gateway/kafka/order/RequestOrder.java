@@ -62,7 +62,7 @@ public final class RequestOrder {
     public void enter(Concern concern, long deadlineNanos, Request request) {
         Entry entry = new Entry(concern, deadlineNanos, request);
         for (Entry earlier : unfinished) {
-            if (entry.mustWaitFor(earlier)) {
+            if ((entry.groupBits & earlier.groupBits) != 0 && entry.mustWaitFor(earlier)) {
                 entry.waitsFor.add(earlier);
                 earlier.waiting.add(entry);
             }
@@ -177,6 +177,7 @@ public final class RequestOrder {
     /** A request from its arrival until it is done. */
     private static final class Entry {
         private final Concern concern;
+private final long groupBits;
         private final long deadlineNanos;
         private final Request request;
         private final List<Entry> waitsFor = new ArrayList<>();
@@ -189,6 +190,7 @@ public final class RequestOrder {
 
         Entry(Concern concern, long deadlineNanos, Request request) {
             this.concern = concern;
+this.groupBits = concern.groupBits();
             this.deadlineNanos = deadlineNanos;
             this.request = request;
         }
