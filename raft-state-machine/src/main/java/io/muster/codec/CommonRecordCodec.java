@@ -80,12 +80,17 @@ final class CommonRecordCodec implements CommonRecord.Handler<StoreBatch> {
     }
 
     @Override
-public StoreBatch on(CommonRecord.SessionRemainderSet set) {
-byte[] key = Section.SESSION_REMAINDER.key(set.memberId());
-return set.leftMillis() == 0 ? writes.delete(key) : put(key, record().setSessionRemainderSet(Records.SessionRemainderSet.newBuilder().setLeftMillis(set.leftMillis())));
-}
+    public StoreBatch on(CommonRecord.SessionRemainderSet set) {
+        byte[] key = Section.SESSION_REMAINDER.key(set.memberId());
+        return set.leftMillis() == 0
+                ? writes.delete(key)
+                : put(
+                        key,
+                        record().setSessionRemainderSet(
+                                        Records.SessionRemainderSet.newBuilder().setLeftMillis(set.leftMillis())));
+    }
 
-static CommitConnection decode(Records.CommitConnectionSet message) {
+    static CommitConnection decode(Records.CommitConnectionSet message) {
         return new CommitConnection(message.getConnectionId(), ValueCodec.decode(message.getRecordedAt()));
     }
 

@@ -70,8 +70,10 @@ public final class GroupRecordCodec {
             case COMMIT_CONNECTION_SET ->
                 new CommonRecord.CommitConnectionSet(
                         Section.textOf(key), CommonRecordCodec.decode(message.getCommitConnectionSet()));
-            case SESSION_REMAINDER_SET -> new CommonRecord.SessionRemainderSet(Section.textOf(key), message.getSessionRemainderSet().getLeftMillis());
-case CONSUMER_GROUP_SET -> ConsumerGroupRecordCodec.decode(message.getConsumerGroupSet());
+            case SESSION_REMAINDER_SET ->
+                new CommonRecord.SessionRemainderSet(
+                        Section.textOf(key), message.getSessionRemainderSet().getLeftMillis());
+            case CONSUMER_GROUP_SET -> ConsumerGroupRecordCodec.decode(message.getConsumerGroupSet());
             case CONSUMER_MEMBER_SET ->
                 ConsumerGroupRecordCodec.decode(Section.textOf(key), message.getConsumerMemberSet());
             case CONSUMER_PATTERN_RESOLVED ->

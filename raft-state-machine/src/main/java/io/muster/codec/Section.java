@@ -23,11 +23,13 @@ enum Section {
     TARGET(20, 22),
     CURRENT(20, 23),
     COMMIT_CONNECTION(20, 24),
-SESSION_REMAINDER(20, 25);
+    SESSION_REMAINDER(20, 25);
 
     private static final byte[] GONE_WITH_THE_GROUP = {20};
     private static final Section[] ALL = values();
-    private static final Section[] OF_A_MEMBER = {MEMBER, TASK_OFFSETS, TARGET, CURRENT, COMMIT_CONNECTION, SESSION_REMAINDER};
+    private static final Section[] OF_A_MEMBER = {
+        MEMBER, TASK_OFFSETS, TARGET, CURRENT, COMMIT_CONNECTION, SESSION_REMAINDER
+    };
 
     /** The code length of all sections that are keyed by text. */
     private static final int LENGTH = 2;

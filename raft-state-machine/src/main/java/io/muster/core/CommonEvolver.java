@@ -37,8 +37,11 @@ record CommonEvolver(Group group) implements CommonRecord.Handler<Group> {
         return group.withCommitConnections(group.commitConnections().with(set.memberId(), set.connection()));
     }
 
-@Override
-public Group on(CommonRecord.SessionRemainderSet set) {
-return group.withSessionRemainders(set.leftMillis() == 0 ? group.sessionRemainders().without(set.memberId()) : group.sessionRemainders().with(set.memberId(), set.leftMillis()));
-}
+    @Override
+    public Group on(CommonRecord.SessionRemainderSet set) {
+        return group.withSessionRemainders(
+                set.leftMillis() == 0
+                        ? group.sessionRemainders().without(set.memberId())
+                        : group.sessionRemainders().with(set.memberId(), set.leftMillis()));
+    }
 }

@@ -22,7 +22,7 @@ public sealed interface CommonRecord extends GroupRecord {
 
         T on(CommitConnectionSet record);
 
-T on(SessionRemainderSet record);
+        T on(SessionRemainderSet record);
     }
 
     /** Calls the handler's method for this record. */
@@ -97,15 +97,15 @@ T on(SessionRemainderSet record);
         }
     }
 
-/**
- * What is left of a silent member's session, for the next leader (ADR 23). Forgotten with the member.
- *
- * @param leftMillis 0 once the member has been heard again, which restores its full session
- */
-record SessionRemainderSet(String memberId, int leftMillis) implements CommonRecord {
-@Override
-public <T> T accept(Handler<T> handler) {
-return handler.on(this);
-}
-}
+    /**
+     * What is left of a silent member's session, for the next leader (ADR 23). Forgotten with the member.
+     *
+     * @param leftMillis 0 once the member has been heard again, which restores its full session
+     */
+    record SessionRemainderSet(String memberId, int leftMillis) implements CommonRecord {
+        @Override
+        public <T> T accept(Handler<T> handler) {
+            return handler.on(this);
+        }
+    }
 }

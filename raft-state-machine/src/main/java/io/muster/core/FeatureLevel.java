@@ -21,10 +21,10 @@ public final class FeatureLevel {
     public static final int COMMIT_CONNECTIONS = 3;
 
     /** The level from which a silent member's session goes on through a change of leader. */
-public static final int SESSION_REMAINDERS = 4;
+    public static final int SESSION_REMAINDERS = 4;
 
-/** The highest level that this version reads. */
-public static final int SUPPORTED = SESSION_REMAINDERS;
+    /** The highest level that this version reads. */
+    public static final int SUPPORTED = SESSION_REMAINDERS;
 
     private FeatureLevel() {}
 
@@ -33,8 +33,10 @@ public static final int SUPPORTED = SESSION_REMAINDERS;
         if (record instanceof CommonRecord.CommitConnectionSet) {
             return COMMIT_CONNECTIONS;
         }
-        if (record instanceof CommonRecord.SessionRemainderSet) { return SESSION_REMAINDERS; }
-boolean hasRacks = record instanceof CommonRecord.TopicBasisSet basis
+        if (record instanceof CommonRecord.SessionRemainderSet) {
+            return SESSION_REMAINDERS;
+        }
+        boolean hasRacks = record instanceof CommonRecord.TopicBasisSet basis
                 && basis.topics().values().stream()
                         .anyMatch(topic -> topic.racks().isKnown());
         boolean hasConfigs = record instanceof StreamsGroupRecord.GroupSet set

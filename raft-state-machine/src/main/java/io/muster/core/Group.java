@@ -20,7 +20,8 @@ public record Group(
         HistoryTail history,
         SortedMap<String, String> configs,
         SortedMap<String, TopicInfo> topicBasis,
-        PersistentMap<String, CommitConnection> commitConnections, PersistentMap<String, Integer> sessionRemainders) {
+        PersistentMap<String, CommitConnection> commitConnections,
+        PersistentMap<String, Integer> sessionRemainders) {
     /** A group of which nothing is known. */
     public static Group absent(String id) {
         return new Group(
@@ -30,7 +31,8 @@ public record Group(
                 HistoryTail.EMPTY,
                 Collections.emptySortedMap(),
                 Collections.emptySortedMap(),
-                PersistentMap.empty(), PersistentMap.empty());
+                PersistentMap.empty(),
+                PersistentMap.empty());
     }
 
     public boolean exists() {
@@ -66,7 +68,7 @@ public record Group(
         return new Group(id, typed, claim, history, configs, topicBasis, next, sessionRemainders);
     }
 
-Group withSessionRemainders(PersistentMap<String, Integer> next) {
-return new Group(id, typed, claim, history, configs, topicBasis, commitConnections, next);
-}
+    Group withSessionRemainders(PersistentMap<String, Integer> next) {
+        return new Group(id, typed, claim, history, configs, topicBasis, commitConnections, next);
+    }
 }

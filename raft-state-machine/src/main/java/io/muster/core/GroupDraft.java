@@ -124,11 +124,13 @@ public final class GroupDraft {
     }
 
     /** Whether this decision has armed the timer so far. */
-public boolean arms(TimerKey key) {
-return timers.stream().anyMatch(change -> change instanceof TimerChange.Arm && change.key().equals(key));
-}
+    public boolean arms(TimerKey key) {
+        return timers.stream()
+                .anyMatch(change ->
+                        change instanceof TimerChange.Arm && change.key().equals(key));
+    }
 
-public void cancel(TimerKey key) {
+    public void cancel(TimerKey key) {
         timers.add(new TimerChange.Cancel(key));
     }
 

@@ -57,7 +57,8 @@ public final class GroupEngine {
             }
         });
         return record instanceof GroupRecord.OfRemoval removal
-                ? next.withCommitConnections(next.commitConnections().without(removal.memberId())).withSessionRemainders(next.sessionRemainders().without(removal.memberId()))
+                ? next.withCommitConnections(next.commitConnections().without(removal.memberId()))
+                        .withSessionRemainders(next.sessionRemainders().without(removal.memberId()))
                 : next;
     }
 

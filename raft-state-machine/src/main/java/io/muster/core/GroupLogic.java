@@ -38,8 +38,8 @@ public interface GroupLogic<C extends Command, R extends GroupRecord> {
     /** A new leader loaded the group: arms its timers. */
     void loaded(GroupDraft draft);
 
-/** Records what is left of the member's session, if it has missed heartbeats. */
-void memberSilent(GroupDraft draft, InternalCommand.MemberSilent silent);
+    /** Records what is left of the member's session, if it has missed heartbeats. */
+    void memberSilent(GroupDraft draft, InternalCommand.MemberSilent silent);
 
     /**
      * Called once after all arrivals of a decision: computes a target if one is due, reconciles the members that sent heartbeats

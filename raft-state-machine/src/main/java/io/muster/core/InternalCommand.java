@@ -10,7 +10,7 @@ public sealed interface InternalCommand extends Command {
 
         T on(MemberSilent command);
 
-T on(TopicsChanged command);
+        T on(TopicsChanged command);
 
         T on(ClaimReported command);
 
@@ -42,18 +42,18 @@ T on(TopicsChanged command);
     }
 
     /**
- * A member's session timer has run down by a third, or by two.
- *
- * @param leftMillis until the timer fires; above 0
- */
-record MemberSilent(String groupId, String memberId, long leftMillis) implements InternalCommand {
-@Override
-public <T> T accept(Handler<T> handler) {
-return handler.on(this);
-}
-}
+     * A member's session timer has run down by a third, or by two.
+     *
+     * @param leftMillis until the timer fires; above 0
+     */
+    record MemberSilent(String groupId, String memberId, long leftMillis) implements InternalCommand {
+        @Override
+        public <T> T accept(Handler<T> handler) {
+            return handler.on(this);
+        }
+    }
 
-/** The catalogue changed for a topic in which the group has an interest. */
+    /** The catalogue changed for a topic in which the group has an interest. */
     record TopicsChanged(String groupId) implements InternalCommand {
         @Override
         public <T> T accept(Handler<T> handler) {

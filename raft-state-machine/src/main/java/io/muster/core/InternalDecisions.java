@@ -20,11 +20,11 @@ record InternalDecisions(GroupTypes types, ClaimRules claims, DraftedArrival dra
     }
 
     @Override
-public Optional<GroupLogic<?, ?>> on(InternalCommand.MemberSilent silent) {
-return typed(logic -> logic.memberSilent(drafted.draft(), silent));
-}
+    public Optional<GroupLogic<?, ?>> on(InternalCommand.MemberSilent silent) {
+        return typed(logic -> logic.memberSilent(drafted.draft(), silent));
+    }
 
-/** The heartbeats that wait for topics are decided on together with this. */
+    /** The heartbeats that wait for topics are decided on together with this. */
     @Override
     public Optional<GroupLogic<?, ?>> on(InternalCommand.TopicsChanged changed) {
         return typed(logic -> {});

@@ -51,14 +51,14 @@ final class GatewayStream implements StreamObserver<Wire.GatewayFrame>, Connecte
 
     private static final int NEW_GROUPS_PER_FRAME = 100;
 
-private static final Logger LOG = LoggerFactory.getLogger(GatewayStream.class);
+    private static final Logger LOG = LoggerFactory.getLogger(GatewayStream.class);
 
     private final ServerCallStreamObserver<Wire.NodeFrame> out;
     private final ConnectedGateways gateways;
     private final LocalShards shards;
     private final NodeIdentity node;
     private final SendQueue<Answered> answered;
-private final SendQueue<OwnedChange> newGroups;
+    private final SendQueue<OwnedChange> newGroups;
     private String gatewayId = "";
     private volatile @Nullable CoordinatorSession session;
     private boolean closed;
@@ -80,7 +80,7 @@ private final SendQueue<OwnedChange> newGroups;
         this.node = node;
         this.answered = new SendQueue<>(sender, this::sendReplies);
         this.newGroups = new SendQueue<>(sender, this::writeNewGroups);
-out.disableAutoRequest();
+        out.disableAutoRequest();
         out.setOnReadyHandler(this::readyAgain);
         out.setOnCancelHandler(() -> close(null));
         out.request(1);
@@ -105,10 +105,10 @@ out.disableAutoRequest();
 
     @Override
     public void ownedGroups(OwnedChange change) {
-if (!change.snapshot() && change.removed().isEmpty()) {
-newGroups.add(change);
-return;
-}
+        if (!change.snapshot() && change.removed().isEmpty()) {
+            newGroups.add(change);
+            return;
+        }
         send(Wire.NodeFrame.newBuilder()
                 .setOwnedGroups(NodeFrames.encode(change))
                 .build());
@@ -145,28 +145,30 @@ return;
     }
 
     /** No frame overtakes the announcement of a new group. */
-private void write(Wire.NodeFrame frame) {
-writeNewGroups();
-writeIfOpen(frame);
-}
+    private void write(Wire.NodeFrame frame) {
+        writeNewGroups();
+        writeIfOpen(frame);
+    }
 
-/** A frame per group would fill the stream in a burst, and a gateway that falls behind is sent all groups again. */
-private synchronized void writeNewGroups() {
-OwnedChange next = newGroups.poll();
-while (next != null) {
-Wire.OwnedGroups.Builder frame = NodeFrames.encode(next).toBuilder();
-for (next = newGroups.poll(); next != null && fits(next, frame); next = newGroups.poll()) {
-frame.addAllAdded(next.added());
-}
-writeIfOpen(Wire.NodeFrame.newBuilder().setOwnedGroups(frame).build());
-}
-}
+    /** A frame per group would fill the stream in a burst, and a gateway that falls behind is sent all groups again. */
+    private synchronized void writeNewGroups() {
+        OwnedChange next = newGroups.poll();
+        while (next != null) {
+            Wire.OwnedGroups.Builder frame = NodeFrames.encode(next).toBuilder();
+            for (next = newGroups.poll(); next != null && fits(next, frame); next = newGroups.poll()) {
+                frame.addAllAdded(next.added());
+            }
+            writeIfOpen(Wire.NodeFrame.newBuilder().setOwnedGroups(frame).build());
+        }
+    }
 
-private static boolean fits(OwnedChange change, Wire.OwnedGroups.Builder frame) {
-return change.shard() == frame.getShard() && change.term() == frame.getTerm() && frame.getAddedCount() < NEW_GROUPS_PER_FRAME;
-}
+    private static boolean fits(OwnedChange change, Wire.OwnedGroups.Builder frame) {
+        return change.shard() == frame.getShard()
+                && change.term() == frame.getTerm()
+                && frame.getAddedCount() < NEW_GROUPS_PER_FRAME;
+    }
 
-private void writeIfOpen(Wire.NodeFrame frame) {
+    private void writeIfOpen(Wire.NodeFrame frame) {
         if (!closed && !out.isCancelled()) {
             out.onNext(frame);
         }

@@ -12,9 +12,8 @@ import java.util.concurrent.CompletableFuture;
  * that are awaited. Confined to the shard's thread.
  */
 final class DecisionRounds {
-/** A keep-alive waits for the decisions of at most this many groups. */
-static final int MOST_GROUPS = 128;
-
+    /** A keep-alive waits for the decisions of at most this many groups. */
+    static final int MOST_GROUPS = 128;
 
     private final ShardParts parts;
     private final GroupDecider decider;
@@ -44,18 +43,18 @@ static final int MOST_GROUPS = 128;
      * @param term the current Raft term
      */
     void run(long term) {
-int left = MOST_GROUPS;
-while (left > 0 && parts.mailboxes().hasTouched()) {
-List<GroupMailbox> mailboxes = parts.mailboxes().takeTouched(left);
-left -= mailboxes.size();
-runRound(term, mailboxes);
-}
-if (parts.mailboxes().hasTouched()) {
-parts.inbox().wakeUp();
-}
-}
+        int left = MOST_GROUPS;
+        while (left > 0 && parts.mailboxes().hasTouched()) {
+            List<GroupMailbox> mailboxes = parts.mailboxes().takeTouched(left);
+            left -= mailboxes.size();
+            runRound(term, mailboxes);
+        }
+        if (parts.mailboxes().hasTouched()) {
+            parts.inbox().wakeUp();
+        }
+    }
 
-private void runRound(long term, List<GroupMailbox> mailboxes) {
+    private void runRound(long term, List<GroupMailbox> mailboxes) {
         Round round = new Round(term, new ArrayList<>(), new ArrayList<>());
         for (GroupMailbox mailbox : mailboxes) {
             if (!mailbox.isInFlight()) {

@@ -1,10 +1,10 @@
 package io.muster.runtime;
 
-import java.util.Iterator;
 import io.muster.core.GroupError;
 import java.util.ArrayList;
 import java.util.Collection;
 import java.util.Collections;
+import java.util.Iterator;
 import java.util.LinkedHashMap;
 import java.util.LinkedHashSet;
 import java.util.List;
@@ -49,15 +49,15 @@ final class GroupMailboxes {
     }
 
     /** Takes at most this many touched mailboxes, in the order in which they were touched. */
-List<GroupMailbox> takeTouched(int most) {
-List<GroupMailbox> taken = new ArrayList<>();
-for (Iterator<GroupMailbox> each = touched.iterator(); each.hasNext() && taken.size() < most; each.remove()) {
-taken.add(each.next());
-}
-return taken;
-}
+    List<GroupMailbox> takeTouched(int most) {
+        List<GroupMailbox> taken = new ArrayList<>();
+        for (Iterator<GroupMailbox> each = touched.iterator(); each.hasNext() && taken.size() < most; each.remove()) {
+            taken.add(each.next());
+        }
+        return taken;
+    }
 
-/** Refuses every command that is not decided yet. */
+    /** Refuses every command that is not decided yet. */
     void refuseAll(GroupError error, String message) {
         byGroup.values().forEach(mailbox -> mailbox.takeAll().forEach(pending -> pending.refuse(error, message)));
     }

@@ -37,8 +37,8 @@ final class GroupTimers {
     }
 
     /** See {@link ShardTimers#takeDue}. Must be called whenever a group is no longer busy. */
-List<ShardTimers.Due> takeDue(Predicate<String> busy) {
-timers.resume(busy);
+    List<ShardTimers.Due> takeDue(Predicate<String> busy) {
+        timers.resume(busy);
         long now = clock.monotonicMillis();
         if (watch.isDoubtful(now)) {
             return List.of();

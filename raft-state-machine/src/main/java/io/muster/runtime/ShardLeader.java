@@ -294,8 +294,10 @@ public final class ShardLeader implements LeadershipListener {
             if (due.id().isPatience()) {
                 parts.mailboxes().touch(parts.mailboxes().of(groupId));
             } else if (due.leftMillis() > 0) {
-parts.deliver(new InternalCommand.MemberSilent(groupId, due.id().key().subject(), due.leftMillis()));
-} else { parts.deliver(new InternalCommand.TimerFired(groupId, due.id().key(), due.epoch()));
+                parts.deliver(
+                        new InternalCommand.MemberSilent(groupId, due.id().key().subject(), due.leftMillis()));
+            } else {
+                parts.deliver(new InternalCommand.TimerFired(groupId, due.id().key(), due.epoch()));
             }
         }
     }
@@ -305,10 +307,7 @@ parts.deliver(new InternalCommand.MemberSilent(groupId, due.id().key().subject()
      * never expire a member.
      */
     private boolean isBusy(String groupId) {
-        return parts.mailboxes()
-                .find(groupId)
-                .filter(GroupMailbox::isInFlight)
-                .isPresent();
+        return parts.mailboxes().find(groupId).filter(GroupMailbox::isInFlight).isPresent();
     }
 
     // ---- lists

@@ -15,9 +15,8 @@ import java.util.function.Predicate;
  * a session. Timers of one instant fire in the order in which they were first armed. Confined to the shard's thread.
  */
 final class ShardTimers {
-/** A keep-alive waits for the decisions on at most this many timers. */
-static final int MOST_AT_ONCE = 100;
-
+    /** A keep-alive waits for the decisions on at most this many timers. */
+    static final int MOST_AT_ONCE = 100;
 
     /** One armed timer. */
     static final class Armed {
@@ -36,47 +35,47 @@ static final int MOST_AT_ONCE = 100;
             this.delayMillis = delayMillis;
             this.order = order;
             this.dueMillis = dueMillis;
-            
         }
 
         /** Gives the timer its full delay again; false if it has fired, or has been cancelled or replaced. */
         boolean restart(long nowMillis) {
             dueMillis = nowMillis + delayMillis;
-            return !cancelled; }
+            return !cancelled;
+        }
 
-/** The first time after this one at which the timer needs a decision, unless it is restarted. */
-private long nextStopMillis(long afterMillis) {
-if (id.key().kind() == TimerKey.Kind.SESSION) {
-for (int thirdsLeft = 2; thirdsLeft > 0; thirdsLeft--) {
-long stopMillis = dueMillis - thirdsLeft * delayMillis / 3;
-if (stopMillis > afterMillis) {
-return stopMillis;
-}
-}
-}
-return dueMillis;
-}
+        /** The first time after this one at which the timer needs a decision, unless it is restarted. */
+        private long nextStopMillis(long afterMillis) {
+            if (id.key().kind() == TimerKey.Kind.SESSION) {
+                for (int thirdsLeft = 2; thirdsLeft > 0; thirdsLeft--) {
+                    long stopMillis = dueMillis - thirdsLeft * delayMillis / 3;
+                    if (stopMillis > afterMillis) {
+                        return stopMillis;
+                    }
+                }
+            }
+            return dueMillis;
+        }
 
-private long firstStopMillis() {
-return nextStopMillis(Long.MIN_VALUE);
-}
+        private long firstStopMillis() {
+            return nextStopMillis(Long.MIN_VALUE);
+        }
     }
 
     /**
- * A timer that needs a decision.
- *
- * @param leftMillis 0 if it has fired; above 0 for a session that has run down by another third
- */
-record Due(TimerId id, int epoch, long leftMillis) {}
+     * A timer that needs a decision.
+     *
+     * @param leftMillis 0 if it has fired; above 0 for a session that has run down by another third
+     */
+    record Due(TimerId id, int epoch, long leftMillis) {}
 
     private final Map<String, Map<TimerKey, Armed>> armed = new HashMap<>();
     private final PriorityQueue<Armed> queue = new PriorityQueue<>(
             Comparator.<Armed>comparingLong(timer -> timer.queuedMillis).thenComparingLong(timer -> timer.order));
-    
-/** Due timers of busy groups, by group id. They stay out of the queue, which every heartbeat looks at. */
-private final Map<String, List<Armed>> held = new HashMap<>();
 
-private long lastOrder;
+    /** Due timers of busy groups, by group id. They stay out of the queue, which every heartbeat looks at. */
+    private final Map<String, List<Armed>> held = new HashMap<>();
+
+    private long lastOrder;
 
     /** Arms a timer, or arms it again. */
     void arm(TimerId id, long nowMillis, long delayMillis, int epoch) {
@@ -91,7 +90,8 @@ private long lastOrder;
             current.cancelled = true;
         }
         Armed timer = new Armed(id, epoch, delayMillis, ++lastOrder, due);
-        ofGroup.put(id.key(), timer); enqueue(timer, nowMillis);
+        ofGroup.put(id.key(), timer);
+        enqueue(timer, nowMillis);
     }
 
     Optional<Armed> find(TimerId id) {
@@ -118,45 +118,53 @@ private long lastOrder;
     }
 
     /** Takes out up to {@link #MOST_AT_ONCE} due timers. Those of busy groups are held until {@link #resume}. */
-List<Due> takeDue(long nowMillis, Predicate<String> busy) {
-List<Due> due = new ArrayList<>();
-while (due.size() < MOST_AT_ONCE && nextMillis() <= nowMillis) {
-Armed timer = queue.remove();
-if (timer.cancelled) {
-continue;
-}
-if (timer.firstStopMillis() > nowMillis) {
-enqueue(timer, nowMillis);
-} else if (busy.test(timer.id.groupId())) {
-held.computeIfAbsent(timer.id.groupId(), groupId -> new ArrayList<>()).add(timer);
-} else if (timer.dueMillis > nowMillis) {
-enqueue(timer, nowMillis);
-due.add(new Due(timer.id, timer.epoch, timer.dueMillis - nowMillis));
-} else { cancel(timer.id); due.add(new Due(timer.id, timer.epoch, 0));
-}
-}
-return due;
-}
+    List<Due> takeDue(long nowMillis, Predicate<String> busy) {
+        List<Due> due = new ArrayList<>();
+        while (due.size() < MOST_AT_ONCE && nextMillis() <= nowMillis) {
+            Armed timer = queue.remove();
+            if (timer.cancelled) {
+                continue;
+            }
+            if (timer.firstStopMillis() > nowMillis) {
+                enqueue(timer, nowMillis);
+            } else if (busy.test(timer.id.groupId())) {
+                held.computeIfAbsent(timer.id.groupId(), groupId -> new ArrayList<>())
+                        .add(timer);
+            } else if (timer.dueMillis > nowMillis) {
+                enqueue(timer, nowMillis);
+                due.add(new Due(timer.id, timer.epoch, timer.dueMillis - nowMillis));
+            } else {
+                cancel(timer.id);
+                due.add(new Due(timer.id, timer.epoch, 0));
+            }
+        }
+        return due;
+    }
 
-/** Releases the held timers of groups that are no longer busy. */
-void resume(Predicate<String> busy) {
-if (!held.isEmpty()) {
-held.keySet().stream().filter(busy.negate()).toList().forEach(groupId -> queue.addAll(held.remove(groupId)));
-}
-}
+    /** Releases the held timers of groups that are no longer busy. */
+    void resume(Predicate<String> busy) {
+        if (!held.isEmpty()) {
+            held.keySet().stream()
+                    .filter(busy.negate())
+                    .toList()
+                    .forEach(groupId -> queue.addAll(held.remove(groupId)));
+        }
+    }
 
-private void enqueue(Armed timer, long nowMillis) { timer.queuedMillis = timer.nextStopMillis(nowMillis);
-queue.add(timer);
-}
+    private void enqueue(Armed timer, long nowMillis) {
+        timer.queuedMillis = timer.nextStopMillis(nowMillis);
+        queue.add(timer);
+    }
 
-/** Gives every timer its full delay again, from now. */
+    /** Gives every timer its full delay again, from now. */
     void restartAll(long nowMillis) {
         queue.clear();
-held.clear();
+        held.clear();
         armed.values()
                 .forEach(ofGroup -> ofGroup.values().forEach(timer -> {
                     timer.dueMillis = nowMillis + timer.delayMillis;
-                    enqueue(timer, nowMillis);}));
+                    enqueue(timer, nowMillis);
+                }));
     }
 
     /** When to look again, monotonic milliseconds; {@link Long#MAX_VALUE} if nothing is armed. */
@@ -167,6 +175,6 @@ held.clear();
     void clear() {
         armed.clear();
         queue.clear();
-held.clear();
+        held.clear();
     }
 }

@@ -166,7 +166,8 @@ final class StoredFormatTest {
                         "orders",
                         new TopicInfo(
                                 "orders", TOPIC, 2, PartitionRacks.of(List.of(List.of("r1"), List.of("r1", "r2"))))))),
-                new CommonRecord.CommitConnectionSet("m", new CommitConnection("connection", new ShardTime(2, 7, 3))), new CommonRecord.SessionRemainderSet("m", 30_000)));
+                new CommonRecord.CommitConnectionSet("m", new CommitConnection("connection", new ShardTime(2, 7, 3))),
+                new CommonRecord.SessionRemainderSet("m", 30_000)));
         samples.addAll(consumerSamples());
         samples.addAll(streamsSamples());
         return samples;

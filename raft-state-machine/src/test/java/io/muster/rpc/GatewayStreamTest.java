@@ -1,53 +1,62 @@
 package io.muster.rpc;
 
 import static org.assertj.core.api.Assertions.assertThat;
+
 import io.muster.session.ConnectedGateway.OwnedChange;
 import io.muster.session.ConnectedGateways;
 import io.muster.session.OneShard;
 import io.muster.wire.NodeFrames;
-import java.util.List;
 import java.util.ArrayList;
+import java.util.List;
 import java.util.concurrent.ScheduledThreadPoolExecutor;
-import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.AfterEach;
+import org.junit.jupiter.api.Test;
 
 /** How a node batches what it sends to a gateway. */
 final class GatewayStreamTest {
-private final ScheduledThreadPoolExecutor timer = new ScheduledThreadPoolExecutor(1);
-private final OneShard shard = new OneShard();
-private final RecordedFrames out = new RecordedFrames();
-private final List<Runnable> sender = new ArrayList<>();
-private final GatewayStream stream = new GatewayStream(out, new ConnectedGateways(shard, timer), shard, OneShard.NODE, sender::add);
+    private final ScheduledThreadPoolExecutor timer = new ScheduledThreadPoolExecutor(1);
+    private final OneShard shard = new OneShard();
+    private final RecordedFrames out = new RecordedFrames();
+    private final List<Runnable> sender = new ArrayList<>();
+    private final GatewayStream stream =
+            new GatewayStream(out, new ConnectedGateways(shard, timer), shard, OneShard.NODE, sender::add);
 
-@AfterEach
-void stop() { timer.shutdownNow(); }
+    @AfterEach
+    void stop() {
+        timer.shutdownNow();
+    }
 
-@Test
-void newGroups_ofOneLeadership_shareAFrame() {
-stream.ownedGroups(change(1, List.of("a"), List.of()));
-stream.ownedGroups(change(1, List.of("b"), List.of()));
-stream.ownedGroups(change(2, List.of("c"), List.of()));
+    @Test
+    void newGroups_ofOneLeadership_shareAFrame() {
+        stream.ownedGroups(change(1, List.of("a"), List.of()));
+        stream.ownedGroups(change(1, List.of("b"), List.of()));
+        stream.ownedGroups(change(2, List.of("c"), List.of()));
 
-sender.forEach(Runnable::run);
+        sender.forEach(Runnable::run);
 
-assertThat(sent()).containsExactly(change(1, List.of("a", "b"), List.of()), change(2, List.of("c"), List.of()));
-}
+        assertThat(sent()).containsExactly(change(1, List.of("a", "b"), List.of()), change(2, List.of("c"), List.of()));
+    }
 
-@Test
-void deletion_doesNotOvertakeTheCreation() {
-List<OwnedChange> changes = List.of(change(1, List.of("a"), List.of()), change(1, List.of(), List.of("a")), change(1, List.of("a"), List.of()));
-changes.forEach(stream::ownedGroups);
+    @Test
+    void deletion_doesNotOvertakeTheCreation() {
+        List<OwnedChange> changes = List.of(
+                change(1, List.of("a"), List.of()),
+                change(1, List.of(), List.of("a")),
+                change(1, List.of("a"), List.of()));
+        changes.forEach(stream::ownedGroups);
 
-sender.forEach(Runnable::run);
+        sender.forEach(Runnable::run);
 
-assertThat(sent()).isEqualTo(changes);
-}
+        assertThat(sent()).isEqualTo(changes);
+    }
 
-private List<OwnedChange> sent() {
-return out.frames.stream().map(frame -> NodeFrames.decode(frame.getOwnedGroups())).toList();
-}
+    private List<OwnedChange> sent() {
+        return out.frames.stream()
+                .map(frame -> NodeFrames.decode(frame.getOwnedGroups()))
+                .toList();
+    }
 
-private static OwnedChange change(long term, List<String> added, List<String> removed) {
-return new OwnedChange(0, term, false, false, false, added, removed);
-}
+    private static OwnedChange change(long term, List<String> added, List<String> removed) {
+        return new OwnedChange(0, term, false, false, false, added, removed);
+    }
 }

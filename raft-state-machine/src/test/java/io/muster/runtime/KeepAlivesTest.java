@@ -37,13 +37,11 @@ final class KeepAlivesTest {
     void keepAlives_renewTheSession_withoutADecision() {
         long decided = shard.leader().counters().counts().commands();
 
-        for (int i = 0; i < 5; i++) {
-            shard.run(SESSION_MILLIS - 100);
-            keepAlive();
-        }
+        for (int i = 0; i < 15; i++) { shard.run(SESSION_MILLIS / 3 - 100); keepAlive(); }
 
-        assertThat(shard.leader().counters().counts().commands()).isEqualTo(decided);
-        shard.run(SESSION_MILLIS + 100);
+assertThat(shard.leader().counters().counts().commands()).isEqualTo(decided); shard.run(SESSION_MILLIS - 100);
+assertThat(shard.members("g")).containsExactly("m");
+shard.run(200);
         assertRefused(submitKeepAlive(), GroupError.UNKNOWN_MEMBER_ID);
     }
 
@@ -176,22 +174,25 @@ final class KeepAlivesTest {
                         response -> response instanceof Response.Refused refused && refused.error() == error);
     }
 
-@Test
-void keepAlive_overtakesABurstOfNewGroups() {
-// Given
-ShardFixture busy = new ShardFixture();
-busy.lead();
-int memberEpoch = busy.joined("old", "m").memberEpoch();
-busy.ask(beat("old", "m", memberEpoch));
-for (int i = 0; i < 1_000; i++) { var unused = busy.leader().submit(SampleHeartbeats.join("new" + i, "m")); }
-busy.runOne();
+    @Test
+    void keepAlive_overtakesABurstOfNewGroups() {
+        // Given
+        ShardFixture busy = new ShardFixture();
+        busy.lead();
+        int memberEpoch = busy.joined("old", "m").memberEpoch();
+        busy.ask(beat("old", "m", memberEpoch));
+        for (int i = 0; i < 1_000; i++) {
+            var unused = busy.leader().submit(SampleHeartbeats.join("new" + i, "m"));
+        }
+        busy.runOne();
 
-// When
-var loadsBeforeTheAnswer = busy.leader().submit(beat("old", "m", memberEpoch)).thenApply(answer -> busy.loads());
-busy.run(100);
+        // When
+        var loadsBeforeTheAnswer =
+                busy.leader().submit(beat("old", "m", memberEpoch)).thenApply(answer -> busy.loads());
+        busy.run(100);
 
-// Then
-assertThat(loadsBeforeTheAnswer).isCompletedWithValue(1 + DecisionRounds.MOST_GROUPS);
-assertThat(busy.owned()).hasSize(1_001);
-}
+        // Then
+        assertThat(loadsBeforeTheAnswer).isCompletedWithValue(1 + DecisionRounds.MOST_GROUPS);
+        assertThat(busy.owned()).hasSize(1_001);
+    }
 }

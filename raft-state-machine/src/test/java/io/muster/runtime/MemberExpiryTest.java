@@ -1,17 +1,17 @@
 package io.muster.runtime;
 
-import io.muster.core.MemberHeartbeat;
-import io.muster.core.CommonRecord.SessionRemainderSet;
-import io.muster.core.HistoryEntry;
-import java.util.stream.IntStream;
 import static io.muster.runtime.SampleHeartbeats.beat;
 import static io.muster.runtime.SampleHeartbeats.join;
 import static org.assertj.core.api.Assertions.assertThat;
 
+import io.muster.core.CommonRecord.SessionRemainderSet;
 import io.muster.core.CoordinatorConfig;
+import io.muster.core.HistoryEntry;
+import io.muster.core.MemberHeartbeat;
 import io.muster.core.Response;
 import io.muster.core.Response.ConsumerHeartbeatAnswer;
 import java.util.concurrent.CompletableFuture;
+import java.util.stream.IntStream;
 import org.junit.jupiter.api.Test;
 
 /** When members that are silent expire, whatever the leader and its machine go through. */
@@ -99,74 +99,74 @@ final class MemberExpiryTest {
     }
 
     @Test
-void sessionOfADeadMember_countsThroughFailOvers() {
-shard.lead();
-shard.joined("g", "m");
+    void sessionOfADeadMember_countsThroughFailOvers() {
+        shard.lead();
+        shard.joined("g", "m");
 
-failOverAfter(SESSION_MILLIS / 3 + 100, 0);
-failOverAfter(SESSION_MILLIS / 3 + 100, 0);
-shard.run(SESSION_MILLIS / 3 - 1_000);
-assertThat(shard.members("g")).containsExactly("m");
-shard.run(7_000);
+        failOverAfter(SESSION_MILLIS / 3 + 100, 0);
+        failOverAfter(SESSION_MILLIS / 3 + 100, 0);
+        shard.run(SESSION_MILLIS / 3 - 1_000);
+        assertThat(shard.members("g")).containsExactly("m");
+        shard.run(7_000);
 
-assertThat(shard.members("g")).isEmpty();
-assertThat(shard.records("g")).noneMatch(SessionRemainderSet.class::isInstance);
-}
+        assertThat(shard.members("g")).isEmpty();
+        assertThat(shard.records("g")).noneMatch(SessionRemainderSet.class::isInstance);
+    }
 
-@Test
-void timeWithoutALeader_doesNotCount_andThreeHeartbeatIntervalsAreAlwaysLeft() {
-shard.lead();
-shard.joined("g", "m");
+    @Test
+    void timeWithoutALeader_doesNotCount_andThreeHeartbeatIntervalsAreAlwaysLeft() {
+        shard.lead();
+        shard.joined("g", "m");
 
-failOverAfter(SESSION_MILLIS - 1_000, 10 * SESSION_MILLIS);
-failOverAfter(14_000, 10 * SESSION_MILLIS);
-shard.run(14_000);
+        failOverAfter(SESSION_MILLIS - 1_000, 10 * SESSION_MILLIS);
+        failOverAfter(14_000, 10 * SESSION_MILLIS);
+        shard.run(14_000);
 
-assertThat(shard.members("g")).containsExactly("m");
-}
+        assertThat(shard.members("g")).containsExactly("m");
+    }
 
-@Test
-void silentMemberThatIsHeardAgain_hasItsFullSessionAtTheNextLeader() {
-shard.lead();
-int epoch = shard.joined("g", "m").memberEpoch();
-shard.ask(beat("g", "m", epoch));
-shard.run(SESSION_MILLIS - 1_000);
-shard.ask(beat("g", "m", epoch));
+    @Test
+    void silentMemberThatIsHeardAgain_hasItsFullSessionAtTheNextLeader() {
+        shard.lead();
+        int epoch = shard.joined("g", "m").memberEpoch();
+        shard.ask(beat("g", "m", epoch));
+        shard.run(SESSION_MILLIS - 1_000);
+        shard.ask(beat("g", "m", epoch));
 
-failOverAfter(0, 0);
-shard.run(SESSION_MILLIS - 1_000);
+        failOverAfter(0, 0);
+        shard.run(SESSION_MILLIS - 1_000);
 
-assertThat(shard.members("g")).containsExactly("m");
-}
+        assertThat(shard.members("g")).containsExactly("m");
+    }
 
-@Test
-void staticMemberThatLeavesJustAsItsSilenceIsNoticed_hasItsFullSessionToComeBack() {
-shard.lead();
-shard.ask(SampleHeartbeats.ofInstance(join("g", "m"), "i"));
-shard.work(SESSION_MILLIS - 1_000);
-shard.ask(SampleHeartbeats.ofInstance(beat("g", "m", MemberHeartbeat.TEMPORARY_LEAVE_EPOCH), "i"));
+    @Test
+    void staticMemberThatLeavesJustAsItsSilenceIsNoticed_hasItsFullSessionToComeBack() {
+        shard.lead();
+        shard.ask(SampleHeartbeats.ofInstance(join("g", "m"), "i"));
+        shard.work(SESSION_MILLIS - 1_000);
+        shard.ask(SampleHeartbeats.ofInstance(beat("g", "m", MemberHeartbeat.TEMPORARY_LEAVE_EPOCH), "i"));
 
-failOverAfter(0, 0);
-shard.run(SESSION_MILLIS - 1_000);
+        failOverAfter(0, 0);
+        shard.run(SESSION_MILLIS - 1_000);
 
-assertThat(shard.members("g")).containsExactly("m");
-}
+        assertThat(shard.members("g")).containsExactly("m");
+    }
 
-@Test
-void memberThatMissesEveryOtherHeartbeat_writesNothing() {
-shard.lead();
-int epoch = shard.joined("g", "m").memberEpoch();
-int entries = shard.entries();
+    @Test
+    void memberThatMissesEveryOtherHeartbeat_writesNothing() {
+        shard.lead();
+        int epoch = shard.joined("g", "m").memberEpoch();
+        int entries = shard.entries();
 
-for (int i = 0; i < 10; i++) {
-shard.run(10_000);
-shard.ask(beat("g", "m", epoch));
-}
+        for (int i = 0; i < 10; i++) {
+            shard.run(10_000);
+            shard.ask(beat("g", "m", epoch));
+        }
 
-assertThat(shard.entries()).isEqualTo(entries);
-}
+        assertThat(shard.entries()).isEqualTo(entries);
+    }
 
-@Test
+    @Test
     void newLeader_armsTheTimersOfGroupsThatNobodyAsksFor() {
         shard.lead();
         shard.joined("g", "m");
@@ -197,40 +197,43 @@ assertThat(shard.entries()).isEqualTo(entries);
         assertThat(shard.members("g")).contains("m");
     }
 
-@Test
-void massExpiry_isDecidedInSlices_withOneHistoryEntryEach() {
-shard.lead();
-IntStream.range(0, 1_000).forEach(i -> { var unused = shard.leader().submit(join("g", "m" + i)); });
-shard.run(SESSION_MILLIS - 1_000);
-assertThat(shard.members("g")).hasSize(1_000);
+    @Test
+    void massExpiry_isDecidedInSlices_withOneHistoryEntryEach() {
+        shard.lead();
+        IntStream.range(0, 1_000).forEach(i -> {
+            var unused = shard.leader().submit(join("g", "m" + i));
+        });
+        shard.run(SESSION_MILLIS - 1_000);
+        assertThat(shard.members("g")).hasSize(1_000);
 
-shard.run(2_000);
+        shard.run(2_000);
 
-assertThat(shard.members("g")).isEmpty();
-assertThat(shard.history("g")).filteredOn(entry -> entry.reason() == HistoryEntry.Reason.SESSION_EXPIRED)
-.hasSize(1_000 / ShardTimers.MOST_AT_ONCE)
-.allMatch(entry -> entry.detail().endsWith("with 99 more"));
-}
+        assertThat(shard.members("g")).isEmpty();
+        assertThat(shard.history("g"))
+                .filteredOn(entry -> entry.reason() == HistoryEntry.Reason.SESSION_EXPIRED)
+                .hasSize(1_000 / ShardTimers.MOST_AT_ONCE)
+                .allMatch(entry -> entry.detail().endsWith("with 99 more"));
+    }
 
-@Test
-void sessionThatEndsDuringAProposal_expiresAfterIt() {
-shard.lead();
-shard.joined("g", "m");
-shard.run(SESSION_MILLIS - 300);
-shard.holdOutcomes();
-var unused = shard.leader().submit(join("g", "n"));
-shard.run(1_000);
+    @Test
+    void sessionThatEndsDuringAProposal_expiresAfterIt() {
+        shard.lead();
+        shard.joined("g", "m");
+        shard.run(SESSION_MILLIS - 300);
+        shard.holdOutcomes();
+        var unused = shard.leader().submit(join("g", "n"));
+        shard.run(1_000);
 
-shard.letOutcomesGo();
-shard.run(2);
+        shard.letOutcomesGo();
+        shard.run(2);
 
-assertThat(shard.members("g")).containsExactly("n");
-}
+        assertThat(shard.members("g")).containsExactly("n");
+    }
 
-private void failOverAfter(long ledMillis, long leaderlessMillis) {
-shard.run(ledMillis);
-shard.leader().leaderLost();
-shard.run(leaderlessMillis);
-shard.lead();
-}
+    private void failOverAfter(long ledMillis, long leaderlessMillis) {
+        shard.run(ledMillis);
+        shard.leader().leaderLost();
+        shard.run(leaderlessMillis);
+        shard.lead();
+    }
 }

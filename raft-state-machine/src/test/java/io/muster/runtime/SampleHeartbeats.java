@@ -46,11 +46,19 @@ final class SampleHeartbeats {
     }
 
     /** The same heartbeat from a static member. */
-static MemberHeartbeat ofInstance(MemberHeartbeat heartbeat, String instanceId) {
-return heartbeat.withSender(new Sender(heartbeat.groupId(), heartbeat.memberId(), heartbeat.memberEpoch(), instanceId, null, 30_000, heartbeat.client(), 1));
-}
+    static MemberHeartbeat ofInstance(MemberHeartbeat heartbeat, String instanceId) {
+        return heartbeat.withSender(new Sender(
+                heartbeat.groupId(),
+                heartbeat.memberId(),
+                heartbeat.memberEpoch(),
+                instanceId,
+                null,
+                30_000,
+                heartbeat.client(),
+                1));
+    }
 
-private static ConsumerHeartbeat heartbeat(
+    private static ConsumerHeartbeat heartbeat(
             String groupId,
             String memberId,
             int epoch,

@@ -1,6 +1,5 @@
 package io.muster.core.group;
 
-import io.muster.core.InternalCommand.MemberSilent;
 import io.muster.core.Arrival;
 import io.muster.core.Command;
 import io.muster.core.CommitCommand.AdmitFetch;
@@ -12,6 +11,7 @@ import io.muster.core.GroupError;
 import io.muster.core.GroupLogic;
 import io.muster.core.GroupRecord;
 import io.muster.core.GroupType;
+import io.muster.core.InternalCommand.MemberSilent;
 import java.util.Optional;
 import java.util.SortedMap;
 
@@ -46,12 +46,13 @@ public abstract class MemberGroupLogic<C extends Command, R extends GroupRecord>
 
     @Override
     public final void loaded(GroupDraft draft) {
-        MemberTimers.armAll(draft); }
+        MemberTimers.armAll(draft);
+    }
 
-@Override
-public final void memberSilent(GroupDraft draft, MemberSilent silent) {
-MemberTimers.recordRemainder(draft, silent);
-}
+    @Override
+    public final void memberSilent(GroupDraft draft, MemberSilent silent) {
+        MemberTimers.recordRemainder(draft, silent);
+    }
 
     @Override
     public final void conclude(GroupDraft draft, SortedMap<Integer, Arrival> accepted) {

@@ -1,6 +1,5 @@
 package io.muster.core.group;
 
-import java.util.Set;
 import io.muster.core.Arrival;
 import io.muster.core.GroupCommand.MemberKey;
 import io.muster.core.GroupCommand.RemoveMembers;
@@ -21,6 +20,7 @@ import java.util.LinkedHashMap;
 import java.util.List;
 import java.util.Map;
 import java.util.Optional;
+import java.util.Set;
 import java.util.SortedMap;
 import org.jspecify.annotations.Nullable;
 
@@ -30,9 +30,8 @@ import org.jspecify.annotations.Nullable;
  * @param epoch raises the group epoch once members are gone
  */
 public record MemberRemoval(EpochRaise epoch) {
-/** More sessions than this that end in one decision share one epoch and one history entry (ADR 22). */
-private static final int MOST_SINGLE_EXPIRIES = 10;
-
+    /** More sessions than this that end in one decision share one epoch and one history entry (ADR 22). */
+    private static final int MOST_SINGLE_EXPIRIES = 10;
 
     /** Raises the epoch of a group. */
     @FunctionalInterface
@@ -119,30 +118,32 @@ private static final int MOST_SINGLE_EXPIRIES = 10;
             }
         });
         if (fired.size() > MOST_SINGLE_EXPIRIES) {
-expireTogether(draft, fired, heard.keySet());
-}
-for (TimerFired timer : fired) {
-memberOf(draft, timer).ifPresent(member ->
-expire(draft, timer.timer().kind(), member, heard.getOrDefault(member.id(), List.of())));
-}
-}
+            expireTogether(draft, fired, heard.keySet());
+        }
+        for (TimerFired timer : fired) {
+            memberOf(draft, timer)
+                    .ifPresent(member ->
+                            expire(draft, timer.timer().kind(), member, heard.getOrDefault(member.id(), List.of())));
+        }
+    }
 
-private void expireTogether(GroupDraft draft, List<TimerFired> fired, Set<String> heard) {
-List<GroupMember> silent = fired.stream()
-.filter(timer -> timer.timer().kind() == TimerKey.Kind.SESSION && !heard.contains(timer.timer().subject()))
-.flatMap(timer -> memberOf(draft, timer).stream())
-.toList();
-if (silent.size() > MOST_SINGLE_EXPIRIES) {
-removeTogether(draft, silent, Reason.SESSION_EXPIRED, HistoryMessages.ofSession(false));
-}
-}
+    private void expireTogether(GroupDraft draft, List<TimerFired> fired, Set<String> heard) {
+        List<GroupMember> silent = fired.stream()
+                .filter(timer -> timer.timer().kind() == TimerKey.Kind.SESSION
+                        && !heard.contains(timer.timer().subject()))
+                .flatMap(timer -> memberOf(draft, timer).stream())
+                .toList();
+        if (silent.size() > MOST_SINGLE_EXPIRIES) {
+            removeTogether(draft, silent, Reason.SESSION_EXPIRED, HistoryMessages.ofSession(false));
+        }
+    }
 
-/** Empty if the member is gone, or has moved to another epoch since the timer was armed. */
-private static Optional<GroupMember> memberOf(GroupDraft draft, TimerFired timer) {
-return draft.group().typed().find(timer.timer().subject()).filter(member -> member.epoch() == timer.epoch());
-}
+    /** Empty if the member is gone, or has moved to another epoch since the timer was armed. */
+    private static Optional<GroupMember> memberOf(GroupDraft draft, TimerFired timer) {
+        return draft.group().typed().find(timer.timer().subject()).filter(member -> member.epoch() == timer.epoch());
+    }
 
-private void expire(GroupDraft draft, TimerKey.Kind kind, GroupMember member, List<MemberHeartbeat> heard) {
+    private void expire(GroupDraft draft, TimerKey.Kind kind, GroupMember member, List<MemberHeartbeat> heard) {
         if (kind == TimerKey.Kind.SESSION && heard.isEmpty()) {
             boolean wasAway = member.epoch() == MemberHeartbeat.TEMPORARY_LEAVE_EPOCH;
             forget(draft, member);

@@ -1,14 +1,14 @@
 package io.muster.core.group;
 
-import io.muster.core.FeatureLevel;
 import io.muster.core.CommonRecord.SessionRemainderSet;
-import io.muster.core.InternalCommand.MemberSilent;
 import io.muster.core.CurrentAssignment;
+import io.muster.core.FeatureLevel;
 import io.muster.core.GroupCommand.ShortenSession;
 import io.muster.core.GroupConfigs;
 import io.muster.core.GroupDraft;
 import io.muster.core.GroupMember;
 import io.muster.core.GroupType;
+import io.muster.core.InternalCommand.MemberSilent;
 import io.muster.core.Response;
 import io.muster.core.TimerKey;
 import java.util.Optional;
@@ -18,10 +18,10 @@ public final class MemberTimers {
     private MemberTimers() {}
 
     /** Gives a member that was just heard its full session. */
-public static void armSession(GroupDraft draft, String memberId, int memberEpoch) {
-if (draft.group().sessionRemainders().find(memberId).isPresent()) {
-draft.emit(new SessionRemainderSet(memberId, 0));
-}
+    public static void armSession(GroupDraft draft, String memberId, int memberEpoch) {
+        if (draft.group().sessionRemainders().find(memberId).isPresent()) {
+            draft.emit(new SessionRemainderSet(memberId, 0));
+        }
         armSession(draft, memberId, memberEpoch, sessionTimeoutMillis(draft));
     }
 
@@ -38,22 +38,24 @@ draft.emit(new SessionRemainderSet(memberId, 0));
     }
 
     /**
- * Records what is left of the session of a member that has missed two heartbeats (ADR 23). It keeps at least three heartbeat intervals,
- * so that it can reach the next leader.
- */
-static void recordRemainder(GroupDraft draft, MemberSilent silent) {
-if (draft.context().featureLevel() < FeatureLevel.SESSION_REMAINDERS || draft.group().typed().find(silent.memberId()).isEmpty()
-|| draft.arms(new TimerKey(TimerKey.Kind.SESSION, silent.memberId()))) {
-return;
-}
-long intervalMillis = draft.config(GroupConfigs.heartbeatInterval(typeOf(draft)));
-long leftMillis = Math.max(silent.leftMillis(), 3 * intervalMillis);
-if (leftMillis < sessionTimeoutMillis(draft) - 2 * intervalMillis && leftMillis < remainderMillis(draft, silent.memberId())) {
-draft.emit(new SessionRemainderSet(silent.memberId(), (int) leftMillis));
-}
-}
+     * Records what is left of the session of a member that has missed two heartbeats (ADR 23). It keeps at least three heartbeat intervals,
+     * so that it can reach the next leader.
+     */
+    static void recordRemainder(GroupDraft draft, MemberSilent silent) {
+        if (draft.context().featureLevel() < FeatureLevel.SESSION_REMAINDERS
+                || draft.group().typed().find(silent.memberId()).isEmpty()
+                || draft.arms(new TimerKey(TimerKey.Kind.SESSION, silent.memberId()))) {
+            return;
+        }
+        long intervalMillis = draft.config(GroupConfigs.heartbeatInterval(typeOf(draft)));
+        long leftMillis = Math.max(silent.leftMillis(), 3 * intervalMillis);
+        if (leftMillis < sessionTimeoutMillis(draft) - 2 * intervalMillis
+                && leftMillis < remainderMillis(draft, silent.memberId())) {
+            draft.emit(new SessionRemainderSet(silent.memberId(), (int) leftMillis));
+        }
+    }
 
-/** Arms or cancels the rebalance timeout after a step of the member. */
+    /** Arms or cancels the rebalance timeout after a step of the member. */
     public static void followStep(GroupDraft draft, GroupMember before, CurrentAssignment after) {
         if (after.isRevoking()) {
             armRebalance(draft, before.profile().rebalanceTimeoutMillis(), after);
@@ -90,11 +92,12 @@ draft.emit(new SessionRemainderSet(silent.memberId(), (int) leftMillis));
     }
 
     private static int remainderMillis(GroupDraft draft, String memberId) {
-int fullMillis = sessionTimeoutMillis(draft);
-return Math.min(fullMillis, draft.group().sessionRemainders().find(memberId).orElse(fullMillis));
-}
+        int fullMillis = sessionTimeoutMillis(draft);
+        return Math.min(
+                fullMillis, draft.group().sessionRemainders().find(memberId).orElse(fullMillis));
+    }
 
-private static int sessionTimeoutMillis(GroupDraft draft) {
+    private static int sessionTimeoutMillis(GroupDraft draft) {
         return draft.config(GroupConfigs.sessionTimeout(typeOf(draft)));
     }
 

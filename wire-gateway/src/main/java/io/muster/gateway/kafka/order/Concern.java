@@ -165,15 +165,15 @@ public record Concern(Kind kind, Set<String> groups, String memberId, String ins
     }
 
     /** A Bloom filter of the groups: requests that share no bit share no group. */
-long groupBits() {
-long bits = groups.isEmpty() ? ~0L : 0;
-for (String groupId : groups) {
-bits |= 1L << Math.floorMod(groupId.hashCode(), Long.SIZE);
-}
-return bits;
-}
+    long groupBits() {
+        long bits = groups.isEmpty() ? ~0L : 0;
+        for (String groupId : groups) {
+            bits |= 1L << Math.floorMod(groupId.hashCode(), Long.SIZE);
+        }
+        return bits;
+    }
 
-private boolean sharesGroupWith(Concern other) {
+    private boolean sharesGroupWith(Concern other) {
         return groups.isEmpty() || other.groups.isEmpty() || !Collections.disjoint(groups, other.groups);
     }
 

@@ -177,7 +177,7 @@ public final class RequestOrder {
     /** A request from its arrival until it is done. */
     private static final class Entry {
         private final Concern concern;
-private final long groupBits;
+        private final long groupBits;
         private final long deadlineNanos;
         private final Request request;
         private final List<Entry> waitsFor = new ArrayList<>();
@@ -190,7 +190,7 @@ private final long groupBits;
 
         Entry(Concern concern, long deadlineNanos, Request request) {
             this.concern = concern;
-this.groupBits = concern.groupBits();
+            this.groupBits = concern.groupBits();
             this.deadlineNanos = deadlineNanos;
             this.request = request;
         }
