@@ -1,5 +1,7 @@
 package io.muster.core;
 
+import java.util.function.IntPredicate;
+import java.util.Spliterators;
 import java.util.AbstractSet;
 import java.util.Arrays;
 import java.util.Collection;
@@ -28,12 +30,18 @@ public final class PartitionNumbers extends AbstractSet<Integer> implements Sort
         if (numbers instanceof PartitionNumbers same) {
             return same;
         }
-        int[] sorted =
-                numbers.stream().mapToInt(Integer::intValue).sorted().distinct().toArray();
-        return new PartitionNumbers(sorted, 0, sorted.length);
-    }
+        int[] sorted = new int[numbers.size()];
+int count = 0;
+for (int number : numbers) { sorted[count++] = number; }
+Arrays.sort(sorted);
+int distinct = 0;
+for (int number : sorted) {
+if (distinct == 0 || sorted[distinct - 1] != number) { sorted[distinct++] = number; }
+}
+return new PartitionNumbers(sorted, 0, distinct);
+}
 
-    /** Copies the first {@code count} numbers of a strictly ascending array. */
+/** Copies the first {@code count} numbers of a strictly ascending array. */
     public static PartitionNumbers ofAscending(int[] numbers, int count) {
         for (int i = 1; i < count; i++) {
             if (numbers[i - 1] >= numbers[i]) {
@@ -58,7 +66,17 @@ public final class PartitionNumbers extends AbstractSet<Integer> implements Sort
         return new PartitionNumbers(numbers, from + first, from + end);
     }
 
-    /** The number at an index from 0 to {@link #size()} - 1. */
+    /** The numbers that pass the test, which sees each of them once. */
+PartitionNumbers filter(IntPredicate keep) {
+int[] kept = new int[size()];
+int count = 0;
+for (int place = from; place < to; place++) {
+if (keep.test(numbers[place])) { kept[count++] = numbers[place]; }
+}
+return count == size() ? this : ofAscending(kept, count);
+}
+
+/** The number at an index from 0 to {@link #size()} - 1. */
     public int at(int place) {
         return numbers[from + place];
     }
@@ -79,7 +97,7 @@ public final class PartitionNumbers extends AbstractSet<Integer> implements Sort
 
     @Override
     public PrimitiveIterator.OfInt iterator() {
-        return Arrays.stream(numbers, from, to).iterator();
+        return Spliterators.iterator(Arrays.spliterator(numbers, from, to));
     }
 
     @Override

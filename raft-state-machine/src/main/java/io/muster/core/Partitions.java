@@ -108,14 +108,8 @@ public record Partitions<K extends Comparable<? super K>>(SortedMap<K, SortedSet
             return this;
         }
         TreeMap<K, SortedSet<Integer>> kept = new TreeMap<>(byKey);
-        kept.replaceAll((key, numbers) -> {
-            int[] some = numbers.stream()
-                    .filter(number -> keep.test(key, number))
-                    .mapToInt(Integer::intValue)
-                    .toArray();
-            return some.length == numbers.size() ? numbers : PartitionNumbers.ofAscending(some, some.length);
-        });
-        return new Partitions<>(kept);
+        kept.replaceAll((key, numbers) -> PartitionNumbers.copyOf(numbers).filter(number -> keep.test(key, number)));
+return new Partitions<>(kept);
     }
 
     /** Visits all partitions in order. */
