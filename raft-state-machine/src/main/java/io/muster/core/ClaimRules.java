@@ -61,7 +61,7 @@ public interface ClaimRules {
     void timerFired(GroupDraft draft, TimerKey.Kind kind);
 
     /** Resumes a held claim after the leader has loaded the group. */
-    void loaded(GroupDraft draft);
+    void loaded(GroupDraft draft, InternalCommand.Loaded loaded);
 
     /** Starts the claim operation that the decision needs, if any. Called once, at the end of each decision. */
     void conclude(GroupDraft draft);

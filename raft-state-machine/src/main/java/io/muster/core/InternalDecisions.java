@@ -46,7 +46,7 @@ record InternalDecisions(GroupTypes types, ClaimRules claims, DraftedArrival dra
 
     @Override
     public Optional<GroupLogic<?, ?>> on(InternalCommand.Loaded loaded) {
-        claims.loaded(drafted.draft());
+        claims.loaded(drafted.draft(), loaded);
         return typed(logic -> logic.loaded(drafted.draft()));
     }
 

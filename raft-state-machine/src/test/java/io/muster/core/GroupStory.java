@@ -187,7 +187,7 @@ public final class GroupStory {
         timers.clear();
         waiting.clear();
         asked.clear();
-        return decide(List.of(new Loaded(GROUP)));
+        return decide(List.of(new Loaded(GROUP, 0)));
     }
 
     /** Ends the patience of all that waits. */

@@ -60,7 +60,8 @@ final class ShardFixture implements ReplicatedLog, TimerService, AppliedGroups, 
     private final List<ShardTime> recorded = new ArrayList<>();
     private final Set<String> broken = new HashSet<>();
     private final List<Runnable> held = new ArrayList<>();
-    private final ShardLeader leader;
+    private final List<String> fenced = new ArrayList<>();
+private final ShardLeader leader;
     private @Nullable ProposalOutcome nextOutcome;
     private long claimMillis;
     private Set<String> watched = Set.of();
@@ -373,7 +374,9 @@ final class ShardFixture implements ReplicatedLog, TimerService, AppliedGroups, 
         }
     }
 
-    /** Looks find nothing of any group from now on. */
+    List<String> fenced() { return fenced; }
+
+/** Looks find nothing of any group from now on. */
     void expireOffsets() {
         offsetsExpired = true;
     }
@@ -383,7 +386,8 @@ final class ShardFixture implements ReplicatedLog, TimerService, AppliedGroups, 
         if (operation instanceof ClaimOperation.Join join) {
             report.accept(new ClaimOutcome.Joined(identity, join.sessionTimeoutMillis()));
         } else if (operation instanceof ClaimOperation.Fence) {
-            report.accept(new ClaimOutcome.Fenced(identity));
+            fenced.add(groupId);
+report.accept(new ClaimOutcome.Fenced(identity));
         } else if (operation instanceof ClaimOperation.Leave) {
             report.accept(new ClaimOutcome.Left());
         } else if (operation instanceof ClaimOperation.Look) {

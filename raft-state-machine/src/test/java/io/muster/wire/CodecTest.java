@@ -68,7 +68,7 @@ class CodecTest {
 
     @Test
     void encode_ofAnInternalCommand_isRefused() {
-        assertThatThrownBy(() -> CommandCodec.encode(new InternalCommand.Loaded("g")))
+        assertThatThrownBy(() -> CommandCodec.encode(new InternalCommand.Loaded("g", 0)))
                 .isInstanceOf(IllegalArgumentException.class);
     }
 }

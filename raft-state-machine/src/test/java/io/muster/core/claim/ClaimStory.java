@@ -81,7 +81,7 @@ final class ClaimStory {
     /** A new leader: what the log keeps stays, the rest is forgotten. */
     void newLeader() {
         forget();
-        accept(new InternalCommand.Loaded("g"));
+        accept(new InternalCommand.Loaded("g", 0));
     }
 
     /** What the log keeps stays, the rest is forgotten; the group is not seen to yet. */
@@ -159,7 +159,7 @@ final class ClaimStory {
 
     boolean join(boolean mayWait) {
         AtomicBoolean admitted = new AtomicBoolean();
-        Command any = new InternalCommand.Loaded("g");
+        Command any = new InternalCommand.Loaded("g", 0);
         step(draft -> admitted.set(claims.admitsJoin(draft, 0, arrival(any, mayWait))));
         return admitted.get();
     }
@@ -167,7 +167,7 @@ final class ClaimStory {
     /** A join that arrived {@code agoMillis} before now. */
     boolean joinFrom(long agoMillis) {
         AtomicBoolean admitted = new AtomicBoolean();
-        Arrival arrival = new Arrival(new InternalCommand.Loaded("g"), nowMillis - agoMillis, "fresh", true);
+        Arrival arrival = new Arrival(new InternalCommand.Loaded("g", 0), nowMillis - agoMillis, "fresh", true);
         step(draft -> admitted.set(claims.admitsJoin(draft, 0, arrival)));
         return admitted.get();
     }
@@ -235,7 +235,7 @@ final class ClaimStory {
         } else if (command instanceof InternalCommand.TimerFired fired) {
             claims.timerFired(draft, fired.timer().kind());
         } else if (command instanceof InternalCommand.Loaded) {
-            claims.loaded(draft);
+            claims.loaded(draft, new InternalCommand.Loaded("g", 0));
         } else if (command instanceof CommitCommand.Admit admit) {
             claims.admitCommit(draft, 0, arrival, admit);
         } else if (command instanceof CommitCommand.AdmitFetch) {
