@@ -60,14 +60,18 @@ enum Section {
     /** Whether a group-relative key or prefix belongs to a known section, or is the common prefix of several. */
     static boolean isKnown(byte[] key) {
         for (Section section : ALL) {
-            if (Keys.startsWith(key, section.key())) {
+            if (section.contains(key)) {
                 return true;
             }
         }
         return Arrays.equals(key, GONE_WITH_THE_GROUP);
     }
 
-    /** The key of the whole section, within a group; also the prefix of all its keys. */
+    private boolean contains(byte[] key) {
+return key.length > 0 && key[0] == first && (second == 0 || (key.length > 1 && key[1] == second));
+}
+
+/** The key of the whole section, within a group; also the prefix of all its keys. */
     byte[] key() {
         return second == 0 ? new byte[] {(byte) first} : new byte[] {(byte) first, (byte) second};
     }

@@ -12,11 +12,19 @@ import java.util.function.Predicate;
 
 /**
  * The armed timers of a shard. Arming again to a later time costs no queue operation, since that is what every heartbeat does to
- * a session. Timers of one instant fire in the order in which they were first armed. Confined to the shard's thread.
+ * a session. Timers of one instant fire in the order in which they were first armed, sessions last. Confined to the shard's thread.
  */
 final class ShardTimers {
     /** A keep-alive waits for the decisions on at most this many timers. */
-    static final int MOST_AT_ONCE = 100;
+    static final int MOST_AT_ONCE = 50;
+
+/** When many sessions end together, {@link #MOST_AT_ONCE} of them are taken in this time (ADR 22). */
+static final long SLICE_MILLIS = 50;
+
+/** A session that has waited this long is taken without further pauses. */
+static final long MOST_DELAY_MILLIS = 5_000;
+
+private static final Comparator<Armed> EARLIEST_FIRST = Comparator.<Armed>comparingLong(timer -> timer.queuedMillis).thenComparingLong(timer -> timer.order);
 
     /** One armed timer. */
     static final class Armed {
@@ -45,7 +53,7 @@ final class ShardTimers {
 
         /** The first time after this one at which the timer needs a decision, unless it is restarted. */
         private long nextStopMillis(long afterMillis) {
-            if (id.key().kind() == TimerKey.Kind.SESSION) {
+            if (isSession()) {
                 for (int thirdsLeft = 2; thirdsLeft > 0; thirdsLeft--) {
                     long stopMillis = dueMillis - thirdsLeft * delayMillis / 3;
                     if (stopMillis > afterMillis) {
@@ -56,7 +64,9 @@ final class ShardTimers {
             return dueMillis;
         }
 
-        private long firstStopMillis() {
+        private boolean isSession() { return id.key().kind() == TimerKey.Kind.SESSION; }
+
+private long firstStopMillis() {
             return nextStopMillis(Long.MIN_VALUE);
         }
     }
@@ -69,13 +79,17 @@ final class ShardTimers {
     record Due(TimerId id, int epoch, long leftMillis) {}
 
     private final Map<String, Map<TimerKey, Armed>> armed = new HashMap<>();
-    private final PriorityQueue<Armed> queue = new PriorityQueue<>(
-            Comparator.<Armed>comparingLong(timer -> timer.queuedMillis).thenComparingLong(timer -> timer.order));
+    private final PriorityQueue<Armed> queue = new PriorityQueue<>(EARLIEST_FIRST);
 
-    /** Due timers of busy groups, by group id. They stay out of the queue, which every heartbeat looks at. */
+/** Sessions that need a decision and wait for their slice. */
+private final PriorityQueue<Armed> silent = new PriorityQueue<>(EARLIEST_FIRST);
+
+/** Due timers of busy groups, by group id. They stay out of the queue, which every heartbeat looks at. */
     private final Map<String, List<Armed>> held = new HashMap<>();
 
     private long lastOrder;
+private long sliceEndsMillis = Long.MIN_VALUE;
+private int inSlice;
 
     /** Arms a timer, or arms it again. */
     void arm(TimerId id, long nowMillis, long delayMillis, int epoch) {
@@ -120,28 +134,34 @@ final class ShardTimers {
     /** Takes out up to {@link #MOST_AT_ONCE} due timers. Those of busy groups are held until {@link #resume}. */
     List<Due> takeDue(long nowMillis, Predicate<String> busy) {
         List<Due> due = new ArrayList<>();
-        while (due.size() < MOST_AT_ONCE && nextMillis() <= nowMillis) {
-            Armed timer = queue.remove();
-            if (timer.cancelled) {
-                continue;
-            }
-            if (timer.firstStopMillis() > nowMillis) {
-                enqueue(timer, nowMillis);
-            } else if (busy.test(timer.id.groupId())) {
-                held.computeIfAbsent(timer.id.groupId(), groupId -> new ArrayList<>())
-                        .add(timer);
-            } else if (timer.dueMillis > nowMillis) {
-                enqueue(timer, nowMillis);
-                due.add(new Due(timer.id, timer.epoch, timer.dueMillis - nowMillis));
-            } else {
-                cancel(timer.id);
-                due.add(new Due(timer.id, timer.epoch, 0));
-            }
-        }
-        return due;
-    }
+        while (due.size() < MOST_AT_ONCE && firstMillis(queue) <= nowMillis) {
+Armed timer = queue.remove();
+if (timer.isSession() && !timer.cancelled && timer.firstStopMillis() <= nowMillis) { silent.add(timer); } else { take(timer, nowMillis, busy, due); }
+}
+while (due.size() < MOST_AT_ONCE && nextSilentMillis() <= nowMillis) {
+if (nowMillis >= sliceEndsMillis) { sliceEndsMillis = nowMillis + SLICE_MILLIS; inSlice = 0; }
+inSlice++;
+take(silent.remove(), nowMillis, busy, due);
+}
+return due;
+}
 
-    /** Releases the held timers of groups that are no longer busy. */
+private void take(Armed timer, long nowMillis, Predicate<String> busy, List<Due> due) {
+if (timer.cancelled) { return; }
+if (timer.firstStopMillis() > nowMillis) {
+enqueue(timer, nowMillis);
+} else if (busy.test(timer.id.groupId())) {
+held.computeIfAbsent(timer.id.groupId(), groupId -> new ArrayList<>()).add(timer);
+} else if (timer.dueMillis > nowMillis) {
+enqueue(timer, nowMillis);
+due.add(new Due(timer.id, timer.epoch, timer.dueMillis - nowMillis));
+} else {
+cancel(timer.id);
+due.add(new Due(timer.id, timer.epoch, 0));
+}
+}
+
+/** Releases the held timers of groups that are no longer busy. */
     void resume(Predicate<String> busy) {
         if (!held.isEmpty()) {
             held.keySet().stream()
@@ -159,7 +179,8 @@ final class ShardTimers {
     /** Gives every timer its full delay again, from now. */
     void restartAll(long nowMillis) {
         queue.clear();
-        held.clear();
+        silent.clear();
+held.clear();
         armed.values()
                 .forEach(ofGroup -> ofGroup.values().forEach(timer -> {
                     timer.dueMillis = nowMillis + timer.delayMillis;
@@ -169,12 +190,20 @@ final class ShardTimers {
 
     /** When to look again, monotonic milliseconds; {@link Long#MAX_VALUE} if nothing is armed. */
     long nextMillis() {
-        return queue.isEmpty() ? Long.MAX_VALUE : queue.peek().queuedMillis;
-    }
+        return Math.min(firstMillis(queue), nextSilentMillis()); }
+
+private long nextSilentMillis() {
+long firstMillis = firstMillis(silent);
+return silent.isEmpty() || inSlice < MOST_AT_ONCE ? firstMillis : Math.min(sliceEndsMillis, firstMillis + MOST_DELAY_MILLIS);
+}
+
+private static long firstMillis(PriorityQueue<Armed> timers) {
+return timers.isEmpty() ? Long.MAX_VALUE : timers.element().queuedMillis; }
 
     void clear() {
         armed.clear();
         queue.clear();
-        held.clear();
+        silent.clear();
+held.clear();
     }
 }

@@ -206,13 +206,13 @@ final class MemberExpiryTest {
         shard.run(SESSION_MILLIS - 1_000);
         assertThat(shard.members("g")).hasSize(1_000);
 
-        shard.run(2_000);
+shard.run(3_000);
 
         assertThat(shard.members("g")).isEmpty();
         assertThat(shard.history("g"))
                 .filteredOn(entry -> entry.reason() == HistoryEntry.Reason.SESSION_EXPIRED)
                 .hasSize(1_000 / ShardTimers.MOST_AT_ONCE)
-                .allMatch(entry -> entry.detail().endsWith("with 99 more"));
+                .allMatch(entry -> entry.detail().endsWith("with 49 more"));
     }
 
     @Test
