@@ -172,8 +172,9 @@ raft:
   # With several shards: whether their leaders are spread over the nodes. Each shard has a preferred node, and returns to it once that node
   # has kept up with the log for five seconds. This also undoes a manual transfer. Default true.
   spreadLeaders: true
-  # Whether the node rehearses a leader's work in memory after its start, so that its first fail-over does not wait for code to be
-  # loaded. The log shows the rehearsal as shard -1. Default true.
+  # Whether the node rehearses a fail-over after its start, so that the first real one does not wait for code to be loaded and compiled.
+  # The log shows a leader's part as shard -1. For the gateway's part, one broker sees 300 short connections of client muster-warm-up,
+  # one after the other; they change nothing. Default true.
   warmUp: true
   # Log entries after which a shard takes a snapshot. 100 to 100000000, default 100000.
   snapshotThreshold: 100000

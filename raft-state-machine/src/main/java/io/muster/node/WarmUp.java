@@ -23,28 +23,20 @@ import org.slf4j.LoggerFactory;
  */
 public final class WarmUp {
     private static final Logger LOG = LoggerFactory.getLogger(WarmUp.class);
-    private static final int TERMS = 100;
+    /** HotSpot compiles a method after about 250 calls, and each term loads two groups. */
+private static final int TERMS = 150;
+
     private static final int TIMEOUT_MILLIS = 60_000;
     private static final List<String> TOPICS = List.of("warm-up");
 
     private WarmUp() {}
 
-    /** Runs it on a thread of its own. A failure is logged and costs only speed. */
-    public static void start() {
-        DaemonThreads.named("warm-up")
-                .newThread(() -> {
-                    try {
-                        run();
-                        LOG.info("the warm-up is done");
-                    } catch (RuntimeException e) {
-                        LOG.warn("the warm-up failed", e);
-                    }
-                })
-                .start();
-    }
-
-    /** @throws RuntimeException if a heartbeat is refused or not answered */
-    static void run() {
+    /**
+ * Blocks for some seconds.
+ *
+ * @throws RuntimeException if a heartbeat is refused or not answered
+ */
+public static void run() {
         ScheduledExecutorService aside =
                 Executors.newSingleThreadScheduledExecutor(DaemonThreads.named("warm-up-aside"));
         try (ShardThread thread = new ShardThread(ScratchShard.NUMBER, aside, aside, LOG::warn)) {

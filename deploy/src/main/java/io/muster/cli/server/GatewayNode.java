@@ -95,8 +95,10 @@ final class GatewayNode implements AutoCloseable {
         return node;
     }
 
-    @Override
-    public void close() {
+    /** See {@link Gateway#warmUp}. */
+void warmUp() { gateway.warmUp(); }
+
+@Override public void close() {
         gateway.drain(DRAIN_PATIENCE);
         gateway.close();
         coordinator.close();

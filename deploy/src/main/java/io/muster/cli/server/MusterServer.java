@@ -1,5 +1,6 @@
 package io.muster.cli.server;
 
+import io.muster.rpc.transport.DaemonThreads;
 import io.muster.cli.config.MusterConfig;
 import io.muster.cli.config.MusterConfig.Role;
 import io.muster.node.StartException;
@@ -54,14 +55,24 @@ final class MusterServer {
                 .addKeyValue("nodeId", config.node().id())
                 .addKeyValue("roles", config.node().roles())
                 .log("Muster is ready");
-        if (coordinator != null
-                && config.raft().warmUp()
-                && config.cluster().nodes().size() > 1) {
-            WarmUp.start();
-        }
-    }
+        if (config.raft().warmUp() && config.cluster().nodes().size() > 1) {
+Optional<GatewayNode> started = Optional.ofNullable(gateway);
+DaemonThreads.named("warm-up").newThread(() -> warmUp(started)).start();
+}
+}
 
-    private void checkSkippedEntries() throws StartException {
+/** A failure costs only speed. */
+private void warmUp(Optional<GatewayNode> started) {
+try {
+if (config.node().has(Role.COORDINATOR)) { WarmUp.run(); }
+started.ifPresent(GatewayNode::warmUp);
+LOG.info("the warm-up is done");
+} catch (RuntimeException e) {
+LOG.warn("the warm-up failed", e);
+}
+}
+
+private void checkSkippedEntries() throws StartException {
         for (SkippedEntry entry : skippedEntries) {
             if (!config.node().has(Role.COORDINATOR)
                     || entry.shard() >= config.cluster().shards()) {

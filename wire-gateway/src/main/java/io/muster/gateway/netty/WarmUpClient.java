@@ -1,0 +1,76 @@
+package io.muster.gateway.netty;
+
+import io.muster.gateway.kafka.KafkaFrames;
+import java.io.DataInputStream;
+import java.io.IOException;
+import java.net.InetSocketAddress;
+import java.net.Socket;
+import java.nio.ByteBuffer;
+import java.util.List;
+import org.apache.kafka.common.message.ApiVersionsRequestData;
+import org.apache.kafka.common.message.ConsumerGroupHeartbeatRequestData;
+import org.apache.kafka.common.message.ConsumerGroupHeartbeatResponseData;
+import org.apache.kafka.common.message.StreamsGroupHeartbeatRequestData;
+import org.apache.kafka.common.message.StreamsGroupHeartbeatResponseData;
+import org.apache.kafka.common.protocol.ApiKeys;
+import org.apache.kafka.common.protocol.ApiMessage;
+import org.apache.kafka.common.protocol.Errors;
+import org.apache.kafka.common.utils.Utils;
+
+/**
+ * Connects to its own gateway as the clients of a dead gateway would, so that their code is loaded and compiled when they come (ADR 24). It
+ * never joins, so it changes nothing, here or upstream.
+ */
+final class WarmUpClient {
+/** HotSpot compiles a method after about 250 calls. */
+static final int CONNECTIONS = 300;
+
+/** Its client id, and the group, member and topic that it names. */
+private static final String NAME = "muster-warm-up";
+
+private static final int TIMEOUT_MILLIS = 10_000;
+private static final short API_VERSIONS_VERSION = 3;
+
+private final InetSocketAddress gateway;
+private boolean sendsHeartbeats;
+
+/** @param anonymous whether the brokers take requests without authentication; otherwise only ApiVersions is sent */
+WarmUpClient(InetSocketAddress gateway, boolean anonymous) {
+this.gateway = gateway;
+this.sendsHeartbeats = anonymous;
+}
+
+/** Opens one connection after the other. The first unexpected answer ends the heartbeats, so an authorizer denies only one. */
+void run() throws IOException {
+for (int i = 0; i < CONNECTIONS; i++) {
+try (Socket socket = new Socket()) {
+socket.setSoTimeout(TIMEOUT_MILLIS);
+socket.connect(gateway, TIMEOUT_MILLIS);
+call(socket, new ApiVersionsRequestData().setClientSoftwareName(NAME).setClientSoftwareVersion("1"), API_VERSIONS_VERSION);
+sendsHeartbeats = sendsHeartbeats && consumerFindsNoGroup(socket) && (i > 0 || streamsMemberFindsNoGroup(socket));
+}
+}
+}
+
+private static boolean consumerFindsNoGroup(Socket socket) throws IOException {
+ApiMessage heartbeat = new ConsumerGroupHeartbeatRequestData().setGroupId(NAME).setMemberId(NAME).setMemberEpoch(1).setSubscribedTopicNames(List.of(NAME)).setTopicPartitions(List.of());
+ApiMessage answer = call(socket, heartbeat, ApiKeys.CONSUMER_GROUP_HEARTBEAT.latestVersion());
+return ((ConsumerGroupHeartbeatResponseData) answer).errorCode() == Errors.GROUP_ID_NOT_FOUND.code();
+}
+
+/** Once is enough to load the classes: most of the way is the same as a consumer's. */
+private static boolean streamsMemberFindsNoGroup(Socket socket) throws IOException {
+ApiMessage heartbeat = new StreamsGroupHeartbeatRequestData().setGroupId(NAME).setMemberId(NAME).setMemberEpoch(1);
+ApiMessage answer = call(socket, heartbeat, ApiKeys.STREAMS_GROUP_HEARTBEAT.latestVersion());
+return ((StreamsGroupHeartbeatResponseData) answer).errorCode() == Errors.GROUP_ID_NOT_FOUND.code();
+}
+
+private static ApiMessage call(Socket socket, ApiMessage request, short version) throws IOException {
+ApiKeys api = ApiKeys.forId(request.apiKey());
+socket.getOutputStream().write(Utils.toArray(KafkaFrames.request(api, version, NAME, 0, request)));
+DataInputStream in = new DataInputStream(socket.getInputStream());
+ByteBuffer response = ByteBuffer.wrap(in.readNBytes(in.readInt()));
+KafkaFrames.skipResponseHeader(response, api, version);
+return KafkaFrames.readResponse(response, api, version);
+}
+}
