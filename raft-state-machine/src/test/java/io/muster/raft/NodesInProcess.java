@@ -1,5 +1,8 @@
 package io.muster.raft;
 
+import io.muster.storage.AppliedIndex;
+import io.muster.storage.StoreBatch;
+import io.muster.storage.ShardStore;
 import static org.assertj.core.api.Assertions.assertThat;
 import static org.awaitility.Awaitility.await;
 
@@ -54,6 +57,8 @@ final class NodesInProcess implements AutoCloseable {
     private long sequenceTerm;
     /** The next stops are kills: no last snapshot. */
     private volatile boolean killed;
+
+private volatile Runnable beforeApply = () -> {};
 
     private NodesInProcess(Path dir, List<RaftMember> members) {
         this.dir = dir;
@@ -203,7 +208,7 @@ final class NodesInProcess implements AutoCloseable {
                 pace,
                 Set.of());
         RatisNode node = RatisNode.start(
-                config, StoreThatIsKilled.factory(() -> killed), (reason, cause) -> fatal.add(reason + ": " + cause));
+                config, this::openStore, (reason, cause) -> fatal.add(reason + ": " + cause));
         node.listen(0, new LeadershipListener() {
             @Override
             public void leaderReady(long newTerm) {
@@ -218,7 +223,20 @@ final class NodesInProcess implements AutoCloseable {
         nodes.put(id, node);
     }
 
-    void stop(String id) throws IOException {
+    /** Every node runs this before it applies an entry. */
+void beforeApply(Runnable step) { beforeApply = step; }
+
+private ShardStore openStore(Path directory) {
+return new DelegatingStore(StoreThatIsKilled.factory(() -> killed).open(directory)) {
+@Override
+public void apply(StoreBatch batch, AppliedIndex applied) {
+beforeApply.run();
+super.apply(batch, applied);
+}
+};
+}
+
+void stop(String id) throws IOException {
         nodes.remove(id).close();
         terms.get(id).set(0);
     }
