@@ -68,10 +68,10 @@ enum Section {
     }
 
     private boolean contains(byte[] key) {
-return key.length > 0 && key[0] == first && (second == 0 || (key.length > 1 && key[1] == second));
-}
+        return key.length > 0 && key[0] == first && (second == 0 || (key.length > 1 && key[1] == second));
+    }
 
-/** The key of the whole section, within a group; also the prefix of all its keys. */
+    /** The key of the whole section, within a group; also the prefix of all its keys. */
     byte[] key() {
         return second == 0 ? new byte[] {(byte) first} : new byte[] {(byte) first, (byte) second};
     }

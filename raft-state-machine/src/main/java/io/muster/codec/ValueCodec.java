@@ -37,7 +37,9 @@ public final class ValueCodec {
     }
 
     public static Partitions<UUID> decodeIds(Values.IdPartitions message) {
-if (message.getEntriesCount() == 0) { return Partitions.none(); }
+        if (message.getEntriesCount() == 0) {
+            return Partitions.none();
+        }
         SortedMap<UUID, SortedSet<Integer>> byId = new TreeMap<>();
         message.getEntriesList()
                 .forEach(entry -> byId.computeIfAbsent(

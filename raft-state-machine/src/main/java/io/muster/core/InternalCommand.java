@@ -95,11 +95,11 @@ public sealed interface InternalCommand extends Command {
     }
 
     /**
- * The group was loaded by a new leader: arm its timers and see to its claim.
- *
- * @param claimDelayMillis how long the check of its claim waits, unless a request needs it earlier; 0 for no wait
- */
-record Loaded(String groupId, long claimDelayMillis) implements InternalCommand {
+     * The group was loaded by a new leader: arm its timers and see to its claim.
+     *
+     * @param claimDelayMillis how long the check of its claim waits, unless a request needs it earlier; 0 for no wait
+     */
+    record Loaded(String groupId, long claimDelayMillis) implements InternalCommand {
         @Override
         public <T> T accept(Handler<T> handler) {
             return handler.on(this);

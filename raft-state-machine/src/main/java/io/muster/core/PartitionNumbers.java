@@ -1,7 +1,5 @@
 package io.muster.core;
 
-import java.util.function.IntPredicate;
-import java.util.Spliterators;
 import java.util.AbstractSet;
 import java.util.Arrays;
 import java.util.Collection;
@@ -10,6 +8,8 @@ import java.util.NoSuchElementException;
 import java.util.Objects;
 import java.util.PrimitiveIterator;
 import java.util.SortedSet;
+import java.util.Spliterators;
+import java.util.function.IntPredicate;
 import org.jspecify.annotations.Nullable;
 
 /** An immutable ascending set of partition numbers, kept in an array: groups can have very many of them. */
@@ -31,17 +31,21 @@ public final class PartitionNumbers extends AbstractSet<Integer> implements Sort
             return same;
         }
         int[] sorted = new int[numbers.size()];
-int count = 0;
-for (int number : numbers) { sorted[count++] = number; }
-Arrays.sort(sorted);
-int distinct = 0;
-for (int number : sorted) {
-if (distinct == 0 || sorted[distinct - 1] != number) { sorted[distinct++] = number; }
-}
-return new PartitionNumbers(sorted, 0, distinct);
-}
+        int count = 0;
+        for (int number : numbers) {
+            sorted[count++] = number;
+        }
+        Arrays.sort(sorted);
+        int distinct = 0;
+        for (int number : sorted) {
+            if (distinct == 0 || sorted[distinct - 1] != number) {
+                sorted[distinct++] = number;
+            }
+        }
+        return new PartitionNumbers(sorted, 0, distinct);
+    }
 
-/** Copies the first {@code count} numbers of a strictly ascending array. */
+    /** Copies the first {@code count} numbers of a strictly ascending array. */
     public static PartitionNumbers ofAscending(int[] numbers, int count) {
         for (int i = 1; i < count; i++) {
             if (numbers[i - 1] >= numbers[i]) {
@@ -67,16 +71,18 @@ return new PartitionNumbers(sorted, 0, distinct);
     }
 
     /** The numbers that pass the test, which sees each of them once. */
-PartitionNumbers filter(IntPredicate keep) {
-int[] kept = new int[size()];
-int count = 0;
-for (int place = from; place < to; place++) {
-if (keep.test(numbers[place])) { kept[count++] = numbers[place]; }
-}
-return count == size() ? this : ofAscending(kept, count);
-}
+    PartitionNumbers filter(IntPredicate keep) {
+        int[] kept = new int[size()];
+        int count = 0;
+        for (int place = from; place < to; place++) {
+            if (keep.test(numbers[place])) {
+                kept[count++] = numbers[place];
+            }
+        }
+        return count == size() ? this : ofAscending(kept, count);
+    }
 
-/** The number at an index from 0 to {@link #size()} - 1. */
+    /** The number at an index from 0 to {@link #size()} - 1. */
     public int at(int place) {
         return numbers[from + place];
     }

@@ -109,7 +109,7 @@ public record Partitions<K extends Comparable<? super K>>(SortedMap<K, SortedSet
         }
         TreeMap<K, SortedSet<Integer>> kept = new TreeMap<>(byKey);
         kept.replaceAll((key, numbers) -> PartitionNumbers.copyOf(numbers).filter(number -> keep.test(key, number)));
-return new Partitions<>(kept);
+        return new Partitions<>(kept);
     }
 
     /** Visits all partitions in order. */

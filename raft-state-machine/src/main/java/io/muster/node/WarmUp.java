@@ -24,7 +24,7 @@ import org.slf4j.LoggerFactory;
 public final class WarmUp {
     private static final Logger LOG = LoggerFactory.getLogger(WarmUp.class);
     /** HotSpot compiles a method after about 250 calls, and each term loads two groups. */
-private static final int TERMS = 150;
+    private static final int TERMS = 150;
 
     private static final int TIMEOUT_MILLIS = 60_000;
     private static final List<String> TOPICS = List.of("warm-up");
@@ -32,11 +32,11 @@ private static final int TERMS = 150;
     private WarmUp() {}
 
     /**
- * Blocks for some seconds.
- *
- * @throws RuntimeException if a heartbeat is refused or not answered
- */
-public static void run() {
+     * Blocks for some seconds.
+     *
+     * @throws RuntimeException if a heartbeat is refused or not answered
+     */
+    public static void run() {
         ScheduledExecutorService aside =
                 Executors.newSingleThreadScheduledExecutor(DaemonThreads.named("warm-up-aside"));
         try (ShardThread thread = new ShardThread(ScratchShard.NUMBER, aside, aside, LOG::warn)) {

@@ -39,8 +39,8 @@ final class RaftSettings {
         properties.set("raft.server.close.threshold", LONGEST_PAUSE);
         properties.set("raft.server.read.option", "LINEARIZABLE");
         properties.set("raft.server.read.leader.lease.enabled", "true");
-// A read only confirms the leadership. It need not wait for entries that nobody has been told of yet.
-RaftServerConfigKeys.Read.ReadIndex.setType(properties, RaftServerConfigKeys.Read.ReadIndex.Type.APPLIED_INDEX);
+        // A read only confirms the leadership. It need not wait for entries that nobody has been told of yet.
+        RaftServerConfigKeys.Read.ReadIndex.setType(properties, RaftServerConfigKeys.Read.ReadIndex.Type.APPLIED_INDEX);
         properties.set("raft.server.snapshot.auto.trigger.enabled", "true");
         properties.set(
                 "raft.server.snapshot.auto.trigger.threshold",

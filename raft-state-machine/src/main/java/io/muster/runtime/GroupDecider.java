@@ -18,7 +18,7 @@ final class GroupDecider {
     private final GroupEngine engine;
     private final CoordinatorConfig config;
     private final ShardChanges changes;
-private final ClaimCheckPace claimChecks = new ClaimCheckPace();
+    private final ClaimCheckPace claimChecks = new ClaimCheckPace();
 
     GroupDecider(ShardParts parts, GroupEngine engine, CoordinatorConfig config, ShardChanges changes) {
         this.parts = parts;
@@ -39,8 +39,10 @@ private final ClaimCheckPace claimChecks = new ClaimCheckPace();
         }
         Group group = mailbox.group();
         if (group.exists() || !(group.claim() instanceof Claim.None)) {
-            long delayMillis = group.claim() instanceof Claim.Held ? claimChecks.nextDelayMillis(parts.ports().clock().monotonicMillis()) : 0;
-mailbox.putBack(List.of(parts.pending(new InternalCommand.Loaded(mailbox.groupId(), delayMillis))));
+            long delayMillis = group.claim() instanceof Claim.Held
+                    ? claimChecks.nextDelayMillis(parts.ports().clock().monotonicMillis())
+                    : 0;
+            mailbox.putBack(List.of(parts.pending(new InternalCommand.Loaded(mailbox.groupId(), delayMillis))));
         }
     }
 

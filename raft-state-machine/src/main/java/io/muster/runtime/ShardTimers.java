@@ -18,13 +18,14 @@ final class ShardTimers {
     /** A keep-alive waits for the decisions on at most this many timers. */
     static final int MOST_AT_ONCE = 50;
 
-/** When many sessions end together, {@link #MOST_AT_ONCE} of them are taken in this time (ADR 22). */
-static final long SLICE_MILLIS = 50;
+    /** When many sessions end together, {@link #MOST_AT_ONCE} of them are taken in this time (ADR 22). */
+    static final long SLICE_MILLIS = 50;
 
-/** A session that has waited this long is taken without further pauses. */
-static final long MOST_DELAY_MILLIS = 5_000;
+    /** A session that has waited this long is taken without further pauses. */
+    static final long MOST_DELAY_MILLIS = 5_000;
 
-private static final Comparator<Armed> EARLIEST_FIRST = Comparator.<Armed>comparingLong(timer -> timer.queuedMillis).thenComparingLong(timer -> timer.order);
+    private static final Comparator<Armed> EARLIEST_FIRST =
+            Comparator.<Armed>comparingLong(timer -> timer.queuedMillis).thenComparingLong(timer -> timer.order);
 
     /** One armed timer. */
     static final class Armed {
@@ -64,9 +65,11 @@ private static final Comparator<Armed> EARLIEST_FIRST = Comparator.<Armed>compar
             return dueMillis;
         }
 
-        private boolean isSession() { return id.key().kind() == TimerKey.Kind.SESSION; }
+        private boolean isSession() {
+            return id.key().kind() == TimerKey.Kind.SESSION;
+        }
 
-private long firstStopMillis() {
+        private long firstStopMillis() {
             return nextStopMillis(Long.MIN_VALUE);
         }
     }
@@ -81,15 +84,15 @@ private long firstStopMillis() {
     private final Map<String, Map<TimerKey, Armed>> armed = new HashMap<>();
     private final PriorityQueue<Armed> queue = new PriorityQueue<>(EARLIEST_FIRST);
 
-/** Sessions that need a decision and wait for their slice. */
-private final PriorityQueue<Armed> silent = new PriorityQueue<>(EARLIEST_FIRST);
+    /** Sessions that need a decision and wait for their slice. */
+    private final PriorityQueue<Armed> silent = new PriorityQueue<>(EARLIEST_FIRST);
 
-/** Due timers of busy groups, by group id. They stay out of the queue, which every heartbeat looks at. */
+    /** Due timers of busy groups, by group id. They stay out of the queue, which every heartbeat looks at. */
     private final Map<String, List<Armed>> held = new HashMap<>();
 
     private long lastOrder;
-private long sliceEndsMillis = Long.MIN_VALUE;
-private int inSlice;
+    private long sliceEndsMillis = Long.MIN_VALUE;
+    private int inSlice;
 
     /** Arms a timer, or arms it again. */
     void arm(TimerId id, long nowMillis, long delayMillis, int epoch) {
@@ -135,33 +138,43 @@ private int inSlice;
     List<Due> takeDue(long nowMillis, Predicate<String> busy) {
         List<Due> due = new ArrayList<>();
         while (due.size() < MOST_AT_ONCE && firstMillis(queue) <= nowMillis) {
-Armed timer = queue.remove();
-if (timer.isSession() && !timer.cancelled && timer.firstStopMillis() <= nowMillis) { silent.add(timer); } else { take(timer, nowMillis, busy, due); }
-}
-while (due.size() < MOST_AT_ONCE && nextSilentMillis() <= nowMillis) {
-if (nowMillis >= sliceEndsMillis) { sliceEndsMillis = nowMillis + SLICE_MILLIS; inSlice = 0; }
-inSlice++;
-take(silent.remove(), nowMillis, busy, due);
-}
-return due;
-}
+            Armed timer = queue.remove();
+            if (timer.isSession() && !timer.cancelled && timer.firstStopMillis() <= nowMillis) {
+                silent.add(timer);
+            } else {
+                take(timer, nowMillis, busy, due);
+            }
+        }
+        while (due.size() < MOST_AT_ONCE && nextSilentMillis() <= nowMillis) {
+            if (nowMillis >= sliceEndsMillis) {
+                sliceEndsMillis = nowMillis + SLICE_MILLIS;
+                inSlice = 0;
+            }
+            inSlice++;
+            take(silent.remove(), nowMillis, busy, due);
+        }
+        return due;
+    }
 
-private void take(Armed timer, long nowMillis, Predicate<String> busy, List<Due> due) {
-if (timer.cancelled) { return; }
-if (timer.firstStopMillis() > nowMillis) {
-enqueue(timer, nowMillis);
-} else if (busy.test(timer.id.groupId())) {
-held.computeIfAbsent(timer.id.groupId(), groupId -> new ArrayList<>()).add(timer);
-} else if (timer.dueMillis > nowMillis) {
-enqueue(timer, nowMillis);
-due.add(new Due(timer.id, timer.epoch, timer.dueMillis - nowMillis));
-} else {
-cancel(timer.id);
-due.add(new Due(timer.id, timer.epoch, 0));
-}
-}
+    private void take(Armed timer, long nowMillis, Predicate<String> busy, List<Due> due) {
+        if (timer.cancelled) {
+            return;
+        }
+        if (timer.firstStopMillis() > nowMillis) {
+            enqueue(timer, nowMillis);
+        } else if (busy.test(timer.id.groupId())) {
+            held.computeIfAbsent(timer.id.groupId(), groupId -> new ArrayList<>())
+                    .add(timer);
+        } else if (timer.dueMillis > nowMillis) {
+            enqueue(timer, nowMillis);
+            due.add(new Due(timer.id, timer.epoch, timer.dueMillis - nowMillis));
+        } else {
+            cancel(timer.id);
+            due.add(new Due(timer.id, timer.epoch, 0));
+        }
+    }
 
-/** Releases the held timers of groups that are no longer busy. */
+    /** Releases the held timers of groups that are no longer busy. */
     void resume(Predicate<String> busy) {
         if (!held.isEmpty()) {
             held.keySet().stream()
@@ -180,7 +193,7 @@ due.add(new Due(timer.id, timer.epoch, 0));
     void restartAll(long nowMillis) {
         queue.clear();
         silent.clear();
-held.clear();
+        held.clear();
         armed.values()
                 .forEach(ofGroup -> ofGroup.values().forEach(timer -> {
                     timer.dueMillis = nowMillis + timer.delayMillis;
@@ -190,20 +203,24 @@ held.clear();
 
     /** When to look again, monotonic milliseconds; {@link Long#MAX_VALUE} if nothing is armed. */
     long nextMillis() {
-        return Math.min(firstMillis(queue), nextSilentMillis()); }
+        return Math.min(firstMillis(queue), nextSilentMillis());
+    }
 
-private long nextSilentMillis() {
-long firstMillis = firstMillis(silent);
-return silent.isEmpty() || inSlice < MOST_AT_ONCE ? firstMillis : Math.min(sliceEndsMillis, firstMillis + MOST_DELAY_MILLIS);
-}
+    private long nextSilentMillis() {
+        long firstMillis = firstMillis(silent);
+        return silent.isEmpty() || inSlice < MOST_AT_ONCE
+                ? firstMillis
+                : Math.min(sliceEndsMillis, firstMillis + MOST_DELAY_MILLIS);
+    }
 
-private static long firstMillis(PriorityQueue<Armed> timers) {
-return timers.isEmpty() ? Long.MAX_VALUE : timers.element().queuedMillis; }
+    private static long firstMillis(PriorityQueue<Armed> timers) {
+        return timers.isEmpty() ? Long.MAX_VALUE : timers.element().queuedMillis;
+    }
 
     void clear() {
         armed.clear();
         queue.clear();
         silent.clear();
-held.clear();
+        held.clear();
     }
 }

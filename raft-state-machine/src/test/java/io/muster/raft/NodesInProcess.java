@@ -1,8 +1,5 @@
 package io.muster.raft;
 
-import io.muster.storage.AppliedIndex;
-import io.muster.storage.StoreBatch;
-import io.muster.storage.ShardStore;
 import static org.assertj.core.api.Assertions.assertThat;
 import static org.awaitility.Awaitility.await;
 
@@ -16,6 +13,9 @@ import io.muster.runtime.ProposalOutcome.Judged;
 import io.muster.runtime.ProposalOutcome.Verdict;
 import io.muster.runtime.RecordBatch;
 import io.muster.runtime.Token;
+import io.muster.storage.AppliedIndex;
+import io.muster.storage.ShardStore;
+import io.muster.storage.StoreBatch;
 import java.io.IOException;
 import java.io.UncheckedIOException;
 import java.net.InetAddress;
@@ -58,7 +58,7 @@ final class NodesInProcess implements AutoCloseable {
     /** The next stops are kills: no last snapshot. */
     private volatile boolean killed;
 
-private volatile Runnable beforeApply = () -> {};
+    private volatile Runnable beforeApply = () -> {};
 
     private NodesInProcess(Path dir, List<RaftMember> members) {
         this.dir = dir;
@@ -207,8 +207,7 @@ private volatile Runnable beforeApply = () -> {};
                 new RaftConfig.Self(id, directory, ""),
                 pace,
                 Set.of());
-        RatisNode node = RatisNode.start(
-                config, this::openStore, (reason, cause) -> fatal.add(reason + ": " + cause));
+        RatisNode node = RatisNode.start(config, this::openStore, (reason, cause) -> fatal.add(reason + ": " + cause));
         node.listen(0, new LeadershipListener() {
             @Override
             public void leaderReady(long newTerm) {
@@ -224,19 +223,21 @@ private volatile Runnable beforeApply = () -> {};
     }
 
     /** Every node runs this before it applies an entry. */
-void beforeApply(Runnable step) { beforeApply = step; }
+    void beforeApply(Runnable step) {
+        beforeApply = step;
+    }
 
-private ShardStore openStore(Path directory) {
-return new DelegatingStore(StoreThatIsKilled.factory(() -> killed).open(directory)) {
-@Override
-public void apply(StoreBatch batch, AppliedIndex applied) {
-beforeApply.run();
-super.apply(batch, applied);
-}
-};
-}
+    private ShardStore openStore(Path directory) {
+        return new DelegatingStore(StoreThatIsKilled.factory(() -> killed).open(directory)) {
+            @Override
+            public void apply(StoreBatch batch, AppliedIndex applied) {
+                beforeApply.run();
+                super.apply(batch, applied);
+            }
+        };
+    }
 
-void stop(String id) throws IOException {
+    void stop(String id) throws IOException {
         nodes.remove(id).close();
         terms.get(id).set(0);
     }

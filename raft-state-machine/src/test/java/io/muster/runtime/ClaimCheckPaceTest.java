@@ -1,47 +1,48 @@
 package io.muster.runtime;
 
-import static org.assertj.core.api.Assertions.assertThat;
 import static io.muster.runtime.SampleHeartbeats.beat;
+import static org.assertj.core.api.Assertions.assertThat;
+
 import io.muster.core.Partitions;
 import java.util.stream.IntStream;
-import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.BeforeEach;
+import org.junit.jupiter.api.Test;
 
 /** When a new leader of many groups fences them. */
 final class ClaimCheckPaceTest {
-private static final int GROUPS = 50;
-private static final String LAST = "g149";
+    private static final int GROUPS = 50;
+    private static final String LAST = "g149";
 
-private final ShardFixture shard = new ShardFixture();
+    private final ShardFixture shard = new ShardFixture();
 
-@BeforeEach
-void failOver() {
-shard.lead();
-IntStream.range(100, 100 + GROUPS).forEach(i -> shard.joined("g" + i, "m"));
-shard.leader().leaderLost();
-shard.lead();
-}
+    @BeforeEach
+    void failOver() {
+        shard.lead();
+        IntStream.range(100, 100 + GROUPS).forEach(i -> shard.joined("g" + i, "m"));
+        shard.leader().leaderLost();
+        shard.lead();
+    }
 
-@Test
-void fences_waitForTheFirstHeartbeats_andAreSpread() {
-shard.run(ClaimCheckPace.PAUSE_MILLIS - 100);
-assertThat(shard.fenced()).hasSize(ClaimCheckPace.AT_ONCE);
+    @Test
+    void fences_waitForTheFirstHeartbeats_andAreSpread() {
+        shard.run(ClaimCheckPace.PAUSE_MILLIS - 100);
+        assertThat(shard.fenced()).hasSize(ClaimCheckPace.AT_ONCE);
 
-shard.run(100 + ClaimCheckPace.GAP_MILLIS * GROUPS / 2);
-assertThat(shard.fenced()).hasSizeBetween(ClaimCheckPace.AT_ONCE + 1, GROUPS - 1);
+        shard.run(100 + ClaimCheckPace.GAP_MILLIS * GROUPS / 2);
+        assertThat(shard.fenced()).hasSizeBetween(ClaimCheckPace.AT_ONCE + 1, GROUPS - 1);
 
-shard.run(1_000);
-assertThat(shard.fenced()).hasSize(GROUPS).doesNotHaveDuplicates();
-}
+        shard.run(1_000);
+        assertThat(shard.fenced()).hasSize(GROUPS).doesNotHaveDuplicates();
+    }
 
-@Test
-void handOver_getsItsFenceAtOnce_andNoSecondOneFollows() {
-shard.ask(beat(LAST, "m", -1));
+    @Test
+    void handOver_getsItsFenceAtOnce_andNoSecondOneFollows() {
+        shard.ask(beat(LAST, "m", -1));
 
-assertThat(shard.joined(LAST, "n").assignment()).isEqualTo(Partitions.none());
+        assertThat(shard.joined(LAST, "n").assignment()).isEqualTo(Partitions.none());
 
-assertThat(shard.fenced()).contains(LAST);
-shard.run(2 * ClaimCheckPace.PAUSE_MILLIS);
-assertThat(shard.fenced()).containsOnlyOnce(LAST);
-}
+        assertThat(shard.fenced()).contains(LAST);
+        shard.run(2 * ClaimCheckPace.PAUSE_MILLIS);
+        assertThat(shard.fenced()).containsOnlyOnce(LAST);
+    }
 }

@@ -37,11 +37,15 @@ final class KeepAlivesTest {
     void keepAlives_renewTheSession_withoutADecision() {
         long decided = shard.leader().counters().counts().commands();
 
-        for (int i = 0; i < 15; i++) { shard.run(SESSION_MILLIS / 3 - 100); keepAlive(); }
+        for (int i = 0; i < 15; i++) {
+            shard.run(SESSION_MILLIS / 3 - 100);
+            keepAlive();
+        }
 
-assertThat(shard.leader().counters().counts().commands()).isEqualTo(decided); shard.run(SESSION_MILLIS - 100);
-assertThat(shard.members("g")).containsExactly("m");
-shard.run(200);
+        assertThat(shard.leader().counters().counts().commands()).isEqualTo(decided);
+        shard.run(SESSION_MILLIS - 100);
+        assertThat(shard.members("g")).containsExactly("m");
+        shard.run(200);
         assertRefused(submitKeepAlive(), GroupError.UNKNOWN_MEMBER_ID);
     }
 

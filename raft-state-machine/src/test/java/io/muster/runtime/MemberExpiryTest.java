@@ -206,7 +206,7 @@ final class MemberExpiryTest {
         shard.run(SESSION_MILLIS - 1_000);
         assertThat(shard.members("g")).hasSize(1_000);
 
-shard.run(3_000);
+        shard.run(3_000);
 
         assertThat(shard.members("g")).isEmpty();
         assertThat(shard.history("g"))

@@ -61,7 +61,7 @@ final class ShardFixture implements ReplicatedLog, TimerService, AppliedGroups, 
     private final Set<String> broken = new HashSet<>();
     private final List<Runnable> held = new ArrayList<>();
     private final List<String> fenced = new ArrayList<>();
-private final ShardLeader leader;
+    private final ShardLeader leader;
     private @Nullable ProposalOutcome nextOutcome;
     private long claimMillis;
     private Set<String> watched = Set.of();
@@ -374,9 +374,11 @@ private final ShardLeader leader;
         }
     }
 
-    List<String> fenced() { return fenced; }
+    List<String> fenced() {
+        return fenced;
+    }
 
-/** Looks find nothing of any group from now on. */
+    /** Looks find nothing of any group from now on. */
     void expireOffsets() {
         offsetsExpired = true;
     }
@@ -387,7 +389,7 @@ private final ShardLeader leader;
             report.accept(new ClaimOutcome.Joined(identity, join.sessionTimeoutMillis()));
         } else if (operation instanceof ClaimOperation.Fence) {
             fenced.add(groupId);
-report.accept(new ClaimOutcome.Fenced(identity));
+            report.accept(new ClaimOutcome.Fenced(identity));
         } else if (operation instanceof ClaimOperation.Leave) {
             report.accept(new ClaimOutcome.Left());
         } else if (operation instanceof ClaimOperation.Look) {

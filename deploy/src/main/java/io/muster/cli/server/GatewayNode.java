@@ -96,9 +96,12 @@ final class GatewayNode implements AutoCloseable {
     }
 
     /** See {@link Gateway#warmUp}. */
-void warmUp() { gateway.warmUp(); }
+    void warmUp() {
+        gateway.warmUp();
+    }
 
-@Override public void close() {
+    @Override
+    public void close() {
         gateway.drain(DRAIN_PATIENCE);
         gateway.close();
         coordinator.close();

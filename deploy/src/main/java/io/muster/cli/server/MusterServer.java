@@ -1,11 +1,11 @@
 package io.muster.cli.server;
 
-import io.muster.rpc.transport.DaemonThreads;
 import io.muster.cli.config.MusterConfig;
 import io.muster.cli.config.MusterConfig.Role;
 import io.muster.node.StartException;
 import io.muster.node.WarmUp;
 import io.muster.raft.SkippedEntry;
+import io.muster.rpc.transport.DaemonThreads;
 import java.util.Optional;
 import java.util.Set;
 import java.util.concurrent.CountDownLatch;
@@ -56,23 +56,25 @@ final class MusterServer {
                 .addKeyValue("roles", config.node().roles())
                 .log("Muster is ready");
         if (config.raft().warmUp() && config.cluster().nodes().size() > 1) {
-Optional<GatewayNode> started = Optional.ofNullable(gateway);
-DaemonThreads.named("warm-up").newThread(() -> warmUp(started)).start();
-}
-}
+            Optional<GatewayNode> started = Optional.ofNullable(gateway);
+            DaemonThreads.named("warm-up").newThread(() -> warmUp(started)).start();
+        }
+    }
 
-/** A failure costs only speed. */
-private void warmUp(Optional<GatewayNode> started) {
-try {
-if (config.node().has(Role.COORDINATOR)) { WarmUp.run(); }
-started.ifPresent(GatewayNode::warmUp);
-LOG.info("the warm-up is done");
-} catch (RuntimeException e) {
-LOG.warn("the warm-up failed", e);
-}
-}
+    /** A failure costs only speed. */
+    private void warmUp(Optional<GatewayNode> started) {
+        try {
+            if (config.node().has(Role.COORDINATOR)) {
+                WarmUp.run();
+            }
+            started.ifPresent(GatewayNode::warmUp);
+            LOG.info("the warm-up is done");
+        } catch (RuntimeException e) {
+            LOG.warn("the warm-up failed", e);
+        }
+    }
 
-private void checkSkippedEntries() throws StartException {
+    private void checkSkippedEntries() throws StartException {
         for (SkippedEntry entry : skippedEntries) {
             if (!config.node().has(Role.COORDINATOR)
                     || entry.shard() >= config.cluster().shards()) {

@@ -99,7 +99,11 @@ public final class ClaimLogic implements ClaimRules {
     @Override
     public void loaded(GroupDraft draft, InternalCommand.Loaded loaded) {
         if (draft.group().claim() instanceof Claim.Held held) {
-            if (loaded.claimDelayMillis() == 0) { renew(draft, held); } else { Progress.armFirstHeartbeat(draft, held, loaded.claimDelayMillis()); }
+            if (loaded.claimDelayMillis() == 0) {
+                renew(draft, held);
+            } else {
+                Progress.armFirstHeartbeat(draft, held, loaded.claimDelayMillis());
+            }
         }
     }
 
@@ -126,7 +130,8 @@ public final class ClaimLogic implements ClaimRules {
      * A new leader does not know which commits are in flight, so it fences. The fence also shows whether the claim still
      * stands. Afterwards, and for an empty group, a heartbeat is enough.
      */
-    private static void renew(GroupDraft draft, Claim.Held held) { if (hasMembers(draft) && !draft.memory().commits().known()) {
+    private static void renew(GroupDraft draft, Claim.Held held) {
+        if (hasMembers(draft) && !draft.memory().commits().known()) {
             Progress.want(draft, Wanted.FENCE);
         } else {
             Progress.start(draft, new ClaimOperation.Heartbeat(held.identity()));
@@ -301,7 +306,8 @@ public final class ClaimLogic implements ClaimRules {
         // A pending operation also renews the session, and a heartbeat must not displace it.
         boolean idle =
                 Progress.of(draft).operation().isEmpty() && Progress.of(draft).wanted() == Wanted.NOTHING;
-        if (idle) { renew(draft, held);
+        if (idle) {
+            renew(draft, held);
         } else {
             Progress.armHeartbeat(draft, held);
         }

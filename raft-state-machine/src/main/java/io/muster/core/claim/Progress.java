@@ -102,11 +102,11 @@ final class Progress {
     }
 
     /** Within a tenth of the session timeout, because a new leader does not know when the claim was renewed last. */
-static void armFirstHeartbeat(GroupDraft draft, Claim.Held held, long delayMillis) {
-draft.arm(HEARTBEAT, Math.min(delayMillis, held.sessionTimeoutMillis() / 10), 0);
-}
+    static void armFirstHeartbeat(GroupDraft draft, Claim.Held held, long delayMillis) {
+        draft.arm(HEARTBEAT, Math.min(delayMillis, held.sessionTimeoutMillis() / 10), 0);
+    }
 
-static void cancelHeartbeat(GroupDraft draft) {
+    static void cancelHeartbeat(GroupDraft draft) {
         draft.cancel(HEARTBEAT);
     }
 

@@ -1,8 +1,5 @@
 package io.muster.gateway.netty;
 
-import java.util.SortedSet;
-import java.net.InetAddress;
-import java.io.IOException;
 import io.muster.core.CoordinatorConfig;
 import io.muster.gateway.coordinator.Coordinator;
 import io.muster.gateway.kafka.ApiDispatcher;
@@ -31,9 +28,12 @@ import io.netty.channel.socket.SocketChannel;
 import io.netty.handler.flush.FlushConsolidationHandler;
 import io.netty.util.concurrent.DefaultThreadFactory;
 import io.netty.util.concurrent.GlobalEventExecutor;
+import java.io.IOException;
+import java.net.InetAddress;
 import java.net.InetSocketAddress;
 import java.time.Duration;
 import java.util.Set;
+import java.util.SortedSet;
 import java.util.concurrent.CompletableFuture;
 import java.util.concurrent.ConcurrentHashMap;
 import java.util.concurrent.TimeUnit;
@@ -119,18 +119,25 @@ public final class Gateway implements AutoCloseable {
     }
 
     /** Rehearses the arrival of many clients, if a port is open (ADR 24). Blocks for some seconds; a lost connection only ends it early. */
-public void warmUp() {
-SortedSet<Integer> brokerIds = services.upstream().addresses().ids();
-if (brokerIds.isEmpty()) { return; }
-InetAddress host = bindAddress.getAddress().isAnyLocalAddress() ? InetAddress.getLoopbackAddress() : bindAddress.getAddress();
-try {
-new WarmUpClient(new InetSocketAddress(host, config.basePort() + brokerIds.first()), services.upstream().anonymous()).run();
-} catch (IOException e) {
-LOG.atInfo().addKeyValue("reason", e).log("the gateway's warm-up ended early");
-}
-}
+    public void warmUp() {
+        SortedSet<Integer> brokerIds = services.upstream().addresses().ids();
+        if (brokerIds.isEmpty()) {
+            return;
+        }
+        InetAddress host = bindAddress.getAddress().isAnyLocalAddress()
+                ? InetAddress.getLoopbackAddress()
+                : bindAddress.getAddress();
+        try {
+            new WarmUpClient(
+                            new InetSocketAddress(host, config.basePort() + brokerIds.first()),
+                            services.upstream().anonymous())
+                    .run();
+        } catch (IOException e) {
+            LOG.atInfo().addKeyValue("reason", e).log("the gateway's warm-up ended early");
+        }
+    }
 
-/** The number of client connections, including closed ones with unfinished requests. */
+    /** The number of client connections, including closed ones with unfinished requests. */
     int unfinishedConnections() {
         return unfinished.size();
     }

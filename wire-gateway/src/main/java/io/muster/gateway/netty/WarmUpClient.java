@@ -22,55 +22,67 @@ import org.apache.kafka.common.utils.Utils;
  * never joins, so it changes nothing, here or upstream.
  */
 final class WarmUpClient {
-/** HotSpot compiles a method after about 250 calls. */
-static final int CONNECTIONS = 300;
+    /** HotSpot compiles a method after about 250 calls. */
+    static final int CONNECTIONS = 300;
 
-/** Its client id, and the group, member and topic that it names. */
-private static final String NAME = "muster-warm-up";
+    /** Its client id, and the group, member and topic that it names. */
+    private static final String NAME = "muster-warm-up";
 
-private static final int TIMEOUT_MILLIS = 10_000;
-private static final short API_VERSIONS_VERSION = 3;
+    private static final int TIMEOUT_MILLIS = 10_000;
+    private static final short API_VERSIONS_VERSION = 3;
 
-private final InetSocketAddress gateway;
-private boolean sendsHeartbeats;
+    private final InetSocketAddress gateway;
+    private boolean sendsHeartbeats;
 
-/** @param anonymous whether the brokers take requests without authentication; otherwise only ApiVersions is sent */
-WarmUpClient(InetSocketAddress gateway, boolean anonymous) {
-this.gateway = gateway;
-this.sendsHeartbeats = anonymous;
-}
+    /** @param anonymous whether the brokers take requests without authentication; otherwise only ApiVersions is sent */
+    WarmUpClient(InetSocketAddress gateway, boolean anonymous) {
+        this.gateway = gateway;
+        this.sendsHeartbeats = anonymous;
+    }
 
-/** Opens one connection after the other. The first unexpected answer ends the heartbeats, so an authorizer denies only one. */
-void run() throws IOException {
-for (int i = 0; i < CONNECTIONS; i++) {
-try (Socket socket = new Socket()) {
-socket.setSoTimeout(TIMEOUT_MILLIS);
-socket.connect(gateway, TIMEOUT_MILLIS);
-call(socket, new ApiVersionsRequestData().setClientSoftwareName(NAME).setClientSoftwareVersion("1"), API_VERSIONS_VERSION);
-sendsHeartbeats = sendsHeartbeats && consumerFindsNoGroup(socket) && (i > 0 || streamsMemberFindsNoGroup(socket));
-}
-}
-}
+    /** Opens one connection after the other. The first unexpected answer ends the heartbeats, so an authorizer denies only one. */
+    void run() throws IOException {
+        for (int i = 0; i < CONNECTIONS; i++) {
+            try (Socket socket = new Socket()) {
+                socket.setSoTimeout(TIMEOUT_MILLIS);
+                socket.connect(gateway, TIMEOUT_MILLIS);
+                call(
+                        socket,
+                        new ApiVersionsRequestData().setClientSoftwareName(NAME).setClientSoftwareVersion("1"),
+                        API_VERSIONS_VERSION);
+                sendsHeartbeats =
+                        sendsHeartbeats && consumerFindsNoGroup(socket) && (i > 0 || streamsMemberFindsNoGroup(socket));
+            }
+        }
+    }
 
-private static boolean consumerFindsNoGroup(Socket socket) throws IOException {
-ApiMessage heartbeat = new ConsumerGroupHeartbeatRequestData().setGroupId(NAME).setMemberId(NAME).setMemberEpoch(1).setSubscribedTopicNames(List.of(NAME)).setTopicPartitions(List.of());
-ApiMessage answer = call(socket, heartbeat, ApiKeys.CONSUMER_GROUP_HEARTBEAT.latestVersion());
-return ((ConsumerGroupHeartbeatResponseData) answer).errorCode() == Errors.GROUP_ID_NOT_FOUND.code();
-}
+    private static boolean consumerFindsNoGroup(Socket socket) throws IOException {
+        ApiMessage heartbeat = new ConsumerGroupHeartbeatRequestData()
+                .setGroupId(NAME)
+                .setMemberId(NAME)
+                .setMemberEpoch(1)
+                .setSubscribedTopicNames(List.of(NAME))
+                .setTopicPartitions(List.of());
+        ApiMessage answer = call(socket, heartbeat, ApiKeys.CONSUMER_GROUP_HEARTBEAT.latestVersion());
+        return ((ConsumerGroupHeartbeatResponseData) answer).errorCode() == Errors.GROUP_ID_NOT_FOUND.code();
+    }
 
-/** Once is enough to load the classes: most of the way is the same as a consumer's. */
-private static boolean streamsMemberFindsNoGroup(Socket socket) throws IOException {
-ApiMessage heartbeat = new StreamsGroupHeartbeatRequestData().setGroupId(NAME).setMemberId(NAME).setMemberEpoch(1);
-ApiMessage answer = call(socket, heartbeat, ApiKeys.STREAMS_GROUP_HEARTBEAT.latestVersion());
-return ((StreamsGroupHeartbeatResponseData) answer).errorCode() == Errors.GROUP_ID_NOT_FOUND.code();
-}
+    /** Once is enough to load the classes: most of the way is the same as a consumer's. */
+    private static boolean streamsMemberFindsNoGroup(Socket socket) throws IOException {
+        ApiMessage heartbeat = new StreamsGroupHeartbeatRequestData()
+                .setGroupId(NAME)
+                .setMemberId(NAME)
+                .setMemberEpoch(1);
+        ApiMessage answer = call(socket, heartbeat, ApiKeys.STREAMS_GROUP_HEARTBEAT.latestVersion());
+        return ((StreamsGroupHeartbeatResponseData) answer).errorCode() == Errors.GROUP_ID_NOT_FOUND.code();
+    }
 
-private static ApiMessage call(Socket socket, ApiMessage request, short version) throws IOException {
-ApiKeys api = ApiKeys.forId(request.apiKey());
-socket.getOutputStream().write(Utils.toArray(KafkaFrames.request(api, version, NAME, 0, request)));
-DataInputStream in = new DataInputStream(socket.getInputStream());
-ByteBuffer response = ByteBuffer.wrap(in.readNBytes(in.readInt()));
-KafkaFrames.skipResponseHeader(response, api, version);
-return KafkaFrames.readResponse(response, api, version);
-}
+    private static ApiMessage call(Socket socket, ApiMessage request, short version) throws IOException {
+        ApiKeys api = ApiKeys.forId(request.apiKey());
+        socket.getOutputStream().write(Utils.toArray(KafkaFrames.request(api, version, NAME, 0, request)));
+        DataInputStream in = new DataInputStream(socket.getInputStream());
+        ByteBuffer response = ByteBuffer.wrap(in.readNBytes(in.readInt()));
+        KafkaFrames.skipResponseHeader(response, api, version);
+        return KafkaFrames.readResponse(response, api, version);
+    }
 }

@@ -133,7 +133,7 @@ public final class StandInBroker implements AutoCloseable {
 
     private void serve(Socket client) {
         try (client) {
-client.setTcpNoDelay(true);
+            client.setTcpNoDelay(true);
             DataInputStream in = new DataInputStream(client.getInputStream());
             while (true) {
                 answer(client, KafkaRequest.parse(ByteBuffer.wrap(in.readNBytes(in.readInt()))));
