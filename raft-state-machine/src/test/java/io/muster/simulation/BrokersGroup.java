@@ -3,6 +3,7 @@ package io.muster.simulation;
 import io.muster.core.ClaimIdentity;
 import io.muster.core.CommitCommand.TopicPartition;
 import io.muster.core.OffsetsDigest;
+import io.muster.simulation.ClaimChecks.JoinStage;
 import java.util.HashMap;
 import java.util.Map;
 import java.util.Optional;
@@ -43,6 +44,7 @@ final class BrokersGroup {
     private final String id;
     private State state = State.EMPTY;
     private int generation;
+    private boolean joinDeferred;
     private @Nullable ClaimIdentity member;
     private long sessionEndsAt;
     private int sessionTimeoutMillis;
@@ -92,6 +94,18 @@ final class BrokersGroup {
         return state == State.STABLE && identity.equals(member);
     }
 
+    /** The group was reported as vacant, and its join waits. */
+    void deferred() {
+        joinDeferred = true;
+    }
+
+    JoinStage joinStage() {
+        if (!joinDeferred) {
+            return JoinStage.AFTER;
+        }
+        return member == null ? JoinStage.BEFORE : JoinStage.DURING;
+    }
+
     void listed(String memberId) {
         state = State.JOINING;
         member = new ClaimIdentity(memberId, generation);
@@ -111,6 +125,7 @@ final class BrokersGroup {
 
     void stable(int timeoutMillis, long nowMillis) {
         state = State.STABLE;
+        joinDeferred = false;
         sessionTimeoutMillis = timeoutMillis;
         alive(nowMillis);
     }

@@ -18,19 +18,15 @@ final class Checks {
     private final OffsetChecks offsets;
     private final RequestChecks requests;
     private final EvictionChecks evictions = new EvictionChecks();
-    private final VirtualTime time;
-    /** By term: its leader. */
-    private final Map<Long, Integer> leaders = new HashMap<>();
+    private final ElectionChecks elections;
+    private final ClaimChecks claims = new ClaimChecks();
 
-    private long newestTerm;
-    private long newestSince;
-    private int lies;
     private int installs;
     private int joins;
 
     Checks(VirtualTime time, SimulatedTopics topics, long sessionTimeoutMillis) {
-        this.time = time;
-        this.groups = new GroupChecks(time, topics);
+        this.elections = new ElectionChecks(time);
+        this.groups = new GroupChecks(time, topics, claims);
         this.log = new LogChecks(groups);
         this.sessions = new SessionChecks(time, sessionTimeoutMillis);
         this.offsets = new OffsetChecks(groups);
@@ -61,28 +57,34 @@ final class Checks {
         return evictions;
     }
 
+    ElectionChecks elections() {
+        return elections;
+    }
+
+    ClaimChecks claims() {
+        return claims;
+    }
+
     /** What happened how often: a simulation that does not do a thing says nothing about it. */
     Map<String, Integer> seen() {
-        return Map.ofEntries(
+        Map<String, Integer> seen = new HashMap<>(Map.ofEntries(
                 Map.entry("applied batches", log.appliedBatches()),
                 Map.entry("conflicts", log.conflicts()),
                 Map.entry("entries applied again", log.appliedAgain()),
-                Map.entry("leaderships", leaders.size()),
-                Map.entry("answers on the lease of a deposed leader", lies),
                 Map.entry("snapshots installed", installs),
                 Map.entry("nodes that began with a copy", joins),
                 Map.entry("commits stored", offsets.commitsStored()),
                 Map.entry("times others owned a group", offsets.timesOthersCame()),
-                Map.entry("deferred joins hurried", offsets.joinsHurried()),
-                Map.entry("deferred joins that found an occupant", offsets.occupantsFound()),
-                Map.entry("deferred joins that found new offsets", offsets.commitsFound()),
                 Map.entry("groups deleted", groups.deletions()),
                 Map.entry("groups evicted", evictions.evictions()),
                 Map.entry("evicted groups joined again", evictions.returns()),
                 Map.entry("sessions expired", groups.expirations()),
                 Map.entry("entries too large with one group", requests.refusedEntries()),
                 Map.entry("entries too large with several groups", requests.splitEntries()),
-                Map.entry("commands refused as too large", requests.refusedCommands()));
+                Map.entry("commands refused as too large", requests.refusedCommands())));
+        seen.putAll(elections.seen());
+        seen.putAll(claims.seen());
+        return seen;
     }
 
     // ---- what nodes do
@@ -109,25 +111,10 @@ final class Checks {
     }
 
     void confirmed(ShardProcess process, long term, boolean leads) {
-        if (!leads) {
+        if (leads) {
+            elections.confirmed(process, term);
+        } else {
             sessions.doubtAll();
-        } else if (term < newestTerm) {
-            lies++;
-            if (time.now() - newestSince > RaftPeer.LEASE_MILLIS + 60) {
-                throw new AssertionError(process.node() + " believes in its lease of term " + term
-                        + " too long after term " + newestTerm);
-            }
-        }
-    }
-
-    void newLeader(int node, int leaderId, long term) {
-        Integer other = leaders.putIfAbsent(term, leaderId);
-        if (other != null && other != leaderId) {
-            throw new AssertionError("two leaders in term " + term + ": " + other + " and " + leaderId);
-        }
-        if (node == leaderId && term > newestTerm) {
-            newestTerm = term;
-            newestSince = time.now();
         }
     }
 

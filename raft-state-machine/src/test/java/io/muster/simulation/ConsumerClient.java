@@ -22,6 +22,7 @@ final class ConsumerClient {
     private final SimulatedCluster cluster;
     private final List<String> topics;
     private final int silencePercent;
+    private final boolean transactional;
     private int starts;
     private String memberId;
     private OffsetPositions offsets;
@@ -38,9 +39,17 @@ final class ConsumerClient {
         this.cluster = cluster;
         this.topics = topics;
         this.memberId = name;
-        this.offsets = new OffsetPositions(groupId, memberId, false, time, cluster);
+        this.transactional = time.chance(30);
+        this.offsets = new OffsetPositions(groupId, memberId, transactional, time, cluster);
         this.silencePercent = 1 + time.pick(3);
         time.after(time.pick(2_000), this::live);
+        cluster.prompts().add(groupId, this::commitIfMember);
+    }
+
+    private void commitIfMember() {
+        if (epoch > 0 && !gone) {
+            offsets.commit(epoch);
+        }
     }
 
     private void live() {
@@ -77,7 +86,7 @@ final class ConsumerClient {
     /** A static member's process starts again: another member id, the same instance id. */
     private void restart() {
         memberId = instanceId + "-" + ++starts;
-        offsets = new OffsetPositions(groupId, memberId, false, time, cluster);
+        offsets = new OffsetPositions(groupId, memberId, transactional, time, cluster);
         forget();
     }
 

@@ -10,6 +10,7 @@ final class Faults {
         this.cluster = cluster;
         time.after(2_000, this::strikeNode);
         time.after(3_000, this::strikeGateway);
+        time.after(time.pick(40_000), this::refuseLeader);
     }
 
     private void strikeNode() {
@@ -56,6 +57,25 @@ final class Faults {
             cluster.network().cut(id, other, 1_500);
             cluster.network().cut(other, id, 1_500);
         });
+    }
+
+    /** A firewall makes a live leader look dead to both followers, or to only one. */
+    private void refuseLeader() {
+        if (time.isCalm()) {
+            return;
+        }
+        long millis = 200L + time.pick(3_000);
+        cluster.leader().map(ShardProcess::node).ifPresent(leader -> {
+            for (SimulatedNode follower : cluster.nodes()) {
+                if (follower != leader && time.chance(85)) {
+                    cluster.network().refuse(follower.id(), leader.id(), millis);
+                    cluster.network().refuse(leader.id(), follower.id(), millis);
+                    follower.connectionsReset(leader.id());
+                }
+            }
+        });
+        time.after(time.pick((int) RaftPeer.LEASE_MILLIS), cluster.prompts()::promptAll);
+        time.after(time.pick(40_000), this::refuseLeader);
     }
 
     private void partition(int node) {

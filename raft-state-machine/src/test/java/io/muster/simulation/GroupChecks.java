@@ -37,13 +37,15 @@ final class GroupChecks {
 
     private final VirtualTime time;
     private final SimulatedTopics topics;
+    private final ClaimChecks claims;
     private int deletions;
     private int historiesForgotten;
     private int expirations;
 
-    GroupChecks(VirtualTime time, SimulatedTopics topics) {
+    GroupChecks(VirtualTime time, SimulatedTopics topics, ClaimChecks claims) {
         this.time = time;
         this.topics = topics;
+        this.claims = claims;
     }
 
     int deletions() {
@@ -89,9 +91,15 @@ final class GroupChecks {
     void applied(long index, RecordBatch batch, Group group) {
         for (GroupRecord record : batch.records()) {
             follow(batch.groupId(), record);
+            claims.applied(index, batch.groupId(), record);
         }
         List<Holder> holders = holders(group);
         states.computeIfAbsent(batch.groupId(), id -> new TreeMap<>()).put(index, holders);
+        if (holders.stream()
+                .flatMap(holder -> holder.held().stream())
+                .anyMatch(partition -> ownerOf(group.id(), partition) == null)) {
+            claims.partitionGiven(index, group.id());
+        }
         oneOwnerEach(group.id(), holders);
     }
 
@@ -168,6 +176,9 @@ final class GroupChecks {
         assertThat(stood)
                 .as("reply %s in group %s (sent at %d) stood in the applied state", told, groupId, sentAtIndex)
                 .isTrue();
+        if (membersOf(groupId).contains(told.memberId())) {
+            claims.heartbeatAnswered(groupId, told.memberId(), sentAtIndex);
+        }
     }
 
     /** Once nothing goes wrong any more, every member is up to date and every partition has an owner. */

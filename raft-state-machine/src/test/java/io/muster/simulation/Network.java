@@ -7,6 +7,7 @@ import java.util.Map;
 final class Network {
     private final VirtualTime time;
     private final Map<Integer, Long> cutUntil = new HashMap<>();
+    private final Map<Integer, Long> refusedUntil = new HashMap<>();
 
     Network(VirtualTime time) {
         this.time = time;
@@ -29,7 +30,17 @@ final class Network {
         cutUntil.merge(link(from, to), time.now() + millis, Math::max);
     }
 
-    private boolean isCut(int from, int to) {
+    /** Cuts a link in one direction as a firewall does that rejects connections. */
+    void refuse(int from, int to, long millis) {
+        cut(from, to, millis);
+        refusedUntil.merge(link(from, to), time.now() + millis, Math::max);
+    }
+
+    boolean isRefused(int from, int to) {
+        return isCut(from, to) && refusedUntil.getOrDefault(link(from, to), 0L) > time.now();
+    }
+
+    boolean isCut(int from, int to) {
         return !time.isCalm() && cutUntil.getOrDefault(link(from, to), 0L) > time.now();
     }
 

@@ -16,9 +16,6 @@ final class OffsetChecks {
     private final GroupChecks groups;
     private int stored;
     private int othersCame;
-    private int joinsHurried;
-    private int occupantsFound;
-    private int commitsFound;
 
     OffsetChecks(GroupChecks groups) {
         this.groups = groups;
@@ -30,28 +27,6 @@ final class OffsetChecks {
 
     int timesOthersCame() {
         return othersCame;
-    }
-
-    int joinsHurried() {
-        return joinsHurried;
-    }
-
-    int occupantsFound() {
-        return occupantsFound;
-    }
-
-    int commitsFound() {
-        return commitsFound;
-    }
-
-    void joinHurried() {
-        joinsHurried++;
-    }
-
-    /** The turn of a join has come whose group was vacant at the look. */
-    void deferredJoinBegan(boolean occupied, boolean offsetsChanged) {
-        occupantsFound += occupied ? 1 : 0;
-        commitsFound += offsetsChanged ? 1 : 0;
     }
 
     /** Others live in the group now, and may commit what they like. */

@@ -60,6 +60,7 @@ final class RaftPeer {
     private int leaderId = RaftDisk.NOBODY;
     private long commitIndex = -1;
     private boolean ready;
+    private long droppedTerm = -1;
     private long electionDue;
     private int votes;
     private long firstIndexOfTerm;
@@ -111,7 +112,21 @@ final class RaftPeer {
         return disk.term();
     }
 
+    int leaderId() {
+        return leaderId;
+    }
+
     // ---- elections
+
+    /** The leader's stream of entries has ended. */
+    void streamDropped() {
+        droppedTerm = disk.term();
+    }
+
+    /** Whether the stream from the leader of this term has ended, and nothing has come from it since. */
+    boolean suspectsLeader(long term) {
+        return role == Role.FOLLOWER && disk.term() == term && droppedTerm == term;
+    }
 
     private void heardOfLeader() {
         electionDue = host.nowMillis() + MINIMUM_TIMEOUT_MILLIS + time.pick(MINIMUM_TIMEOUT_MILLIS);
@@ -129,7 +144,7 @@ final class RaftPeer {
         });
     }
 
-    private void stand() {
+    void stand() {
         heardOfLeader();
         role = Role.CANDIDATE;
         disk.vote(disk.term() + 1, id);
@@ -341,6 +356,7 @@ final class RaftPeer {
             follow(term);
         }
         heardOfLeader();
+        droppedTerm = -1;
         if (leaderId != from) {
             leaderId = from;
             host.newLeader(from);

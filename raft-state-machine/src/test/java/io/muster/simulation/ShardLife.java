@@ -1,5 +1,8 @@
 package io.muster.simulation;
 
+import static org.assertj.core.api.Assertions.assertThat;
+
+import io.muster.core.Claim;
 import io.muster.raft.DrivenStateMachine;
 import java.io.IOException;
 import java.io.UncheckedIOException;
@@ -73,5 +76,10 @@ final class ShardLife {
         cluster.checks()
                 .groups()
                 .restored(leader.group(groupId), members, cluster.topics().partitionsOf(topics));
+        Claim claim = leader.group(groupId).claim();
+        assertThat(claim instanceof Claim.Held held
+                        && cluster.upstream().group(groupId).isStableAs(held.identity()))
+                .as("the brokers know the claim of group %s in the end: %s", groupId, claim)
+                .isTrue();
     }
 }

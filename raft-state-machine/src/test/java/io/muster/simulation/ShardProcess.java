@@ -51,6 +51,7 @@ final class ShardProcess implements ReplicatedLog, TimerService, ShardAnnounceme
     private final GroupEngine engine;
     private final DrivenStateMachine machine;
     private final RaftPeer raft;
+    private final SimulatedFailover failover;
     private final ShardLeader shard;
     private boolean installing;
     private boolean offering;
@@ -62,6 +63,7 @@ final class ShardProcess implements ReplicatedLog, TimerService, ShardAnnounceme
         this.time = time;
         this.engine = cluster.engine(node);
         this.raft = new RaftPeer(node.id(), node.disk(), time, this);
+        this.failover = new SimulatedFailover(this, cluster);
         this.machine = new DrivenStateMachine(
                 node.directory(),
                 node.id(),
@@ -113,6 +115,10 @@ final class ShardProcess implements ReplicatedLog, TimerService, ShardAnnounceme
 
     RaftPeer raft() {
         return raft;
+    }
+
+    SimulatedFailover failover() {
+        return failover;
     }
 
     ShardLeader shard() {
@@ -220,13 +226,17 @@ final class ShardProcess implements ReplicatedLog, TimerService, ShardAnnounceme
 
     @Override
     public void send(int to, Consumer<RaftPeer> delivery) {
+        sendToProcess(to, running -> delivery.accept(running.raft));
+    }
+
+    void sendToProcess(int to, Consumer<ShardProcess> delivery) {
         cluster.network()
                 .send(
                         node.id(),
                         to,
                         () -> cluster.node(to)
                                 .process()
-                                .ifPresent(running -> running.after(0, () -> delivery.accept(running.raft))));
+                                .ifPresent(running -> running.after(0, () -> delivery.accept(running))));
     }
 
     @Override
@@ -238,7 +248,7 @@ final class ShardProcess implements ReplicatedLog, TimerService, ShardAnnounceme
     @Override
     public void newLeader(int leaderId) {
         time.trace("%s follows %d in term %d", node, leaderId, raft.term());
-        cluster.checks().newLeader(node.id(), leaderId, raft.term());
+        cluster.checks().elections().newLeader(node.id(), leaderId, raft.term());
         machine.leaderChanged(leaderId);
     }
 

@@ -14,6 +14,7 @@ import io.muster.core.streams.StreamsGroupLogic;
 import io.muster.runtime.InspectedLeader;
 import java.nio.file.Path;
 import java.util.ArrayList;
+import java.util.Comparator;
 import java.util.HashMap;
 import java.util.List;
 import java.util.Map;
@@ -21,12 +22,15 @@ import java.util.Optional;
 import java.util.concurrent.CompletableFuture;
 import java.util.function.BiConsumer;
 import java.util.function.Consumer;
+import java.util.stream.Stream;
 
 /** Three nodes, two gateways, a network, an upstream cluster, and what must hold of them. */
 final class SimulatedCluster {
     static final int NODES = 3;
     private static final int GATEWAYS = 2;
     private static final long CHECK_MILLIS = 500;
+    private static final Comparator<ShardProcess> BY_TERM =
+            Comparator.comparingLong(process -> process.raft().term());
 
     private final VirtualTime time;
     private final WeakenedRules rules;
@@ -34,6 +38,7 @@ final class SimulatedCluster {
     private final SimulatedTopics topics;
     private final Checks checks;
     private final Network network;
+    private final CommitPrompts prompts = new CommitPrompts();
     private final UpstreamCoordinator upstream;
     private final List<SimulatedNode> nodes = new ArrayList<>();
     private final List<SimulatedGateway> gateways = new ArrayList<>();
@@ -50,7 +55,7 @@ final class SimulatedCluster {
         this.topics = new SimulatedTopics(time);
         this.checks = new Checks(time, topics, config.consumer().sessionTimeoutMillis());
         this.network = new Network(time);
-        this.upstream = new UpstreamCoordinator(time, checks.offsets());
+        this.upstream = new UpstreamCoordinator(time, checks.offsets(), checks.claims(), prompts);
         for (int id = 0; id < NODES; id++) {
             nodes.add(new SimulatedNode(id, this, time, directory.resolve("node-" + id)));
         }
@@ -79,6 +84,10 @@ final class SimulatedCluster {
 
     Checks checks() {
         return checks;
+    }
+
+    CommitPrompts prompts() {
+        return prompts;
     }
 
     Network network() {
@@ -132,17 +141,21 @@ final class SimulatedCluster {
 
     /** The node that leads in the newest term and is ready. */
     Optional<ShardProcess> leader() {
+        return readyLeaders().max(BY_TERM);
+    }
+
+    private Stream<ShardProcess> readyLeaders() {
         return nodes.stream()
                 .flatMap(node -> node.process().stream())
-                .filter(process -> process.raft().isReady())
-                .max(java.util.Comparator.comparingLong(
-                        process -> process.raft().term()));
+                .filter(process -> process.raft().isReady());
     }
 
     // ---- requests
 
+    /** A gateway may not know the leader, or still believe in a deposed one. */
     private SimulatedNode target() {
-        Optional<ShardProcess> leading = time.chance(10) ? Optional.empty() : leader();
+        Optional<ShardProcess> known = time.chance(90) ? readyLeaders().min(BY_TERM) : leader();
+        Optional<ShardProcess> leading = time.chance(10) ? Optional.empty() : known;
         return leading.map(ShardProcess::node).orElseGet(() -> nodes.get(time.pick(NODES)));
     }
 

@@ -5,6 +5,7 @@ import io.muster.core.CommitCommand;
 import io.muster.core.GroupError;
 import io.muster.core.Response;
 import io.muster.core.ShardTime;
+import io.muster.simulation.ClaimChecks.JoinStage;
 import java.util.ArrayDeque;
 import java.util.Deque;
 import java.util.List;
@@ -134,7 +135,11 @@ final class SimulatedGateway {
                     .apply(new Asking(
                             admission, new CommitCommand.Connection(connectionId, time.now() - openedAt, heardBefore)));
             time.trace("gateway %d asks for %s of %s by %s", id, admission, commit.groupId(), connectionId);
-            cluster.ask(admit, response -> after(time.pick(3), () -> judged(commit, admit, response, tries)));
+            JoinStage stage = cluster.upstream().group(commit.groupId()).joinStage();
+            cluster.ask(admit, response -> {
+                cluster.checks().claims().commitJudged(admit, stage, response);
+                after(time.pick(3), () -> judged(commit, admit, response, tries));
+            });
         }
 
         private void judged(Commit commit, CommitCommand.Admit admit, Response response, int tries) {

@@ -103,6 +103,14 @@ final class SimulatedNode {
         process = null;
         joining = null;
         shardBusyUntil = 0;
+        // A dead process resets its connections; a dead machine does not.
+        if (time.chance(75)) {
+            cluster.nodes().forEach(other -> other.connectionsReset(id));
+        }
+    }
+
+    void connectionsReset(int from) {
+        process().ifPresent(running -> running.failover().connectionsReset(from));
     }
 
     /** The disk is lost. */
@@ -184,8 +192,12 @@ final class SimulatedNode {
             return answer;
         }
         cluster.checks().requests().asked(to, command, answer);
+        long sentAtMillis = time.now();
         after(to, 0, () -> {
-            CompletableFuture<Void> unused = to.submit(command).thenAccept(answer::complete);
+            CompletableFuture<Void> unused = to.submit(command).thenAccept(response -> {
+                cluster.checks().elections().answered(to, sentAtMillis, response);
+                answer.complete(response);
+            });
         });
         return answer;
     }

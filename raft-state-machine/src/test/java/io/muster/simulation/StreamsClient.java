@@ -45,6 +45,13 @@ final class StreamsClient {
         this.cluster = cluster;
         this.offsets = new OffsetPositions(groupId, id, exactlyOnce, time, cluster);
         time.after(time.pick(2_000), this::live);
+        cluster.prompts().add(groupId, this::commitIfMember);
+    }
+
+    private void commitIfMember() {
+        if (epoch > 0 && !gone) {
+            offsets.commit(epoch);
+        }
     }
 
     private void live() {

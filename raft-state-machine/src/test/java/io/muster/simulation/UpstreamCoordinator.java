@@ -8,6 +8,7 @@ import io.muster.core.OffsetsDigest;
 import io.muster.simulation.BrokersGroup.Offset;
 import io.muster.simulation.BrokersGroup.State;
 import io.muster.simulation.BrokersGroup.Stored;
+import io.muster.simulation.ClaimChecks.Reached;
 import java.util.HashSet;
 import java.util.Map;
 import java.util.Optional;
@@ -24,10 +25,14 @@ import java.util.function.Consumer;
  * up.
  */
 final class UpstreamCoordinator {
+    static final String OCCUPIED = "other members live in it";
+
     private static final int GIVEN_UP_MILLIS = 3_000;
 
     private final VirtualTime time;
     private final OffsetChecks checks;
+    private final ClaimChecks claims;
+    private final CommitPrompts prompts;
     private final long initialDelayMillis;
     private final Map<String, BrokersGroup> groups = new TreeMap<>();
     private final Set<String> endedTransactions = new HashSet<>();
@@ -37,10 +42,12 @@ final class UpstreamCoordinator {
     private long lastOrder;
     private long lastStored;
 
-    UpstreamCoordinator(VirtualTime time, OffsetChecks checks) {
+    UpstreamCoordinator(VirtualTime time, OffsetChecks checks, ClaimChecks claims, CommitPrompts prompts) {
         this.time = time;
         this.checks = checks;
-        this.initialDelayMillis = time.pick(3) == 0 ? 3_000 : 0;
+        this.claims = claims;
+        this.prompts = prompts;
+        this.initialDelayMillis = time.pick(2) == 0 ? 3_000 : 0;
         time.after(3_000 + time.pick(10_000), this::disturb);
     }
 
@@ -49,7 +56,7 @@ final class UpstreamCoordinator {
         return ++lastOrder;
     }
 
-    private BrokersGroup group(String groupId) {
+    BrokersGroup group(String groupId) {
         BrokersGroup group = groups.computeIfAbsent(groupId, BrokersGroup::new);
         if (group.isExpired(time.now())) {
             group.empty();
@@ -123,16 +130,23 @@ final class UpstreamCoordinator {
     /** The group is vacant. Its join waits behind others, and somebody else may come first. */
     private void defer(BrokersGroup group, ClaimOperation.Join join, Once report) {
         OffsetsDigest seen = group.digest();
+        claims.foundFree(group.id());
+        group.deferred();
         report.meanwhile(new ClaimOutcome.Vacant(seen));
         AtomicBoolean begun = new AtomicBoolean();
         Runnable turn = () -> {
             if (begun.compareAndSet(false, true)) {
-                checks.deferredJoinBegan(
-                        group.state() == State.OTHERS, !group.digest().equals(seen));
+                if (group.state() == State.OTHERS) {
+                    claims.count(Reached.DEFERRED_JOINS_THAT_FOUND_AN_OCCUPANT);
+                }
+                if (!group.digest().equals(seen)) {
+                    claims.count(Reached.DEFERRED_JOINS_THAT_FOUND_NEW_OFFSETS);
+                }
                 if (group.member().isPresent()) {
                     report.end(answerDelay(), new ClaimOutcome.Unavailable("another join came first"));
                 } else {
                     join(group, join, report);
+                    prompts.prompt(group.id());
                 }
             }
         };
@@ -147,7 +161,7 @@ final class UpstreamCoordinator {
     private void hurry(String groupId) {
         Runnable turn = deferredJoins.remove(groupId);
         if (turn != null) {
-            checks.joinHurried();
+            claims.count(Reached.DEFERRED_JOINS_HURRIED);
             time.after(time.chance(50) ? time.pick(10_000) : 1, turn);
         }
     }
@@ -164,9 +178,7 @@ final class UpstreamCoordinator {
             BiFunction<ClaimIdentity, Boolean, ClaimOutcome> success) {
         switch (group.state()) {
             case OTHERS ->
-                report.end(
-                        answerDelay(),
-                        new ClaimOutcome.OwnedElsewhere(ClaimOutcome.Occupants.CONSUMERS, "other members live in it"));
+                report.end(answerDelay(), new ClaimOutcome.OwnedElsewhere(ClaimOutcome.Occupants.CONSUMERS, OCCUPIED));
             case STABLE -> {
                 ClaimIdentity identity = group.rename(nextMember());
                 group.alive(time.now());
@@ -187,6 +199,7 @@ final class UpstreamCoordinator {
             BiFunction<ClaimIdentity, Boolean, ClaimOutcome> success) {
         String memberId = nextMember();
         group.listed(memberId);
+        claims.foundFree(group.id());
         time.after(1 + time.pick(10), () -> report.meanwhile(new ClaimOutcome.Locked()));
         time.after(initialDelayMillis + 1L, () -> {
             boolean ours = group.state() == State.JOINING
