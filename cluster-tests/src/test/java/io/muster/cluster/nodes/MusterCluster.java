@@ -49,6 +49,14 @@ public final class MusterCluster implements AutoCloseable {
         return start(MusterLayout.of(NODES, upstream, extra, rpcProxies).pinned(), upstream);
     }
 
+    /** Starts three nodes with several shards. */
+    public static MusterCluster startSharded(KafkaBrokers upstream, int shards) {
+        return start(
+                MusterLayout.of(NODES, upstream, "", IntUnaryOperator.identity())
+                        .withShards(shards),
+                upstream);
+    }
+
     /** Starts a cluster of a single node, for what does not depend on their number. */
     public static MusterCluster startOne(KafkaBrokers upstream) {
         return startOne(upstream, "");
@@ -162,7 +170,7 @@ public final class MusterCluster implements AutoCloseable {
                 .toList();
     }
 
-    private static ShardState shard(MusterNode node) {
+    static ShardState shard(MusterNode node) {
         return shard(node, false);
     }
 

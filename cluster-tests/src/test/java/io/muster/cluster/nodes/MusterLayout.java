@@ -21,7 +21,8 @@ import java.util.stream.Collectors;
  * @param rpcProxies from the port where a node serves gateways, the one where the other nodes find it
  * @param advertise the value of {@code gateway.advertise}
  */
-record MusterLayout(List<Place> places, String upstream, String extra, IntUnaryOperator rpcProxies, String advertise) {
+record MusterLayout(
+        List<Place> places, String upstream, String extra, IntUnaryOperator rpcProxies, String advertise, int shards) {
     static final String SECRET = "known to the test's cluster only";
 
     MusterLayout {
@@ -87,12 +88,16 @@ record MusterLayout(List<Place> places, String upstream, String extra, IntUnaryO
                     gateways + i * brokers,
                     directory));
         }
-        return new MusterLayout(places, upstream.bootstrap(), extra, rpcProxies, "all");
+        return new MusterLayout(places, upstream.bootstrap(), extra, rpcProxies, "all", 1);
     }
 
     /** The same places, with gateways that name only themselves. */
     MusterLayout pinned() {
-        return new MusterLayout(places, upstream, extra, rpcProxies, "self");
+        return new MusterLayout(places, upstream, extra, rpcProxies, "self", shards);
+    }
+
+    MusterLayout withShards(int count) {
+        return new MusterLayout(places, upstream, extra, rpcProxies, advertise, count);
     }
 
     /** The file that holds the cluster's secret. */
@@ -118,6 +123,7 @@ record MusterLayout(List<Place> places, String upstream, String extra, IntUnaryO
         return """
                 cluster:
                   name: tests
+                  shards: %d
                   secretFile: %s
                 node:
                   id: %s
@@ -133,6 +139,7 @@ record MusterLayout(List<Place> places, String upstream, String extra, IntUnaryO
                 upstream:
                   bootstrapServers: [%s]
                 %s""".formatted(
+                        shards,
                         secretFile(),
                         place.id(),
                         place.data(),

@@ -48,6 +48,11 @@ public final class MusterNode implements AutoCloseable {
         return place.rpc();
     }
 
+    /** {@code host:port} of its Raft server. */
+    String raftAddress() {
+        return place.raft();
+    }
+
     /** Where it serves gateways and admin commands. */
     public int rpcPort() {
         return place.rpcPort();
@@ -123,6 +128,16 @@ public final class MusterNode implements AutoCloseable {
     /** SIGKILL; what the node said until then is put aside. */
     public void kill() {
         process().kill();
+        putLogAside();
+    }
+
+    /** SIGTERM; waits for the node's end, and puts aside what it said. */
+    public void stop() {
+        process().stop();
+        putLogAside();
+    }
+
+    private void putLogAside() {
         try {
             Files.move(
                     place.log(),

@@ -81,6 +81,17 @@ public final class NodeNetwork implements AutoCloseable {
         forget(other, one);
     }
 
+    /** One node loses its connections to another, and new ones are refused: the other's address now leads to the node's own machine. */
+    public void refuse(int from, int to) {
+        SystemCommand.run("ip -n %s route add local %s dev lo".formatted(namespaces.get(from), address(to + 1)));
+        SystemCommand.run("ip netns exec %s ss --kill --tcp dst %s".formatted(namespaces.get(from), address(to + 1)));
+    }
+
+    /** Ends {@link #refuse}. */
+    public void admit(int from, int to) {
+        SystemCommand.run("ip -n %s route del local %s dev lo".formatted(namespaces.get(from), address(to + 1)));
+    }
+
     private void forward(int from, int to, String station) {
         SystemCommand.run("ip -n %s neigh replace %s lladdr %s nud permanent dev eth0"
                 .formatted(namespaces.get(from), address(to + 1), station));
