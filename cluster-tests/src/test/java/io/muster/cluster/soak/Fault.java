@@ -1,10 +1,12 @@
 package io.muster.cluster.soak;
 
 import io.grpc.StatusRuntimeException;
+import io.muster.cluster.nodes.ForcedCandidacy;
 import io.muster.cluster.nodes.MusterNode;
 import io.muster.cluster.nodes.NodeNetwork;
 import io.muster.cluster.nodes.SmallDisk;
 import java.time.Duration;
+import java.util.Arrays;
 import java.util.List;
 import java.util.Optional;
 import java.util.function.Consumer;
@@ -141,9 +143,46 @@ enum Fault {
                     ? Optional.of(with(List.of(0), scene.brokers()::pause, scene.brokers()::resume))
                     : Optional.empty();
         }
+    },
+    /** The leader lives and serves its own gateway, but looks dead to its followers. */
+    LEADER_REFUSED {
+        @Override
+        Optional<Runnable> begin(Scene scene) {
+            int leader = scene.numberOf(scene.leader());
+            List<Integer> followers =
+                    scene.followers().stream().map(scene::numberOf).toList();
+            return network(scene)
+                    .map(network ->
+                            with(followers, from -> network.refuse(from, leader), from -> network.admit(from, leader)));
+        }
+    },
+    /** Both followers stand before either hears of the other. */
+    TWO_CANDIDATES {
+        @Override
+        Optional<Runnable> begin(Scene scene) {
+            List<MusterNode> followers = scene.followers();
+            if (!scene.areUntouched(followers)) {
+                return Optional.empty();
+            }
+            int one = scene.numberOf(followers.get(0));
+            int other = scene.numberOf(followers.get(1));
+            return network(scene).flatMap(network -> {
+                network.cut(one, other);
+                boolean both = ForcedCandidacy.standTogether(followers);
+                network.mend(one, other);
+                return both ? Optional.of(() -> {}) : Optional.empty();
+            });
+        }
     };
 
     private static final int FURTHEST_CLOCK_SECONDS = 900;
+
+    /** Those that {@code soak.faults} names; by default all. */
+    static List<Fault> selected() {
+        return Arrays.stream(values())
+                .filter(fault -> System.getProperty("soak.faults", fault.name()).contains(fault.name()))
+                .toList();
+    }
 
     /** Lets it happen; returns how it ends, or nothing if it could not happen now. */
     abstract Optional<Runnable> begin(Scene scene);

@@ -1,6 +1,7 @@
 package io.muster.cluster.soak;
 
 import io.muster.cluster.kafka.RawKafka;
+import io.muster.cluster.nodes.MusterCluster;
 import io.muster.cluster.nodes.MusterNode;
 import java.io.UncheckedIOException;
 import java.time.Duration;
@@ -17,12 +18,12 @@ final class RoamingConnection implements AutoCloseable {
     private static final Logger LOG = LoggerFactory.getLogger(RoamingConnection.class);
     private static final Duration PATIENCE = Duration.ofSeconds(3);
 
-    private final RoamingGroup group;
+    private final MusterCluster muster;
     private final Random random;
     private @Nullable RawKafka connection;
 
-    RoamingConnection(RoamingGroup group, Random random) {
-        this.group = group;
+    RoamingConnection(MusterCluster muster, Random random) {
+        this.muster = muster;
         this.random = random;
     }
 
@@ -31,7 +32,8 @@ final class RoamingConnection implements AutoCloseable {
         try {
             RawKafka open = connection;
             if (open == null) {
-                MusterNode node = group.anyNode(random);
+                MusterNode node =
+                        muster.nodes().get(random.nextInt(muster.nodes().size()));
                 open = new RawKafka(node.host(), node.gatewayPort()).waitAtMost(PATIENCE);
                 connection = open;
             }

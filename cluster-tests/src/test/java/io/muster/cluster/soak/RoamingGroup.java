@@ -1,7 +1,6 @@
 package io.muster.cluster.soak;
 
 import io.muster.cluster.nodes.MusterCluster;
-import io.muster.cluster.nodes.MusterNode;
 import java.time.Duration;
 import java.util.ArrayList;
 import java.util.List;
@@ -73,8 +72,8 @@ final class RoamingGroup implements AutoCloseable {
         }
     }
 
-    MusterNode anyNode(Random random) {
-        return muster.nodes().get(random.nextInt(muster.nodes().size()));
+    RoamingConnection connect(Random random) {
+        return new RoamingConnection(muster, random);
     }
 
     String topic() {

@@ -27,7 +27,7 @@ final class RoamingMember {
     private static final int BY_NAME = 9;
 
     /** Somebody is away or busy; the next try may do. */
-    private static final Set<Errors> PASSING = Set.of(
+    static final Set<Errors> PASSING = Set.of(
             Errors.COORDINATOR_NOT_AVAILABLE,
             Errors.COORDINATOR_LOAD_IN_PROGRESS,
             Errors.NOT_COORDINATOR,
@@ -45,7 +45,7 @@ final class RoamingMember {
     RoamingMember(RoamingGroup group, Random random) {
         this.group = group;
         this.random = random;
-        this.connection = new RoamingConnection(group, random);
+        this.connection = group.connect(random);
         this.membership = new Membership(memberId, group.violations());
     }
 
@@ -104,12 +104,18 @@ final class RoamingMember {
     }
 
     private void assigned(List<ConsumerGroupHeartbeatResponseData.TopicPartitions> topics) {
-        owned = topics.stream()
+        owned = asOwned(topics);
+        next.keySet().retainAll(partitions());
+    }
+
+    /** An assignment as the next heartbeat reports it. */
+    static List<ConsumerGroupHeartbeatRequestData.TopicPartitions> asOwned(
+            List<ConsumerGroupHeartbeatResponseData.TopicPartitions> topics) {
+        return topics.stream()
                 .map(topic -> new ConsumerGroupHeartbeatRequestData.TopicPartitions()
                         .setTopicId(topic.topicId())
                         .setPartitions(topic.partitions()))
                 .toList();
-        next.keySet().retainAll(partitions());
     }
 
     private Set<Integer> partitions() {

@@ -47,6 +47,24 @@ final class Scene {
         return random;
     }
 
+    /** The node that led when the round began. */
+    MusterNode leader() {
+        return leader;
+    }
+
+    List<MusterNode> followers() {
+        return muster.others(leader);
+    }
+
+    /** The node's number in the network. */
+    int numberOf(MusterNode node) {
+        return muster.nodes().indexOf(node);
+    }
+
+    boolean areUntouched(List<MusterNode> nodes) {
+        return untouched.containsAll(nodes);
+    }
+
     /** The node that led when the round began, unless it was struck. */
     Optional<MusterNode> takeLeader() {
         return take(leader);

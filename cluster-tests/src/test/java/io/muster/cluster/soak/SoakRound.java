@@ -3,18 +3,16 @@ package io.muster.cluster.soak;
 import io.muster.cluster.nodes.MusterNode;
 import java.time.Duration;
 import java.util.ArrayList;
-import java.util.Arrays;
 import java.util.Collections;
 import java.util.List;
 import java.util.Optional;
 import java.util.Random;
+import java.util.stream.Stream;
 import org.awaitility.Awaitility;
 
 /** Some faults that overlap, and how all of it ends. */
 final class SoakRound {
-    private static final List<Fault> FAULTS = Arrays.stream(Fault.values())
-            .filter(fault -> System.getProperty("soak.faults", fault.name()).contains(fault.name()))
-            .toList();
+    private static final String FORCED_CANDIDACY = "this node stands for election at once";
     private static final int FEWEST_FAULTS = 3;
     private static final int MOST_FAULTS = 6;
     private static final int MOST_TRIES = 20;
@@ -39,10 +37,12 @@ final class SoakRound {
         return List.copyOf(happened);
     }
 
-    void strike() {
+    /** Draws from these faults, and returns the kinds of election that they caused. */
+    List<Situation> strike(List<Fault> faults) {
+        List<String> earlier = forcedCandidacies().toList();
         int wanted = FEWEST_FAULTS + random.nextInt(MOST_FAULTS - FEWEST_FAULTS + 1);
         for (int i = 0; happened.size() < wanted && i < MOST_TRIES; i++) {
-            Fault fault = FAULTS.get(random.nextInt(FAULTS.size()));
+            Fault fault = faults.get(random.nextInt(faults.size()));
             Optional<Runnable> end = fault.begin(scene);
             if (end.isPresent()) {
                 happened.add(fault);
@@ -52,6 +52,25 @@ final class SoakRound {
             }
         }
         pass(random.nextInt(LONGEST_MILLIS));
+        List<Situation> reached = new ArrayList<>();
+        forcedCandidacies().filter(line -> !earlier.contains(line)).forEach(line -> reached.add(situationOf(line)));
+        if (happened.contains(Fault.TWO_CANDIDATES)) {
+            reached.add(Situation.TWO_CANDIDATES);
+        }
+        return reached;
+    }
+
+    private Stream<String> forcedCandidacies() {
+        return liveNodes().flatMap(node -> node.said().lines()).filter(line -> line.contains(FORCED_CANDIDACY));
+    }
+
+    private Situation situationOf(String candidacy) {
+        boolean leaderAlive = liveNodes().anyMatch(node -> candidacy.contains("leaderId=\"" + node.id() + "\""));
+        return leaderAlive ? Situation.CANDIDATE_AGAINST_A_LIVE_LEADER : Situation.CANDIDATE_AGAINST_A_DEAD_LEADER;
+    }
+
+    private Stream<MusterNode> liveNodes() {
+        return scene.muster().nodes().stream().filter(MusterNode::isAlive);
     }
 
     /** Ends the faults in any order, and starts nodes again that ended because of them. */

@@ -25,7 +25,7 @@ import org.awaitility.core.ConditionFactory;
 
 /**
  * What works while faults happen: two consumers and two Streams applications, one of them exactly once, which must keep their places,
- * raw members that come and go, and a reader of all committed offsets.
+ * raw members that come and go, new groups in each round, and a reader of all committed offsets.
  */
 final class SoakWorkload implements AutoCloseable {
     private static final int PARTITIONS = 4;
@@ -49,6 +49,7 @@ final class SoakWorkload implements AutoCloseable {
     private final List<CopyApplication> applications;
     private final OffsetWatch watch;
     private final RoamingGroup roamers;
+    private final NewGroups newGroups;
     private final Map<String, GroupView> places;
 
     /** Starts all of it and waits until everybody has a place. */
@@ -60,6 +61,7 @@ final class SoakWorkload implements AutoCloseable {
         for (String topic : List.of(ONCE.to(), AT_LEAST_ONCE.to(), ROAMED)) {
             NumberedTopic.create(brokers, topic, PARTITIONS, 1);
         }
+        this.newGroups = new NewGroups(kafka, muster, new Random(random.nextLong()));
         this.consumers = List.of(consumer(), consumer());
         this.applications = List.of(
                 new CopyApplication(muster.bootstrap(), ONCE, stateDir.resolve(ONCE.group())),
@@ -83,9 +85,15 @@ final class SoakWorkload implements AutoCloseable {
         numbers.write(count);
     }
 
-    /** Members may come and go. */
+    /** Members may come and go, and new groups start. */
     void goOn() {
         roamers.setCalm(false);
+        newGroups.start();
+    }
+
+    /** Waits until the round's new groups have ended well, and returns what they went through. */
+    List<Situation> awaitNewGroups() {
+        return newGroups.awaitEnd();
     }
 
     /**
@@ -155,6 +163,7 @@ final class SoakWorkload implements AutoCloseable {
 
     @Override
     public void close() {
+        newGroups.close();
         roamers.close();
         watch.close();
         consumers.forEach(ConsumingMember::close);
