@@ -1,0 +1,140 @@
+package io.muster.cluster.clients;
+
+import static org.assertj.core.api.Assertions.assertThat;
+import static org.awaitility.Awaitility.await;
+
+import io.muster.cluster.kafka.KafkaBrokers;
+import io.muster.cluster.nodes.MusterCluster;
+import java.io.IOException;
+import java.nio.charset.StandardCharsets;
+import java.nio.file.Path;
+import java.time.Duration;
+import java.util.ArrayList;
+import java.util.List;
+import java.util.Map;
+import java.util.Set;
+import java.util.TreeMap;
+import java.util.concurrent.CompletableFuture;
+import java.util.concurrent.ExecutionException;
+import java.util.concurrent.Executors;
+import java.util.concurrent.ScheduledExecutorService;
+import java.util.concurrent.TimeUnit;
+import java.util.function.Consumer;
+import org.apache.kafka.clients.consumer.KafkaConsumer;
+import org.apache.kafka.clients.producer.KafkaProducer;
+import org.apache.kafka.clients.producer.ProducerRecord;
+import org.apache.kafka.common.serialization.StringDeserializer;
+import org.apache.kafka.common.serialization.StringSerializer;
+import org.slf4j.Logger;
+import org.slf4j.LoggerFactory;
+
+/**
+ * Writes to each partition of a topic ten times a second, directly on the brokers, and reads it through Muster with default settings. A
+ * Java consumer always reads. A librdkafka consumer reads in another group if {@code soak.python} names a Python with confluent-kafka.
+ */
+final class SteadyReaders implements AutoCloseable {
+    private static final Logger LOG = LoggerFactory.getLogger(SteadyReaders.class);
+    private static final int PARTITIONS = 6;
+    private static final Duration PERIOD = Duration.ofMillis(100);
+    private static final Duration LIMIT = Duration.ofSeconds(90);
+
+    private static final String PYTHON_CONSUMER = """
+            import sys
+            from confluent_kafka import Consumer
+            bootstrap, group, topic = sys.argv[1:]
+            consumer = Consumer({"bootstrap.servers": bootstrap, "group.id": group, "group.protocol": "consumer"})
+            consumer.subscribe([topic])
+            while True:
+                record = consumer.poll()
+                print(record.error() or record.partition(), flush=True)
+            """;
+
+    private final String topic;
+    private final KafkaProducer<String, String> producer;
+    private final ScheduledExecutorService threads = Executors.newScheduledThreadPool(3);
+    private final Map<String, ReadGaps> groups = new TreeMap<>();
+    private final List<CompletableFuture<Void>> readers = new ArrayList<>();
+    private final List<Process> processes = new ArrayList<>();
+    private volatile boolean closed;
+
+    SteadyReaders(KafkaBrokers brokers, MusterCluster muster, String topic)
+            throws ExecutionException, InterruptedException, IOException {
+        this.topic = topic;
+        NumberedTopic.create(brokers.bootstrap(), topic, PARTITIONS, 1);
+        this.producer = new KafkaProducer<>(
+                Map.of("bootstrap.servers", brokers.bootstrap(), "acks", "1"),
+                new StringSerializer(),
+                new StringSerializer());
+        var unused = threads.scheduleWithFixedDelay(this::write, 0, PERIOD.toMillis(), TimeUnit.MILLISECONDS);
+        startJava(muster.bootstrap(), topic + "-java");
+        startLibrdkafka(muster.bootstrap(), topic + "-librdkafka");
+    }
+
+    Set<String> groups() {
+        return groups.keySet();
+    }
+
+    /** Waits until every partition is read again. Returns each group's longest gap since the last call; fails if a consumer saw an error. */
+    Map<String, Duration> awaitReading() {
+        long since = System.nanoTime() + Duration.ofSeconds(1).toNanos(); // Earlier records may have been buffered.
+        await("every partition is read").atMost(LIMIT).until(() -> {
+            readers.stream().filter(CompletableFuture::isDone).forEach(CompletableFuture::join);
+            return groups.values().stream().allMatch(gaps -> gaps.partitionsReadSince(since) == PARTITIONS);
+        });
+        Map<String, Duration> longest = new TreeMap<>();
+        groups.forEach((group, gaps) -> longest.put(group, gaps.takeLongest()));
+        return longest;
+    }
+
+    private void write() {
+        for (int partition = 0; partition < PARTITIONS; partition++) {
+            var unused = producer.send(new ProducerRecord<>(topic, partition, "", ""));
+        }
+    }
+
+    private void startJava(String bootstrap, String group) {
+        Map<String, Object> config =
+                Map.of("bootstrap.servers", bootstrap, "group.id", group, "group.protocol", "consumer");
+        start(group, gaps -> {
+            try (var consumer = new KafkaConsumer<>(config, new StringDeserializer(), new StringDeserializer())) {
+                consumer.subscribe(List.of(topic));
+                while (!closed) {
+                    consumer.poll(PERIOD).forEach(record -> gaps.read(record.partition()));
+                }
+            }
+        });
+    }
+
+    private void startLibrdkafka(String bootstrap, String group) throws IOException {
+        String python = System.getProperty("soak.python");
+        if (python == null) {
+            LOG.warn("SKIPPED librdkafka: soak.python is not set");
+            return;
+        }
+        Process process = new ProcessBuilder(python, "-c", PYTHON_CONSUMER, bootstrap, group, topic)
+                .redirectError(Path.of("target", group + ".log").toFile())
+                .start();
+        processes.add(process);
+        start(
+                group,
+                gaps -> process.inputReader(StandardCharsets.UTF_8).lines().forEach(line -> {
+                    assertThat(line).as("what librdkafka has polled").containsOnlyDigits();
+                    gaps.read(Integer.parseInt(line));
+                }));
+    }
+
+    private void start(String group, Consumer<ReadGaps> reader) {
+        ReadGaps gaps = new ReadGaps();
+        groups.put(group, gaps);
+        readers.add(CompletableFuture.runAsync(() -> reader.accept(gaps), threads));
+    }
+
+    @Override
+    public void close() {
+        closed = true;
+        processes.forEach(Process::destroyForcibly);
+        threads.shutdown();
+        await("the readers have ended").atMost(LIMIT).until(threads::isTerminated);
+        producer.close();
+    }
+}
