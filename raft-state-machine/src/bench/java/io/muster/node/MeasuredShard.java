@@ -50,7 +50,7 @@ final class MeasuredShard implements ReplicatedLog, ShardAnnouncements, AutoClos
     /** A node keeps this set for its gateways. */
     private final Set<String> owned = Collections.synchronizedSet(new TreeSet<>());
 
-    private final AtomicInteger fences = new AtomicInteger();
+    
     private final AtomicInteger leaves = new AtomicInteger();
     private final EntryApplier applier;
     private final ShardLeader leader;
@@ -75,7 +75,7 @@ final class MeasuredShard implements ReplicatedLog, ShardAnnouncements, AutoClos
     /** Begins a leadership that has nothing in memory. */
     void lead() {
         owned.clear();
-        fences.set(0);
+        
         leader.leaderReady(++term);
     }
 
@@ -111,12 +111,10 @@ final class MeasuredShard implements ReplicatedLog, ShardAnnouncements, AutoClos
         return owned.size();
     }
 
-    /** A leadership fences each live group when it loads it. */
-    int fences() {
-        return fences.get();
-    }
+    /** The number of commands decided so far; loading a group is one. */
+long decided() { return leader.counters().counts().commands(); }
 
-    int leaves() {
+int leaves() {
         return leaves.get();
     }
 
@@ -126,7 +124,7 @@ final class MeasuredShard implements ReplicatedLog, ShardAnnouncements, AutoClos
             return new ClaimOutcome.Joined(identity, join.sessionTimeoutMillis());
         }
         if (operation instanceof ClaimOperation.Fence) {
-            fences.incrementAndGet();
+            
             return new ClaimOutcome.Fenced(identity);
         }
         if (operation instanceof ClaimOperation.Leave) {

@@ -126,9 +126,9 @@ public final class Sizing {
         for (int run = 0; run < RUNS; run++) {
             timeList("list");
         }
-        shard.lead();
-        time("new leader, ids announced", () -> shard.announced() == groups);
-        time("then all groups visited", () -> shard.fences() == groups);
+        long decidedBefore = shard.decided();
+shard.lead(); time("new leader, ids announced", () -> shard.announced() == groups);
+        time("then all groups visited", () -> shard.decided() - decidedBefore >= groups);
         shard.lead();
         timeList("list at once after a change of leader");
     }

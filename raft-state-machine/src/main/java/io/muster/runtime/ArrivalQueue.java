@@ -1,5 +1,7 @@
 package io.muster.runtime;
 
+import io.muster.core.InternalCommand.MemberSilent;
+import java.util.Optional;
 import io.muster.core.InternalCommand.TimerFired;
 import io.muster.core.Response;
 import io.muster.core.TimerKey;
@@ -30,20 +32,17 @@ final class ArrivalQueue {
 
     void add(PendingCommand command) {
         commands.addLast(command);
-        if (command.command() instanceof TimerFired timer) {
-            fired.put(timer.timer(), command);
-        }
+        timerOf(command).ifPresent(timer -> fired.put(timer, command));
     }
 
     /** Puts commands back in front of all others, in the order in which they were taken. */
     void putBack(List<PendingCommand> taken) {
         for (int i = taken.size() - 1; i >= 0; i--) {
-            commands.addFirst(taken.get(i));
-            if (taken.get(i).command() instanceof TimerFired timer) {
-                fired.putIfAbsent(timer.timer(), taken.get(i));
-            }
-        }
-        toSplit += isSplit() ? taken.size() : 0;
+            PendingCommand command = taken.get(i);
+commands.addFirst(command);
+timerOf(command).ifPresent(timer -> fired.putIfAbsent(timer, command));
+}
+toSplit += isSplit() ? taken.size() : 0;
     }
 
     /** Puts an oversized batch back, to be taken in parts, starting with half of it. */
@@ -87,13 +86,15 @@ final class ArrivalQueue {
         List<PendingCommand> taken = new ArrayList<>();
         for (int i = 0; i < most; i++) {
             PendingCommand command = commands.removeFirst();
-            if (!(command.command() instanceof TimerFired timer)) {
-                taken.add(command);
-            } else if (command.equals(fired.get(timer.timer()))) {
-                fired.remove(timer.timer());
-                taken.add(command);
-            }
-        }
-        return taken;
+            Optional<TimerKey> timer = timerOf(command);
+if (timer.isEmpty() || fired.remove(timer.get(), command)) { taken.add(command); }
+}
+return taken;
     }
+
+/** The timer that caused the command, if one did. */
+private static Optional<TimerKey> timerOf(PendingCommand pending) {
+if (pending.command() instanceof MemberSilent silent) { return Optional.of(new TimerKey(TimerKey.Kind.SESSION, silent.memberId())); }
+return pending.command() instanceof TimerFired timer ? Optional.of(timer.timer()) : Optional.empty();
+}
 }

@@ -54,7 +54,10 @@ final class DecisionRounds {
         }
     }
 
-    private void runRound(long term, List<GroupMailbox> mailboxes) {
+    /** A leadership ends. */
+void end() { keepAlives.end(); decider.end(); }
+
+private void runRound(long term, List<GroupMailbox> mailboxes) {
         Round round = new Round(term, new ArrayList<>(), new ArrayList<>());
         for (GroupMailbox mailbox : mailboxes) {
             if (!mailbox.isInFlight()) {

@@ -18,7 +18,7 @@ final class GroupDecider {
     private final GroupEngine engine;
     private final CoordinatorConfig config;
     private final ShardChanges changes;
-    private final ClaimCheckPace claimChecks = new ClaimCheckPace();
+    private ClaimCheckPace claimChecks = new ClaimCheckPace();
 
     GroupDecider(ShardParts parts, GroupEngine engine, CoordinatorConfig config, ShardChanges changes) {
         this.parts = parts;
@@ -27,7 +27,10 @@ final class GroupDecider {
         this.changes = changes;
     }
 
-    /** Loads the group if it is not in memory. An existing or claimed group gets {@link InternalCommand.Loaded} first. */
+    /** A leadership ends. */
+void end() { claimChecks = new ClaimCheckPace(); }
+
+/** Loads the group if it is not in memory. An existing or claimed group gets {@link InternalCommand.Loaded} first. */
     void load(GroupMailbox mailbox) {
         if (mailbox.isLoaded()) {
             return;

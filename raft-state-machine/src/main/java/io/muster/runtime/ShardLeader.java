@@ -277,7 +277,7 @@ public final class ShardLeader implements LeadershipListener {
         begun = false;
         rounds.end();
         proposals.end();
-        decisions.keepAlives().end();
+        decisions.end();
         parts.mailboxes().refuseAll(GroupError.NOT_COORDINATOR, NOT_LEADER);
         parts.mailboxes().clear();
         parts.reader().end();

@@ -150,8 +150,9 @@ final class ShardTimers {
                 sliceEndsMillis = nowMillis + SLICE_MILLIS;
                 inSlice = 0;
             }
-            inSlice++;
-            take(silent.remove(), nowMillis, busy, due);
+            int before = due.size();
+take(silent.remove(), nowMillis, busy, due);
+inSlice += due.size() - before;
         }
         return due;
     }

@@ -30,7 +30,16 @@ class ArrivalQueueTest {
         assertThat(queue.isEmpty()).isTrue();
     }
 
-    /** Only one command fits into an entry, and two come while it is decided: the queue is never empty. */
+    @Test
+void silence_isWithdrawn_whenTheSessionIsRenewed() {
+queue.add(pending(new InternalCommand.MemberSilent("g", "m", 15_000), "silence"));
+
+queue.withdraw(KEY);
+
+assertThat(queue.takeAll()).isEmpty();
+}
+
+/** Only one command fits into an entry, and two come while it is decided: the queue is never empty. */
     @Test
     void timer_isNotPutOff_byWhatComesAfterIt() {
         // Given

@@ -45,4 +45,13 @@ final class ClaimCheckPaceTest {
         shard.run(2 * ClaimCheckPace.PAUSE_MILLIS);
         assertThat(shard.fenced()).containsOnlyOnce(LAST);
     }
+
+@Test
+void nextLeadership_doesNotQueueBehindTheLast() {
+shard.leader().leaderLost();
+
+shard.lead();
+
+assertThat(shard.fenced()).hasSize(2 * ClaimCheckPace.AT_ONCE);
+}
 }

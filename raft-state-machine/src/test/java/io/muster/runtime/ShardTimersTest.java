@@ -52,7 +52,16 @@ final class ShardTimersTest {
         assertThat(takeAt(END_MILLIS + SLICE_MILLIS)).startsWith(session(MOST_AT_ONCE + 1));
     }
 
-    private List<TimerId> takeAt(long nowMillis) {
+    @Test
+void busyGroup_doesNotUseUpTheSlice() {
+assertThat(timers.takeDue(END_MILLIS + SLICE_MILLIS, groupId -> true)).isEmpty();
+
+timers.resume(groupId -> false);
+
+assertThat(takeAt(END_MILLIS + SLICE_MILLIS)).hasSize(MOST_AT_ONCE);
+}
+
+private List<TimerId> takeAt(long nowMillis) {
         return timers.takeDue(nowMillis, groupId -> false).stream()
                 .map(ShardTimers.Due::id)
                 .toList();

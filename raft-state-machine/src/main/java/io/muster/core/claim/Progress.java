@@ -101,9 +101,12 @@ final class Progress {
         draft.arm(HEARTBEAT, third - sooner, 0);
     }
 
-    /** Within a tenth of the session timeout, because a new leader does not know when the claim was renewed last. */
+    /**
+ * Within a tenth of the session timeout, because a new leader does not know when the claim was renewed last. Longer delays wrap around, so
+ * that they stay spread.
+ */
     static void armFirstHeartbeat(GroupDraft draft, Claim.Held held, long delayMillis) {
-        draft.arm(HEARTBEAT, Math.min(delayMillis, held.sessionTimeoutMillis() / 10), 0);
+        draft.arm(HEARTBEAT, delayMillis % (held.sessionTimeoutMillis() / 10 + 1), 0);
     }
 
     static void cancelHeartbeat(GroupDraft draft) {

@@ -1,5 +1,6 @@
 package io.muster.gateway.netty;
 
+import org.apache.kafka.common.errors.RetriableException;
 import io.muster.gateway.kafka.KafkaFrames;
 import java.io.DataInputStream;
 import java.io.IOException;
@@ -64,7 +65,7 @@ final class WarmUpClient {
                 .setSubscribedTopicNames(List.of(NAME))
                 .setTopicPartitions(List.of());
         ApiMessage answer = call(socket, heartbeat, ApiKeys.CONSUMER_GROUP_HEARTBEAT.latestVersion());
-        return ((ConsumerGroupHeartbeatResponseData) answer).errorCode() == Errors.GROUP_ID_NOT_FOUND.code();
+        return isExpected(((ConsumerGroupHeartbeatResponseData) answer).errorCode());
     }
 
     /** Once is enough to load the classes: most of the way is the same as a consumer's. */
@@ -74,10 +75,16 @@ final class WarmUpClient {
                 .setMemberId(NAME)
                 .setMemberEpoch(1);
         ApiMessage answer = call(socket, heartbeat, ApiKeys.STREAMS_GROUP_HEARTBEAT.latestVersion());
-        return ((StreamsGroupHeartbeatResponseData) answer).errorCode() == Errors.GROUP_ID_NOT_FOUND.code();
+        return isExpected(((StreamsGroupHeartbeatResponseData) answer).errorCode());
     }
 
-    private static ApiMessage call(Socket socket, ApiMessage request, short version) throws IOException {
+    /** A cluster that is starting has no leader yet. */
+private static boolean isExpected(short errorCode) {
+Errors error = Errors.forCode(errorCode);
+return error == Errors.GROUP_ID_NOT_FOUND || error.exception() instanceof RetriableException;
+}
+
+private static ApiMessage call(Socket socket, ApiMessage request, short version) throws IOException {
         ApiKeys api = ApiKeys.forId(request.apiKey());
         socket.getOutputStream().write(Utils.toArray(KafkaFrames.request(api, version, NAME, 0, request)));
         DataInputStream in = new DataInputStream(socket.getInputStream());
