@@ -1,5 +1,6 @@
 package io.muster.node;
 
+import io.muster.runtime.InspectedLeader;
 import io.muster.codec.LogEntryCodec;
 import io.muster.core.ClaimIdentity;
 import io.muster.core.ClaimOperation;
@@ -111,8 +112,7 @@ final class MeasuredShard implements ReplicatedLog, ShardAnnouncements, AutoClos
         return owned.size();
     }
 
-    /** The number of commands decided so far; loading a group is one. */
-long decided() { return leader.counters().counts().commands(); }
+    boolean isLoaded(String groupId) { return CompletableFuture.supplyAsync(() -> InspectedLeader.settledGroup(leader, groupId).isPresent(), thread::execute).join(); }
 
 int leaves() {
         return leaves.get();

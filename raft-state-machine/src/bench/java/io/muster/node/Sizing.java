@@ -126,9 +126,9 @@ public final class Sizing {
         for (int run = 0; run < RUNS; run++) {
             timeList("list");
         }
-        long decidedBefore = shard.decided();
+        String visitedLast = shard.list().get(groups - 1).groupId();
 shard.lead(); time("new leader, ids announced", () -> shard.announced() == groups);
-        time("then all groups visited", () -> shard.decided() - decidedBefore >= groups);
+        time("then all groups visited", () -> shard.isLoaded(visitedLast));
         shard.lead();
         timeList("list at once after a change of leader");
     }

@@ -1,7 +1,6 @@
 package io.muster.runtime;
 
 import io.muster.core.InternalCommand.MemberSilent;
-import java.util.Optional;
 import io.muster.core.InternalCommand.TimerFired;
 import io.muster.core.Response;
 import io.muster.core.TimerKey;
@@ -11,6 +10,7 @@ import java.util.Deque;
 import java.util.HashMap;
 import java.util.List;
 import java.util.Map;
+import java.util.Optional;
 
 /**
  * A group's undecided commands and fired timers, in arrival order. A timer therefore yields to earlier heartbeats, and later commands
@@ -39,10 +39,10 @@ final class ArrivalQueue {
     void putBack(List<PendingCommand> taken) {
         for (int i = taken.size() - 1; i >= 0; i--) {
             PendingCommand command = taken.get(i);
-commands.addFirst(command);
-timerOf(command).ifPresent(timer -> fired.putIfAbsent(timer, command));
-}
-toSplit += isSplit() ? taken.size() : 0;
+            commands.addFirst(command);
+            timerOf(command).ifPresent(timer -> fired.putIfAbsent(timer, command));
+        }
+        toSplit += isSplit() ? taken.size() : 0;
     }
 
     /** Puts an oversized batch back, to be taken in parts, starting with half of it. */
@@ -87,14 +87,18 @@ toSplit += isSplit() ? taken.size() : 0;
         for (int i = 0; i < most; i++) {
             PendingCommand command = commands.removeFirst();
             Optional<TimerKey> timer = timerOf(command);
-if (timer.isEmpty() || fired.remove(timer.get(), command)) { taken.add(command); }
-}
-return taken;
+            if (timer.isEmpty() || fired.remove(timer.get(), command)) {
+                taken.add(command);
+            }
+        }
+        return taken;
     }
 
-/** The timer that caused the command, if one did. */
-private static Optional<TimerKey> timerOf(PendingCommand pending) {
-if (pending.command() instanceof MemberSilent silent) { return Optional.of(new TimerKey(TimerKey.Kind.SESSION, silent.memberId())); }
-return pending.command() instanceof TimerFired timer ? Optional.of(timer.timer()) : Optional.empty();
-}
+    /** The timer that caused the command, if one did. */
+    private static Optional<TimerKey> timerOf(PendingCommand pending) {
+        if (pending.command() instanceof MemberSilent silent) {
+            return Optional.of(new TimerKey(TimerKey.Kind.SESSION, silent.memberId()));
+        }
+        return pending.command() instanceof TimerFired timer ? Optional.of(timer.timer()) : Optional.empty();
+    }
 }

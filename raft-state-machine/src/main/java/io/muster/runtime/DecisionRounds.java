@@ -55,9 +55,12 @@ final class DecisionRounds {
     }
 
     /** A leadership ends. */
-void end() { keepAlives.end(); decider.end(); }
+    void end() {
+        keepAlives.end();
+        decider.end();
+    }
 
-private void runRound(long term, List<GroupMailbox> mailboxes) {
+    private void runRound(long term, List<GroupMailbox> mailboxes) {
         Round round = new Round(term, new ArrayList<>(), new ArrayList<>());
         for (GroupMailbox mailbox : mailboxes) {
             if (!mailbox.isInFlight()) {

@@ -28,9 +28,11 @@ final class GroupDecider {
     }
 
     /** A leadership ends. */
-void end() { claimChecks = new ClaimCheckPace(); }
+    void end() {
+        claimChecks = new ClaimCheckPace();
+    }
 
-/** Loads the group if it is not in memory. An existing or claimed group gets {@link InternalCommand.Loaded} first. */
+    /** Loads the group if it is not in memory. An existing or claimed group gets {@link InternalCommand.Loaded} first. */
     void load(GroupMailbox mailbox) {
         if (mailbox.isLoaded()) {
             return;

@@ -151,8 +151,8 @@ final class ShardTimers {
                 inSlice = 0;
             }
             int before = due.size();
-take(silent.remove(), nowMillis, busy, due);
-inSlice += due.size() - before;
+            take(silent.remove(), nowMillis, busy, due);
+            inSlice += due.size() - before;
         }
         return due;
     }

@@ -31,15 +31,15 @@ class ArrivalQueueTest {
     }
 
     @Test
-void silence_isWithdrawn_whenTheSessionIsRenewed() {
-queue.add(pending(new InternalCommand.MemberSilent("g", "m", 15_000), "silence"));
+    void silence_isWithdrawn_whenTheSessionIsRenewed() {
+        queue.add(pending(new InternalCommand.MemberSilent("g", "m", 15_000), "silence"));
 
-queue.withdraw(KEY);
+        queue.withdraw(KEY);
 
-assertThat(queue.takeAll()).isEmpty();
-}
+        assertThat(queue.takeAll()).isEmpty();
+    }
 
-/** Only one command fits into an entry, and two come while it is decided: the queue is never empty. */
+    /** Only one command fits into an entry, and two come while it is decided: the queue is never empty. */
     @Test
     void timer_isNotPutOff_byWhatComesAfterIt() {
         // Given

@@ -46,12 +46,12 @@ final class ClaimCheckPaceTest {
         assertThat(shard.fenced()).containsOnlyOnce(LAST);
     }
 
-@Test
-void nextLeadership_doesNotQueueBehindTheLast() {
-shard.leader().leaderLost();
+    @Test
+    void nextLeadership_doesNotQueueBehindTheLast() {
+        shard.leader().leaderLost();
 
-shard.lead();
+        shard.lead();
 
-assertThat(shard.fenced()).hasSize(2 * ClaimCheckPace.AT_ONCE);
-}
+        assertThat(shard.fenced()).hasSize(2 * ClaimCheckPace.AT_ONCE);
+    }
 }

@@ -53,15 +53,15 @@ final class ShardTimersTest {
     }
 
     @Test
-void busyGroup_doesNotUseUpTheSlice() {
-assertThat(timers.takeDue(END_MILLIS + SLICE_MILLIS, groupId -> true)).isEmpty();
+    void busyGroup_doesNotUseUpTheSlice() {
+        assertThat(timers.takeDue(END_MILLIS + SLICE_MILLIS, groupId -> true)).isEmpty();
 
-timers.resume(groupId -> false);
+        timers.resume(groupId -> false);
 
-assertThat(takeAt(END_MILLIS + SLICE_MILLIS)).hasSize(MOST_AT_ONCE);
-}
+        assertThat(takeAt(END_MILLIS + SLICE_MILLIS)).hasSize(MOST_AT_ONCE);
+    }
 
-private List<TimerId> takeAt(long nowMillis) {
+    private List<TimerId> takeAt(long nowMillis) {
         return timers.takeDue(nowMillis, groupId -> false).stream()
                 .map(ShardTimers.Due::id)
                 .toList();

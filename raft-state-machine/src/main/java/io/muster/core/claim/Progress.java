@@ -102,9 +102,9 @@ final class Progress {
     }
 
     /**
- * Within a tenth of the session timeout, because a new leader does not know when the claim was renewed last. Longer delays wrap around, so
- * that they stay spread.
- */
+     * Within a tenth of the session timeout, because a new leader does not know when the claim was renewed last. Longer delays wrap around, so
+     * that they stay spread.
+     */
     static void armFirstHeartbeat(GroupDraft draft, Claim.Held held, long delayMillis) {
         draft.arm(HEARTBEAT, delayMillis % (held.sessionTimeoutMillis() / 10 + 1), 0);
     }

@@ -1,6 +1,5 @@
 package io.muster.gateway.netty;
 
-import org.apache.kafka.common.errors.RetriableException;
 import io.muster.gateway.kafka.KafkaFrames;
 import java.io.DataInputStream;
 import java.io.IOException;
@@ -8,6 +7,7 @@ import java.net.InetSocketAddress;
 import java.net.Socket;
 import java.nio.ByteBuffer;
 import java.util.List;
+import org.apache.kafka.common.errors.RetriableException;
 import org.apache.kafka.common.message.ApiVersionsRequestData;
 import org.apache.kafka.common.message.ConsumerGroupHeartbeatRequestData;
 import org.apache.kafka.common.message.ConsumerGroupHeartbeatResponseData;
@@ -79,12 +79,12 @@ final class WarmUpClient {
     }
 
     /** A cluster that is starting has no leader yet. */
-private static boolean isExpected(short errorCode) {
-Errors error = Errors.forCode(errorCode);
-return error == Errors.GROUP_ID_NOT_FOUND || error.exception() instanceof RetriableException;
-}
+    private static boolean isExpected(short errorCode) {
+        Errors error = Errors.forCode(errorCode);
+        return error == Errors.GROUP_ID_NOT_FOUND || error.exception() instanceof RetriableException;
+    }
 
-private static ApiMessage call(Socket socket, ApiMessage request, short version) throws IOException {
+    private static ApiMessage call(Socket socket, ApiMessage request, short version) throws IOException {
         ApiKeys api = ApiKeys.forId(request.apiKey());
         socket.getOutputStream().write(Utils.toArray(KafkaFrames.request(api, version, NAME, 0, request)));
         DataInputStream in = new DataInputStream(socket.getInputStream());
