@@ -3,8 +3,10 @@ package io.muster.bench;
 import io.muster.core.Partitions;
 import io.muster.core.assignor.PartitionAssignor;
 import io.muster.core.assignor.PartitionAssignors;
+import java.util.ArrayList;
 import java.util.Collections;
 import java.util.HashMap;
+import java.util.List;
 import java.util.Map;
 import java.util.Optional;
 import java.util.Set;
@@ -12,11 +14,9 @@ import java.util.SortedMap;
 import java.util.TreeMap;
 import java.util.TreeSet;
 import java.util.UUID;
-import java.util.stream.IntStream;
-import java.util.stream.Collectors;
-import java.util.List;
-import java.util.ArrayList;
 import java.util.concurrent.TimeUnit;
+import java.util.stream.Collectors;
+import java.util.stream.IntStream;
 import org.apache.kafka.common.Uuid;
 import org.apache.kafka.coordinator.group.api.assignor.ConsumerGroupPartitionAssignor;
 import org.apache.kafka.coordinator.group.api.assignor.GroupAssignment;
@@ -79,8 +79,7 @@ public class PartitionAssignorBenchmark {
     private SortedMap<String, PartitionAssignor.Member> musterMembers = new TreeMap<>();
     private PartitionAssignor muster = PartitionAssignors.standard();
     private ConsumerGroupPartitionAssignor kafka = new UniformAssignor();
-    private GroupSpec kafkaSpec =
-            new GroupSpecImpl(Map.of(), SubscriptionType.HOMOGENEOUS, Map.of());
+    private GroupSpec kafkaSpec = new GroupSpecImpl(Map.of(), SubscriptionType.HOMOGENEOUS, Map.of());
     private SubscribedTopicDescriber kafkaTopics = new Counts(Map.of());
 
     private record Counts(Map<Uuid, Integer> byTopic) implements SubscribedTopicDescriber {
@@ -121,8 +120,9 @@ public class PartitionAssignorBenchmark {
     private SortedMap<String, PartitionAssignor.Member> musterMembers(int size, Map<String, Partitions<UUID>> had) {
         List<PartitionAssignor.Subscription> subscriptions = new ArrayList<>();
         for (int first = 0; first < (mixed ? topics : 1); first++) {
-            subscriptions.add(new PartitionAssignor.Subscription(
-                    subscribed(first).mapToObj(topic -> new UUID(topic, topic)).collect(Collectors.toCollection(TreeSet::new))));
+            subscriptions.add(new PartitionAssignor.Subscription(subscribed(first)
+                    .mapToObj(topic -> new UUID(topic, topic))
+                    .collect(Collectors.toCollection(TreeSet::new))));
         }
         TreeMap<String, PartitionAssignor.Member> some = new TreeMap<>();
         for (int member = 0; member < size; member++) {
@@ -170,8 +170,7 @@ public class PartitionAssignorBenchmark {
                             subscriptions.get(member % subscriptions.size()),
                             new Assignment(Collections.unmodifiableMap(mine))));
         }
-        return new GroupSpecImpl(
-                some, mixed ? SubscriptionType.HETEROGENEOUS : SubscriptionType.HOMOGENEOUS, owners);
+        return new GroupSpecImpl(some, mixed ? SubscriptionType.HETEROGENEOUS : SubscriptionType.HOMOGENEOUS, owners);
     }
 
     @Benchmark

@@ -1,6 +1,5 @@
 package io.muster.node;
 
-import io.muster.runtime.InspectedLeader;
 import io.muster.codec.LogEntryCodec;
 import io.muster.core.ClaimIdentity;
 import io.muster.core.ClaimOperation;
@@ -16,6 +15,7 @@ import io.muster.rpc.transport.DaemonThreads;
 import io.muster.runtime.Clock;
 import io.muster.runtime.ClusterIdentity;
 import io.muster.runtime.GroupSummary;
+import io.muster.runtime.InspectedLeader;
 import io.muster.runtime.LogEntry;
 import io.muster.runtime.ProposalOutcome;
 import io.muster.runtime.ReplicatedLog;
@@ -51,7 +51,6 @@ final class MeasuredShard implements ReplicatedLog, ShardAnnouncements, AutoClos
     /** A node keeps this set for its gateways. */
     private final Set<String> owned = Collections.synchronizedSet(new TreeSet<>());
 
-    
     private final AtomicInteger leaves = new AtomicInteger();
     private final EntryApplier applier;
     private final ShardLeader leader;
@@ -76,7 +75,7 @@ final class MeasuredShard implements ReplicatedLog, ShardAnnouncements, AutoClos
     /** Begins a leadership that has nothing in memory. */
     void lead() {
         owned.clear();
-        
+
         leader.leaderReady(++term);
     }
 
@@ -112,9 +111,13 @@ final class MeasuredShard implements ReplicatedLog, ShardAnnouncements, AutoClos
         return owned.size();
     }
 
-    boolean isLoaded(String groupId) { return CompletableFuture.supplyAsync(() -> InspectedLeader.settledGroup(leader, groupId).isPresent(), thread::execute).join(); }
+    boolean isLoaded(String groupId) {
+        return CompletableFuture.supplyAsync(
+                        () -> InspectedLeader.settledGroup(leader, groupId).isPresent(), thread::execute)
+                .join();
+    }
 
-int leaves() {
+    int leaves() {
         return leaves.get();
     }
 
@@ -124,7 +127,7 @@ int leaves() {
             return new ClaimOutcome.Joined(identity, join.sessionTimeoutMillis());
         }
         if (operation instanceof ClaimOperation.Fence) {
-            
+
             return new ClaimOutcome.Fenced(identity);
         }
         if (operation instanceof ClaimOperation.Leave) {

@@ -127,7 +127,8 @@ public final class Sizing {
             timeList("list");
         }
         String visitedLast = shard.list().get(groups - 1).groupId();
-shard.lead(); time("new leader, ids announced", () -> shard.announced() == groups);
+        shard.lead();
+        time("new leader, ids announced", () -> shard.announced() == groups);
         time("then all groups visited", () -> shard.isLoaded(visitedLast));
         shard.lead();
         timeList("list at once after a change of leader");

@@ -1,13 +1,12 @@
 package io.muster.runtime;
 
-import io.muster.core.MemberProfile;
 import io.muster.codec.LogEntryCodec;
 import io.muster.core.Arrival;
 import io.muster.core.Claim;
 import io.muster.core.ClaimIdentity;
 import io.muster.core.CommonRecord;
-import io.muster.core.ConsumerHeartbeat;
 import io.muster.core.ConsumerGroupRecord;
+import io.muster.core.ConsumerHeartbeat;
 import io.muster.core.CoordinatorConfig;
 import io.muster.core.Decision;
 import io.muster.core.DecisionContext;
@@ -15,6 +14,7 @@ import io.muster.core.Group;
 import io.muster.core.GroupEngine;
 import io.muster.core.GroupRecord;
 import io.muster.core.LeaderMemory;
+import io.muster.core.MemberProfile;
 import io.muster.core.Partitions;
 import io.muster.core.TopicCatalogue;
 import io.muster.core.TopicInfo;
@@ -75,8 +75,7 @@ public class EntryBenchmark {
         for (GroupRecord record : all) {
             group = engine.evolve(group, record);
         }
-        List<GroupRecord> records =
-                content.startsWith("one") ? decide(group).records() : all;
+        List<GroupRecord> records = content.startsWith("one") ? decide(group).records() : all;
         entry = new LogEntry(1, 1, List.of(new RecordBatch(GROUP, Token.NONE, records)));
         bytes = LogEntryCodec.encode(entry);
         if (records.isEmpty()) {
@@ -99,7 +98,11 @@ public class EntryBenchmark {
         for (int i = 0; i < MEMBERS; i++) {
             ConsumerHeartbeat join = join(i);
             Partitions<UUID> two = Partitions.copyOf(Map.of(TOPIC.id(), List.of(2 * i, 2 * i + 1)));
-            records.add(new ConsumerGroupRecord.MemberSet(new MemberProfile.Details(join.memberId(), null, null, join.client(), 300_000), List.of(TOPIC.name()), "", null));
+            records.add(new ConsumerGroupRecord.MemberSet(
+                    new MemberProfile.Details(join.memberId(), null, null, join.client(), 300_000),
+                    List.of(TOPIC.name()),
+                    "",
+                    null));
             records.add(new ConsumerGroupRecord.TargetSet(join.memberId(), two));
             records.add(new ConsumerGroupRecord.CurrentSet(
                     join.memberId(), 1, 0, two, Partitions.none(), new TreeMap<>(Map.of(1, two))));

@@ -1,6 +1,7 @@
 package io.muster.runtime;
 
 import static io.muster.runtime.SampleHeartbeats.beat;
+
 import io.muster.core.Arrival;
 import io.muster.core.Command;
 import io.muster.core.CoordinatorConfig;

@@ -1,6 +1,5 @@
 package io.muster.gateway.kafka.api;
 
-import org.apache.kafka.common.message.ListOffsetsResponseData;
 import io.muster.core.Command;
 import io.muster.core.ConsumerHeartbeat;
 import io.muster.core.CoordinatorConfig;
@@ -25,7 +24,7 @@ import java.util.concurrent.CompletableFuture;
 import java.util.concurrent.TimeUnit;
 import org.apache.kafka.common.message.ConsumerGroupHeartbeatRequestData;
 import org.apache.kafka.common.message.HeartbeatResponseData;
-
+import org.apache.kafka.common.message.ListOffsetsResponseData;
 import org.apache.kafka.common.message.StreamsGroupHeartbeatRequestData;
 import org.apache.kafka.common.protocol.ApiKeys;
 import org.apache.kafka.common.protocol.ApiMessage;
@@ -101,7 +100,8 @@ public class HeartbeatBenchmark {
 
     @Benchmark
     public ByteBuffer heartbeat() throws MalformedRequestException {
-        KafkaRequest request = KafkaRequest.parse(frame.duplicate(), session.connection().nanoTime() + 1_000_000_000L);
+        KafkaRequest request =
+                KafkaRequest.parse(frame.duplicate(), session.connection().nanoTime() + 1_000_000_000L);
         Concern concern = dispatcher.concern(request);
         Handled handled = new Handled(request);
         order.enter(concern, request.deadlineNanos(), handled);
@@ -124,7 +124,9 @@ public class HeartbeatBenchmark {
                 return new RequestOrder.Begun(
                         false,
                         route.message()
-                                .whenComplete((body, failure) -> answer.complete(KafkaFrames.response(request, body, ByteBuffer::allocate).flip())));
+                                .whenComplete((body, failure) ->
+                                        answer.complete(KafkaFrames.response(request, body, ByteBuffer::allocate)
+                                                .flip())));
             } catch (MalformedRequestException e) {
                 throw new IllegalStateException(e);
             }
@@ -149,7 +151,14 @@ public class HeartbeatBenchmark {
             next = command instanceof ConsumerHeartbeat heartbeat
                     ? new Response.ConsumerHeartbeatAnswer(
                             heartbeat.memberId(), EPOCH, 5_000, null, Collections.emptySortedSet())
-                    : new Response.StreamsHeartbeatAnswer("m", EPOCH, new Response.MemberSettings(5_000, 60_000, 10_000), List.of(), null, new Response.EndpointInformation(0, null), new Response.FollowUps(false, List.of(), Partitions.none()));
+                    : new Response.StreamsHeartbeatAnswer(
+                            "m",
+                            EPOCH,
+                            new Response.MemberSettings(5_000, 60_000, 10_000),
+                            List.of(),
+                            null,
+                            new Response.EndpointInformation(0, null),
+                            new Response.FollowUps(false, List.of(), Partitions.none()));
             return asked;
         }
 
