@@ -52,12 +52,12 @@ final class WarmUpClient {
                         new ApiVersionsRequestData().setClientSoftwareName(NAME).setClientSoftwareVersion("1"),
                         API_VERSIONS_VERSION);
                 sendsHeartbeats =
-                        sendsHeartbeats && consumerFindsNoGroup(socket) && (i > 0 || streamsMemberFindsNoGroup(socket));
+                        sendsHeartbeats && tryConsumerHeartbeat(socket) && (i > 0 || tryStreamsHeartbeat(socket));
             }
         }
     }
 
-    private static boolean consumerFindsNoGroup(Socket socket) throws IOException {
+    private static boolean tryConsumerHeartbeat(Socket socket) throws IOException {
         ApiMessage heartbeat = new ConsumerGroupHeartbeatRequestData()
                 .setGroupId(NAME)
                 .setMemberId(NAME)
@@ -69,7 +69,7 @@ final class WarmUpClient {
     }
 
     /** Once is enough to load the classes: most of the way is the same as a consumer's. */
-    private static boolean streamsMemberFindsNoGroup(Socket socket) throws IOException {
+    private static boolean tryStreamsHeartbeat(Socket socket) throws IOException {
         ApiMessage heartbeat = new StreamsGroupHeartbeatRequestData()
                 .setGroupId(NAME)
                 .setMemberId(NAME)
