@@ -6,7 +6,6 @@ import io.muster.codec.proto.Values;
 import io.muster.core.Claim;
 import io.muster.core.CommonRecord;
 import io.muster.core.FeatureLevel;
-import io.muster.core.GroupRecord;
 import io.muster.core.HistoryEntry;
 import io.muster.runtime.AppliedGroups.StoredGroup;
 import io.muster.runtime.ClusterIdentity;
@@ -14,7 +13,6 @@ import io.muster.runtime.Token;
 import io.muster.storage.ShardStore;
 import io.muster.storage.StoreBatch;
 import java.util.ArrayList;
-import java.util.Arrays;
 import java.util.List;
 import java.util.Optional;
 import java.util.function.Consumer;
@@ -114,21 +112,9 @@ public final class StoredRecords {
         }
     }
 
-    /** All stored records of a group, in replay order. */
+    /** A group's records in replay order. Of a long history only what decisions need is read, see {@link io.muster.core.HistoryTail}. */
     public static StoredGroup load(ShardStore store, String groupId) {
-        byte[] prefix = Keys.group(groupId);
-        byte[] tokenKey = Section.TOKEN.of(groupId);
-        List<GroupRecord> records = new ArrayList<>();
-        Token[] token = {Token.NONE};
-        store.scan(prefix, (key, value) -> {
-            if (Arrays.equals(key, tokenKey)) {
-                token[0] = TokenCodec.decode(value);
-            } else {
-                records.add(GroupRecordCodec.decode(Arrays.copyOfRange(key, prefix.length, key.length), value));
-            }
-            return true;
-        });
-        return new StoredGroup(token[0], records);
+        return new GroupScan(store, groupId).read();
     }
 
     /** Visits the ids of all groups of which anything is stored, in the order of their keys. */
@@ -155,24 +141,12 @@ public final class StoredRecords {
 
     /** The group's history, oldest first. */
     public static List<HistoryEntry> history(ShardStore store, String groupId) {
-        List<HistoryEntry> entries = new ArrayList<>();
-        store.scan(Section.HISTORY.of(groupId), (key, value) -> entries.add(decodeHistory(value)));
-        return entries;
+        return new GroupScan(store, groupId).history();
     }
 
     /** The last line of the group's history, if it has any. */
     public static Optional<HistoryEntry> lastHistory(ShardStore store, String groupId) {
-        List<byte[]> last = new ArrayList<>(1);
-        store.scan(Section.HISTORY.of(groupId), (key, value) -> {
-            last.clear();
-            last.add(value);
-            return true;
-        });
-        return last.stream().findFirst().map(StoredRecords::decodeHistory);
-    }
-
-    private static HistoryEntry decodeHistory(byte[] bytes) {
-        return ((CommonRecord.HistoryAppended) GroupRecordCodec.decode(Section.HISTORY.key(), bytes)).entry();
+        return new GroupScan(store, groupId).lastHistory();
     }
 
     private static Optional<String> firstGroupId(ShardStore store, byte[] from) {

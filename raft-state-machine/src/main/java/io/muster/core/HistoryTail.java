@@ -6,7 +6,7 @@ import java.util.Optional;
  * The part of a group's history that decisions depend on. The rest stays in the store until somebody asks for it.
  *
  * @param last the newest entry
- * @param lastOrphaned the newest entry about orphaned tasks, for as long as the store keeps it
+ * @param lastOrphaned the newest entry about orphaned tasks, for as long as the store keeps it and the topology is not reset
  */
 public record HistoryTail(Optional<HistoryEntry> last, Optional<HistoryEntry> lastOrphaned) {
     static final HistoryTail EMPTY = new HistoryTail(Optional.empty(), Optional.empty());

@@ -19,6 +19,7 @@ import io.muster.core.MemberProfile;
 import io.muster.core.Partitions;
 import io.muster.core.StreamsGroupRecord;
 import io.muster.core.TopicInfo;
+import io.muster.core.Topology;
 import io.muster.core.claim.ClaimLogic;
 import io.muster.core.consumer.ConsumerGroupLogic;
 import io.muster.core.streams.StreamsGroupLogic;
@@ -37,6 +38,7 @@ import java.util.Random;
 import java.util.SortedMap;
 import java.util.TreeMap;
 import java.util.UUID;
+import java.util.stream.IntStream;
 import org.junit.jupiter.api.Test;
 
 final class StoredRecordsTest {
@@ -156,6 +158,23 @@ final class StoredRecordsTest {
             assertThat(stored).as("seed %d", seed).isEqualTo(emitted);
             assertThat(StoredRecords.exists(store, GROUP)).isEqualTo(emitted.exists());
         }
+    }
+
+    @Test
+    void load_skipsALongHistory_unlessTheTopologyWasUpdated() {
+        InMemoryShardStore store = new InMemoryShardStore();
+        List<GroupRecord> history = IntStream.rangeClosed(1, HistoryEntry.LIMIT)
+                .<GroupRecord>mapToObj(i -> new CommonRecord.HistoryAppended(
+                        new HistoryEntry(i, 0, i, HistoryEntry.Reason.JOINED, "m", "")))
+                .toList();
+        history.forEach(record -> write(store, GROUP, record));
+        GroupRecord first = new StreamsGroupRecord.TopologySet(new Topology(0, List.of()));
+
+        write(store, GROUP, first);
+        assertThat(StoredRecords.load(store, GROUP).records()).containsExactly(first, history.get(history.size() - 1));
+
+        write(store, GROUP, new StreamsGroupRecord.TopologySet(new Topology(1, List.of())));
+        assertThat(StoredRecords.load(store, GROUP).records()).containsSequence(history);
     }
 
     @Test

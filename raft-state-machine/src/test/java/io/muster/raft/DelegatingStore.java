@@ -30,6 +30,11 @@ class DelegatingStore implements ShardStore {
     }
 
     @Override
+    public Optional<byte[]> last(byte[] prefix) {
+        return store.last(prefix);
+    }
+
+    @Override
     public void apply(StoreBatch batch, AppliedIndex applied) {
         store.apply(batch, applied);
     }

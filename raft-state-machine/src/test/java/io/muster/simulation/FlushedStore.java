@@ -68,6 +68,11 @@ final class FlushedStore implements ShardStore {
     }
 
     @Override
+    public Optional<byte[]> last(byte[] prefix) {
+        return memory.last(prefix);
+    }
+
+    @Override
     public void apply(StoreBatch batch, AppliedIndex applied) {
         memory.apply(batch, applied);
         dirty = true;

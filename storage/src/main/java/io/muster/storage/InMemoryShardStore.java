@@ -63,7 +63,13 @@ public final class InMemoryShardStore implements ShardStore {
         }
     }
 
-    private synchronized Map<byte[], byte[]> entriesFrom(byte[] prefix, byte[] from) {
+    @Override
+    public Optional<byte[]> last(byte[] prefix) {
+        return Optional.ofNullable(entriesFrom(prefix, prefix).lastEntry())
+                .map(entry -> entry.getValue().clone());
+    }
+
+    private synchronized NavigableMap<byte[], byte[]> entriesFrom(byte[] prefix, byte[] from) {
         ensureOpen();
         TreeMap<byte[], byte[]> found = new TreeMap<>(Arrays::compareUnsigned);
         byte[] start = Arrays.compareUnsigned(from, prefix) < 0 ? prefix : from;

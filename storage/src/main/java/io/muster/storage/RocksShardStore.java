@@ -12,9 +12,11 @@ import org.rocksdb.Checkpoint;
 import org.rocksdb.FlushOptions;
 import org.rocksdb.LRUCache;
 import org.rocksdb.Options;
+import org.rocksdb.ReadOptions;
 import org.rocksdb.RocksDB;
 import org.rocksdb.RocksDBException;
 import org.rocksdb.RocksIterator;
+import org.rocksdb.Slice;
 import org.rocksdb.Status;
 import org.rocksdb.WriteBatch;
 import org.rocksdb.WriteOptions;
@@ -173,14 +175,32 @@ public final class RocksShardStore implements ShardStore {
     private static void visit(RocksIterator entries, byte[] prefix, byte[] start, EntryVisitor visitor)
             throws RocksDBException {
         entries.seek(start);
-        while (entries.isValid() && startsWith(entries.key(), prefix)) {
+        while (entries.isValid()) {
             byte[] key = entries.key();
-            if (!visitor.visit(Arrays.copyOfRange(key, 1, key.length), entries.value())) {
+            if (!startsWith(key, prefix) || !visitor.visit(Arrays.copyOfRange(key, 1, key.length), entries.value())) {
                 return;
             }
             entries.next();
         }
         entries.status();
+    }
+
+    @Override
+    public Optional<byte[]> last(byte[] prefix) {
+        byte[] within = userKey(prefix);
+        return reading(() -> {
+            try (Slice from = new Slice(within);
+                    Slice until = new Slice(firstAfter(within));
+                    ReadOptions bounds =
+                            new ReadOptions().setIterateLowerBound(from).setIterateUpperBound(until);
+                    RocksIterator entries = db.newIterator(bounds)) {
+                entries.seekToLast();
+                entries.status();
+                return entries.isValid() ? Optional.of(entries.value()) : Optional.empty();
+            } catch (RocksDBException e) {
+                throw failure("cannot be read", e);
+            }
+        });
     }
 
     private static boolean startsWith(byte[] key, byte[] prefix) {

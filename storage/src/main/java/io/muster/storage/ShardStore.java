@@ -26,6 +26,9 @@ public interface ShardStore extends AutoCloseable {
     /** Like {@link #scan(byte[], EntryVisitor)} but begins with the first key at or after {@code from}. */
     void scanFrom(byte[] prefix, byte[] from, EntryVisitor visitor);
 
+    /** The value of the highest key that starts with {@code prefix}, or empty if there is none. Does not read the others. */
+    Optional<byte[]> last(byte[] prefix);
+
     /**
      * Applies all changes and the applied index as one atomic write.
      *

@@ -106,6 +106,15 @@ abstract class ShardStoreContract {
     }
 
     @Test
+    void last_isTheValueOfTheHighestKeyWithThePrefix() {
+        store.apply(put("a1", "1").put(bytes("a3"), bytes("3")).put(bytes("b"), bytes("4")), new AppliedIndex(1, 1));
+
+        assertThat(store.last(bytes("a"))).contains(bytes("3"));
+        assertThat(store.last(bytes(""))).contains(bytes("4"));
+        assertThat(store.last(bytes("a2"))).isEmpty();
+    }
+
+    @Test
     void checkpoint_holdsTheStateAndIndexOfItsTime() {
         // Given
         store.apply(put("a", "1"), new AppliedIndex(3, 7));
