@@ -25,12 +25,11 @@ final class BrokerClaims {
     /** Up to this many deferred joins at once are never a burst of new groups. */
     private static final int BURST_JOINS = 16;
 
-    private static final long BURST_PAUSE_MILLIS = 30_000;
-
     private final Shared shared;
     private final ConnectionPool joins;
     private final ConnectionPool others;
     private final GroupLooks looks;
+    private final BurstPause pause;
     private int promptJoins;
 
     /**
@@ -46,6 +45,7 @@ final class BrokerClaims {
         this.joins = new ConnectionPool(shared.network(), broker, shared.joinConnections());
         this.others = new ConnectionPool(shared.network(), broker, OTHER_CONNECTIONS);
         this.looks = new GroupLooks(shared.network(), broker);
+        this.pause = new BurstPause(shared.network()::schedule);
     }
 
     /** Gives the end of the operation, or fails if the broker did not answer. */
@@ -120,7 +120,7 @@ final class BrokerClaims {
             return join.get().whenComplete((outcome, failure) -> promptJoins--);
         }
         CompletableFuture<Boolean> pauseOver = task.hurried().copy();
-        shared.network().schedule(BURST_PAUSE_MILLIS, () -> pauseOver.complete(true));
+        pause.add(() -> pauseOver.complete(true));
         return pauseOver.thenCompose(over -> join.get());
     }
 
