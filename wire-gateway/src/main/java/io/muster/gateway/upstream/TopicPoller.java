@@ -22,8 +22,8 @@ import org.slf4j.Logger;
 import org.slf4j.LoggerFactory;
 
 /**
- * Polls upstream metadata for the topics leased to this gateway, rotating through the brokers. Reports every answer; the shard decides
- * how many must agree.
+ * Polls upstream metadata for the topics leased to this gateway, rotating through the brokers. Reports what has changed; the shard
+ * decides how many answers must agree.
  */
 public final class TopicPoller implements TopicWatcher, AutoCloseable {
     private static final Logger LOG = LoggerFactory.getLogger(TopicPoller.class);
@@ -43,7 +43,14 @@ public final class TopicPoller implements TopicWatcher, AutoCloseable {
     private boolean complained;
 
     /** The names and the receiver of one lease. */
-    private record Watch(Set<String> names, Consumer<TopicReport> report) {}
+    private record Watch(Set<String> names, Consumer<TopicReport> report, ReportedTopics reported) {
+        void reportChanges(TopicFindings findings) {
+            TopicReport due = reported.due(findings.about(names, Set.of()), System.nanoTime());
+            if (!due.present().isEmpty() || !due.absent().isEmpty()) {
+                report.accept(due);
+            }
+        }
+    }
 
     /** @param pollIntervalMillis time between two looks at all topics, milliseconds */
     public TopicPoller(UpstreamConfig config, long pollIntervalMillis) {
@@ -57,11 +64,11 @@ public final class TopicPoller implements TopicWatcher, AutoCloseable {
     public void watch(TopicLease lease, Set<String> names, Consumer<TopicReport> report) {
         run(
                 () -> {
-                    Watch before = watches.put(lease, new Watch(names, report));
+                    Watch before = watches.getOrDefault(lease, new Watch(Set.of(), report, new ReportedTopics()));
+                    before.reported().keepOnly(names);
+                    watches.put(lease, new Watch(names, report, before.reported()));
                     Set<String> fresh = new TreeSet<>(names);
-                    if (before != null) {
-                        fresh.removeAll(before.names());
-                    }
+                    fresh.removeAll(before.names());
                     poll(lease, fresh, Set.of());
                 },
                 0);
@@ -115,7 +122,7 @@ public final class TopicPoller implements TopicWatcher, AutoCloseable {
         }
         try {
             TopicFindings findings = ask(names);
-            watches.values().forEach(watch -> watch.report().accept(findings.about(watch.names(), Set.of())));
+            watches.values().forEach(watch -> watch.reportChanges(findings));
         } catch (UpstreamException e) {
             complain(e);
         }
@@ -126,6 +133,7 @@ public final class TopicPoller implements TopicWatcher, AutoCloseable {
         if (watch == null || names.isEmpty()) {
             return;
         }
+        watch.reported().forget(names);
         try {
             watch.report().accept(ask(names).about(names, deleted));
         } catch (UpstreamException e) {
