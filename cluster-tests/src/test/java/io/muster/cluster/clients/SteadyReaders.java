@@ -29,8 +29,9 @@ import org.slf4j.Logger;
 import org.slf4j.LoggerFactory;
 
 /**
- * Writes to each partition of a topic ten times a second, directly on the brokers, and reads it through Muster with default settings. A
- * Java consumer always reads. A librdkafka consumer reads in another group if {@code soak.python} names a Python with confluent-kafka.
+ * Writes to each partition of a topic ten times a second, directly on the brokers, and reads it through Muster. A Java consumer with
+ * default settings always reads. A librdkafka consumer, configured as the README says, reads in another group if {@code soak.python} names
+ * a Python with confluent-kafka.
  */
 final class SteadyReaders implements AutoCloseable {
     private static final Logger LOG = LoggerFactory.getLogger(SteadyReaders.class);
@@ -42,7 +43,8 @@ final class SteadyReaders implements AutoCloseable {
             import sys
             from confluent_kafka import Consumer
             bootstrap, group, topic = sys.argv[1:]
-            consumer = Consumer({"bootstrap.servers": bootstrap, "group.id": group, "group.protocol": "consumer"})
+            consumer = Consumer({"bootstrap.servers": bootstrap, "group.id": group, "group.protocol": "consumer",
+                                 "reconnect.backoff.max.ms": 1000})
             consumer.subscribe([topic])
             while True:
                 record = consumer.poll()
