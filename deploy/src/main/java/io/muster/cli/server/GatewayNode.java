@@ -24,8 +24,8 @@ import org.slf4j.LoggerFactory;
 final class GatewayNode implements AutoCloseable {
     private static final Logger LOG = LoggerFactory.getLogger(GatewayNode.class);
     private static final Duration FAILOVER_PATIENCE = Duration.ofSeconds(2);
-    private static final Duration ANSWER_PATIENCE = Duration.ofSeconds(10);
-    private static final Duration DRAIN_PATIENCE = Duration.ofSeconds(2);
+    private static final long LEAST_ANSWER_PATIENCE_MILLIS = 10_000;
+    private static final Duration DRAIN_PATIENCE = Duration.ofSeconds(6);
     private static final long FIRST_LISTEN_SECONDS = 10;
 
     private final UpstreamClaimExecutor claims;
@@ -49,7 +49,7 @@ final class GatewayNode implements AutoCloseable {
                                         node.id(), node.rpc().host(), node.rpc().port()))
                                 .toList(),
                         FAILOVER_PATIENCE,
-                        ANSWER_PATIENCE,
+                        answerPatience(config),
                         config.cluster().secret()),
                 own,
                 claims,
@@ -93,6 +93,17 @@ final class GatewayNode implements AutoCloseable {
             throw new StartException("interrupted while starting", e);
         }
         return node;
+    }
+
+    /** An error would only make the client ask a busy leader again. A dead or hung one is noticed by its stream, or by its successor. */
+    private static Duration answerPatience(MusterConfig config) {
+        return Duration.ofMillis(
+                Math.max(LEAST_ANSWER_PATIENCE_MILLIS, config.gateway().requestPatienceMillis()));
+    }
+
+    /** See {@link Gateway#withdraw}. */
+    void withdraw() {
+        gateway.withdraw();
     }
 
     /** See {@link Gateway#warmUp}. */

@@ -93,6 +93,9 @@ final class MusterServer {
         if (dying.get()) {
             return;
         }
+        if (gateway != null) {
+            gateway.withdraw();
+        }
         if (coordinator != null) {
             coordinator.handOver();
         }

@@ -258,9 +258,9 @@ final class ClientConnection extends ChannelInboundHandlerAdapter implements Cli
         upstream.close();
     }
 
-    /** Reads no more requests, and closes the connection once those that were read are answered. Any thread. */
-    void drain() {
-        thread.execute(() -> {
+    /** After the delay, reads no more requests and closes the connection once those that were read are answered. Any thread. */
+    void drainAfter(Duration delay) {
+        var unused = thread.schedule(delay, () -> {
             draining = true;
             ReadGate.of(channel).close(ReadGate.PauseReason.DRAINING, true);
             closeIfAnswered();

@@ -32,6 +32,7 @@ import java.io.IOException;
 import java.net.InetAddress;
 import java.net.InetSocketAddress;
 import java.time.Duration;
+import java.util.List;
 import java.util.Set;
 import java.util.SortedSet;
 import java.util.concurrent.CompletableFuture;
@@ -50,6 +51,7 @@ public final class Gateway implements AutoCloseable {
     private static final int FLUSH_AFTER = 64;
 
     private static final long CLOSE_SECONDS = 5;
+    private static final Duration DRAIN_STEP = Duration.ofMillis(10);
 
     private final GatewayConfig config;
     private final InetSocketAddress bindAddress;
@@ -147,11 +149,23 @@ public final class Gateway implements AutoCloseable {
         return services.abandoned().sum();
     }
 
-    /** Closes the ports, and each connection as soon as its requests are answered. Returns then, or after {@code patience}. */
-    public void drain(Duration patience) {
+    /** Has all gateways send new clients elsewhere. Returns at once, and goes on serving. */
+    public void withdraw() {
         advertisement.withdraw();
+    }
+
+    /**
+     * Closes the ports, and then each connection between two requests. The connections end one by one, within half of {@code patience}, so
+     * that their clients do not queue up at the other gateways. Returns when all are closed, or after {@code patience}.
+     */
+    public void drain(Duration patience) {
+        withdraw();
         var unusedPorts = channels.close(ChannelMatchers.isServerChannel()).awaitUninterruptibly(patience.toMillis());
-        unfinished.forEach(ClientConnection::drain);
+        List<ClientConnection> connections = List.copyOf(unfinished);
+        for (int i = 0; i < connections.size(); i++) {
+            long stepNanos = Math.min(DRAIN_STEP.toNanos(), patience.toNanos() / 2 / connections.size());
+            connections.get(i).drainAfter(Duration.ofNanos(i * stepNanos));
+        }
         var unusedClients = channels.newCloseFuture().awaitUninterruptibly(patience.toMillis());
     }
 
