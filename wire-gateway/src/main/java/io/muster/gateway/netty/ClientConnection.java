@@ -94,7 +94,7 @@ final class ClientConnection extends ChannelInboundHandlerAdapter implements Cli
                 services.upstream().pulse(),
                 services.patience().silence(),
                 upstream,
-                end::close);
+                () -> end.close(CloseReason.UPSTREAM_SILENT));
         this.passed = new PassedRequests(upstream, authentication, silence, thread, end);
         this.answered = new AnsweredRequests(thread, end, this::finishIfDone);
     }
@@ -269,6 +269,7 @@ final class ClientConnection extends ChannelInboundHandlerAdapter implements Cli
 
     private void closeIfAnswered() {
         if (orderer.inFlight() == 0 && channel.isOpen()) {
+            CloseReason.GATEWAY_STOPPING.note(channel, null);
             var unused = channel.writeAndFlush(Unpooled.EMPTY_BUFFER).addListener(ChannelFutureListener.CLOSE);
         }
     }

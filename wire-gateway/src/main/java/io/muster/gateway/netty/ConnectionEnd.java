@@ -1,22 +1,24 @@
 package io.muster.gateway.netty;
 
 import io.muster.gateway.kafka.MalformedRequestException;
+import io.muster.gateway.upstream.BrokerSilentException;
 import io.netty.channel.Channel;
+import io.netty.handler.codec.CorruptedFrameException;
+import java.io.IOException;
 import org.apache.kafka.common.protocol.ApiKeys;
 import org.slf4j.Logger;
 import org.slf4j.LoggerFactory;
 
 /**
- * Closes one client's connection, with one line in the log that says why. Used on the client's event loop only.
+ * Closes one client's connection, and notes why. Used on the client's event loop only.
  *
  * @param host the client's host, for the log
  */
 record ConnectionEnd(Channel channel, String host) {
     private static final Logger LOG = LoggerFactory.getLogger(ConnectionEnd.class);
 
-    /** Closes the connection for a reason that is no fault, or is logged elsewhere. */
-    void close() {
-        var unused = channel.close();
+    void close(CloseReason reason) {
+        reason.close(channel);
     }
 
     /** Whether the client's remaining input must be ignored. */
@@ -26,30 +28,40 @@ record ConnectionEnd(Channel channel, String host) {
 
     /** Closes the connection after a network or framing error. */
     void broken(Throwable cause) {
-        LOG.atDebug().addKeyValue("client", host).setCause(cause).log("a connection is closed");
-        close();
+        CloseReason reason =
+                cause instanceof CorruptedFrameException ? CloseReason.INVALID_FRAME_SIZE : CloseReason.NETWORK_ERROR;
+        reason.close(channel, cause);
     }
 
     /** Closes the connection after a malformed request, as Kafka does. */
     void malformed(MalformedRequestException request) {
-        LOG.atDebug().addKeyValue("client", host).setCause(request).log("a connection is closed for what it sent");
-        close();
+        CloseReason.INVALID_REQUEST.close(channel, request);
     }
 
     /** Closes the connection because an external failure left a request unanswered. */
     void unanswered(ApiKeys api, Throwable reason) {
-        LOG.atDebug().addKeyValue("api", api).setCause(reason).log("a request has no answer");
-        close();
+        CloseReason.REQUEST_FAILED.close(channel, new IOException(api.name + ": " + reason.getMessage(), reason));
+    }
+
+    /** Closes the connection because upstream will not answer a request. */
+    void lost(IOException cause) {
+        CloseReason reason =
+                cause instanceof BrokerSilentException ? CloseReason.UPSTREAM_SILENT : CloseReason.UPSTREAM_CLOSED;
+        reason.close(channel, cause);
     }
 
     /** Closes the connection for a defect of the gateway. */
     void failed(ApiKeys api, Throwable defect) {
-        LOG.atError()
-                .addKeyValue("client", host)
-                .addKeyValue("api", api)
-                .setCause(defect)
-                .log("a request could not be handled; its connection is closed");
-        close();
+        if (isClosed()) {
+            LOG.atError()
+                    .addKeyValue("client", host)
+                    .addKeyValue("api", api)
+                    .setCause(defect)
+                    .log("a request of a closed connection could not be handled");
+        } else {
+            CloseReason.INTERNAL_ERROR.close(
+                    channel, new IllegalStateException(api.name + " could not be handled", defect));
+        }
     }
 
     /** Runs a step of handling a request; if it throws, the connection is closed. */

@@ -10,16 +10,12 @@ import java.util.concurrent.TimeUnit;
 import java.util.function.BooleanSupplier;
 import java.util.function.LongSupplier;
 import org.jspecify.annotations.Nullable;
-import org.slf4j.Logger;
-import org.slf4j.LoggerFactory;
 
 /**
  * Closes connections that send no first request in time, leave a request incomplete, or stay idle. A client that waits for an answer is
  * never idle.
  */
 final class ConnectionTimes extends ChannelDuplexHandler {
-    private static final Logger LOG = LoggerFactory.getLogger(ConnectionTimes.class);
-
     private final TimeLimits limits;
     private final LongSupplier nanoClock;
     private final LongSupplier halfFrameNanos;
@@ -138,23 +134,15 @@ final class ConnectionTimes extends ChannelDuplexHandler {
         halfFrameDue = false;
         long quiet = nanoClock.getAsLong() - activeNanos;
         if (first && quiet >= limits.first()) {
-            end(context, "it sent no request in time");
+            CloseReason.FIRST_REQUEST_TIMEOUT.close(context.channel());
         } else if (halfFrameNanos.getAsLong() >= limits.request()) {
-            end(context, "it left a request half sent");
+            CloseReason.REQUEST_TIMEOUT.close(context.channel());
         } else if (quiet >= limits.idle() && !awaitsUs.getAsBoolean()) {
-            end(context, "it was idle");
+            CloseReason.IDLE_TIMEOUT.close(context.channel());
         } else {
             long untilQuiet = (first ? limits.first() : limits.idle()) - quiet;
             lookIn(context, untilQuiet > 0 ? untilQuiet : limits.idle());
             watchHalfFrame(context);
         }
-    }
-
-    private static void end(ChannelHandlerContext context, String why) {
-        LOG.atDebug()
-                .addKeyValue("client", context.channel().remoteAddress())
-                .addKeyValue("reason", why)
-                .log("a connection is closed");
-        var unused = context.close();
     }
 }

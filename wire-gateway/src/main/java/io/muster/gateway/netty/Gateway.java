@@ -61,6 +61,7 @@ public final class Gateway implements AutoCloseable {
     private final Advertisement advertisement;
     private final EndOffsetReader endOffsets;
     private final HostNames names = new HostNames();
+    private final ConnectionLog connectionLog = new ConnectionLog(System::nanoTime);
     private final EventLoopGroup acceptors;
     private final EventLoopGroup workers;
     private final Set<ClientConnection> unfinished = ConcurrentHashMap.newKeySet();
@@ -173,6 +174,7 @@ public final class Gateway implements AutoCloseable {
     public void close() {
         watch.close();
         endOffsets.close();
+        channels.forEach(channel -> CloseReason.GATEWAY_STOPPING.note(channel, null));
         var unusedClosed = channels.close().awaitUninterruptibly(CLOSE_SECONDS, TimeUnit.SECONDS);
         CompletableFuture.allOf(
                         unfinished.stream().map(ClientConnection::finished).toArray(CompletableFuture[]::new))
@@ -200,6 +202,7 @@ public final class Gateway implements AutoCloseable {
                 .childHandler(new ChannelInitializer<SocketChannel>() {
                     @Override
                     protected void initChannel(SocketChannel channel) {
+                        connectionLog.watch(channel);
                         accept(channel, brokerId);
                     }
                 })

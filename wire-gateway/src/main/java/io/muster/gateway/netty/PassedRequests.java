@@ -73,21 +73,21 @@ final class PassedRequests {
         boolean lost = upstream.isClosed();
         upstream.send(frame, Optional.empty());
         if (lost) {
-            end.close();
+            end.close(CloseReason.UPSTREAM_CLOSED);
         }
     }
 
     /** A connection to upstream ended, or could not be made. */
     void upstreamEnded() {
         if (endsWithUpstream) {
-            end.close();
+            end.close(CloseReason.UPSTREAM_CLOSED);
         }
     }
 
     /** There will be no connection to upstream any more. */
     void upstreamClosed() {
         if (passedUnanswered) {
-            end.close();
+            end.close(CloseReason.UPSTREAM_CLOSED);
         }
     }
 
@@ -142,7 +142,7 @@ final class PassedRequests {
             } else if (!silent && pass.whenAway().isPresent()) {
                 answer(pass.whenAway().get().get());
             } else if (!answered) {
-                end.close();
+                end.lost(reason);
             }
             done.complete(null);
         }
@@ -150,7 +150,9 @@ final class PassedRequests {
         @Override
         public void overdue() {
             if (!answered) {
-                pass.whenSilent().ifPresent(heard -> heard.answer().ifPresentOrElse(this::answer, end::close));
+                pass.whenSilent()
+                        .ifPresent(heard -> heard.answer()
+                                .ifPresentOrElse(this::answer, () -> end.close(CloseReason.UPSTREAM_SILENT)));
             }
         }
 

@@ -79,9 +79,7 @@ final class ReplyMemory {
                     .addKeyValue("client", channel.remoteAddress())
                     .log("replies that clients do not take fill the memory for them; the slowest clients are closed");
         }
-        channel.eventLoop().execute(() -> {
-            var unused = channel.close();
-        });
+        channel.eventLoop().execute(() -> CloseReason.REPLY_MEMORY_FULL.close(channel));
     }
 
     /** The large replies of one connection to upstream. */

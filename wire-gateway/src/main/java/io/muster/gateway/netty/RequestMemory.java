@@ -86,9 +86,7 @@ final class RequestMemory {
                     .log(
                             "requests fill the memory for them; connections that hold much of it and do not get on are closed");
         }
-        requests.channel.eventLoop().execute(() -> {
-            var unused = requests.channel.close();
-        });
+        requests.channel.eventLoop().execute(() -> CloseReason.REQUEST_MEMORY_FULL.close(requests.channel));
     }
 
     private synchronized void holds(Requests requests, long more) {

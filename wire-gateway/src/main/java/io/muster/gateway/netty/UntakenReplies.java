@@ -9,16 +9,12 @@ import io.netty.channel.ChannelProgressiveFuture;
 import io.netty.channel.ChannelProgressiveFutureListener;
 import io.netty.channel.ChannelProgressivePromise;
 import io.netty.channel.ChannelPromise;
-import org.slf4j.Logger;
-import org.slf4j.LoggerFactory;
 
 /**
  * Counts one client's unread replies, both queued and being sent. A client that does not read its replies is not read either, and its
  * outstanding replies are bounded. Confined to the channel's event loop.
  */
 final class UntakenReplies extends ChannelDuplexHandler implements ResponseOrderer.Behind {
-    private static final Logger LOG = LoggerFactory.getLogger(UntakenReplies.class);
-
     /** Reading pauses while this many bytes wait behind other replies. */
     private static final int BEHIND_BYTES = 1024 * 1024;
 
@@ -63,8 +59,7 @@ final class UntakenReplies extends ChannelDuplexHandler implements ResponseOrder
         add(reply.readableBytes(), counted(reply));
         apply();
         if (behindBytes - reply.readableBytes() > mostBytes) {
-            LOG.atInfo().addKeyValue("client", channel.remoteAddress()).log("a client does not take its replies");
-            var unused = channel.close();
+            CloseReason.REPLY_MEMORY_FULL.close(channel);
         }
     }
 

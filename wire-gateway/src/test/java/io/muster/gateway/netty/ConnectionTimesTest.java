@@ -37,6 +37,7 @@ class ConnectionTimesTest {
         assertThat(channel.isOpen()).isTrue();
         after(1);
         assertThat(channel.isOpen()).isFalse();
+        assertThat(CloseReason.of(channel).reason()).isEqualTo(CloseReason.FIRST_REQUEST_TIMEOUT);
     }
 
     @Test
@@ -52,6 +53,7 @@ class ConnectionTimesTest {
         assertThat(channel.isOpen()).isTrue();
         after(6);
         assertThat(channel.isOpen()).isFalse();
+        assertThat(CloseReason.of(channel).reason()).isEqualTo(CloseReason.REQUEST_TIMEOUT);
     }
 
     @Test
@@ -102,6 +104,7 @@ class ConnectionTimesTest {
         assertThat(channel.isOpen()).isTrue();
         after(1);
         assertThat(channel.isOpen()).isFalse();
+        assertThat(CloseReason.of(channel).reason()).isEqualTo(CloseReason.IDLE_TIMEOUT);
     }
 
     @Test

@@ -54,7 +54,7 @@ class FailedRequestsTest {
     private final List<ByteBuf> frames = new ArrayList<>();
     private final HostNames names = new HostNames();
     private final ListAppender<ILoggingEvent> log = new ListAppender<>();
-    private final Logger logger = (Logger) LoggerFactory.getLogger(ConnectionEnd.class);
+    private final Logger logger = (Logger) LoggerFactory.getLogger(ConnectionEnd.class.getPackageName());
     private final ScriptedApi api = new ScriptedApi();
     private final EmbeddedChannel channel = new SocketStandIn();
     private final ClientConnection connection = new ClientConnection(channel, 0, services());
@@ -62,6 +62,7 @@ class FailedRequestsTest {
     @BeforeEach
     void start() {
         channel.freezeTime();
+        new ConnectionLog(System::nanoTime).watch(channel);
         channel.pipeline().addLast(connection);
         logger.setLevel(Level.ERROR);
         log.start();
