@@ -69,5 +69,14 @@ public sealed interface Route {
          * @param body the response without its header
          */
         Optional<ApiMessage> rewrite(ByteBuffer body);
+
+        /**
+         * Whether {@link #rewrite} is needed, for which a large response must be copied.
+         *
+         * @param response stands behind the correlation id
+         */
+        default boolean concerns(FrameCursor response) {
+            return true;
+        }
     }
 }

@@ -3,7 +3,6 @@ package io.muster.gateway.netty;
 import io.muster.core.ClientInfo;
 import io.muster.gateway.kafka.ApiDispatcher;
 import io.muster.gateway.kafka.ClientSession;
-import io.muster.gateway.kafka.KafkaFrames;
 import io.muster.gateway.kafka.KafkaRequest;
 import io.muster.gateway.kafka.MalformedRequestException;
 import io.muster.gateway.kafka.Route;
@@ -178,9 +177,7 @@ final class ClientConnection extends ChannelInboundHandlerAdapter implements Cli
     private void request(ByteBuf frame, long arrivedNanos) {
         try {
             KafkaRequest request = KafkaRequest.parse(
-                    frame.nioBuffer(
-                            frame.readerIndex() + KafkaFrames.LENGTH_BYTES,
-                            frame.readableBytes() - KafkaFrames.LENGTH_BYTES),
+                    ClientFrames.toParse(frame),
                     arrivedNanos + services.patience().request().toNanos());
             end.guard(request.api(), () -> arrived(frame, request));
         } catch (MalformedRequestException e) {

@@ -3,8 +3,11 @@ package io.muster.gateway.netty;
 import io.muster.gateway.kafka.KafkaFrames;
 import io.muster.gateway.upstream.ReadGate;
 import io.netty.buffer.ByteBuf;
+import io.netty.channel.AdaptiveRecvByteBufAllocator;
 import io.netty.channel.ChannelDuplexHandler;
 import io.netty.channel.ChannelHandlerContext;
+import io.netty.channel.RecvByteBufAllocator;
+import io.netty.channel.WriteBufferWaterMark;
 import io.netty.handler.codec.CorruptedFrameException;
 import java.util.ArrayDeque;
 import java.util.Deque;
@@ -20,6 +23,9 @@ import org.jspecify.annotations.Nullable;
 final class KafkaFrameDecoder extends ChannelDuplexHandler {
     private static final int FIRST_BYTES = 512;
     private static final int STEPS_PER_TURN = 128;
+    private static final RecvByteBufAllocator GROWING_READS =
+            new AdaptiveRecvByteBufAllocator(64, 2048, 128 * 1024).maxMessagesPerRead(16);
+    private static final WriteBufferWaterMark WATER_MARKS = new WriteBufferWaterMark(128 * 1024, 256 * 1024);
 
     private final FrameLimits limits;
     private final FrameMemory memory;
@@ -37,6 +43,12 @@ final class KafkaFrameDecoder extends ChannelDuplexHandler {
     /** The age of the incomplete frame, excluding read pauses; 0 if there is none. */
     long halfFrameNanos(ReadGate gate) {
         return half == null ? 0 : System.nanoTime() - gate.closedNanos() - halfSinceNanos;
+    }
+
+    /** Sizes the channel's buffers for batches of records. */
+    @Override
+    public void handlerAdded(ChannelHandlerContext context) {
+        context.channel().config().setRecvByteBufAllocator(GROWING_READS).setWriteBufferWaterMark(WATER_MARKS);
     }
 
     @Override
@@ -176,7 +188,7 @@ final class KafkaFrameDecoder extends ChannelDuplexHandler {
         return large;
     }
 
-    /** Doubles the buffer, so total copying and memory are at most twice the bytes received. */
+    /** Doubles the buffer, so its memory is at most twice the bytes received. */
     private boolean hasRoom(ChannelHandlerContext context, ByteBuf frame, int some, int whole) {
         int needed = frame.writerIndex() + some;
         if (needed <= frame.capacity()) {

@@ -1,5 +1,6 @@
 package io.muster.gateway.netty;
 
+import io.muster.gateway.kafka.FrameCursor;
 import io.muster.gateway.kafka.KafkaFrames;
 import io.muster.gateway.kafka.KafkaRequest;
 import io.muster.gateway.kafka.Route;
@@ -120,7 +121,9 @@ final class PassedRequests {
         private ByteBuf response(ByteBuf frame) {
             boolean kept = false;
             try {
-                Optional<ApiMessage> other = pass.rewrite().flatMap(rewrite -> rewrite.rewrite(body(frame)));
+                Optional<ApiMessage> other = pass.rewrite()
+                        .filter(rewrite -> rewrite.concerns(cursor(frame)))
+                        .flatMap(rewrite -> rewrite.rewrite(body(frame)));
                 if (other.isPresent()) {
                     return frame(other.get());
                 }
@@ -165,6 +168,11 @@ final class PassedRequests {
 
         private ByteBuf frame(ApiMessage own) {
             return ResponseFrames.frame(request, own, end.channel().alloc());
+        }
+
+        private FrameCursor cursor(ByteBuf frame) {
+            return new FrameCursor(
+                    frame::getByte, frame.readerIndex() + KafkaFrames.RESPONSE_CORRELATION_ID_AT + Integer.BYTES);
         }
 
         private ByteBuffer body(ByteBuf frame) {

@@ -110,7 +110,7 @@ final class ReplyMemory {
 
         @Override
         public ByteBuf allocate(int capacity, int frameBytes) {
-            return new TrackedBuf(capacity, frameBytes, bytes -> budget.giveBack(frameBytes));
+            return new TrackedBuf(capacity, bytes -> budget.giveBack(frameBytes));
         }
 
         @Override

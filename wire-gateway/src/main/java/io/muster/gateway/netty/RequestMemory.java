@@ -157,7 +157,7 @@ final class RequestMemory {
         @Override
         public ByteBuf allocate(int capacity, int frameBytes) {
             unfinished = true;
-            return new TrackedBuf(capacity, frameBytes, this::freed);
+            return new TrackedBuf(capacity, this::freed);
         }
 
         private void freed(int all) {

@@ -1,17 +1,29 @@
 package io.muster.gateway.netty;
 
-import io.netty.buffer.UnpooledByteBufAllocator;
-import io.netty.buffer.UnpooledUnsafeDirectByteBuf;
+import io.netty.buffer.ByteBufAllocator;
+import io.netty.buffer.CompositeByteBuf;
 import java.util.function.IntConsumer;
 
-/** The buffer of one large frame, which reports its final release. */
-final class TrackedBuf extends UnpooledUnsafeDirectByteBuf {
+/** The buffer of one large frame. It grows by pooled pieces without moving what it holds, and reports its final release. */
+final class TrackedBuf extends CompositeByteBuf {
+    /** Netty does not pool much larger buffers, and fresh memory costs a page fault per page. */
+    private static final int PIECE_BYTES = 128 * 1024;
+
     private final IntConsumer freed;
 
     /** @param freed receives the buffer's size in bytes; called on any thread */
-    TrackedBuf(int capacity, int maxCapacity, IntConsumer freed) {
-        super(UnpooledByteBufAllocator.DEFAULT, capacity, maxCapacity);
+    TrackedBuf(int capacity, IntConsumer freed) {
+        super(ByteBufAllocator.DEFAULT, true, Integer.MAX_VALUE);
         this.freed = freed;
+        capacity(capacity);
+    }
+
+    @Override
+    public CompositeByteBuf capacity(int wanted) {
+        while (wanted - capacity() > PIECE_BYTES) {
+            super.capacity(capacity() + PIECE_BYTES);
+        }
+        return super.capacity(wanted);
     }
 
     @Override

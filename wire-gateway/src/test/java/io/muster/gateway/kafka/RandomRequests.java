@@ -18,10 +18,10 @@ import org.apache.kafka.common.record.internal.MemoryRecords;
 import org.jspecify.annotations.Nullable;
 
 /** Well-formed requests with made-up content, by Kafka's own schemas. */
-final class RandomRequests {
+public final class RandomRequests {
     private final Random random;
 
-    RandomRequests(Random random) {
+    public RandomRequests(Random random) {
         this.random = random;
     }
 
@@ -44,7 +44,8 @@ final class RandomRequests {
         return Arrays.copyOf(frame.array(), frame.position());
     }
 
-    private Struct struct(Schema schema) {
+    /** Any content of a schema. */
+    public Struct struct(Schema schema) {
         Struct struct = new Struct(schema);
         for (BoundField field : schema.fields()) {
             struct.set(field, value(field.def.type));
@@ -87,7 +88,8 @@ final class RandomRequests {
             case "FLOAT64" -> random.nextDouble();
             case "UUID" -> random.nextBoolean() ? Uuid.ZERO_UUID : new Uuid(random.nextLong(), random.nextLong());
             case "STRING", "COMPACT_STRING", "NULLABLE_STRING", "COMPACT_NULLABLE_STRING" -> text();
-            case "RECORDS", "COMPACT_RECORDS", "NULLABLE_RECORDS", "COMPACT_NULLABLE_RECORDS" -> MemoryRecords.EMPTY;
+            case "RECORDS", "COMPACT_RECORDS", "NULLABLE_RECORDS", "COMPACT_NULLABLE_RECORDS" ->
+                MemoryRecords.readableRecords(ByteBuffer.allocate(random.nextInt(300)));
             case "BYTES", "COMPACT_BYTES", "NULLABLE_BYTES", "COMPACT_NULLABLE_BYTES" ->
                 ByteBuffer.wrap(new byte[random.nextInt(9)]);
             default -> throw new IllegalArgumentException("cannot make up a " + type);

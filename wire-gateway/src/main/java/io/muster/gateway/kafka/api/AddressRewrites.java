@@ -21,7 +21,7 @@ import org.apache.kafka.common.protocol.ApiKeys;
 
 /** Replaces broker addresses in responses with gateway addresses. */
 final class AddressRewrites {
-    static final int FIRST_PRODUCE_WITH_ENDPOINTS = 10;
+    private static final int FIRST_PRODUCE_WITH_ENDPOINTS = 10;
     private static final int FIRST_FETCH_WITH_ENDPOINTS = 16;
     private static final byte BROKERS = 1;
 
@@ -83,7 +83,7 @@ final class AddressRewrites {
     }
 
     static Api fetch(VirtualBrokers brokers) {
-        return SilentAnswers.fetch(new Rewriting(
+        return SilentAnswers.fetch(new EndpointRewriting(
                 ApiKeys.FETCH,
                 FIRST_FETCH_WITH_ENDPOINTS,
                 response -> FETCH.move(brokers, ((FetchResponseData) response).nodeEndpoints())));
@@ -100,9 +100,9 @@ final class AddressRewrites {
     }
 
     static Api shareFetch(VirtualBrokers brokers) {
-        return new Rewriting(
+        return new EndpointRewriting(
                 ApiKeys.SHARE_FETCH,
-                0,
+                ApiKeys.SHARE_FETCH.oldestVersion(),
                 response -> SHARE_FETCH.move(brokers, ((ShareFetchResponseData) response).nodeEndpoints()));
     }
 
@@ -113,8 +113,11 @@ final class AddressRewrites {
                 response -> SHARE_ACKNOWLEDGE.move(brokers, ((ShareAcknowledgeResponseData) response).nodeEndpoints()));
     }
 
-    static boolean produce(VirtualBrokers brokers, ProduceResponseData answer) {
-        return PRODUCE.move(brokers, answer.nodeEndpoints());
+    static Api produce(VirtualBrokers brokers) {
+        return new EndpointRewriting(
+                ApiKeys.PRODUCE,
+                FIRST_PRODUCE_WITH_ENDPOINTS,
+                response -> PRODUCE.move(brokers, ((ProduceResponseData) response).nodeEndpoints()));
     }
 
     /** Any broker accepts requests for the controller, so an unreachable one can be replaced. */

@@ -8,7 +8,6 @@ import io.muster.gateway.kafka.Route;
 import io.muster.gateway.kafka.VirtualBrokers;
 import java.nio.BufferUnderflowException;
 import java.nio.ByteBuffer;
-import org.apache.kafka.common.message.ProduceResponseData;
 import org.apache.kafka.common.protocol.ApiKeys;
 import org.apache.kafka.common.utils.internals.ByteUtils;
 
@@ -17,10 +16,10 @@ final class ProduceApi implements Api {
     private static final short FIRST_WITH_TRANSACTIONAL_ID = 3;
     private static final short FIRST_FLEXIBLE = 9;
 
-    private final VirtualBrokers brokers;
+    private final Api acknowledged;
 
     ProduceApi(VirtualBrokers brokers) {
-        this.brokers = brokers;
+        this.acknowledged = AddressRewrites.produce(brokers);
     }
 
     @Override
@@ -30,15 +29,7 @@ final class ProduceApi implements Api {
 
     @Override
     public Route route(KafkaRequest request, ClientSession session) throws MalformedRequestException {
-        if (acks(request) == 0) {
-            return Route.Pass.UNANSWERED;
-        }
-        return request.version() < AddressRewrites.FIRST_PRODUCE_WITH_ENDPOINTS
-                ? Route.Pass.UNREAD
-                : Route.Pass.rewritten(Rewriting.rewrite(
-                        key(),
-                        request.version(),
-                        answer -> AddressRewrites.produce(brokers, (ProduceResponseData) answer)));
+        return acks(request) == 0 ? Route.Pass.UNANSWERED : acknowledged.route(request, session);
     }
 
     private static short acks(KafkaRequest request) throws MalformedRequestException {

@@ -1,0 +1,64 @@
+package io.muster.gateway.kafka.api;
+
+import io.muster.gateway.kafka.FrameCursor;
+import io.muster.gateway.kafka.KafkaFrames;
+import java.nio.ByteBuffer;
+import java.util.Collections;
+import java.util.List;
+import java.util.concurrent.TimeUnit;
+import org.apache.kafka.common.message.FetchResponseData;
+import org.apache.kafka.common.message.FetchResponseData.FetchableTopicResponse;
+import org.apache.kafka.common.message.FetchResponseData.PartitionData;
+import org.apache.kafka.common.protocol.ApiKeys;
+import org.apache.kafka.common.protocol.MessageUtil;
+import org.apache.kafka.common.record.internal.MemoryRecords;
+import org.openjdk.jmh.annotations.Benchmark;
+import org.openjdk.jmh.annotations.BenchmarkMode;
+import org.openjdk.jmh.annotations.Fork;
+import org.openjdk.jmh.annotations.Measurement;
+import org.openjdk.jmh.annotations.Mode;
+import org.openjdk.jmh.annotations.OutputTimeUnit;
+import org.openjdk.jmh.annotations.Param;
+import org.openjdk.jmh.annotations.Scope;
+import org.openjdk.jmh.annotations.Setup;
+import org.openjdk.jmh.annotations.State;
+import org.openjdk.jmh.annotations.Warmup;
+
+/** What it costs to find out that a Fetch response names no broker: by walking it, as the gateway does, and by decoding it. */
+@State(Scope.Benchmark)
+@BenchmarkMode(Mode.AverageTime)
+@OutputTimeUnit(TimeUnit.NANOSECONDS)
+@Warmup(iterations = 4, time = 1)
+@Measurement(iterations = 5, time = 1)
+@Fork(1)
+public class FetchResponseBenchmark {
+    private static final short VERSION = ApiKeys.FETCH.latestVersion();
+
+    @Param({"1", "100"})
+    int partitions;
+
+    private final EndpointWalk walk = new EndpointWalk(FetchResponseData.SCHEMAS[VERSION]);
+    private ByteBuffer response = ByteBuffer.allocate(0);
+
+    /** A response from its header's tagged fields on, with 1 kB per partition. */
+    @Setup
+    public void encode() {
+        PartitionData partition =
+                new PartitionData().setRecords(MemoryRecords.readableRecords(ByteBuffer.allocate(1024)));
+        FetchResponseData data = new FetchResponseData()
+                .setResponses(List.of(
+                        new FetchableTopicResponse().setPartitions(Collections.nCopies(partitions, partition))));
+        ByteBuffer body = MessageUtil.toByteBufferAccessor(data, VERSION).buffer();
+        response = ByteBuffer.allocateDirect(1 + body.remaining()).put((byte) 0).put(body);
+    }
+
+    @Benchmark
+    public boolean walk() {
+        return walk.mayNameEndpoints(new FrameCursor(response::get, 0));
+    }
+
+    @Benchmark
+    public Object decode() {
+        return KafkaFrames.readResponse(response.position(1), ApiKeys.FETCH, VERSION);
+    }
+}

@@ -1,0 +1,57 @@
+package io.muster.gateway.kafka.api;
+
+import io.muster.gateway.kafka.Api;
+import io.muster.gateway.kafka.ClientSession;
+import io.muster.gateway.kafka.FrameCursor;
+import io.muster.gateway.kafka.KafkaRequest;
+import io.muster.gateway.kafka.Route;
+import java.nio.ByteBuffer;
+import java.util.List;
+import java.util.Optional;
+import java.util.function.Predicate;
+import java.util.stream.IntStream;
+import org.apache.kafka.common.protocol.ApiKeys;
+import org.apache.kafka.common.protocol.ApiMessage;
+
+/** An API whose responses name brokers only after a leader has moved (KIP-951). All other responses pass without being decoded. */
+final class EndpointRewriting implements Api {
+    private final ApiKeys key;
+    private final List<Route.Pass> byVersion;
+
+    /**
+     * @param firstVersion older versions have no node endpoints
+     * @param change changes the response in place; false if nothing was to change
+     */
+    EndpointRewriting(ApiKeys key, int firstVersion, Predicate<ApiMessage> change) {
+        this.key = key;
+        this.byVersion = IntStream.rangeClosed(0, key.latestVersion())
+                .mapToObj(version -> version < firstVersion
+                        ? Route.Pass.UNREAD
+                        : Route.Pass.rewritten(new Walked(
+                                new EndpointWalk(key.messageType.responseSchemas()[version]),
+                                Rewriting.rewrite(key, (short) version, change))))
+                .toList();
+    }
+
+    @Override
+    public ApiKeys key() {
+        return key;
+    }
+
+    @Override
+    public Route route(KafkaRequest request, ClientSession session) {
+        return byVersion.get(request.version());
+    }
+
+    private record Walked(EndpointWalk walk, Route.ResponseRewrite decoded) implements Route.ResponseRewrite {
+        @Override
+        public boolean concerns(FrameCursor response) {
+            return walk.mayNameEndpoints(response);
+        }
+
+        @Override
+        public Optional<ApiMessage> rewrite(ByteBuffer body) {
+            return decoded.rewrite(body);
+        }
+    }
+}

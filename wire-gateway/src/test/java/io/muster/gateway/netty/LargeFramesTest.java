@@ -1,0 +1,96 @@
+package io.muster.gateway.netty;
+
+import static org.assertj.core.api.Assertions.assertThat;
+
+import java.nio.ByteBuffer;
+import java.util.List;
+import java.util.Optional;
+import java.util.Random;
+import java.util.concurrent.CompletableFuture;
+import org.apache.kafka.common.message.FetchRequestData;
+import org.apache.kafka.common.message.FetchResponseData;
+import org.apache.kafka.common.message.FetchResponseData.FetchableTopicResponse;
+import org.apache.kafka.common.message.FetchResponseData.PartitionData;
+import org.apache.kafka.common.message.ProduceRequestData;
+import org.apache.kafka.common.message.ProduceRequestData.PartitionProduceData;
+import org.apache.kafka.common.message.ProduceRequestData.TopicProduceData;
+import org.apache.kafka.common.message.ProduceResponseData;
+import org.apache.kafka.common.protocol.ApiKeys;
+import org.apache.kafka.common.protocol.MessageUtil;
+import org.apache.kafka.common.record.internal.MemoryRecords;
+import org.junit.jupiter.api.Test;
+import org.junit.jupiter.params.ParameterizedTest;
+import org.junit.jupiter.params.provider.ValueSource;
+
+/** Frames that arrive in many pieces pass a real gateway unchanged, except for brokers' addresses. */
+class LargeFramesTest {
+    private static final short FETCH_VERSION = 17;
+    private static final short PRODUCE_VERSION = 12;
+
+    @Test
+    void produce_reachesTheBrokerUnchanged() throws Exception {
+        try (StandInBroker broker = new StandInBroker();
+                OpenGateway gateway = OpenGateway.before(broker, new NoGroups(), config -> config);
+                RawClient client = new RawClient(gateway.port(0))) {
+            // Given
+            ProduceRequestData sent =
+                    new ProduceRequestData().setAcks((short) 1).setTransactionalId("x".repeat(Short.MAX_VALUE));
+            sent.topicData()
+                    .add(new TopicProduceData()
+                            .setName("t")
+                            .setPartitionData(List.of(new PartitionProduceData().setRecords(records()))));
+            CompletableFuture<ByteBuffer> received = new CompletableFuture<>();
+            broker.answers(ApiKeys.PRODUCE, request -> {
+                received.complete(request.bodyBytes());
+                return Optional.of(new ProduceResponseData());
+            });
+
+            // When
+            client.send(ApiKeys.PRODUCE, PRODUCE_VERSION, 7, sent);
+
+            // Then
+            assertThat(client.receive().getInt()).isEqualTo(7);
+            assertThat(received.join())
+                    .isEqualTo(MessageUtil.toByteBufferAccessor(sent, PRODUCE_VERSION)
+                            .buffer());
+        }
+    }
+
+    @ParameterizedTest
+    @ValueSource(booleans = {false, true})
+    void fetch_keepsItsRecords_andNamesOnlyTheGateway(boolean leaderMoved) throws Exception {
+        try (StandInBroker broker = new StandInBroker();
+                OpenGateway gateway = OpenGateway.before(broker, new NoGroups(), config -> config);
+                RawClient client = new RawClient(gateway.port(0))) {
+            // Given
+            broker.answers(ApiKeys.FETCH, request -> Optional.of(fetched(leaderMoved, broker.port())));
+
+            // When
+            client.send(ApiKeys.FETCH, FETCH_VERSION, 7, new FetchRequestData());
+
+            // Then
+            assertThat(client.receive(ApiKeys.FETCH, FETCH_VERSION)).isEqualTo(fetched(leaderMoved, gateway.port(0)));
+        }
+    }
+
+    private static FetchResponseData fetched(boolean leaderMoved, int port) {
+        FetchResponseData response = new FetchResponseData();
+        response.responses()
+                .add(new FetchableTopicResponse()
+                        .setPartitions(List.of(
+                                new PartitionData().setRecords(records()), new PartitionData().setRecords(records()))));
+        if (leaderMoved) {
+            response.nodeEndpoints()
+                    .add(new FetchResponseData.NodeEndpoint()
+                            .setHost("127.0.0.1")
+                            .setPort(port));
+        }
+        return response;
+    }
+
+    private static MemoryRecords records() {
+        byte[] bytes = new byte[1_000_003];
+        new Random(1).nextBytes(bytes);
+        return MemoryRecords.readableRecords(ByteBuffer.wrap(bytes));
+    }
+}
