@@ -83,6 +83,19 @@ gateway:
   # Refusals are not cached. Every join, and every heartbeat that names topics, checks READ on the group again.
   # 1s to 1h, default 1m.
   permissionRefresh: 1m
+  # TLS on all ports of this gateway (docs/security.md). Default: none. Gateways that name each other must all have it, or none.
+  # tls:
+  #   # PEM files: the certificate for advertisedHost, followed by any intermediate ones, and its private key (PKCS#8).
+  #   certificateFile: /etc/muster/gateway.crt
+  #   keyFile: /etc/muster/gateway.key
+  #   # A PKCS12 file instead of those two.
+  #   keyStoreFile: /etc/muster/gateway.p12
+  #   # A file whose first line is the password of the key or the key store. Default: no password.
+  #   passwordFile: /etc/muster/gateway.password
+  #   # A connection is closed unless its handshake ends within this time. 1s to 10m, default 10s.
+  #   handshakeTimeout: 10s
+  #   # How often the files of this section are checked for changes. 1s to 1d, default 10s.
+  #   reloadInterval: 10s
 
 # The Kafka cluster behind the gateway.
 upstream:

@@ -158,7 +158,8 @@ public final class ConfigFile {
                 advertise(section, advertisedHost, cluster),
                 section.millis("requestPatience", "25s", "1s", "29s"),
                 section.millis("permissionRefresh", "1m", "1s", "1h"),
-                limits(section));
+                limits(section),
+                GatewayTlsSection.read(section));
         section.requireNothingElse();
         return gateway;
     }

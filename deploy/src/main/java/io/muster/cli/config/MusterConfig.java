@@ -3,6 +3,7 @@ package io.muster.cli.config;
 import io.muster.core.CoordinatorConfig;
 import io.muster.gateway.netty.ConnectionLimits;
 import io.muster.gateway.netty.GatewayConfig.Advertise;
+import io.muster.gateway.netty.TlsConfig;
 import io.muster.raft.RaftConfig;
 import io.muster.runtime.ClusterIdentity;
 import io.muster.runtime.ClusterSecret;
@@ -10,6 +11,7 @@ import java.net.InetSocketAddress;
 import java.nio.file.Path;
 import java.util.List;
 import java.util.Map;
+import java.util.Optional;
 import java.util.Set;
 import org.jspecify.annotations.Nullable;
 
@@ -103,6 +105,7 @@ public record MusterConfig(
      * @param requestPatienceMillis how long commits are tried again, and requests wait for earlier ones
      * @param permissionRefreshMillis how long a granted permission is cached before the broker is asked again
      * @param limits resource limits for clients
+     * @param tls empty if clients connect in clear
      */
     public record ConfiguredGateway(
             String listenHost,
@@ -111,7 +114,8 @@ public record MusterConfig(
             Advertise advertise,
             int requestPatienceMillis,
             int permissionRefreshMillis,
-            ConnectionLimits limits) {}
+            ConnectionLimits limits,
+            Optional<TlsConfig> tls) {}
 
     /**
      * @param bootstrapServers {@code host:port} of some brokers

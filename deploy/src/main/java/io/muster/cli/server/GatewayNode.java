@@ -61,6 +61,7 @@ final class GatewayNode implements AutoCloseable {
                                 config.gateway().basePort())
                         .with(config.gateway().advertise())
                         .with(config.gateway().limits())
+                        .withTls(config.gateway().tls())
                         .withRequestPatience(Duration.ofMillis(config.gateway().requestPatienceMillis()))
                         .withPermissionRefresh(
                                 Duration.ofMillis(config.gateway().permissionRefreshMillis())),

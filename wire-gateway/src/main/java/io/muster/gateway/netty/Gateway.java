@@ -33,6 +33,7 @@ import java.net.InetAddress;
 import java.net.InetSocketAddress;
 import java.time.Duration;
 import java.util.List;
+import java.util.Optional;
 import java.util.Set;
 import java.util.SortedSet;
 import java.util.concurrent.CompletableFuture;
@@ -55,6 +56,7 @@ public final class Gateway implements AutoCloseable {
 
     private final GatewayConfig config;
     private final InetSocketAddress bindAddress;
+    private final Optional<ClientTls> tls;
     private final Transport transport;
     private final Services services;
     private final BrokerWatch watch;
@@ -74,6 +76,7 @@ public final class Gateway implements AutoCloseable {
      */
     public Gateway(GatewayConfig config, UpstreamConfig upstream, Coordinator coordinator, CoordinatorConfig defaults) {
         this.config = config;
+        this.tls = config.tls().map(ClientTls::new);
         this.bindAddress = new InetSocketAddress(config.bindHost(), 0);
         Transport transport = Transport.best();
         VirtualBrokers brokers = new VirtualBrokers(
@@ -133,6 +136,7 @@ public final class Gateway implements AutoCloseable {
         try {
             new WarmUpClient(
                             new InetSocketAddress(host, config.basePort() + brokerIds.first()),
+                            config.tls(),
                             services.upstream().anonymous())
                     .run();
         } catch (IOException e) {
@@ -181,6 +185,7 @@ public final class Gateway implements AutoCloseable {
                 .completeOnTimeout(null, CLOSE_SECONDS, TimeUnit.SECONDS)
                 .join();
         names.close();
+        tls.ifPresent(ClientTls::close);
         var unusedAcceptors = acceptors.shutdownGracefully(0, CLOSE_SECONDS, TimeUnit.SECONDS);
         var unusedWorkers = workers.shutdownGracefully(0, CLOSE_SECONDS, TimeUnit.SECONDS)
                 .awaitUninterruptibly(CLOSE_SECONDS, TimeUnit.SECONDS);
@@ -226,8 +231,16 @@ public final class Gateway implements AutoCloseable {
     }
 
     private void accept(Channel channel, int brokerId) {
-        ClientConnection connection = new ClientConnection(channel, brokerId, services);
         channels.add(channel);
+        if (tls.isPresent()) {
+            tls.get().accept(channel, () -> serve(channel, brokerId));
+        } else {
+            serve(channel, brokerId);
+        }
+    }
+
+    private void serve(Channel channel, int brokerId) {
+        ClientConnection connection = new ClientConnection(channel, brokerId, services);
         unfinished.add(connection);
         var unused = connection.finished().thenRun(() -> unfinished.remove(connection));
         KafkaFrameDecoder requests = services.frames().requestsOf(channel);

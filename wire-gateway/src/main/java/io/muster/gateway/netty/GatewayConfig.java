@@ -12,6 +12,7 @@ import java.util.Optional;
  * @param advertise which gateways clients are sent to
  * @param limits resource limits for clients
  * @param permissionRefresh how long a granted permission is cached before the broker is asked again
+ * @param tls empty if clients connect in clear
  */
 public record GatewayConfig(
         String bindHost,
@@ -20,7 +21,8 @@ public record GatewayConfig(
         Advertise advertise,
         ConnectionLimits limits,
         Patience patience,
-        Duration permissionRefresh) {
+        Duration permissionRefresh,
+        Optional<TlsConfig> tls) {
     public GatewayConfig {
         if (basePort < 1 || basePort > 65_535) {
             throw new IllegalArgumentException("the base port must be between 1 and 65535, but is " + basePort);
@@ -56,7 +58,8 @@ public record GatewayConfig(
                 Advertise.ALL,
                 ConnectionLimits.defaults(),
                 new Patience(asClientsWait, asClientsWait, Duration.ofSeconds(10), Optional.empty()),
-                Duration.ofMinutes(1));
+                Duration.ofMinutes(1),
+                Optional.empty());
     }
 
     public GatewayConfig withSilencePatience(Duration next) {
@@ -65,17 +68,18 @@ public record GatewayConfig(
 
     /** A copy that names other gateways. */
     public GatewayConfig with(Advertise other) {
-        return new GatewayConfig(bindHost, advertisedHost, basePort, other, limits, patience, permissionRefresh);
+        return new GatewayConfig(bindHost, advertisedHost, basePort, other, limits, patience, permissionRefresh, tls);
     }
 
     /** A copy with different limits. */
     public GatewayConfig with(ConnectionLimits others) {
-        return new GatewayConfig(bindHost, advertisedHost, basePort, advertise, others, patience, permissionRefresh);
+        return new GatewayConfig(
+                bindHost, advertisedHost, basePort, advertise, others, patience, permissionRefresh, tls);
     }
 
     /** A copy with different timeouts. */
     public GatewayConfig with(Patience other) {
-        return new GatewayConfig(bindHost, advertisedHost, basePort, advertise, limits, other, permissionRefresh);
+        return new GatewayConfig(bindHost, advertisedHost, basePort, advertise, limits, other, permissionRefresh, tls);
     }
 
     /** A copy with a different timeout for queueing and retrying requests. */
@@ -90,6 +94,12 @@ public record GatewayConfig(
 
     /** A copy with a different refresh interval for permissions. */
     public GatewayConfig withPermissionRefresh(Duration next) {
-        return new GatewayConfig(bindHost, advertisedHost, basePort, advertise, limits, patience, next);
+        return new GatewayConfig(bindHost, advertisedHost, basePort, advertise, limits, patience, next, tls);
+    }
+
+    /** A copy with other TLS settings, or with none. */
+    public GatewayConfig withTls(Optional<TlsConfig> next) {
+        return new GatewayConfig(
+                bindHost, advertisedHost, basePort, advertise, limits, patience, permissionRefresh, next);
     }
 }

@@ -7,6 +7,8 @@ import java.net.InetSocketAddress;
 import java.net.Socket;
 import java.nio.ByteBuffer;
 import java.util.List;
+import java.util.Optional;
+import javax.net.SocketFactory;
 import org.apache.kafka.common.errors.RetriableException;
 import org.apache.kafka.common.message.ApiVersionsRequestData;
 import org.apache.kafka.common.message.ConsumerGroupHeartbeatRequestData;
@@ -26,6 +28,9 @@ final class WarmUpClient {
     /** HotSpot compiles a method after about 250 calls. */
     static final int CONNECTIONS = 300;
 
+    /** A handshake costs far more than the rest of a connection, and its loops are compiled after a few. */
+    static final int TLS_CONNECTIONS = 30;
+
     /** Its client id, and the group, member and topic that it names. */
     private static final String NAME = "muster-warm-up";
 
@@ -33,18 +38,23 @@ final class WarmUpClient {
     private static final short API_VERSIONS_VERSION = 3;
 
     private final InetSocketAddress gateway;
+    private final SocketFactory sockets;
+    private final int connections;
     private boolean sendsHeartbeats;
 
     /** @param anonymous whether the brokers take requests without authentication; otherwise only ApiVersions is sent */
-    WarmUpClient(InetSocketAddress gateway, boolean anonymous) {
+    WarmUpClient(InetSocketAddress gateway, Optional<TlsConfig> tls, boolean anonymous) {
+        this.sockets = tls.isPresent() ? LocalHandshake.clientContext().getSocketFactory() : SocketFactory.getDefault();
+        this.connections = tls.isPresent() ? TLS_CONNECTIONS : CONNECTIONS;
         this.gateway = gateway;
         this.sendsHeartbeats = anonymous;
     }
 
     /** Opens one connection after the other. The first unexpected answer ends the heartbeats, so an authorizer denies only one. */
     void run() throws IOException {
-        for (int i = 0; i < CONNECTIONS; i++) {
-            try (Socket socket = new Socket()) {
+        for (int i = 0; i < connections; i++) {
+            try (Socket socket = sockets.createSocket()) {
+                socket.setTcpNoDelay(true);
                 socket.setSoTimeout(TIMEOUT_MILLIS);
                 socket.connect(gateway, TIMEOUT_MILLIS);
                 call(

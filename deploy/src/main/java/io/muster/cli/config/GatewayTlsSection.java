@@ -1,0 +1,44 @@
+package io.muster.cli.config;
+
+import io.muster.gateway.netty.TlsConfig;
+import java.nio.file.Path;
+import java.time.Duration;
+import java.util.Optional;
+
+/** Reads {@code gateway.tls}, and tries the files that it names. */
+final class GatewayTlsSection {
+    private GatewayTlsSection() {}
+
+    static Optional<TlsConfig> read(ConfigSection gateway) throws ConfigException {
+        if (!gateway.has("tls")) {
+            return Optional.empty();
+        }
+        ConfigSection section = gateway.section("tls");
+        TlsConfig tls = new TlsConfig(
+                key(section),
+                path(section, "passwordFile"),
+                Duration.ofMillis(section.millis("handshakeTimeout", "10s", "1s", "10m")),
+                Duration.ofMillis(section.millis("reloadInterval", "10s", "1s", "1d")));
+        section.requireNothingElse();
+        try {
+            tls.checkFiles();
+        } catch (IllegalArgumentException e) {
+            throw new ConfigException("gateway.tls: " + e.getMessage());
+        }
+        return Optional.of(tls);
+    }
+
+    private static TlsConfig.KeyFiles key(ConfigSection section) throws ConfigException {
+        boolean pem = section.has("certificateFile") || section.has("keyFile");
+        if (pem == section.has("keyStoreFile")) {
+            throw new ConfigException("gateway.tls needs either certificateFile and keyFile, or keyStoreFile");
+        }
+        return pem
+                ? new TlsConfig.Pem(Path.of(section.string("certificateFile")), Path.of(section.string("keyFile")))
+                : new TlsConfig.Pkcs12(Path.of(section.string("keyStoreFile")));
+    }
+
+    private static Optional<Path> path(ConfigSection section, String key) throws ConfigException {
+        return section.has(key) ? Optional.of(Path.of(section.string(key))) : Optional.empty();
+    }
+}

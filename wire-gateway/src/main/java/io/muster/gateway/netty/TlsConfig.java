@@ -1,0 +1,45 @@
+package io.muster.gateway.netty;
+
+import java.nio.file.Path;
+import java.time.Duration;
+import java.util.List;
+import java.util.Optional;
+import java.util.stream.Stream;
+
+/**
+ * TLS between clients and a gateway. It names files and holds no secret.
+ *
+ * @param passwordFile holds the password of the key, if it has one
+ * @param reloadInterval how often the files are checked for changes
+ */
+public record TlsConfig(KeyFiles key, Optional<Path> passwordFile, Duration handshakeTimeout, Duration reloadInterval) {
+    /** Where the gateway's private key and certificate chain are. */
+    public sealed interface KeyFiles {
+        List<Path> all();
+    }
+
+    /** @param certificateFile the gateway's certificate, followed by any intermediate ones */
+    public record Pem(Path certificateFile, Path keyFile) implements KeyFiles {
+        @Override
+        public List<Path> all() {
+            return List.of(certificateFile, keyFile);
+        }
+    }
+
+    /** A key store whose key has the store's password. */
+    public record Pkcs12(Path keyStoreFile) implements KeyFiles {
+        @Override
+        public List<Path> all() {
+            return List.of(keyStoreFile);
+        }
+    }
+
+    /** @throws IllegalArgumentException if a gateway could not start with the files as they are now */
+    public void checkFiles() {
+        var unused = new ServerCertificate(this);
+    }
+
+    List<Path> files() {
+        return Stream.concat(key.all().stream(), passwordFile.stream()).toList();
+    }
+}
