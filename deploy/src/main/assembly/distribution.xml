@@ -56,7 +56,8 @@
         <include>org.hdrhistogram:*</include>
       </includes>
     </dependencySet>
-    <!-- What the quickstart needs besides: the broker, its tools and Kafka Streams, with all that only they bring. -->
+    <!-- What the quickstart needs besides: the broker, its tools and Kafka Streams, with all that only they bring.
+         Also Bouncy Castle, for muster certs. -->
     <dependencySet>
       <outputDirectory>lib-quickstart</outputDirectory>
       <useProjectArtifact>false</useProjectArtifact>

@@ -14,10 +14,16 @@ cluster:
   # default false: such groups are reported as owned elsewhere. Stop the other cluster for good, then set this on all nodes of the cluster
   # that should own the groups. Never set it on both.
   takeOverClaims: false
-  # A file with one line of 16 characters or more that all nodes, gateways and operators share, and that only its owner can read
-  # (head -c 32 /dev/urandom | base64; chmod 600). The raft and rpc ports refuse callers without the secret, except for health checks.
-  # Default: none, which is allowed only while all addresses under nodes, and node.listenHost, are loopback ones.
-  secretFile: /etc/muster/secret
+  # This process's directory from muster certs (ca.crt, tls.crt, tls.key). It turns on mutual TLS and roles on the raft and rpc ports; see
+  # docs/cluster-security.md. Read at the start. Default: none, which needs allowPlaintext unless all addresses under nodes, and
+  # node.listenHost, are loopback ones.
+  tlsDirectory: /etc/muster/tls
+  # Whether the raft and rpc ports may be open to other machines without TLS. They then need secretFile. true or false, default false.
+  allowPlaintext: false
+  # Instead of tlsDirectory: a file with one line of 16 characters or more that all nodes, gateways and operators share, and that only its
+  # owner can read (head -c 32 /dev/urandom | base64; chmod 600). The raft and rpc ports refuse callers without the secret, except for
+  # health checks. It gives neither encryption nor roles. Default: none.
+  # secretFile: /etc/muster/secret
 
 node:
   # This node's id; one of the ids under nodes if it is a coordinator. Required.

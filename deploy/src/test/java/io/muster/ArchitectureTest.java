@@ -184,6 +184,23 @@ final class ArchitectureTest {
             slices().matching("io.muster.gateway.(**)").should().beFreeOfCycles();
 
     @ArchTest
+    static final ArchRule credentials_knowTheJdkOnly = classes()
+            .that()
+            .resideInAPackage("io.muster.security")
+            .should()
+            .onlyDependOnClassesThat()
+            .resideInAnyPackage("io.muster.security", "java..", "javax..", "org.jspecify..", "org.slf4j..");
+
+    @ArchTest
+    static final ArchRule bouncyCastle_isKnownToTheAuthorityOnly = noClasses()
+            .that()
+            .doNotHaveSimpleName("CertificateAuthority")
+            .should()
+            .dependOnClassesThat()
+            .resideInAPackage("org.bouncycastle..")
+            .because("it is not on a node's class path");
+
+    @ArchTest
     static final ArchRule rocksDb_isKnownInStorageOnly = noClasses()
             .that()
             .resideOutsideOfPackage(STORAGE)

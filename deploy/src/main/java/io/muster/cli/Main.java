@@ -3,6 +3,7 @@ package io.muster.cli;
 import io.muster.cli.admin.ClusterCommand;
 import io.muster.cli.admin.GroupsCommand;
 import io.muster.cli.admin.MembersCommand;
+import io.muster.cli.certs.CertsCommand;
 import io.muster.cli.quickstart.QuickstartCommand;
 import io.muster.cli.server.ServerCommand;
 import picocli.CommandLine;
@@ -19,6 +20,7 @@ import picocli.CommandLine.ScopeType;
         description = "A replicated group coordinator for Apache Kafka.",
         subcommands = {
             QuickstartCommand.class,
+            CertsCommand.class,
             ServerCommand.class,
             ClusterCommand.class,
             GroupsCommand.class,

@@ -5,7 +5,8 @@ import io.muster.rpc.client.AdminPeers.Peer;
 import io.muster.rpc.client.PeerGreetings;
 import io.muster.rpc.transport.DaemonThreads;
 import io.muster.runtime.ClusterIdentity;
-import io.muster.runtime.ClusterSecret;
+import io.muster.security.ClusterCredentials;
+import io.muster.security.ClusterTls;
 import io.muster.session.NodeIdentity;
 import java.io.IOException;
 import java.time.Duration;
@@ -25,6 +26,10 @@ import org.slf4j.LoggerFactory;
 public final class ClusterMembership implements AutoCloseable {
     private static final Logger LOG = LoggerFactory.getLogger(ClusterMembership.class);
     private static final Duration GREETING_PATIENCE = Duration.ofSeconds(1);
+
+    /** The first TLS handshake of a process is slow. */
+    private static final Duration TLS_GREETING_PATIENCE = Duration.ofSeconds(5);
+
     private static final long SAVE_INTERVAL_SECONDS = 1;
 
     private final MembershipConfig config;
@@ -57,11 +62,19 @@ public final class ClusterMembership implements AutoCloseable {
      * @param peers the rpc addresses of all nodes; this node's own is skipped
      * @throws StartException if this node has not joined a cluster yet and a peer belongs to a different one
      */
-    public void meetPeers(List<Peer> peers, @Nullable ClusterSecret secret) throws StartException {
+    public void meetPeers(List<Peer> peers, @Nullable ClusterCredentials credentials) throws StartException {
         List<Peer> others = peers.stream()
                 .filter(peer -> !peer.nodeId().equals(config.nodeId()))
                 .toList();
-        for (PeerGreetings.Answer answer : new PeerGreetings(identity, others, secret).greetAll(GREETING_PATIENCE)) {
+        Duration patience = credentials instanceof ClusterTls ? TLS_GREETING_PATIENCE : GREETING_PATIENCE;
+        for (PeerGreetings.Answer answer : new PeerGreetings(identity, others, credentials).greetAll(patience)) {
+            if (answer instanceof PeerGreetings.Answer.Silent silent) {
+                LOG.atInfo()
+                        .addKeyValue("peerId", silent.nodeId())
+                        .addKeyValue(
+                                "reason", silent.reason().lines().findFirst().orElse(""))
+                        .log("a node does not answer the greeting");
+            }
             if (!(answer instanceof PeerGreetings.Answer.Stranger stranger)) {
                 continue;
             }

@@ -27,6 +27,7 @@ final class CatchUp implements AutoCloseable {
     private static final Message NOTHING = Message.valueOf(EntryAdmission.NOTHING);
 
     private final RaftServer.Division division;
+    private final RaftTransport transport;
     private final long nextIndexAtStart;
     private final ScheduledExecutorService timer = Executors.newSingleThreadScheduledExecutor(task -> {
         Thread thread = new Thread(task, "raft-catch-up");
@@ -34,14 +35,15 @@ final class CatchUp implements AutoCloseable {
         return thread;
     });
 
-    private CatchUp(RaftServer.Division division) {
+    private CatchUp(RaftServer.Division division, RaftTransport transport) {
         this.division = division;
+        this.transport = transport;
         this.nextIndexAtStart = division.getRaftLog().getNextIndex();
     }
 
     /** Watches a division that was just started until it leads or has got an entry. */
-    static CatchUp of(RaftServer.Division division) {
-        CatchUp catchUp = new CatchUp(division);
+    static CatchUp of(RaftServer.Division division, RaftTransport transport) {
+        CatchUp catchUp = new CatchUp(division, transport);
         ScheduledFuture<?> unused = catchUp.timer.scheduleWithFixedDelay(
                 catchUp::check, PERIOD_MILLIS, PERIOD_MILLIS, TimeUnit.MILLISECONDS);
         return catchUp;
@@ -70,6 +72,7 @@ final class CatchUp implements AutoCloseable {
                 .log("no entry came from the leader; an empty one is written");
         try (RaftClient client = RaftClient.newBuilder()
                 .setProperties(new RaftProperties())
+                .setParameters(transport.parameters())
                 .setRaftGroup(group)
                 .setLeaderId(division.getInfo().getLeaderId())
                 .setRetryPolicy(RetryPolicies.noRetry())

@@ -25,7 +25,6 @@ import org.apache.ratis.thirdparty.io.grpc.CallOptions;
 import org.apache.ratis.thirdparty.io.grpc.ManagedChannel;
 import org.apache.ratis.thirdparty.io.grpc.MethodDescriptor;
 import org.apache.ratis.thirdparty.io.grpc.StatusRuntimeException;
-import org.apache.ratis.thirdparty.io.grpc.netty.NettyChannelBuilder;
 import org.apache.ratis.thirdparty.io.grpc.stub.ClientCalls;
 import org.slf4j.Logger;
 import org.slf4j.LoggerFactory;
@@ -41,9 +40,9 @@ final class JoinPeer implements AutoCloseable {
     private final ManagedChannel channel;
 
     /** @param address host and port of its Raft server */
-    JoinPeer(String selfId, String address) {
+    JoinPeer(String selfId, String address, RaftTransport transport) {
         this.selfId = selfId;
-        this.channel = NettyChannelBuilder.forTarget(address).usePlaintext().build();
+        this.channel = transport.channelTo(address);
     }
 
     /** Where it stands with this shard now; within a second. */

@@ -46,10 +46,10 @@ final class Joining implements AutoCloseable {
     private String lastReason = "";
 
     /** @param members all members */
-    Joining(String selfId, List<RaftMember> members) {
+    Joining(String selfId, List<RaftMember> members, RaftTransport transport) {
         for (RaftMember member : members) {
             if (!member.id().equals(selfId)) {
-                others.put(member.id(), new JoinPeer(selfId, member.address()));
+                others.put(member.id(), new JoinPeer(selfId, member.address(), transport));
             }
         }
     }

@@ -1,6 +1,7 @@
 package io.muster.raft;
 
-import io.muster.runtime.ClusterSecret;
+import io.muster.security.ClusterCredentials;
+import io.muster.security.ClusterSecret;
 import java.util.List;
 import java.util.concurrent.ConcurrentHashMap;
 import java.util.concurrent.ConcurrentMap;
@@ -48,8 +49,9 @@ final class RaftCallHeaders {
     }
 
     /** Says what calls to these members carry from now on. */
-    static void register(List<RaftMember> members, @Nullable ClusterSecret secret, Supplier<String> incarnation) {
-        String token = secret == null ? null : secret.token(ClusterSecret.Port.RAFT);
+    static void register(
+            List<RaftMember> members, @Nullable ClusterCredentials credentials, Supplier<String> incarnation) {
+        String token = credentials instanceof ClusterSecret secret ? secret.token(ClusterSecret.Port.RAFT) : null;
         members.forEach(
                 member -> BY_ADDRESS.put(member.address(), new RaftCallHeaders(token, member.id(), incarnation)));
     }

@@ -1,6 +1,6 @@
 package io.muster.raft;
 
-import io.muster.runtime.ClusterSecret;
+import io.muster.security.ClusterCredentials;
 import java.nio.file.Path;
 import java.util.List;
 import java.util.Set;
@@ -21,10 +21,10 @@ public record RaftConfig(Cluster cluster, Self self, Pace pace, Set<SkippedEntry
      *
      * @param name names the Raft groups: nodes of another name do not talk to each other
      * @param shards number of shards
-     * @param secret what only this cluster's nodes know; null if everybody who reaches the port may speak to the Raft server
+     * @param credentials what proves a node to the others; null if everybody who reaches the port may speak to the Raft server
      * @param members all members
      */
-    public record Cluster(String name, int shards, @Nullable ClusterSecret secret, List<RaftMember> members) {
+    public record Cluster(String name, int shards, @Nullable ClusterCredentials credentials, List<RaftMember> members) {
         public Cluster {
             members = List.copyOf(members);
         }

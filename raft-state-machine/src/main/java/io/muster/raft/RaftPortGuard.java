@@ -1,10 +1,14 @@
 package io.muster.raft;
 
-import io.muster.runtime.ClusterSecret;
+import io.muster.security.ClusterCredentials;
+import io.muster.security.ClusterRole;
+import io.muster.security.ClusterSecret;
+import io.muster.security.ClusterTls;
 import java.util.Optional;
 import java.util.Set;
 import java.util.concurrent.atomic.AtomicReference;
 import java.util.function.Supplier;
+import org.apache.ratis.thirdparty.io.grpc.Grpc;
 import org.apache.ratis.thirdparty.io.grpc.Metadata;
 import org.apache.ratis.thirdparty.io.grpc.ServerCall;
 import org.apache.ratis.thirdparty.io.grpc.ServerCallHandler;
@@ -23,17 +27,17 @@ final class RaftPortGuard implements ServerInterceptor {
     private static final Set<String> SERVICES = Set.of(
             "ratis.grpc.RaftServerProtocolService", "ratis.grpc.RaftClientProtocolService", "muster.raft.JoinService");
 
-    private final @Nullable ClusterSecret secret;
+    private final @Nullable ClusterCredentials credentials;
     private final String nodeId;
     private final Supplier<String> incarnation;
     private final AtomicReference<String> lastComplaint = new AtomicReference<>("");
 
     /**
-     * @param secret null if everybody who reaches the port may speak
+     * @param credentials null if everybody who reaches the port may speak
      * @param incarnation of the cluster that this node belongs to; empty while it belongs to none
      */
-    RaftPortGuard(@Nullable ClusterSecret secret, String nodeId, Supplier<String> incarnation) {
-        this.secret = secret;
+    RaftPortGuard(@Nullable ClusterCredentials credentials, String nodeId, Supplier<String> incarnation) {
+        this.credentials = credentials;
         this.nodeId = nodeId;
         this.incarnation = incarnation;
     }
@@ -42,7 +46,11 @@ final class RaftPortGuard implements ServerInterceptor {
     public <Q, A> ServerCall.Listener<Q> interceptCall(
             ServerCall<Q, A> call, Metadata headers, ServerCallHandler<Q, A> next) {
         String service = String.valueOf(call.getMethodDescriptor().getServiceName());
-        if (secret != null && !secret.accepts(ClusterSecret.Port.RAFT, headers.get(RaftCallHeaders.TOKEN))) {
+        if (credentials instanceof ClusterTls tls && !comesFromNode(call, tls)) {
+            return refuse(call, Status.PERMISSION_DENIED, "without a node's certificate");
+        }
+        if (credentials instanceof ClusterSecret secret
+                && !secret.accepts(ClusterSecret.Port.RAFT, headers.get(RaftCallHeaders.TOKEN))) {
             return refuse(call, Status.UNAUTHENTICATED, "without the cluster's secret");
         }
         if (!SERVICES.contains(service)) {
@@ -54,7 +62,13 @@ final class RaftPortGuard implements ServerInterceptor {
                 : next.startCall(call, headers);
     }
 
-    /** The caller has proved the secret, but it means another node, or another cluster of this secret. */
+    private static boolean comesFromNode(ServerCall<?, ?> call, ClusterTls tls) {
+        return tls.caller(call.getAttributes().get(Grpc.TRANSPORT_ATTR_SSL_SESSION))
+                .filter(caller -> caller.role() == ClusterRole.NODE)
+                .isPresent();
+    }
+
+    /** The caller is authenticated, but it means another node, or another cluster with the same credentials. */
     private Optional<String> mismatch(Metadata headers) {
         String meant = headers.get(RaftCallHeaders.NODE);
         if (meant != null && !meant.equals(nodeId)) {

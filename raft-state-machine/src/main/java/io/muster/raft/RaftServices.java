@@ -30,8 +30,8 @@ record RaftServices(List<ServerInterceptor> interceptors, List<ServerServiceDefi
     }
 
     /** What a Ratis server has to be built with. */
-    Parameters parameters() {
-        Parameters parameters = new Parameters();
+    Parameters parameters(RaftTransport transport) {
+        Parameters parameters = transport.parameters();
         GrpcConfigKeys.Server.setServicesCustomizer(parameters, this);
         return parameters;
     }

@@ -44,6 +44,7 @@ public final class RatisNode implements AutoCloseable {
     private static final long CAUGHT_UP_LAG = 100;
 
     private final RaftConfig config;
+    private final RaftTransport transport;
     private final ClientId clientId = ClientId.randomId();
     private final Map<RaftGroupId, ShardStateMachine> machines = new ConcurrentHashMap<>();
     private final Map<Integer, RaftGroup> groups = new TreeMap<>();
@@ -60,6 +61,7 @@ public final class RatisNode implements AutoCloseable {
 
     private RatisNode(RaftConfig config, StoreFactory stores, FatalHandler fatalHandler) throws IOException {
         this.config = config;
+        this.transport = new RaftTransport(config.cluster().credentials());
         List<RaftPeer> peers = config.cluster().members().stream()
                 .map(member -> RaftPeer.newBuilder()
                         .setId(member.id())
@@ -85,8 +87,8 @@ public final class RatisNode implements AutoCloseable {
                 .build();
         RaftSettings.setStorage(
                 server.getProperties(), ShardPlace.raftOf(config.self().directory()));
-        this.joining =
-                new Joining(config.self().id(), config.cluster().members()); // after the headers that its calls carry
+        // After the server, which registers the headers that these calls carry.
+        this.joining = new Joining(config.self().id(), config.cluster().members(), transport);
         this.recovery = new ShardRecovery(stores, joining);
         this.comparison = new LeaderComparison(joining, fatalHandler);
     }
@@ -120,10 +122,10 @@ public final class RatisNode implements AutoCloseable {
     }
 
     private Parameters parameters(JoinService joins) {
-        RaftCallHeaders.register(config.cluster().members(), config.cluster().secret(), this::incarnation);
+        RaftCallHeaders.register(config.cluster().members(), config.cluster().credentials(), this::incarnation);
         RaftPortGuard guard =
-                new RaftPortGuard(config.cluster().secret(), config.self().id(), this::incarnation);
-        return new RaftServices(List.of(leaderStreams, guard), List.of(joins.definition())).parameters();
+                new RaftPortGuard(config.cluster().credentials(), config.self().id(), this::incarnation);
+        return new RaftServices(List.of(leaderStreams, guard), List.of(joins.definition())).parameters(transport);
     }
 
     /** What the cluster was founded with, by the store of a shard; empty if it does not know, or is being replaced. */
@@ -168,7 +170,7 @@ public final class RatisNode implements AutoCloseable {
 
     private void watch(int shard) {
         RaftServer.Division division = division(shard);
-        catchUps.add(CatchUp.of(division));
+        catchUps.add(CatchUp.of(division, transport));
         comparison.watch(shard, division, placeOf(groupOf(shard).getGroupId()));
         FastFailover failover =
                 new FastFailover(shard, division, new FastFailover.Shared(config, leaderStreams, joining));

@@ -5,13 +5,16 @@ import io.grpc.Metadata;
 import io.grpc.Server;
 import io.grpc.ServerCall;
 import io.grpc.ServerCallExecutorSupplier;
+import io.grpc.ServerInterceptor;
 import io.grpc.health.v1.HealthCheckResponse.ServingStatus;
 import io.grpc.protobuf.services.HealthStatusManager;
 import io.muster.core.Limits;
 import io.muster.rpc.proto.CoordinatorServiceGrpc;
 import io.muster.rpc.transport.DaemonThreads;
 import io.muster.rpc.transport.RpcLoop;
-import io.muster.runtime.ClusterSecret;
+import io.muster.security.ClusterCredentials;
+import io.muster.security.ClusterSecret;
+import io.muster.security.ClusterTls;
 import java.io.IOException;
 import java.net.InetAddress;
 import java.net.InetSocketAddress;
@@ -41,18 +44,18 @@ public final class RpcServer implements AutoCloseable {
     /**
      * Starts to listen.
      *
-     * @param secret what callers have to prove; null if everybody who reaches the port is served
+     * @param credentials what callers have to prove; null if everybody who reaches the port is served
      * @param services served from the start; {@link #add} brings more
      * @throws IOException if the address cannot be bound
      */
-    public RpcServer(InetSocketAddress address, @Nullable ClusterSecret secret, List<BindableService> services)
+    public RpcServer(
+            InetSocketAddress address, @Nullable ClusterCredentials credentials, List<BindableService> services)
             throws IOException {
         this.threads = Executors.newFixedThreadPool(THREADS, DaemonThreads.named("rpc"));
         this.health = new HealthStatusManager();
-        var builder = loop.serverAt(address)
+        var builder = loop.serverAt(address, credentials)
                 .executor(threads)
                 .callExecutor(new StreamsOnTheLoop())
-                .intercept(new SecretAsked(secret))
                 .fallbackHandlerRegistry(more)
                 .maxInboundMessageSize(Limits.DEFAULT.messageBytes())
                 .keepAliveTime(2, TimeUnit.SECONDS)
@@ -60,6 +63,9 @@ public final class RpcServer implements AutoCloseable {
                 .permitKeepAliveTime(500, TimeUnit.MILLISECONDS)
                 .permitKeepAliveWithoutCalls(true)
                 .addService(health.getHealthService());
+        if (credentials != null) {
+            builder.intercept(guard(credentials));
+        }
         services.forEach(builder::addService);
         try {
             this.server = builder.build().start();
@@ -68,6 +74,12 @@ public final class RpcServer implements AutoCloseable {
             loop.close();
             throw e;
         }
+    }
+
+    private static ServerInterceptor guard(ClusterCredentials credentials) {
+        return credentials instanceof ClusterTls tls
+                ? new RoleCheck(tls)
+                : new SecretAsked((ClusterSecret) credentials);
     }
 
     /** Adds a service. Until {@link #setServing}, calls to missing services are told that the node is starting. */

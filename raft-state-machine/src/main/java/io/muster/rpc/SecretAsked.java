@@ -7,9 +7,8 @@ import io.grpc.ServerCallHandler;
 import io.grpc.ServerInterceptor;
 import io.grpc.Status;
 import io.muster.rpc.transport.RpcHeaders;
-import io.muster.runtime.ClusterSecret;
+import io.muster.security.ClusterSecret;
 import java.util.concurrent.atomic.AtomicBoolean;
-import org.jspecify.annotations.Nullable;
 import org.slf4j.Logger;
 import org.slf4j.LoggerFactory;
 
@@ -18,22 +17,20 @@ final class SecretAsked implements ServerInterceptor {
     private static final Logger LOG = LoggerFactory.getLogger(SecretAsked.class);
     private static final String HEALTH = "grpc.health.v1.Health";
 
-    private final @Nullable ClusterSecret secret;
+    private final ClusterSecret secret;
     private final AtomicBoolean logged = new AtomicBoolean();
 
-    /** @param secret null if everybody who reaches the port is let in */
-    SecretAsked(@Nullable ClusterSecret secret) {
+    SecretAsked(ClusterSecret secret) {
         this.secret = secret;
     }
 
     @Override
     public <Q, A> ServerCall.Listener<Q> interceptCall(
             ServerCall<Q, A> call, Metadata headers, ServerCallHandler<Q, A> next) {
-        ClusterSecret known = secret;
-        if (known == null || HEALTH.equals(call.getMethodDescriptor().getServiceName())) {
+        if (HEALTH.equals(call.getMethodDescriptor().getServiceName())) {
             return next.startCall(call, headers);
         }
-        if (!known.accepts(ClusterSecret.Port.RPC, headers.get(RpcHeaders.TOKEN))) {
+        if (!secret.accepts(ClusterSecret.Port.RPC, headers.get(RpcHeaders.TOKEN))) {
             if (!logged.getAndSet(true)) {
                 LOG.atWarn()
                         .addKeyValue("method", call.getMethodDescriptor().getFullMethodName())
@@ -43,7 +40,7 @@ final class SecretAsked implements ServerInterceptor {
             return new ServerCall.Listener<>() {};
         }
         String nonce = headers.get(RpcHeaders.NONCE);
-        return next.startCall(nonce == null ? call : new Answering<>(call, known.answerTo(nonce)), headers);
+        return next.startCall(nonce == null ? call : new Answering<>(call, secret.answerTo(nonce)), headers);
     }
 
     private static final class Answering<Q, A> extends SimpleForwardingServerCall<Q, A> {

@@ -1,6 +1,6 @@
 /**
  * The gRPC servers of a node: the coordinator stream for gateways, the admin service for people and greetings between nodes.
- * Every caller must prove that it knows the cluster's secret.
+ * Every caller must present the cluster's credentials ({@code io.muster.security}).
  *
  * <p>May depend on its subpackages, {@code io.muster.core}, {@code io.muster.session}, {@code io.muster.wire}, the ports of
  * {@code io.muster.runtime} and gRPC.

@@ -141,7 +141,7 @@ final class JoinServiceTest {
     }
 
     private Optional<TermIndex> copyTo(String id) throws IOException {
-        try (JoinPeer peer = new JoinPeer(id, "127.0.0.1:" + server.getPort())) {
+        try (JoinPeer peer = new JoinPeer(id, "127.0.0.1:" + server.getPort(), new RaftTransport(null))) {
             return peer.copy(0, new ShardPlace(dir.resolve(id), GROUP));
         }
     }

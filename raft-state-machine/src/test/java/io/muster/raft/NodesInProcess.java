@@ -5,7 +5,6 @@ import static org.awaitility.Awaitility.await;
 
 import io.muster.core.ConsumerGroupRecord;
 import io.muster.core.GroupRecord;
-import io.muster.runtime.ClusterSecret;
 import io.muster.runtime.LeadershipListener;
 import io.muster.runtime.LogEntry;
 import io.muster.runtime.ProposalOutcome;
@@ -13,6 +12,7 @@ import io.muster.runtime.ProposalOutcome.Judged;
 import io.muster.runtime.ProposalOutcome.Verdict;
 import io.muster.runtime.RecordBatch;
 import io.muster.runtime.Token;
+import io.muster.security.ClusterSecret;
 import io.muster.storage.AppliedIndex;
 import io.muster.storage.ShardStore;
 import io.muster.storage.StoreBatch;

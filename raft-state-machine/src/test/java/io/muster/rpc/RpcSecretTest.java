@@ -24,7 +24,7 @@ import io.muster.rpc.proto.PeerServiceGrpc;
 import io.muster.rpc.proto.Wire;
 import io.muster.rpc.transport.RpcHeaders;
 import io.muster.runtime.ClusterIdentity;
-import io.muster.runtime.ClusterSecret;
+import io.muster.security.ClusterSecret;
 import io.muster.session.NodeIdentity;
 import java.io.IOException;
 import java.net.InetAddress;

@@ -1,7 +1,7 @@
 package io.muster.cluster.nodes;
 
 import io.muster.rpc.proto.AdminWire.ShardState;
-import io.muster.runtime.ClusterSecret;
+import io.muster.security.ClusterSecret;
 import java.nio.charset.StandardCharsets;
 import java.util.List;
 import java.util.UUID;

@@ -72,7 +72,7 @@ public final class MusterCluster implements AutoCloseable {
         return start(MusterLayout.of(hosts, upstream, extra, IntUnaryOperator.identity()), upstream);
     }
 
-    private static MusterCluster start(MusterLayout layout, KafkaBrokers upstream) {
+    static MusterCluster start(MusterLayout layout, KafkaBrokers upstream) {
         MusterCluster cluster = new MusterCluster(layout, upstream.count());
         try {
             cluster.launchAll();

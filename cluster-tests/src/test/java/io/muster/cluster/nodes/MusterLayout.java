@@ -1,7 +1,12 @@
 package io.muster.cluster.nodes;
 
+import io.muster.cli.Main;
+import io.muster.cli.config.ConfigException;
+import io.muster.cli.config.TlsDirectory;
 import io.muster.cluster.kafka.KafkaBrokers;
 import io.muster.cluster.kafka.TestPorts;
+import io.muster.security.ClusterCredentials;
+import io.muster.security.ClusterSecret;
 import java.io.IOException;
 import java.io.UncheckedIOException;
 import java.nio.file.Files;
@@ -20,9 +25,16 @@ import java.util.stream.Collectors;
  * @param extra more sections of every node's configuration
  * @param rpcProxies from the port where a node serves gateways, the one where the other nodes find it
  * @param advertise the value of {@code gateway.advertise}
+ * @param tls whether the nodes have certificates instead of the secret
  */
 record MusterLayout(
-        List<Place> places, String upstream, String extra, IntUnaryOperator rpcProxies, String advertise, int shards) {
+        List<Place> places,
+        String upstream,
+        String extra,
+        IntUnaryOperator rpcProxies,
+        String advertise,
+        int shards,
+        boolean tls) {
     static final String SECRET = "known to the test's cluster only";
 
     MusterLayout {
@@ -88,16 +100,46 @@ record MusterLayout(
                     gateways + i * brokers,
                     directory));
         }
-        return new MusterLayout(places, upstream.bootstrap(), extra, rpcProxies, "all", 1);
+        return new MusterLayout(places, upstream.bootstrap(), extra, rpcProxies, "all", 1, false);
     }
 
     /** The same places, with gateways that name only themselves. */
     MusterLayout pinned() {
-        return new MusterLayout(places, upstream, extra, rpcProxies, "self", shards);
+        return new MusterLayout(places, upstream, extra, rpcProxies, "self", shards, tls);
     }
 
     MusterLayout withShards(int count) {
-        return new MusterLayout(places, upstream, extra, rpcProxies, advertise, count);
+        return new MusterLayout(places, upstream, extra, rpcProxies, advertise, count, tls);
+    }
+
+    /** The same places with mutual TLS. Runs {@code muster certs} for the nodes, "operator" and "reader". They expire within days. */
+    MusterLayout withTls() {
+        List<String> command = new ArrayList<>(
+                List.of("certs", "--out=" + tlsDirectory(""), "--days=7", "--operator=operator", "--reader=reader"));
+        places.forEach(
+                place -> command.add("--node=" + place.id() + "=" + place.host().address()));
+        if (Main.execute(command.toArray(String[]::new)) != 0) {
+            throw new IllegalStateException(command + " failed");
+        }
+        return new MusterLayout(places, upstream, extra, rpcProxies, advertise, shards, true);
+    }
+
+    Path tlsDirectory(String holder) {
+        return places.get(0).directory().resolve("certs").resolve(holder);
+    }
+
+    ClusterCredentials operatorCredentials() {
+        try {
+            return tls ? TlsDirectory.read("operator", tlsDirectory("operator")) : new ClusterSecret(SECRET);
+        } catch (ConfigException e) {
+            throw new IllegalStateException(e);
+        }
+    }
+
+    private String credentialKeys(Place place) {
+        return tls
+                ? "tlsDirectory: " + tlsDirectory(place.id())
+                : "allowPlaintext: true\n  secretFile: " + secretFile();
     }
 
     /** The file that holds the cluster's secret. */
@@ -124,7 +166,7 @@ record MusterLayout(
                 cluster:
                   name: tests
                   shards: %d
-                  secretFile: %s
+                  %s
                 node:
                   id: %s
                   dataDirectory: %s
@@ -140,7 +182,7 @@ record MusterLayout(
                   bootstrapServers: [%s]
                 %s""".formatted(
                         shards,
-                        secretFile(),
+                        credentialKeys(place),
                         place.id(),
                         place.data(),
                         nodes,

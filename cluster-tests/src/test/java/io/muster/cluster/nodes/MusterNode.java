@@ -1,13 +1,13 @@
 package io.muster.cluster.nodes;
 
 import io.grpc.Grpc;
-import io.grpc.InsecureChannelCredentials;
 import io.grpc.ManagedChannel;
 import io.muster.cluster.kafka.ChildProcess;
 import io.muster.rpc.client.SecretProved;
 import io.muster.rpc.proto.AdminServiceGrpc;
 import io.muster.rpc.proto.AdminServiceGrpc.AdminServiceBlockingStub;
-import io.muster.runtime.ClusterSecret;
+import io.muster.rpc.transport.RpcCredentials;
+import io.muster.security.ClusterCredentials;
 import java.io.IOException;
 import java.io.UncheckedIOException;
 import java.nio.file.Files;
@@ -29,8 +29,9 @@ public final class MusterNode implements AutoCloseable {
     MusterNode(MusterLayout layout, MusterLayout.Place place) {
         this.layout = layout;
         this.place = place;
-        this.channel = Grpc.newChannelBuilder("dns:///" + place.rpc(), InsecureChannelCredentials.create())
-                .intercept(new SecretProved(new ClusterSecret(MusterLayout.SECRET)))
+        ClusterCredentials credentials = layout.operatorCredentials();
+        this.channel = Grpc.newChannelBuilder("dns:///" + place.rpc(), RpcCredentials.ofClient(credentials))
+                .intercept(new SecretProved(credentials))
                 .build();
     }
 

@@ -1,7 +1,6 @@
 package io.muster.cli.admin;
 
 import io.grpc.Grpc;
-import io.grpc.InsecureChannelCredentials;
 import io.grpc.ManagedChannel;
 import io.grpc.ManagedChannelBuilder;
 import io.grpc.Status;
@@ -9,11 +8,13 @@ import io.grpc.StatusRuntimeException;
 import io.muster.cli.config.ConfigException;
 import io.muster.cli.config.MusterConfig.Address;
 import io.muster.cli.config.SecretFile;
+import io.muster.cli.config.TlsDirectory;
 import io.muster.core.Limits;
 import io.muster.rpc.client.SecretProved;
 import io.muster.rpc.proto.AdminServiceGrpc;
 import io.muster.rpc.proto.AdminServiceGrpc.AdminServiceBlockingStub;
-import io.muster.runtime.ClusterSecret;
+import io.muster.rpc.transport.RpcCredentials;
+import io.muster.security.ClusterCredentials;
 import java.io.PrintWriter;
 import java.nio.file.Path;
 import java.util.concurrent.TimeUnit;
@@ -40,6 +41,8 @@ final class AdminOptions {
 
     private static final long PAUSE_NANOS = TimeUnit.MILLISECONDS.toNanos(200);
 
+    private final HandshakeWatch handshake = new HandshakeWatch();
+
     @Spec(Spec.Target.MIXEE)
     private CommandSpec spec;
 
@@ -52,6 +55,13 @@ final class AdminOptions {
             defaultValue = "${env:MUSTER_SECRET_FILE}",
             description = "The cluster's secret, if it has one. Default: the file that MUSTER_SECRET_FILE names.")
     private @Nullable Path secretFile;
+
+    @Option(
+            names = "--tls-directory",
+            paramLabel = "DIRECTORY",
+            defaultValue = "${env:MUSTER_TLS_DIRECTORY}",
+            description = "Your directory from muster certs, if the cluster uses TLS. Default: MUSTER_TLS_DIRECTORY.")
+    private @Nullable Path tlsDirectory;
 
     @Option(
             names = {"-o", "--output"},
@@ -105,7 +115,8 @@ final class AdminOptions {
         GRPC_LOG.setLevel(Level.OFF);
         PrintWriter out = spec.commandLine().getOut();
         PrintWriter err = spec.commandLine().getErr();
-        ManagedChannel channel = node().intercept(new SecretProved(secret()))
+        ManagedChannel channel = node(credentials())
+                .addTransportFilter(handshake)
                 .maxInboundMessageSize(Limits.DEFAULT.answerBytes())
                 .build();
         try {
@@ -129,26 +140,34 @@ final class AdminOptions {
         }
     }
 
-    private ManagedChannelBuilder<?> node() {
+    private ManagedChannelBuilder<?> node(@Nullable ClusterCredentials credentials) {
         try {
             Address address = Address.parse("--admin", admin);
             return Grpc.newChannelBuilderForAddress(
-                    address.host(), address.port(), InsecureChannelCredentials.create());
+                            address.host(), address.port(), RpcCredentials.ofClient(credentials))
+                    .intercept(new SecretProved(credentials));
         } catch (ConfigException | IllegalArgumentException e) {
             throw wrongUsage("--admin must be HOST:PORT of a node's rpc address, but is '" + admin + "'");
         }
     }
 
-    private @Nullable ClusterSecret secret() {
+    private @Nullable ClusterCredentials credentials() {
+        if (tlsDirectory != null && secretFile != null) {
+            throw wrongUsage(
+                    "give --tls-directory (MUSTER_TLS_DIRECTORY) or --secret-file (MUSTER_SECRET_FILE), not both");
+        }
         try {
+            if (tlsDirectory != null) {
+                return TlsDirectory.read("--tls-directory", tlsDirectory);
+            }
             return secretFile == null ? null : SecretFile.read("--secret-file", secretFile);
         } catch (ConfigException e) {
             throw wrongUsage(String.valueOf(e.getMessage()));
         }
     }
 
-    private static boolean isPassing(Status status) {
-        return status.getCode() == Status.Code.UNAVAILABLE && !isUnreachable(status);
+    private boolean isPassing(Status status) {
+        return status.getCode() == Status.Code.UNAVAILABLE && !isUnreachable(status) && !handshake.hasFailed(status);
     }
 
     /** No node listens there, or there is no such host. */
@@ -158,6 +177,11 @@ final class AdminOptions {
     }
 
     private String complaint(Status status) {
+        if (handshake.hasFailed(status)) {
+            return tlsDirectory == null
+                    ? admin + " closed the connection; if it uses TLS, give --tls-directory or MUSTER_TLS_DIRECTORY"
+                    : "no TLS connection to " + admin + ": " + HandshakeWatch.tlsReason(status);
+        }
         String detail = status.getDescription() == null
                 ? status.getCode().name()
                 : status.getDescription().lines().findFirst().orElse("");

@@ -22,7 +22,6 @@ import java.util.ArrayList;
 import java.util.EnumSet;
 import java.util.HashSet;
 import java.util.List;
-import java.util.Optional;
 import java.util.Set;
 
 /** Reads the configuration file and checks all of it. */
@@ -59,8 +58,8 @@ public final class ConfigFile {
     }
 
     private static MusterConfig config(ConfigSection root) throws ConfigException {
-        ConfiguredCluster cluster = cluster(root);
         OwnNode node = node(root.section("node"));
+        ConfiguredCluster cluster = cluster(root, node);
         MusterConfig config = new MusterConfig(
                 cluster,
                 node,
@@ -69,7 +68,6 @@ public final class ConfigFile {
                 CoordinatorSection.read(root.section("coordinator"), cluster.name()),
                 raft(root.section("raft")));
         root.requireNothingElse();
-        requireSecret(config);
         if (node.has(Role.COORDINATOR)
                 && cluster.nodes().stream().noneMatch(each -> each.id().equals(node.id()))) {
             throw new ConfigException("node.id is '" + node.id() + "', but the list of nodes has no such id");
@@ -77,16 +75,15 @@ public final class ConfigFile {
         return config;
     }
 
-    private static ConfiguredCluster cluster(ConfigSection root) throws ConfigException {
+    private static ConfiguredCluster cluster(ConfigSection root, OwnNode node) throws ConfigException {
+        List<ConfiguredNode> nodes = nodes(root);
         ConfigSection section = root.section("cluster");
         ConfiguredCluster cluster = new ConfiguredCluster(
                 name(section, "name"),
                 section.integer("shards", 1, 1, 64),
                 section.flag("takeOverClaims", false),
-                section.has("secretFile")
-                        ? SecretFile.read("cluster.secretFile", Path.of(section.string("secretFile")))
-                        : null,
-                nodes(root));
+                CredentialsSection.read(section, node, nodes),
+                nodes);
         section.requireNothingElse();
         return cluster;
     }
@@ -96,15 +93,6 @@ public final class ConfigFile {
                 new OwnNode(name(section, "id"), roles(section), directory(section), section.string("listenHost", ""));
         section.requireNothingElse();
         return node;
-    }
-
-    private static void requireSecret(MusterConfig config) throws ConfigException {
-        Optional<String> open =
-                Loopback.firstOther(config.cluster().nodes(), config.node().listenHost());
-        if (config.cluster().secret() == null && open.isPresent()) {
-            throw new ConfigException("cluster.secretFile is missing: nodes that other machines can reach, as at "
-                    + open.get() + ", need a secret");
-        }
     }
 
     private static Set<Role> roles(ConfigSection node) throws ConfigException {

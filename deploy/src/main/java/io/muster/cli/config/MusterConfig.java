@@ -6,7 +6,7 @@ import io.muster.gateway.netty.GatewayConfig.Advertise;
 import io.muster.gateway.netty.TlsConfig;
 import io.muster.raft.RaftConfig;
 import io.muster.runtime.ClusterIdentity;
-import io.muster.runtime.ClusterSecret;
+import io.muster.security.ClusterCredentials;
 import java.net.InetSocketAddress;
 import java.nio.file.Path;
 import java.util.List;
@@ -27,14 +27,14 @@ public record MusterConfig(
      * What all processes of the cluster have to agree on.
      *
      * @param takeOverClaims whether claims of another cluster of the same name are taken away from it
-     * @param secret the cluster's shared secret; null if there is none, in which case all addresses are loopback addresses
+     * @param credentials this process's certificate or the shared secret; null only if all addresses are loopback addresses
      * @param nodes all nodes of the cluster, this one included if it is a coordinator
      */
     public record ConfiguredCluster(
             String name,
             int shards,
             boolean takeOverClaims,
-            @Nullable ClusterSecret secret,
+            @Nullable ClusterCredentials credentials,
             List<ConfiguredNode> nodes) {
         public ConfiguredCluster {
             nodes = List.copyOf(nodes);

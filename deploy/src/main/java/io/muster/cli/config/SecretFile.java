@@ -1,12 +1,15 @@
 package io.muster.cli.config;
 
-import io.muster.runtime.ClusterSecret;
+import io.muster.security.ClusterSecret;
 import java.io.IOException;
+import java.nio.file.FileSystems;
 import java.nio.file.Files;
 import java.nio.file.LinkOption;
 import java.nio.file.Path;
+import java.nio.file.attribute.FileAttribute;
 import java.nio.file.attribute.PosixFileAttributeView;
 import java.nio.file.attribute.PosixFilePermission;
+import java.nio.file.attribute.PosixFilePermissions;
 import java.util.EnumSet;
 import java.util.Set;
 
@@ -41,7 +44,7 @@ public final class SecretFile {
         }
     }
 
-    private static void requireOwnersOnly(String key, Path file) throws IOException, ConfigException {
+    static void requireOwnersOnly(String key, Path file) throws IOException, ConfigException {
         PosixFileAttributeView view = Files.getFileAttributeView(file, PosixFileAttributeView.class);
         if (view == null || !Files.exists(file, new LinkOption[0])) {
             return; // a file system without owners; or no file, which reading it will say
@@ -52,5 +55,19 @@ public final class SecretFile {
                         key + ": " + file + " can be read or written by others than its owner; run chmod 600 on it");
             }
         }
+    }
+
+    /** Writes a new file that only its owner can read. Fails if the file exists. */
+    public static void create(Path file, String content) throws IOException {
+        Files.writeString(Files.createFile(file, ownersOnly()), content);
+    }
+
+    private static FileAttribute<?>[] ownersOnly() {
+        boolean posix = FileSystems.getDefault().supportedFileAttributeViews().contains("posix");
+        return posix
+                ? new FileAttribute<?>[] {
+                    PosixFilePermissions.asFileAttribute(PosixFilePermissions.fromString("rw-------"))
+                }
+                : new FileAttribute<?>[0];
     }
 }

@@ -1,11 +1,9 @@
 package io.muster.cli.quickstart;
 
+import io.muster.cli.config.SecretFile;
 import java.io.IOException;
-import java.nio.file.FileSystems;
 import java.nio.file.Files;
 import java.nio.file.Path;
-import java.nio.file.attribute.FileAttribute;
-import java.nio.file.attribute.PosixFilePermissions;
 import java.security.SecureRandom;
 import java.util.Base64;
 
@@ -22,16 +20,6 @@ final class NewSecret {
         }
         byte[] random = new byte[BYTES];
         new SecureRandom().nextBytes(random);
-        Files.createFile(file, ownersOnly());
-        Files.writeString(file, Base64.getEncoder().encodeToString(random) + System.lineSeparator());
-    }
-
-    private static FileAttribute<?>[] ownersOnly() {
-        boolean posix = FileSystems.getDefault().supportedFileAttributeViews().contains("posix");
-        return posix
-                ? new FileAttribute<?>[] {
-                    PosixFilePermissions.asFileAttribute(PosixFilePermissions.fromString("rw-------"))
-                }
-                : new FileAttribute<?>[0];
+        SecretFile.create(file, Base64.getEncoder().encodeToString(random) + System.lineSeparator());
     }
 }

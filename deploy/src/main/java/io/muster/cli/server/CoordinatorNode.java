@@ -69,7 +69,7 @@ final class CoordinatorNode implements AutoCloseable {
                 members(config)));
         RpcServer server = listen(config, membership);
         try {
-            membership.meetPeers(peers(config), config.cluster().secret());
+            membership.meetPeers(peers(config), config.cluster().credentials());
             RatisNode raft = startRaft(config, skippedEntries, fatalHandler);
             try {
                 membership.adoptStoredIdentity(raft);
@@ -88,7 +88,8 @@ final class CoordinatorNode implements AutoCloseable {
     private static RpcServer listen(MusterConfig config, ClusterMembership membership) throws StartException {
         InetSocketAddress address = config.bound(config.self().rpc());
         try {
-            return new RpcServer(address, config.cluster().secret(), List.of(new PeerService(membership.identity())));
+            return new RpcServer(
+                    address, config.cluster().credentials(), List.of(new PeerService(membership.identity())));
         } catch (IOException e) {
             throw new StartException(config.self().rpc() + " cannot be listened on: " + rootOf(e), e);
         }
@@ -117,7 +118,7 @@ final class CoordinatorNode implements AutoCloseable {
                 started.raft(),
                 fatalHandler);
         NodeIdentity identity = membership.identity();
-        AdminPeers peers = new AdminPeers(peers(config), config.cluster().secret());
+        AdminPeers peers = new AdminPeers(peers(config), config.cluster().credentials());
         AdminService admin = new AdminService(identity, shards, shards, peers, shards.gateways());
         RpcServer server = started.server();
         server.add(new CoordinatorService(shards.gateways(), shards, identity, server.loop()));
@@ -149,7 +150,7 @@ final class CoordinatorNode implements AutoCloseable {
                 new RaftConfig.Cluster(
                         config.cluster().name(),
                         config.cluster().shards(),
-                        config.cluster().secret(),
+                        config.cluster().credentials(),
                         members(config)),
                 new RaftConfig.Self(
                         config.node().id(),

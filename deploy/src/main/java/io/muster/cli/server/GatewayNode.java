@@ -50,7 +50,7 @@ final class GatewayNode implements AutoCloseable {
                                 .toList(),
                         FAILOVER_PATIENCE,
                         answerPatience(config),
-                        config.cluster().secret()),
+                        config.cluster().credentials()),
                 own,
                 claims,
                 topics);

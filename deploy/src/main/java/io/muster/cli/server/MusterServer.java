@@ -6,6 +6,7 @@ import io.muster.node.StartException;
 import io.muster.node.WarmUp;
 import io.muster.raft.SkippedEntry;
 import io.muster.rpc.transport.DaemonThreads;
+import io.muster.security.ClusterTls;
 import java.util.Optional;
 import java.util.Set;
 import java.util.concurrent.CountDownLatch;
@@ -36,6 +37,9 @@ final class MusterServer {
     /** Starts all roles; returns when clients and gateways can connect. */
     void start() throws StartException {
         checkSkippedEntries();
+        if (config.cluster().credentials() instanceof ClusterTls tls) {
+            ExpiryWarning.start(tls.expiry());
+        }
         pidFile = PidFile.take(config.node().dataDirectory());
         try {
             if (config.node().has(Role.COORDINATOR)) {

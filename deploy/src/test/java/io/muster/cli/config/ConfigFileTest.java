@@ -3,6 +3,7 @@ package io.muster.cli.config;
 import static org.assertj.core.api.Assertions.assertThat;
 import static org.assertj.core.api.Assertions.assertThatThrownBy;
 
+import io.muster.cli.CommandRun;
 import io.muster.cli.config.MusterConfig.Role;
 import io.muster.core.CoordinatorConfig;
 import io.muster.gateway.netty.ConnectionLimits;
@@ -46,11 +47,10 @@ class ConfigFileTest {
 
     @Test
     void read_ofTheExample_saysWhatTheDefaultsSay() throws Exception {
+        CommandRun.of("certs --out %s --node tls=muster1", directory).assertSucceeded();
         String example = Files.readString(Path.of("src/main/config/muster.yaml"))
                 .replace("/var/lib/muster", directory.toString())
-                .replace(
-                        "/etc/muster/secret",
-                        secret("rw-------", "sixteen characters or more").toString());
+                .replace("/etc/muster", directory.toString());
 
         MusterConfig config = ConfigFile.read(file(example));
 
@@ -105,7 +105,7 @@ class ConfigFileTest {
         Path file = file(minimal().replace("name: test", "name: test, secretFile: " + secret));
 
         if (complaint == null) {
-            assertThat(ConfigFile.read(file).cluster().secret()).isNotNull();
+            assertThat(ConfigFile.read(file).cluster().credentials()).isNotNull();
         } else {
             assertThatThrownBy(() -> ConfigFile.read(file))
                     .isInstanceOf(ConfigException.class)
@@ -115,24 +115,25 @@ class ConfigFileTest {
 
     @ParameterizedTest
     @ValueSource(strings = {"muster1:7071", "0.0.0.0:7071", "10.0.0.1:7071", "127.0.0.1.example:7071"})
-    void read_ofAddressesThatOthersCanReach_needsASecret(String raft) throws Exception {
+    void read_ofAddressesThatOthersCanReach_needsCredentials(String raft) throws Exception {
         String open = minimal().replace("localhost:7071", raft);
 
         assertThatThrownBy(() -> ConfigFile.read(file(open)))
                 .isInstanceOf(ConfigException.class)
-                .hasMessageContaining("cluster.secretFile is missing");
+                .hasMessageContaining("cluster.tlsDirectory is missing");
         String withSecret = open.replace(
-                "name: test", "name: test, secretFile: " + secret("rw-------", "sixteen characters or more"));
-        assertThat(ConfigFile.read(file(withSecret)).cluster().secret()).isNotNull();
+                "name: test",
+                "name: test, allowPlaintext: true, secretFile: " + secret("rw-------", "sixteen characters or more"));
+        assertThat(ConfigFile.read(file(withSecret)).cluster().credentials()).isNotNull();
     }
 
     @Test
-    void read_ofAListenHostThatOthersCanReach_needsASecret() throws IOException {
+    void read_ofAListenHostThatOthersCanReach_needsCredentials() throws IOException {
         Path file = file(minimal().replace("id: node1, data", "id: node1, listenHost: 0.0.0.0, data"));
 
         assertThatThrownBy(() -> ConfigFile.read(file))
                 .isInstanceOf(ConfigException.class)
-                .hasMessageContaining("cluster.secretFile is missing");
+                .hasMessageContaining("cluster.tlsDirectory is missing");
     }
 
     private Path secret(String permissions, String text) throws IOException {
@@ -173,7 +174,10 @@ class ConfigFileTest {
             String nodeHost, String gateway, Advertise expected) throws Exception {
         String rest = minimal()
                 .replace("localhost:707", nodeHost + ":707")
-                .replace("name: test", "name: test, secretFile: " + secret("rw-------", "sixteen characters or more"));
+                .replace(
+                        "name: test",
+                        "name: test, allowPlaintext: true, secretFile: "
+                                + secret("rw-------", "sixteen characters or more"));
 
         MusterConfig config = ConfigFile.read(file(rest + "gateway: {" + gateway + "}"));
 

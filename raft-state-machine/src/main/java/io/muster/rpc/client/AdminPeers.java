@@ -2,13 +2,13 @@ package io.muster.rpc.client;
 
 import io.grpc.CallOptions;
 import io.grpc.Grpc;
-import io.grpc.InsecureChannelCredentials;
 import io.grpc.ManagedChannel;
 import io.grpc.MethodDescriptor;
 import io.grpc.stub.ClientCalls;
 import io.grpc.stub.StreamObserver;
 import io.muster.core.Limits;
-import io.muster.runtime.ClusterSecret;
+import io.muster.rpc.transport.RpcCredentials;
+import io.muster.security.ClusterCredentials;
 import java.util.List;
 import java.util.SortedMap;
 import java.util.TreeMap;
@@ -20,13 +20,13 @@ import org.jspecify.annotations.Nullable;
 
 /** The admin services of all nodes, this one's included; connects when first asked. */
 public final class AdminPeers implements AutoCloseable {
-    private final @Nullable ClusterSecret secret;
+    private final @Nullable ClusterCredentials credentials;
     private final SortedMap<String, Peer> peers = new TreeMap<>();
     private final ConcurrentMap<String, ManagedChannel> channels = new ConcurrentHashMap<>();
 
-    /** @param secret what proves this node to the others; null if the cluster has none */
-    public AdminPeers(List<Peer> peers, @Nullable ClusterSecret secret) {
-        this.secret = secret;
+    /** @param credentials what proves this node to the others; null if the cluster has none */
+    public AdminPeers(List<Peer> peers, @Nullable ClusterCredentials credentials) {
+        this.credentials = credentials;
         peers.forEach(peer -> this.peers.put(peer.nodeId(), peer));
     }
 
@@ -54,8 +54,8 @@ public final class AdminPeers implements AutoCloseable {
         }
         ManagedChannel channel = channels.computeIfAbsent(
                 nodeId,
-                id -> Grpc.newChannelBuilderForAddress(peer.host(), peer.port(), InsecureChannelCredentials.create())
-                        .intercept(new SecretProved(secret))
+                id -> Grpc.newChannelBuilderForAddress(peer.host(), peer.port(), RpcCredentials.ofClient(credentials))
+                        .intercept(new SecretProved(credentials))
                         .maxInboundMessageSize(Limits.DEFAULT.answerBytes())
                         .build());
         PeerAnswer<A> answer = new PeerAnswer<>();

@@ -1,15 +1,15 @@
 package io.muster.rpc.client;
 
 import io.grpc.Grpc;
-import io.grpc.InsecureChannelCredentials;
 import io.grpc.ManagedChannel;
 import io.grpc.StatusRuntimeException;
 import io.muster.codec.ValueCodec;
 import io.muster.rpc.client.AdminPeers.Peer;
 import io.muster.rpc.proto.PeerServiceGrpc;
 import io.muster.rpc.proto.Wire;
+import io.muster.rpc.transport.RpcCredentials;
 import io.muster.runtime.ClusterIdentity;
-import io.muster.runtime.ClusterSecret;
+import io.muster.security.ClusterCredentials;
 import io.muster.session.NodeIdentity;
 import io.muster.wire.NodeFrames;
 import java.time.Duration;
@@ -23,13 +23,13 @@ import org.jspecify.annotations.Nullable;
 public final class PeerGreetings {
     private final NodeIdentity self;
     private final List<Peer> peers;
-    private final @Nullable ClusterSecret secret;
+    private final @Nullable ClusterCredentials credentials;
 
     /** @param peers all nodes but this one */
-    public PeerGreetings(NodeIdentity self, List<Peer> peers, @Nullable ClusterSecret secret) {
+    public PeerGreetings(NodeIdentity self, List<Peer> peers, @Nullable ClusterCredentials credentials) {
         this.self = self;
         this.peers = List.copyOf(peers);
-        this.secret = secret;
+        this.credentials = credentials;
     }
 
     /** What came back from a peer. */
@@ -47,7 +47,7 @@ public final class PeerGreetings {
             }
         }
 
-        /** Nobody answered there, or nobody who knows the secret. */
+        /** Nobody answered there, or nobody with the cluster's credentials. */
         record Silent(String nodeId, String reason) implements Answer {}
 
         /** The peer is not the expected node of this cluster, or it rejects our identity. */
@@ -63,8 +63,8 @@ public final class PeerGreetings {
 
     private Answer greet(Peer peer, Duration patience) {
         ManagedChannel channel = Grpc.newChannelBuilderForAddress(
-                        peer.host(), peer.port(), InsecureChannelCredentials.create())
-                .intercept(new SecretProved(secret))
+                        peer.host(), peer.port(), RpcCredentials.ofClient(credentials))
+                .intercept(new SecretProved(credentials))
                 .build();
         try {
             Wire.Greeting theirs = PeerServiceGrpc.newBlockingStub(channel)

@@ -10,7 +10,8 @@ import io.grpc.Metadata;
 import io.grpc.MethodDescriptor;
 import io.grpc.Status;
 import io.muster.rpc.transport.RpcHeaders;
-import io.muster.runtime.ClusterSecret;
+import io.muster.security.ClusterCredentials;
+import io.muster.security.ClusterSecret;
 import java.util.UUID;
 import org.jspecify.annotations.Nullable;
 
@@ -18,17 +19,17 @@ import org.jspecify.annotations.Nullable;
 public final class SecretProved implements ClientInterceptor {
     private static final String IMPOSTOR = "the node does not prove that it knows the cluster's secret";
 
-    private final @Nullable ClusterSecret secret;
+    private final @Nullable ClusterCredentials credentials;
 
-    /** @param secret null if the cluster has none */
-    public SecretProved(@Nullable ClusterSecret secret) {
-        this.secret = secret;
+    /** @param credentials the cluster's; calls pass unchanged unless these are a secret */
+    public SecretProved(@Nullable ClusterCredentials credentials) {
+        this.credentials = credentials;
     }
 
     @Override
     public <Q, A> ClientCall<Q, A> interceptCall(MethodDescriptor<Q, A> method, CallOptions options, Channel next) {
         ClientCall<Q, A> call = next.newCall(method, options);
-        return secret == null ? call : new Proving<>(call, secret);
+        return credentials instanceof ClusterSecret secret ? new Proving<>(call, secret) : call;
     }
 
     private static final class Proving<Q, A> extends SimpleForwardingClientCall<Q, A> {

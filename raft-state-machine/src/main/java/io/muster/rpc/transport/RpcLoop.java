@@ -1,9 +1,8 @@
 package io.muster.rpc.transport;
 
-import io.grpc.InsecureChannelCredentials;
-import io.grpc.InsecureServerCredentials;
 import io.grpc.netty.NettyChannelBuilder;
 import io.grpc.netty.NettyServerBuilder;
+import io.muster.security.ClusterCredentials;
 import io.netty.channel.EventLoopGroup;
 import io.netty.channel.MultiThreadIoEventLoopGroup;
 import io.netty.channel.nio.NioIoHandler;
@@ -13,6 +12,7 @@ import java.net.InetSocketAddress;
 import java.util.concurrent.Executor;
 import java.util.concurrent.RejectedExecutionException;
 import java.util.concurrent.TimeUnit;
+import org.jspecify.annotations.Nullable;
 import org.slf4j.Logger;
 import org.slf4j.LoggerFactory;
 
@@ -28,15 +28,15 @@ public final class RpcLoop implements Executor, AutoCloseable {
     }
 
     /** A channel that is served by this thread, and whose answers come on it. */
-    public NettyChannelBuilder channelTo(String host, int port) {
-        return NettyChannelBuilder.forAddress(host, port, InsecureChannelCredentials.create())
+    public NettyChannelBuilder channelTo(String host, int port, @Nullable ClusterCredentials credentials) {
+        return NettyChannelBuilder.forAddress(host, port, RpcCredentials.ofClient(credentials))
                 .eventLoopGroup(thread)
                 .channelType(NioSocketChannel.class)
                 .directExecutor();
     }
 
-    public NettyServerBuilder serverAt(InetSocketAddress address) {
-        return NettyServerBuilder.forAddress(address, InsecureServerCredentials.create())
+    public NettyServerBuilder serverAt(InetSocketAddress address, @Nullable ClusterCredentials credentials) {
+        return NettyServerBuilder.forAddress(address, RpcCredentials.ofServer(credentials))
                 .bossEventLoopGroup(thread)
                 .workerEventLoopGroup(thread)
                 .channelType(NioServerSocketChannel.class);

@@ -1,7 +1,7 @@
 package io.muster.gateway.coordinator;
 
 import io.muster.runtime.ClusterIdentity;
-import io.muster.runtime.ClusterSecret;
+import io.muster.security.ClusterCredentials;
 import java.time.Duration;
 import java.util.List;
 import org.jspecify.annotations.Nullable;
@@ -13,7 +13,7 @@ import org.jspecify.annotations.Nullable;
  * @param gatewayId unique over the life of this process
  * @param failoverPatience how long a command waits for its shard to have a leader, before it is answered without
  * @param answerPatience how long a sent command waits for its answer
- * @param secret what proves the gateway to the nodes; null if the cluster has none
+ * @param credentials what proves the gateway to the nodes; null if the cluster has none
  */
 public record CoordinatorClientConfig(
         ClusterIdentity cluster,
@@ -21,7 +21,7 @@ public record CoordinatorClientConfig(
         List<NodeAddress> nodes,
         Duration failoverPatience,
         Duration answerPatience,
-        @Nullable ClusterSecret secret) {
+        @Nullable ClusterCredentials credentials) {
     public CoordinatorClientConfig {
         nodes = List.copyOf(nodes);
         if (nodes.isEmpty()) {

@@ -53,8 +53,8 @@ final class NodeLink implements NodeStream.Life, AutoCloseable {
         this.events = events;
         this.timer = threads.timer();
         this.loop = threads.loop();
-        this.channel = loop.channelTo(address.host(), address.port())
-                .intercept(new SecretProved(config.secret()))
+        this.channel = loop.channelTo(address.host(), address.port(), config.credentials())
+                .intercept(new SecretProved(config.credentials()))
                 .maxInboundMessageSize(Limits.DEFAULT.answerBytes())
                 .keepAliveTime(10, TimeUnit.SECONDS)
                 .keepAliveTimeout(3, TimeUnit.SECONDS)

@@ -1,4 +1,4 @@
-package io.muster.runtime;
+package io.muster.security;
 
 import static java.nio.charset.StandardCharsets.UTF_8;
 
@@ -11,7 +11,7 @@ import javax.crypto.spec.SecretKeySpec;
 import org.jspecify.annotations.Nullable;
 
 /** The secret shared by a cluster's nodes, gateways and operators. Only tokens derived from it leave the process. */
-public final class ClusterSecret {
+public final class ClusterSecret implements ClusterCredentials {
     /** Fewer characters could be guessed. */
     public static final int LEAST_CHARACTERS = 16;
 

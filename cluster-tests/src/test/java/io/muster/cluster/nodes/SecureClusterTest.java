@@ -1,0 +1,145 @@
+package io.muster.cluster.nodes;
+
+import static org.assertj.core.api.Assertions.assertThat;
+
+import io.muster.cli.Main;
+import io.muster.cli.config.TlsDirectory;
+import io.muster.cluster.kafka.KafkaSetup;
+import io.muster.cluster.kafka.KafkaVersion;
+import io.muster.cluster.kafka.RawKafka;
+import io.muster.cluster.kafka.SharedKafka;
+import java.io.IOException;
+import java.io.PrintWriter;
+import java.io.StringWriter;
+import java.nio.file.Files;
+import java.time.Duration;
+import java.util.ArrayList;
+import java.util.List;
+import java.util.function.IntUnaryOperator;
+import org.apache.kafka.common.message.ConsumerGroupHeartbeatRequestData;
+import org.apache.kafka.common.message.ConsumerGroupHeartbeatResponseData;
+import org.apache.kafka.common.protocol.ApiKeys;
+import org.awaitility.Awaitility;
+import org.junit.jupiter.api.AfterAll;
+import org.junit.jupiter.api.BeforeAll;
+import org.junit.jupiter.api.Test;
+import org.junit.jupiter.api.TestInstance;
+import org.junit.jupiter.api.extension.RegisterExtension;
+import picocli.CommandLine;
+
+/** Three node processes with certificates from {@code muster certs}, and the admin commands of both roles. */
+@TestInstance(TestInstance.Lifecycle.PER_CLASS)
+@SuppressWarnings("NullAway.Init")
+class SecureClusterTest {
+    private static final Duration LIMIT = Duration.ofSeconds(60);
+    private static final String PASSWORD = "hunter2";
+
+    @RegisterExtension
+    static final SharedKafka KAFKA = new SharedKafka(KafkaSetup.withoutModernGroups(KafkaVersion.V4_4));
+
+    private MusterLayout layout;
+    private MusterCluster muster;
+
+    @BeforeAll
+    void start() {
+        String properties = "  properties: {ssl.key.password: " + PASSWORD + "}\n";
+        layout = MusterLayout.of(3, KAFKA.brokers(), properties, IntUnaryOperator.identity())
+                .withTls();
+        muster = MusterCluster.start(layout, KAFKA.brokers());
+    }
+
+    @AfterAll
+    void stop() {
+        muster.close();
+    }
+
+    @Test
+    void killedAndWipedLeader_isReplaced_andGetsEverythingBack() {
+        // Given
+        join("secure-before", muster.follower());
+        MusterNode killed = muster.awaitLeader(muster.nodes());
+
+        // When
+        killed.kill();
+        muster.others(killed).forEach(node -> join("secure-without-leader-" + node.id(), node));
+        killed.wipe();
+        killed.restart();
+
+        // Then
+        muster.awaitEqualStores();
+        join("secure-after", killed);
+        awaitOutput("reader", killed, "groups list", "secure-before");
+    }
+
+    @Test
+    void callsThatAFollowerForwards_needTheirRole() {
+        MusterNode follower = muster.follower();
+        join("secure-roles", follower);
+        String removal = "members remove secure-roles first-member";
+
+        assertThat(run("reader", follower, removal))
+                .contains("RemoveMember needs the role operate, but the certificate has the role read");
+        awaitOutput("reader", follower, "groups describe secure-roles", "first-member");
+
+        Awaitility.await().atMost(LIMIT).untilAsserted(() -> {
+            run("operator", follower, removal);
+            assertThat(run("reader", follower, "groups describe secure-roles")).containsIgnoringCase("empty");
+        });
+        assertThat(follower.said()).containsPattern("an admin call is admitted.*CN=operator.*RemoveMember");
+    }
+
+    @Test
+    void logsAndJson_holdNoSecret() throws IOException {
+        for (MusterNode node : muster.nodes()) {
+            String key = Files.readAllLines(layout.tlsDirectory(node.id()).resolve(TlsDirectory.KEY))
+                    .get(1);
+
+            assertThat(run("reader", node, "cluster status -o json"))
+                    .contains(node.id())
+                    .doesNotContain(PASSWORD, key);
+            assertThat(node.said()).doesNotContain(PASSWORD, key);
+        }
+    }
+
+    @Test
+    void certificateThatExpiresSoon_isLogged() {
+        assertThat(muster.nodes().get(0).said()).contains("renew the certificate");
+    }
+
+    private void awaitOutput(String holder, MusterNode node, String command, String expected) {
+        Awaitility.await()
+                .atMost(LIMIT)
+                .untilAsserted(() -> assertThat(run(holder, node, command)).contains(expected));
+    }
+
+    private String run(String holder, MusterNode node, String command) {
+        List<String> arguments = new ArrayList<>(List.of(command.split(" ")));
+        arguments.add("--admin=" + node.adminAddress());
+        arguments.add("--tls-directory=" + layout.tlsDirectory(holder));
+        StringWriter output = new StringWriter();
+        PrintWriter writer = new PrintWriter(output);
+        new CommandLine(Main.class).setOut(writer).setErr(writer).execute(arguments.toArray(String[]::new));
+        return output.toString();
+    }
+
+    /** The member sends no further heartbeats, so it stays for one session only. */
+    private static void join(String group, MusterNode through) {
+        ConsumerGroupHeartbeatRequestData join = new ConsumerGroupHeartbeatRequestData()
+                .setGroupId(group)
+                .setMemberId("first-member")
+                .setRebalanceTimeoutMs(60_000)
+                .setSubscribedTopicNames(List.of("secure-absent"))
+                .setTopicPartitions(List.of());
+        try (RawKafka gateway = new RawKafka(through.gatewayPort()).waitAtMost(LIMIT)) {
+            Awaitility.await("a member in " + group)
+                    .atMost(LIMIT)
+                    .until(
+                            () -> gateway.call(
+                                    ApiKeys.CONSUMER_GROUP_HEARTBEAT,
+                                    1,
+                                    join,
+                                    ConsumerGroupHeartbeatResponseData.class),
+                            answer -> answer.errorCode() == 0);
+        }
+    }
+}

@@ -1,0 +1,54 @@
+package io.muster.security;
+
+import java.util.List;
+import java.util.Locale;
+import java.util.Optional;
+import java.util.stream.Stream;
+import javax.naming.InvalidNameException;
+import javax.naming.ldap.LdapName;
+import javax.naming.ldap.Rdn;
+import javax.security.auth.x500.X500Principal;
+
+/** What the holder of a certificate may do. The certificate's subject names it, for example {@code OU=muster-read}. */
+public enum ClusterRole {
+    /** A coordinator: may do everything, and is the only role that may serve. */
+    NODE,
+    /** A gateway without a coordinator: may open the coordinator stream. */
+    GATEWAY,
+    /** May use all admin commands. */
+    OPERATE,
+    /** May use the admin commands that change nothing. */
+    READ;
+
+    /** The role that a subject names; empty if it names none, or several. */
+    public static Optional<ClusterRole> of(X500Principal subject) {
+        try {
+            List<Object> units = new LdapName(subject.getName())
+                    .getRdns().stream()
+                            .filter(part -> part.getType().equals("OU"))
+                            .map(Rdn::getValue)
+                            .toList();
+            List<ClusterRole> roles = Stream.of(values())
+                    .filter(role -> units.contains(role.organizationalUnit()))
+                    .toList();
+            return roles.size() == 1 ? Optional.of(roles.get(0)) : Optional.empty();
+        } catch (InvalidNameException e) {
+            return Optional.empty();
+        }
+    }
+
+    /** The value of OU in the subject. */
+    public String organizationalUnit() {
+        return "muster-" + this;
+    }
+
+    /** Whether this role may do all that the other may. */
+    public boolean includes(ClusterRole other) {
+        return this == other || this == NODE || (this == OPERATE && other == READ);
+    }
+
+    @Override
+    public String toString() {
+        return name().toLowerCase(Locale.ROOT);
+    }
+}
