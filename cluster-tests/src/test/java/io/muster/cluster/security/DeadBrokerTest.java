@@ -66,6 +66,9 @@ class DeadBrokerTest {
                             .as(asked.toString())
                             .isIn("closed", "[COORDINATOR_NOT_AVAILABLE]"));
             assertThat(GroupView.of(node, GROUP)).isEqualTo(before);
+            assertThat(node.said())
+                    .as("the log of a node with sasl.jaas.config")
+                    .doesNotContain("password=");
         }
     }
 

@@ -13,6 +13,7 @@ import io.muster.cli.config.MusterConfig.Role;
 import io.muster.cli.config.MusterConfig.Upstream;
 import io.muster.gateway.netty.ConnectionLimits;
 import io.muster.gateway.netty.GatewayConfig.Advertise;
+import io.muster.gateway.upstream.JaasSyntax;
 import io.muster.raft.RaftConfig;
 import java.io.IOException;
 import java.nio.file.Files;
@@ -48,13 +49,18 @@ public final class ConfigFile {
         } catch (JsonProcessingException e) {
             String where =
                     e.getLocation() == null ? "" : " (line " + e.getLocation().getLineNr() + ")";
-            throw new ConfigException(file + " is not valid YAML" + where + ": "
-                    + e.getOriginalMessage().lines().findFirst().orElse(""));
+            throw new ConfigException(
+                    file + " is not valid YAML" + where + ": " + withoutQuotation(e.getOriginalMessage()));
         } catch (IOException e) {
             throw new ConfigException(file + " cannot be read: " + e.getMessage());
         } catch (ConfigException e) {
             throw new ConfigException(file + ": " + e.getMessage());
         }
+    }
+
+    /** The parser quotes the file, which may hold passwords. */
+    private static String withoutQuotation(String message) {
+        return message.replaceFirst("(?s)\\s*(['\"]|\\R).*", "");
     }
 
     private static MusterConfig config(ConfigSection root) throws ConfigException {
@@ -200,6 +206,10 @@ public final class ConfigFile {
         if (upstream.properties().containsKey("bootstrap.servers")) {
             throw new ConfigException(
                     "upstream.properties must not set bootstrap.servers: use upstream.bootstrapServers");
+        }
+        if (!JaasSyntax.isValid(upstream.properties())) {
+            throw new ConfigException("upstream.properties: sasl.jaas.config must be one allowed login module,"
+                    + " written as: CLASS required key=\"value\";");
         }
         for (String server : upstream.bootstrapServers()) {
             Address.parse("upstream.bootstrapServers", server);

@@ -140,7 +140,8 @@ final class ConfigSection {
         while (names.hasNext()) {
             String name = names.next();
             if (!asked.contains(name)) {
-                throw new ConfigException("unknown key " + at(name));
+                // In a pasted key=value, the value may be a password.
+                throw new ConfigException("unknown key " + at(name.replaceFirst("(?s)([=:]).*", "$1...")));
             }
         }
     }

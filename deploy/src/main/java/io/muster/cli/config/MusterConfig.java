@@ -128,6 +128,12 @@ public record MusterConfig(
             bootstrapServers = List.copyOf(bootstrapServers);
             properties = Map.copyOf(properties);
         }
+
+        /** Leaves out the properties, which hold passwords. */
+        @Override
+        public String toString() {
+            return "Upstream" + bootstrapServers;
+        }
     }
 
     /** The address that a coordinator binds for an address listed under {@code nodes}. */

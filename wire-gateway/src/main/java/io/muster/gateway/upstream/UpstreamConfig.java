@@ -36,4 +36,10 @@ public record UpstreamConfig(List<String> bootstrapServers, String clusterName, 
     public String claimName() {
         return "muster-" + clusterName;
     }
+
+    /** Leaves out the client properties, which hold passwords. */
+    @Override
+    public String toString() {
+        return "UpstreamConfig" + bootstrapServers;
+    }
 }
