@@ -35,6 +35,7 @@
         <include>io.grpc:*</include>
         <include>io.netty:*</include>
         <include>io.micrometer:*</include>
+        <include>io.prometheus:*</include>
         <include>io.perfmark:*</include>
         <include>com.google.*:*</include>
         <include>org.apache.ratis:*</include>
@@ -66,6 +67,7 @@
         <exclude>io.grpc:*</exclude>
         <exclude>io.netty:*</exclude>
         <exclude>io.micrometer:*</exclude>
+        <exclude>io.prometheus:*</exclude>
         <exclude>io.perfmark:*</exclude>
         <exclude>com.google.*:*</exclude>
         <exclude>org.apache.ratis:*</exclude>

@@ -197,3 +197,13 @@ raft:
   warmUp: true
   # Log entries after which a shard takes a snapshot. 100 to 100000000, default 100000.
   snapshotThreshold: 100000
+
+# See docs/monitoring.md.
+monitoring:
+  # The HTTP port of /metrics, /livez and /readyz. 1 to 65535. Default: none, and nothing is measured.
+  port: 9190
+  # The address that this port binds. It has neither TLS nor authentication, and shows no name of a group, topic or client.
+  # Default 127.0.0.1.
+  listenHost: 0.0.0.0
+  # The format of the log on stdout: text, or json for one object per line. Default text.
+  logFormat: text

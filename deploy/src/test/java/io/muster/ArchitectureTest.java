@@ -201,6 +201,14 @@ final class ArchitectureTest {
             .because("it is not on a node's class path");
 
     @ArchTest
+    static final ArchRule micrometer_isKnownWhereMetersAreDeclaredOnly = noClasses()
+            .that()
+            .resideOutsideOfPackages("io.muster.gateway.metrics", "io.muster.gateway.netty", "io.muster.cli.monitoring")
+            .should()
+            .dependOnClassesThat()
+            .resideInAPackage("io.micrometer..");
+
+    @ArchTest
     static final ArchRule rocksDb_isKnownInStorageOnly = noClasses()
             .that()
             .resideOutsideOfPackage(STORAGE)

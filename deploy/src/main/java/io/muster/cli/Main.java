@@ -10,7 +10,7 @@ import picocli.CommandLine;
 import picocli.CommandLine.Command;
 import picocli.CommandLine.ScopeType;
 
-/** The {@code muster} command. Exit codes: 0 done, 1 refused or failed, 2 wrong usage, 70 a node that must not go on. */
+/** The {@code muster} command. Exit codes: 0 done, 1 refused or failed, 2 wrong usage, 3 an unhealthy cluster, 70 a node that must not go on. */
 @Command(
         name = "muster",
         mixinStandardHelpOptions = true,

@@ -118,6 +118,19 @@ public final class NodeShards implements LocalShards, LocalNode, AutoCloseable {
         return gateways;
     }
 
+    /** What decides for a shard whenever this node leads it. */
+    public ShardLeader leader(int shard) {
+        return leaders.get(shard);
+    }
+
+    /** Whether this node leads the shard or follows a leader. Without a quorum, both end after the election timeout. */
+    public boolean hasLeader(int shard) {
+        ShardStatus status = raft.status(shard);
+        return status.leaderId().equals(nodeId)
+                ? leaderships.get(shard).here()
+                : !status.leaderId().isEmpty();
+    }
+
     /** The shards that this node leads now. */
     public List<Integer> led() {
         List<Integer> led = new ArrayList<>();

@@ -1,5 +1,6 @@
 package io.muster.raft;
 
+import java.io.File;
 import java.io.IOException;
 import java.io.UncheckedIOException;
 import java.nio.channels.FileChannel;
@@ -24,6 +25,12 @@ final class FileTrees {
         } catch (UncheckedIOException e) {
             throw e.getCause();
         }
+    }
+
+    /** The size of a directory's own files. Whatever disappears meanwhile counts as 0. */
+    static long bytesIn(Path directory) {
+        File[] files = directory.toFile().listFiles();
+        return files == null ? 0 : Stream.of(files).mapToLong(File::length).sum();
     }
 
     /** Deletes a directory with all that it holds, if it exists. */

@@ -16,6 +16,7 @@ import java.util.Optional;
 import java.util.TreeMap;
 import java.util.UUID;
 import java.util.concurrent.ConcurrentHashMap;
+import java.util.function.LongConsumer;
 import org.apache.ratis.conf.Parameters;
 import org.apache.ratis.protocol.ClientId;
 import org.apache.ratis.protocol.GroupManagementRequest;
@@ -55,6 +56,7 @@ public final class RatisNode implements AutoCloseable {
     private final RaftServer server;
     private volatile String incarnation = "";
     private final List<CatchUp> catchUps = new ArrayList<>();
+    private final Map<Integer, LongConsumer> commitObservers = new ConcurrentHashMap<>();
     private final Map<RaftGroupId, FastFailover> failovers = new ConcurrentHashMap<>();
     private final LeaderStreams leaderStreams = new LeaderStreams(
             group -> Optional.ofNullable(failovers.get(group)).ifPresent(FastFailover::streamDropped));
@@ -262,7 +264,25 @@ public final class RatisNode implements AutoCloseable {
     }
 
     public ReplicatedLog log(int shard) {
-        return new RatisReplicatedLog(division(shard), clientId);
+        return new RatisReplicatedLog(
+                division(shard),
+                clientId,
+                nanos -> commitObservers.getOrDefault(shard, unobserved -> {}).accept(nanos));
+    }
+
+    /** Reports the nanoseconds from each of this node's proposals until its entry is committed and applied here. */
+    public void observeCommits(int shard, LongConsumer observer) {
+        commitObservers.put(shard, observer);
+    }
+
+    /** The size of the files of a shard's log. Lists a directory. */
+    public long logBytes(int shard) {
+        return FileTrees.bytesIn(placeOf(groupOf(shard).getGroupId()).log());
+    }
+
+    /** The size of the files of a shard's store. Lists a directory. */
+    public long storeBytes(int shard) {
+        return FileTrees.bytesIn(placeOf(groupOf(shard).getGroupId()).store());
     }
 
     public AppliedGroups appliedGroups(int shard) {

@@ -12,6 +12,7 @@ import io.muster.runtime.ReplicatedLog;
 import java.io.IOException;
 import java.util.List;
 import java.util.concurrent.CompletableFuture;
+import java.util.function.LongConsumer;
 import org.apache.ratis.protocol.ClientId;
 import org.apache.ratis.protocol.Message;
 import org.apache.ratis.protocol.RaftClientAsynchronousProtocol;
@@ -28,9 +29,11 @@ final class RatisReplicatedLog implements ReplicatedLog {
     private final ClientId clientId;
     private final RaftPeerId selfId;
     private final RaftServer.Division division;
+    private final LongConsumer commitNanos;
 
     /** @param clientId from whom {@link EntryAdmission} takes entries */
-    RatisReplicatedLog(RaftServer.Division division, ClientId clientId) {
+    RatisReplicatedLog(RaftServer.Division division, ClientId clientId, LongConsumer commitNanos) {
+        this.commitNanos = commitNanos;
         this.clientId = clientId;
         this.division = division;
         this.selfId = division.getId();
@@ -43,8 +46,14 @@ final class RatisReplicatedLog implements ReplicatedLog {
             return CompletableFuture.completedFuture(new TooLarge(bytes.length, Limits.DEFAULT.entryBytes()));
         }
         Message message = Message.valueOf(UnsafeByteOperations.unsafeWrap(bytes));
-        return submit(message, RaftClientRequest.writeRequestType())
-                .handle((reply, failure) -> outcome(entry, reply, failure));
+        long proposedNanos = System.nanoTime();
+        return submit(message, RaftClientRequest.writeRequestType()).handle((reply, failure) -> {
+            ProposalOutcome outcome = outcome(entry, reply, failure);
+            if (outcome instanceof Judged) {
+                commitNanos.accept(System.nanoTime() - proposedNanos);
+            }
+            return outcome;
+        });
     }
 
     private static ProposalOutcome outcome(

@@ -45,6 +45,7 @@ final class DecisionOutcomes implements Proposals.Steps {
         GroupMailbox mailbox = proposed.mailbox();
         Decision decision = proposed.replies().decision();
         boolean existed = mailbox.group().exists();
+        parts.counters().applied(mailbox.group(), decision);
         mailbox.applied(decision, proposed.batch().tokenAfter(entry));
         parts.reader().directory().note(mailbox.group());
         applyTimers(mailbox, decision);
@@ -64,7 +65,7 @@ final class DecisionOutcomes implements Proposals.Steps {
 
     /** Sends a decision's replies and starts its effects. Any thread. */
     void release(long term, PendingReplies replies) {
-        replies.release(effect -> effects.start(term, effect));
+        replies.release(parts.counters(), effect -> effects.start(term, effect));
     }
 
     /** Splits a batch of commands whose decision is too large for the log. A single such command is refused, and the group is unchanged. */

@@ -8,6 +8,7 @@ import java.util.SortedSet;
 import java.util.TreeSet;
 import java.util.concurrent.ConcurrentMap;
 import java.util.concurrent.ConcurrentSkipListMap;
+import java.util.function.Consumer;
 import java.util.function.Function;
 
 /**
@@ -63,6 +64,15 @@ final class GroupDirectory {
         List<GroupSummary> summaries = new ArrayList<>();
         listings.values().forEach(listing -> listing.summary().ifPresent(summaries::add));
         return summaries;
+    }
+
+    /** Visits the groups that have been read, without touching the store. */
+    void forEachRead(Consumer<GroupSummary> visitor) {
+        for (Listing listing : listings.values()) {
+            if (!(listing instanceof Unread)) {
+                listing.summary().ifPresent(visitor);
+            }
+        }
     }
 
     /** A group that only a scan has seen. Compared by identity, so that a slow read never replaces a newer listing. */

@@ -1,6 +1,7 @@
 package io.muster.runtime;
 
 import io.muster.core.Claim;
+import io.muster.core.ClaimStatus;
 import io.muster.core.Decision;
 import io.muster.core.Group;
 import io.muster.core.LeaderMemory;
@@ -24,6 +25,7 @@ final class GroupMailbox {
     private static final long LOOK_PATIENCE_MILLIS = 8_000;
 
     private final String groupId;
+    private final ClaimTally claims;
     private final ArrivalQueue arrived = new ArrivalQueue();
     private final List<PendingCommand> waiting = new ArrayList<>();
 
@@ -45,9 +47,24 @@ final class GroupMailbox {
     private int failures;
     private long neededUntilMillis = LeaderMemory.NEVER;
     private boolean toBeVisited;
+    private ClaimStatus countedClaim = ClaimStatus.NONE;
+    private boolean retired;
 
-    GroupMailbox(String groupId) {
+    GroupMailbox(String groupId, ClaimTally claims) {
         this.groupId = groupId;
+        this.claims = claims;
+    }
+
+    /** Takes the group's claim out of the tally, because the shard no longer holds this mailbox. */
+    void retire() {
+        retired = true;
+        countClaim();
+    }
+
+    private void countClaim() {
+        ClaimStatus status = retired || group == null ? ClaimStatus.NONE : ClaimStatus.of(group, memory);
+        claims.move(countedClaim, status);
+        countedClaim = status;
     }
 
     String groupId() {
@@ -70,6 +87,7 @@ final class GroupMailbox {
         token = loadedToken;
         memory = LeaderMemory.UNKNOWN.withConnections(
                 CommitConnections.completeSince(forgotten ? nowMillis : leadsSinceMillis));
+        countClaim();
     }
 
     /** Forgets what is known of the group; it is loaded again before the next decision. */
@@ -81,6 +99,7 @@ final class GroupMailbox {
         memory = LeaderMemory.UNKNOWN;
         doubted = false;
         forgotten = true;
+        countClaim();
     }
 
     Group group() {
@@ -103,6 +122,7 @@ final class GroupMailbox {
             keepAlives = null;
         }
         memory = next;
+        countClaim();
     }
 
     /** Keeps a member's last keep-alive until the group changes. */
@@ -125,6 +145,7 @@ final class GroupMailbox {
         groupTopics = topicsOf(group);
         token = next;
         memory = decision.memory();
+        countClaim();
     }
 
     boolean isInFlight() {

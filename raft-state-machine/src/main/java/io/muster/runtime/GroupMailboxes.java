@@ -16,10 +16,16 @@ import java.util.Set;
 final class GroupMailboxes {
     private final Map<String, GroupMailbox> byGroup = new LinkedHashMap<>();
     private final Set<GroupMailbox> touched = new LinkedHashSet<>();
+    private final ClaimTally claims = new ClaimTally();
 
     /** The group's mailbox, a new one if it has none. */
     GroupMailbox of(String groupId) {
-        return byGroup.computeIfAbsent(groupId, GroupMailbox::new);
+        GroupMailbox mailbox = byGroup.get(groupId);
+        if (mailbox == null) {
+            mailbox = new GroupMailbox(groupId, claims);
+            byGroup.put(groupId, mailbox);
+        }
+        return mailbox;
     }
 
     Optional<GroupMailbox> find(String groupId) {
@@ -36,7 +42,12 @@ final class GroupMailboxes {
     }
 
     void remove(GroupMailbox mailbox) {
-        byGroup.remove(mailbox.groupId());
+        Optional.ofNullable(byGroup.remove(mailbox.groupId())).ifPresent(GroupMailbox::retire);
+    }
+
+    /** How the claims of the loaded groups stand. Any thread. */
+    ClaimCounts claims() {
+        return claims.counts();
     }
 
     /** Includes the mailbox in the next round of decisions. */
@@ -63,6 +74,7 @@ final class GroupMailboxes {
     }
 
     void clear() {
+        byGroup.values().forEach(GroupMailbox::retire);
         byGroup.clear();
         touched.clear();
     }

@@ -19,7 +19,7 @@ final class GroupReader {
     private final AppliedGroups groups;
     private final TimerService service;
     private final Clock clock;
-    private GroupDirectory directory;
+    private volatile GroupDirectory directory;
     private long leadsSinceMillis;
 
     GroupReader(int shard, GroupEngine engine, ShardPorts ports) {

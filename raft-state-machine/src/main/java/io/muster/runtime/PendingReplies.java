@@ -19,8 +19,12 @@ record PendingReplies(Decision decision, List<PendingCommand> commands) {
             new Response.Refused(GroupError.NOT_COORDINATOR, "The leadership changed while the request was under way.");
 
     /** Sends the replies and starts the effects. */
-    void release(Consumer<Effect> start) {
-        decision.replies().forEach(reply -> commands.get(reply.arrival()).answer(reply.response()));
+    void release(ShardCounters counters, Consumer<Effect> start) {
+        for (Decision.Reply reply : decision.replies()) {
+            PendingCommand pending = commands.get(reply.arrival());
+            counters.replied(pending.command(), reply.response());
+            pending.answer(reply.response());
+        }
         decision.effects().forEach(start);
     }
 

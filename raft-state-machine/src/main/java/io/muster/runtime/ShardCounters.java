@@ -1,5 +1,16 @@
 package io.muster.runtime;
 
+import io.muster.core.Command;
+import io.muster.core.CommitCommand;
+import io.muster.core.CommonRecord;
+import io.muster.core.Decision;
+import io.muster.core.Group;
+import io.muster.core.GroupRecord;
+import io.muster.core.HistoryEntry;
+import io.muster.core.MemberHeartbeat;
+import io.muster.core.Response;
+import java.util.Map;
+import java.util.concurrent.ConcurrentHashMap;
 import java.util.concurrent.atomic.LongAdder;
 
 /** Counts what a shard's leader does, from the start of the process. Any thread may read. */
@@ -12,6 +23,11 @@ public final class ShardCounters {
     private final LongAdder conflicts = new LongAdder();
     private final LongAdder unknownOutcomes = new LongAdder();
     private final LongAdder failures = new LongAdder();
+    private final LongAdder acceptedHeartbeats = new LongAdder();
+    private final LongAdder refusedHeartbeats = new LongAdder();
+    private final LongAdder grantedAdmissions = new LongAdder();
+    private final LongAdder refusedAdmissions = new LongAdder();
+    private final Map<HistoryEntry.Reason, Long> rebalances = new ConcurrentHashMap<>();
 
     /**
      * What was counted so far.
@@ -45,6 +61,51 @@ public final class ShardCounters {
                 conflicts.sum(),
                 unknownOutcomes.sum(),
                 failures.sum());
+    }
+
+    /** Includes the keep-alives that needed no decision. */
+    public long acceptedHeartbeats() {
+        return acceptedHeartbeats.sum() + reusedAnswers.sum();
+    }
+
+    public long refusedHeartbeats() {
+        return refusedHeartbeats.sum();
+    }
+
+    /** One admission may cover many commits (ADR 13). */
+    public long grantedAdmissions() {
+        return grantedAdmissions.sum();
+    }
+
+    public long refusedAdmissions() {
+        return refusedAdmissions.sum();
+    }
+
+    /** How often a group's epoch rose for this reason. */
+    public long rebalances(HistoryEntry.Reason reason) {
+        return rebalances.getOrDefault(reason, 0L);
+    }
+
+    void replied(Command command, Response response) {
+        if (command instanceof MemberHeartbeat) {
+            (response instanceof Response.Refused ? refusedHeartbeats : acceptedHeartbeats).increment();
+        } else if (command instanceof CommitCommand.Admit) {
+            (response instanceof Response.CommitAdmitted ? grantedAdmissions : refusedAdmissions).increment();
+        }
+    }
+
+    /** The first history entry of each new epoch has its reason. Other entries are notes. */
+    void applied(Group before, Decision decision) {
+        int epoch = before.typed().groupEpoch();
+        for (GroupRecord record : decision.records()) {
+            if (record instanceof CommonRecord.HistoryAppended appended) {
+                HistoryEntry entry = appended.entry();
+                if (entry.groupEpoch() > epoch) {
+                    rebalances.merge(entry.reason(), 1L, Long::sum);
+                }
+                epoch = entry.groupEpoch();
+            }
+        }
     }
 
     void decided(int commandsDecided, boolean quiet) {

@@ -107,7 +107,7 @@ public final class ShardLeader implements LeadershipListener {
         return CompletableFuture.supplyAsync(
                 () -> term == 0
                         ? Optional.empty()
-                        : Optional.of(ClaimCounts.of(parts.mailboxes().all())),
+                        : Optional.of(parts.mailboxes().claims()),
                 this::enqueue);
     }
 
@@ -143,6 +143,13 @@ public final class ShardLeader implements LeadershipListener {
     /** Whether the group has left memory, except for its timer. On the shard's thread. */
     boolean isEvicted(String groupId) {
         return parts.mailboxes().find(groupId).isEmpty() && parts.timers().isArmed(groupId, TimerKey.RELEASE);
+    }
+
+    /** Counts the groups that this leadership has read. Costs O(groups + members), all of it on the caller's thread. */
+    public GroupCensus census() {
+        GroupCensus census = new GroupCensus(parts.mailboxes().claims());
+        parts.reader().directory().forEachRead(census::add);
+        return census;
     }
 
     /** What this shard's leader did so far. */

@@ -16,6 +16,9 @@ import org.slf4j.LoggerFactory;
 
 /** The gateways connected to this node. Sends them leaderships and owned groups, and delegates upstream work to them. */
 public final class ConnectedGateways implements ShardAnnouncements {
+    /** The problem that a gateway reports while no broker answers it. Part of the protocol: {@code cluster status} looks for it. */
+    public static final String UPSTREAM_AWAY = "upstream cannot be reached";
+
     private static final Logger LOG = LoggerFactory.getLogger(ConnectedGateways.class);
 
     private final List<ConnectedGateway> connected = new CopyOnWriteArrayList<>();

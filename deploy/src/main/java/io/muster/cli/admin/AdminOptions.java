@@ -124,7 +124,7 @@ final class AdminOptions {
                     AdminServiceGrpc.newBlockingStub(channel).withDeadlineAfter(timeoutSeconds, TimeUnit.SECONDS));
             out.println(format == Format.json ? shown.json() : shown.text());
             out.flush();
-            return 0;
+            return shown.exitCode();
         } catch (StatusRuntimeException e) {
             err.println("muster: " + complaint(e.getStatus()));
             err.flush();
@@ -196,5 +196,9 @@ final class AdminOptions {
     }
 
     /** An answer in human-readable and machine-readable form. */
-    record Shown(String text, String json) {}
+    record Shown(String text, String json, int exitCode) {
+        Shown(String text, String json) {
+            this(text, json, 0);
+        }
+    }
 }

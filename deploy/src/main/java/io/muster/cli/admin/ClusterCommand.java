@@ -19,7 +19,10 @@ import picocli.CommandLine.Option;
 public final class ClusterCommand {
     private static final int DIGEST_LETTERS = 12;
 
-    @Command(name = "status", description = "Every node and shard: roles, terms, log indices, claims.")
+    @Command(
+            name = "status",
+            description = "Every node and shard: roles, terms, log indices, claims. Exits with 3 if a node is down,"
+                    + " a shard has no leader or upstream is away.")
     int status(
             @Mixin AdminOptions options,
             @Option(
@@ -112,13 +115,15 @@ public final class ClusterCommand {
             });
             nodes.add(json(node, shards));
         }
+        ClusterHealth health = ClusterHealth.of(status);
         String text = "Cluster " + status.getClusterName() + ", " + status.getShards() + " shard(s)"
-                + System.lineSeparator() + table + claims(status) + troubles(status);
+                + System.lineSeparator() + table + claims(status) + troubles(status) + health.text();
         Map<String, Object> json = new LinkedHashMap<>();
         json.put("clusterName", status.getClusterName());
         json.put("shards", status.getShards());
         json.put("nodes", nodes);
-        return new Shown(text, Json.write(json));
+        json.putAll(health.json());
+        return new Shown(text, Json.write(json), health.exitCode());
     }
 
     /** One line per problem, although a gateway reports it to every node. */

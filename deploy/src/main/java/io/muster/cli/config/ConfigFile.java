@@ -72,7 +72,8 @@ public final class ConfigFile {
                 gateway(root.section("gateway"), cluster),
                 upstream(root.section("upstream"), node.roles()),
                 CoordinatorSection.read(root.section("coordinator"), cluster.name()),
-                raft(root.section("raft")));
+                raft(root.section("raft")),
+                MonitoringConfig.read(root.section("monitoring")));
         root.requireNothingElse();
         if (node.has(Role.COORDINATOR)
                 && cluster.nodes().stream().noneMatch(each -> each.id().equals(node.id()))) {

@@ -22,7 +22,8 @@ public record MusterConfig(
         ConfiguredGateway gateway,
         Upstream upstream,
         CoordinatorConfig coordinator,
-        RaftConfig.Pace raft) {
+        RaftConfig.Pace raft,
+        MonitoringConfig monitoring) {
     /**
      * What all processes of the cluster have to agree on.
      *

@@ -1,6 +1,9 @@
 package io.muster.cli.server;
 
 import io.muster.cli.config.MusterConfig;
+import io.muster.cli.monitoring.Readiness;
+import io.muster.cli.monitoring.ShardMeters;
+import io.muster.gateway.metrics.Meters;
 import io.muster.node.ClusterMembership;
 import io.muster.node.LeaderSpread;
 import io.muster.node.MembershipConfig;
@@ -24,6 +27,7 @@ import java.net.InetSocketAddress;
 import java.time.Duration;
 import java.util.List;
 import java.util.Set;
+import java.util.stream.IntStream;
 import org.slf4j.Logger;
 import org.slf4j.LoggerFactory;
 
@@ -158,6 +162,16 @@ final class CoordinatorNode implements AutoCloseable {
                         config.node().listenHost()),
                 config.raft(),
                 skippedEntries);
+    }
+
+    /** Publishes the metrics of all shards. */
+    void measure(Meters meters) {
+        ShardMeters.register(shards, raft, meters);
+    }
+
+    /** A coordinator is ready while it knows a leader of every shard. It never talks to upstream. */
+    void addChecks(Readiness readiness) {
+        readiness.require("quorum", () -> IntStream.range(0, shards.count()).allMatch(shards::hasLeader));
     }
 
     /** For the gateway of this process. */

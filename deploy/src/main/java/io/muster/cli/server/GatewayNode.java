@@ -1,9 +1,11 @@
 package io.muster.cli.server;
 
 import io.muster.cli.config.MusterConfig;
+import io.muster.cli.monitoring.Readiness;
 import io.muster.gateway.coordinator.ClusterCoordinator;
 import io.muster.gateway.coordinator.CoordinatorClientConfig;
 import io.muster.gateway.coordinator.CoordinatorClientConfig.NodeAddress;
+import io.muster.gateway.metrics.Meters;
 import io.muster.gateway.netty.Gateway;
 import io.muster.gateway.netty.GatewayConfig;
 import io.muster.gateway.upstream.TopicPoller;
@@ -74,10 +76,13 @@ final class GatewayNode implements AutoCloseable {
      * Starts it. While no broker can be reached there is no port to open; the gateway then goes on trying.
      *
      * @param own the coordinator of this process, if it has one
+     * @param meters where to publish metrics, if anywhere
      * @throws StartException if a port is taken
      */
-    static GatewayNode start(MusterConfig config, Optional<LocalCoordinator> own) throws StartException {
+    static GatewayNode start(MusterConfig config, Optional<LocalCoordinator> own, Optional<Meters> meters)
+            throws StartException {
         GatewayNode node = new GatewayNode(config, own);
+        meters.ifPresent(node::measure);
         try {
             node.gateway.start().get(FIRST_LISTEN_SECONDS, TimeUnit.SECONDS);
         } catch (ExecutionException e) {
@@ -100,6 +105,21 @@ final class GatewayNode implements AutoCloseable {
     private static Duration answerPatience(MusterConfig config) {
         return Duration.ofMillis(
                 Math.max(LEAST_ANSWER_PATIENCE_MILLIS, config.gateway().requestPatienceMillis()));
+    }
+
+    private void measure(Meters meters) {
+        gateway.measure(meters);
+        meters.flag(
+                "muster.gateway.leaders.reachable",
+                "Whether the gateway reaches the leader of every shard",
+                coordinator::hasAllLeaders);
+    }
+
+    /** A gateway is ready while it takes clients, and reaches a broker and the leader of every shard. */
+    void addChecks(Readiness readiness) {
+        readiness.require("listening", gateway::isListening);
+        readiness.require("upstream", gateway::isUpstreamReachable);
+        readiness.require("quorum", coordinator::hasAllLeaders);
     }
 
     /** See {@link Gateway#withdraw}. */

@@ -2,11 +2,15 @@ package io.muster.cli.server;
 
 import io.muster.cli.config.MusterConfig;
 import io.muster.cli.config.MusterConfig.Role;
+import io.muster.cli.monitoring.MonitoringServer;
+import io.muster.cli.monitoring.Readiness;
+import io.muster.gateway.metrics.Meters;
 import io.muster.node.StartException;
 import io.muster.node.WarmUp;
 import io.muster.raft.SkippedEntry;
 import io.muster.rpc.transport.DaemonThreads;
 import io.muster.security.ClusterTls;
+import java.net.InetSocketAddress;
 import java.util.Optional;
 import java.util.Set;
 import java.util.concurrent.CountDownLatch;
@@ -24,6 +28,9 @@ final class MusterServer {
     private final Set<SkippedEntry> skippedEntries;
     private final CountDownLatch stopped = new CountDownLatch(1);
     private final AtomicBoolean dying = new AtomicBoolean();
+    private final Readiness readiness = new Readiness();
+    private volatile boolean running;
+    private @Nullable MonitoringServer monitoring;
     private @Nullable PidFile pidFile;
     private @Nullable CoordinatorNode coordinator;
     private @Nullable GatewayNode gateway;
@@ -42,17 +49,12 @@ final class MusterServer {
         }
         pidFile = PidFile.take(config.node().dataDirectory());
         try {
-            if (config.node().has(Role.COORDINATOR)) {
-                coordinator = CoordinatorNode.start(config, skippedEntries, this::fatal);
-            }
-            if (config.node().has(Role.GATEWAY)) {
-                gateway = GatewayNode.start(
-                        config, Optional.ofNullable(coordinator).map(CoordinatorNode::local));
-            }
+            startRoles(startMonitoring());
         } catch (StartException | RuntimeException e) {
             stop();
             throw e;
         }
+        running = true;
         Runtime.getRuntime().addShutdownHook(new Thread(this::stop, "muster-stop"));
         LOG.atInfo()
                 .addKeyValue("clusterName", config.cluster().name())
@@ -62,6 +64,29 @@ final class MusterServer {
         if (config.raft().warmUp() && config.cluster().nodes().size() > 1) {
             Optional<GatewayNode> started = Optional.ofNullable(gateway);
             DaemonThreads.named("warm-up").newThread(() -> warmUp(started)).start();
+        }
+    }
+
+    /** Comes first, because a node that waits for its peers is alive. */
+    private Optional<Meters> startMonitoring() throws StartException {
+        Optional<InetSocketAddress> address = config.monitoring().address();
+        if (address.isEmpty()) {
+            return Optional.empty();
+        }
+        readiness.require("running", () -> running);
+        monitoring = MonitoringServer.start(address.get(), readiness);
+        return Optional.of(monitoring.meters());
+    }
+
+    private void startRoles(Optional<Meters> meters) throws StartException {
+        if (config.node().has(Role.COORDINATOR)) {
+            coordinator = CoordinatorNode.start(config, skippedEntries, this::fatal);
+            coordinator.addChecks(readiness);
+            meters.ifPresent(coordinator::measure);
+        }
+        if (config.node().has(Role.GATEWAY)) {
+            gateway = GatewayNode.start(config, Optional.ofNullable(coordinator).map(CoordinatorNode::local), meters);
+            gateway.addChecks(readiness);
         }
     }
 
@@ -93,7 +118,8 @@ final class MusterServer {
     }
 
     /** Hands leaderships over, lets the clients go to other gateways, then closes what is left. */
-    private synchronized void stop() {
+    synchronized void stop() {
+        running = false;
         if (dying.get()) {
             return;
         }
@@ -106,6 +132,10 @@ final class MusterServer {
         if (gateway != null) {
             gateway.close();
             gateway = null;
+        }
+        if (monitoring != null) {
+            monitoring.close();
+            monitoring = null;
         }
         if (coordinator != null) {
             coordinator.handOver(); // a shard may have returned while the gateway was closing

@@ -3,6 +3,7 @@ package io.muster.cli.server;
 import io.muster.cli.config.ConfigException;
 import io.muster.cli.config.ConfigFile;
 import io.muster.cli.config.MusterConfig;
+import io.muster.cli.monitoring.JsonLogLayout;
 import io.muster.node.StartException;
 import io.muster.raft.SkippedEntry;
 import java.io.PrintWriter;
@@ -31,6 +32,9 @@ public final class NodeMain {
     static int run(Path configFile, Set<SkippedEntry> skippedEntries, PrintWriter err) throws InterruptedException {
         try {
             MusterConfig config = ConfigFile.read(configFile);
+            if (config.monitoring().jsonLogs()) {
+                JsonLogLayout.install();
+            }
             MusterServer server = new MusterServer(config, skippedEntries);
             server.start();
             server.awaitStop();

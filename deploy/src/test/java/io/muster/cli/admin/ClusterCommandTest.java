@@ -3,6 +3,8 @@ package io.muster.cli.admin;
 import static org.assertj.core.api.Assertions.assertThat;
 
 import io.muster.rpc.proto.AdminWire;
+import io.muster.session.ConnectedGateways;
+import java.util.List;
 import org.junit.jupiter.api.Test;
 
 class ClusterCommandTest {
@@ -27,5 +29,65 @@ class ClusterCommandTest {
                 .containsOnlyOnce("Claims")
                 .contains("Claims of shard 0: 3 held, 2 waiting, 1 in trouble");
         assertThat(shown.json()).containsOnlyOnce("claimsWaiting");
+    }
+
+    @Test
+    void status_ofAHealthyCluster_exitsWithZero() {
+        var shown = ClusterCommand.show(healthy().build());
+
+        assertThat(shown.exitCode()).isZero();
+        assertThat(shown.text()).contains("Upstream: reached by 2 of 2 gateway(s)", "Healthy");
+    }
+
+    @Test
+    void status_withANodeDown_isUnhealthy() {
+        var status = healthy();
+        status.addNodesBuilder().setNodeId("c");
+
+        assertUnhealthy(status, "node c is down");
+    }
+
+    @Test
+    void status_withoutALeader_isUnhealthy() {
+        var status = healthy();
+        status.setShards(2);
+
+        assertUnhealthy(status, "shard 1 has no leader");
+    }
+
+    @Test
+    void status_withoutGateways_isUnhealthy() {
+        var status = healthy();
+        status.getNodesBuilderList().forEach(node -> node.setGateways(0));
+
+        assertUnhealthy(status, "no gateway is connected");
+    }
+
+    @Test
+    void status_withOneGatewayCutOffFromUpstream_isUnhealthy() {
+        var status = healthy();
+        status.getNodesBuilderList()
+                .forEach(node -> node.addGatewayTroubles("a-1: " + ConnectedGateways.UPSTREAM_AWAY));
+
+        assertUnhealthy(status, "1 gateway(s) cannot reach upstream");
+    }
+
+    private static void assertUnhealthy(AdminWire.ClusterStatusResponse.Builder status, String problem) {
+        var shown = ClusterCommand.show(status.build());
+        assertThat(shown.exitCode()).isEqualTo(ClusterHealth.UNHEALTHY_EXIT);
+        assertThat(shown.text()).endsWith("UNHEALTHY: " + problem);
+        assertThat(shown.json()).contains(problem);
+    }
+
+    private static AdminWire.ClusterStatusResponse.Builder healthy() {
+        var status = AdminWire.ClusterStatusResponse.newBuilder().setShards(1);
+        for (String role : List.of("LEADER", "FOLLOWER")) {
+            status.addNodesBuilder()
+                    .setReachable(true)
+                    .setGateways(2)
+                    .addShardsBuilder()
+                    .setRole(role);
+        }
+        return status;
     }
 }

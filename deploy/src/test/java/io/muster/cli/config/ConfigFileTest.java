@@ -31,6 +31,7 @@ class ConfigFileTest {
         assertThat(config.cluster().shards()).isEqualTo(1);
         assertThat(config.gateway().basePort()).isEqualTo(19_092);
         assertThat(config.self().rpc()).hasToString("localhost:7070");
+        assertThat(config.monitoring()).isEqualTo(new MonitoringConfig("127.0.0.1", 0, false));
     }
 
     @Test
@@ -58,6 +59,7 @@ class ConfigFileTest {
         assertThat(config.raft()).isEqualTo(ConfigFile.read(file(minimal())).raft());
         assertThat(config.gateway().limits()).isEqualTo(ConnectionLimits.defaults());
         assertThat(config.cluster().nodes()).hasSize(3);
+        assertThat(config.monitoring().address()).isPresent();
     }
 
     @ParameterizedTest

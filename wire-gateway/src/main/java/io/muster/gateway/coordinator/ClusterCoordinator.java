@@ -140,6 +140,11 @@ public final class ClusterCoordinator implements Coordinator, AutoCloseable {
         return routing.hasLeader(groupId);
     }
 
+    /** Whether this gateway has a session with the leader of every shard. No network. */
+    public boolean hasAllLeaders() {
+        return routing.hasAllLeaders();
+    }
+
     @Override
     public List<ShardTime> heardTimes() {
         return times.latest();

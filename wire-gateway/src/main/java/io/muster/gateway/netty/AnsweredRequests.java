@@ -3,6 +3,7 @@ package io.muster.gateway.netty;
 import io.muster.gateway.kafka.ErrorResponses;
 import io.muster.gateway.kafka.KafkaRequest;
 import io.muster.gateway.kafka.Route;
+import io.muster.gateway.netty.ConnectionMetrics.Outcome;
 import io.muster.gateway.upstream.BrokerSilentException;
 import io.netty.buffer.ByteBuf;
 import java.util.Optional;
@@ -17,6 +18,7 @@ import org.apache.kafka.common.protocol.Errors;
 final class AnsweredRequests {
     private final LoopThread thread;
     private final ConnectionEnd end;
+    private final ConnectionMetrics metrics;
     private final Runnable whenAnswered;
     private int unanswered;
     private long latestDeadlineNanos;
@@ -25,6 +27,7 @@ final class AnsweredRequests {
     AnsweredRequests(LoopThread thread, ConnectionEnd end, Runnable whenAnswered) {
         this.thread = thread;
         this.end = end;
+        this.metrics = ConnectionMetrics.of(end.channel());
         this.whenAnswered = whenAnswered;
         this.latestDeadlineNanos = thread.nanoTime();
     }
@@ -51,6 +54,7 @@ final class AnsweredRequests {
                     end.guard(request.api(), () -> {
                         if (failure == null) {
                             slot.complete(frame(request, body), late);
+                            metrics.answered(request, body);
                         } else {
                             refuse(request, failure, slot);
                         }
@@ -60,6 +64,7 @@ final class AnsweredRequests {
 
     private void refuse(KafkaRequest request, Throwable failure, ResponseOrderer.Slot slot) {
         Optional<ApiMessage> refusal = refusal(request, failure);
+        metrics.finished(request, refusal.isPresent() ? Outcome.FALLBACK : Outcome.FAILED);
         if (refusal.isPresent()) {
             slot.complete(frame(request, refusal.get()), Optional.empty());
         } else {

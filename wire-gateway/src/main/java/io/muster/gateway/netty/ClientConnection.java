@@ -17,6 +17,7 @@ import io.muster.gateway.upstream.ReadGate;
 import io.netty.buffer.ByteBuf;
 import io.netty.buffer.Unpooled;
 import io.netty.channel.Channel;
+import io.netty.channel.ChannelFuture;
 import io.netty.channel.ChannelFutureListener;
 import io.netty.channel.ChannelHandlerContext;
 import io.netty.channel.ChannelInboundHandlerAdapter;
@@ -312,6 +313,11 @@ final class ClientConnection extends ChannelInboundHandlerAdapter implements Cli
         }
 
         @Override
+        public void connected(ChannelFuture attempt) {
+            ConnectionMetrics.of(channel).upstreamConnected(attempt);
+        }
+
+        @Override
         public void heard() {
             services.upstream().pulse().heard(brokerId);
         }
@@ -388,8 +394,10 @@ final class ClientConnection extends ChannelInboundHandlerAdapter implements Cli
 
         private boolean refused() throws MalformedRequestException {
             Optional<ApiMessage> refusal = dispatcher.late(request);
-            refusal.ifPresent(
-                    body -> slot.complete(ResponseFrames.frame(request, body, channel.alloc()), Optional.empty()));
+            refusal.ifPresent(body -> {
+                slot.complete(ResponseFrames.frame(request, body, channel.alloc()), Optional.empty());
+                ConnectionMetrics.of(channel).finished(request, ConnectionMetrics.Outcome.FALLBACK);
+            });
             return refusal.isPresent();
         }
     }

@@ -8,6 +8,7 @@ import io.muster.gateway.kafka.VirtualBrokers;
 import io.muster.gateway.kafka.api.ApiRegistry;
 import io.muster.gateway.kafka.offsets.TopicNames;
 import io.muster.gateway.kafka.permissions.PermissionRefresh;
+import io.muster.gateway.metrics.Meters;
 import io.muster.gateway.upstream.BrokerPulse;
 import io.muster.gateway.upstream.BrokerWatch;
 import io.muster.gateway.upstream.EndOffsetReader;
@@ -60,6 +61,7 @@ public final class Gateway implements AutoCloseable {
     private final Transport transport;
     private final Services services;
     private final BrokerWatch watch;
+    private final GatewayTroubles troubles;
     private final Advertisement advertisement;
     private final EndOffsetReader endOffsets;
     private final HostNames names = new HostNames();
@@ -68,6 +70,7 @@ public final class Gateway implements AutoCloseable {
     private final EventLoopGroup workers;
     private final Set<ClientConnection> unfinished = ConcurrentHashMap.newKeySet();
     private final ChannelGroup channels = new DefaultChannelGroup(GlobalEventExecutor.INSTANCE);
+    private volatile Optional<GatewayMeters> meters = Optional.empty();
 
     /**
      * Makes a gateway; it does nothing before {@link #start}.
@@ -79,13 +82,9 @@ public final class Gateway implements AutoCloseable {
         this.tls = config.tls().map(ClientTls::new);
         this.bindAddress = new InetSocketAddress(config.bindHost(), 0);
         Transport transport = Transport.best();
-        VirtualBrokers brokers = new VirtualBrokers(
-                config.advertisedHost(),
-                config.basePort(),
-                this::open,
-                troubles -> coordinator.troubles(troubles.entrySet().stream()
-                        .map(trouble -> "broker " + trouble.getKey() + " is left out: " + trouble.getValue())
-                        .toList()));
+        this.troubles = new GatewayTroubles(coordinator::troubles);
+        VirtualBrokers brokers =
+                new VirtualBrokers(config.advertisedHost(), config.basePort(), this::open, troubles::brokersLeftOut);
         UpstreamVersions versions = new UpstreamVersions();
         ReplyMemory replies = new ReplyMemory(config.limits().replyMemoryBytes(), System::nanoTime);
         UpstreamWiring wiring = new UpstreamWiring(transport, names, replies);
@@ -121,7 +120,34 @@ public final class Gateway implements AutoCloseable {
                     new IllegalStateException("there is no address " + config.bindHost()));
         }
         advertisement.announce();
-        return watch.start();
+        return watch.start(troubles::upstreamAnswered);
+    }
+
+    /** Publishes the gateway's metrics. Call it once, before {@link #start}; without it nothing is measured. */
+    public void measure(Meters target) {
+        meters = Optional.of(new GatewayMeters(target, services.patience().request()));
+        target.flag(
+                "muster.gateway.upstream.reachable",
+                "Whether a broker answered the last look",
+                this::isUpstreamReachable);
+        target.gauge(
+                "muster.gateway.request.memory.bytes",
+                "Memory of incomplete and large requests",
+                services.frames().requests()::usedBytes);
+        target.gauge(
+                "muster.gateway.reply.memory.bytes",
+                "Memory of unread replies",
+                services.frames().replies()::usedBytes);
+    }
+
+    /** Whether a broker answered the gateway's last look at the cluster. */
+    public boolean isUpstreamReachable() {
+        return troubles.isUpstreamReachable();
+    }
+
+    /** Whether clients can connect for at least one broker. */
+    public boolean isListening() {
+        return !services.upstream().addresses().ids().isEmpty();
     }
 
     /** Rehearses the arrival of many clients, if a port is open (ADR 24). Blocks for some seconds; a lost connection only ends it early. */
@@ -208,6 +234,7 @@ public final class Gateway implements AutoCloseable {
                     @Override
                     protected void initChannel(SocketChannel channel) {
                         connectionLog.watch(channel);
+                        meters.ifPresent(measuring -> measuring.watch(channel));
                         accept(channel, brokerId);
                     }
                 })

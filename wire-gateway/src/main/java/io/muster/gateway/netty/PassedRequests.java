@@ -4,6 +4,7 @@ import io.muster.gateway.kafka.FrameCursor;
 import io.muster.gateway.kafka.KafkaFrames;
 import io.muster.gateway.kafka.KafkaRequest;
 import io.muster.gateway.kafka.Route;
+import io.muster.gateway.netty.ConnectionMetrics.Outcome;
 import io.muster.gateway.upstream.BrokerSilentException;
 import io.muster.gateway.upstream.ClientUpstreamConnection;
 import io.netty.buffer.ByteBuf;
@@ -22,6 +23,7 @@ final class PassedRequests {
     private final SilenceWatch silence;
     private final LoopThread thread;
     private final ConnectionEnd end;
+    private final ConnectionMetrics metrics;
     private boolean endsWithUpstream;
     /** Whether requests that get no response were forwarded. Only closing the connection can signal their loss. */
     private boolean passedUnanswered;
@@ -37,6 +39,7 @@ final class PassedRequests {
         this.silence = silence;
         this.thread = thread;
         this.end = end;
+        this.metrics = ConnectionMetrics.of(end.channel());
     }
 
     /** Forwards a SASL token. */
@@ -56,6 +59,7 @@ final class PassedRequests {
             ByteBuf frame, KafkaRequest request, Route.Pass pass, Supplier<ResponseOrderer.Slot> slot) {
         endsWithUpstream |= !pass.answered() || request.api() == ApiKeys.SASL_AUTHENTICATE;
         if (!pass.answered()) {
+            metrics.finished(request, upstream.isClosed() ? Outcome.FAILED : Outcome.PASSED);
             passUnanswered(frame);
             return CompletableFuture.completedFuture(null);
         }
@@ -111,7 +115,7 @@ final class PassedRequests {
             if (answered) {
                 frame.release();
             } else {
-                answered = true;
+                finish(Outcome.PASSED);
                 end.guard(request.api(), () -> slot.complete(response(frame), Optional.empty()));
             }
             done.complete(null);
@@ -145,6 +149,7 @@ final class PassedRequests {
             } else if (!silent && pass.whenAway().isPresent()) {
                 answer(pass.whenAway().get().get());
             } else if (!answered) {
+                finish(Outcome.FAILED);
                 end.lost(reason);
             }
             done.complete(null);
@@ -153,15 +158,23 @@ final class PassedRequests {
         @Override
         public void overdue() {
             if (!answered) {
-                pass.whenSilent()
-                        .ifPresent(heard -> heard.answer()
-                                .ifPresentOrElse(this::answer, () -> end.close(CloseReason.UPSTREAM_SILENT)));
+                pass.whenSilent().ifPresent(heard -> heard.answer().ifPresentOrElse(this::answer, this::giveUp));
             }
+        }
+
+        private void giveUp() {
+            finish(Outcome.FAILED);
+            end.close(CloseReason.UPSTREAM_SILENT);
+        }
+
+        private void finish(Outcome outcome) {
+            answered = true;
+            metrics.finished(request, outcome);
         }
 
         private void answer(ApiMessage own) {
             if (!answered) {
-                answered = true;
+                finish(Outcome.FALLBACK);
                 end.guard(request.api(), () -> slot.complete(frame(own), Optional.empty()));
             }
         }

@@ -7,6 +7,7 @@ import java.util.concurrent.CompletableFuture;
 import java.util.concurrent.Executors;
 import java.util.concurrent.ScheduledExecutorService;
 import java.util.concurrent.TimeUnit;
+import java.util.function.Consumer;
 import java.util.stream.Collectors;
 import org.apache.kafka.common.Node;
 import org.apache.kafka.common.message.MetadataRequestData;
@@ -30,6 +31,7 @@ public final class BrokerWatch implements AutoCloseable {
     private final BrokerSession session;
     private final ScheduledExecutorService thread;
     private final CompletableFuture<Void> first = new CompletableFuture<>();
+    private volatile Consumer<Boolean> afterLook = answered -> {};
 
     public BrokerWatch(UpstreamConfig config, VirtualBrokers brokers, UpstreamVersions versions) {
         this.brokers = brokers;
@@ -38,8 +40,13 @@ public final class BrokerWatch implements AutoCloseable {
         this.thread = Executors.newSingleThreadScheduledExecutor(UpstreamClaimExecutor.threads("broker-watch"));
     }
 
-    /** Starts; completes when the first brokers are known, exceptionally if none of them can be shown to clients. */
-    public CompletableFuture<Void> start() {
+    /**
+     * Starts; completes when the first brokers are known, exceptionally if none of them can be shown to clients.
+     *
+     * @param afterLook hears after each look whether a broker answered
+     */
+    public CompletableFuture<Void> start(Consumer<Boolean> afterLook) {
+        this.afterLook = afterLook;
         thread.execute(this::look);
         return first;
     }
@@ -60,6 +67,9 @@ public final class BrokerWatch implements AutoCloseable {
             brokers.retry();
         } catch (RuntimeException e) {
             LOG.error("a look at the brokers of the upstream cluster failed", e);
+        }
+        if (!thread.isShutdown()) {
+            afterLook.accept(found);
         }
         if (found && !first.isDone()) {
             var unusedSettled = brokers.settled().whenComplete((done, failure) -> begin());

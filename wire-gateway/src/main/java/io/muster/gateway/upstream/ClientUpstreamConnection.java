@@ -50,6 +50,9 @@ public final class ClientUpstreamConnection {
         /** A request waits for an answer, or for a connection. */
         default void waiting() {}
 
+        /** An attempt to connect has succeeded or failed. */
+        default void connected(ChannelFuture attempt) {}
+
         /** Something came from upstream. */
         default void heard() {}
 
@@ -263,6 +266,7 @@ public final class ClientUpstreamConnection {
                 });
         ChannelFuture connected =
                 bootstrap.connect(target.get().host(), target.get().port());
+        var unusedReport = connected.addListener(done -> listener.connected(connected));
         var unused = connected.addListener(done -> connected(connecting, connected));
     }
 

@@ -1,12 +1,19 @@
 package io.muster.gateway.netty;
 
+import static org.awaitility.Awaitility.await;
+
+import io.micrometer.core.instrument.MeterRegistry;
+import io.micrometer.core.instrument.search.MeterNotFoundException;
+import io.micrometer.core.instrument.simple.SimpleMeterRegistry;
 import io.muster.core.CoordinatorConfig;
 import io.muster.gateway.coordinator.Coordinator;
+import io.muster.gateway.metrics.Meters;
 import io.muster.gateway.upstream.UpstreamConfig;
 import java.io.IOException;
 import java.net.InetAddress;
 import java.net.InetSocketAddress;
 import java.net.ServerSocket;
+import java.time.Duration;
 import java.util.List;
 import java.util.Map;
 import java.util.OptionalInt;
@@ -17,8 +24,10 @@ import java.util.function.UnaryOperator;
 final class OpenGateway implements AutoCloseable {
     private final int basePort;
     private final Gateway gateway;
+    private final MeterRegistry metrics;
 
-    private OpenGateway(int basePort, Gateway gateway) {
+    private OpenGateway(int basePort, Gateway gateway, MeterRegistry metrics) {
+        this.metrics = metrics;
         this.basePort = basePort;
         this.gateway = gateway;
     }
@@ -36,17 +45,36 @@ final class OpenGateway implements AutoCloseable {
                 new UpstreamConfig(List.of("127.0.0.1:" + broker.port()), "test", Map.of()),
                 groups,
                 CoordinatorConfig.defaults("test"));
+        MeterRegistry metrics = new SimpleMeterRegistry();
+        gateway.measure(new Meters(metrics));
         try {
             gateway.start().get(20, TimeUnit.SECONDS);
         } catch (Exception e) {
             gateway.close();
             throw e;
         }
-        return new OpenGateway(basePort, gateway);
+        return new OpenGateway(basePort, gateway, metrics);
     }
 
     int port(int brokerId) {
         return basePort + brokerId;
+    }
+
+    /** Waits until a metric, named without {@code muster.gateway.}, has this value. */
+    void awaitMetric(double value, String name, String... labels) {
+        await(name)
+                .atMost(Duration.ofSeconds(20))
+                .pollDelay(Duration.ZERO)
+                .ignoreException(MeterNotFoundException.class)
+                .until(
+                        () -> metrics.get("muster.gateway." + name)
+                                .tags(labels)
+                                .meter()
+                                .measure()
+                                .iterator()
+                                .next()
+                                .getValue(),
+                        found -> found == value);
     }
 
     Gateway gateway() {

@@ -1,0 +1,32 @@
+package io.muster.cli.config;
+
+import java.net.InetSocketAddress;
+import java.util.Optional;
+
+/**
+ * How a process is observed.
+ *
+ * @param port the HTTP port of metrics and probes, 1 to 65535; 0 if there is none, and then nothing is measured
+ * @param jsonLogs whether the log is written as JSON rather than text
+ */
+public record MonitoringConfig(String listenHost, int port, boolean jsonLogs) {
+    private static final int MAX_PORT = 65_535;
+
+    static MonitoringConfig read(ConfigSection section) throws ConfigException {
+        String format = section.string("logFormat", "text");
+        if (!format.equals("text") && !format.equals("json")) {
+            throw new ConfigException(section.at("logFormat") + " must be text or json, but is '" + format + "'");
+        }
+        MonitoringConfig config = new MonitoringConfig(
+                section.string("listenHost", "127.0.0.1"),
+                section.integer("port", 0, 1, MAX_PORT),
+                format.equals("json"));
+        section.requireNothingElse();
+        return config;
+    }
+
+    /** Where metrics and probes are served, if anywhere. */
+    public Optional<InetSocketAddress> address() {
+        return port == 0 ? Optional.empty() : Optional.of(new InetSocketAddress(listenHost, port));
+    }
+}

@@ -1,0 +1,26 @@
+package io.muster.cli.monitoring;
+
+import java.util.List;
+import java.util.SortedMap;
+import java.util.TreeMap;
+import java.util.concurrent.CopyOnWriteArrayList;
+import java.util.function.BooleanSupplier;
+
+/** The named checks behind {@code /readyz}. Thread-safe. */
+public final class Readiness {
+    private final List<Check> checks = new CopyOnWriteArrayList<>();
+
+    private record Check(String name, BooleanSupplier passes) {}
+
+    /** Adds a check, which must not wait for the network. Checks with the same name must all pass. */
+    public void require(String name, BooleanSupplier passes) {
+        checks.add(new Check(name, passes));
+    }
+
+    /** Runs all checks and returns their results by name. */
+    SortedMap<String, Boolean> run() {
+        SortedMap<String, Boolean> results = new TreeMap<>();
+        checks.forEach(check -> results.merge(check.name(), check.passes().getAsBoolean(), Boolean::logicalAnd));
+        return results;
+    }
+}

@@ -1,0 +1,184 @@
+package io.muster.cli.server;
+
+import static org.assertj.core.api.Assertions.assertThat;
+import static org.assertj.core.api.Assertions.assertThatThrownBy;
+import static org.awaitility.Awaitility.await;
+
+import io.muster.cli.Main;
+import io.muster.cli.config.ConfigException;
+import io.muster.cli.config.ConfigFile;
+import io.muster.gateway.netty.CloseReason;
+import io.muster.node.StartException;
+import java.io.IOException;
+import java.net.ServerSocket;
+import java.net.URI;
+import java.net.http.HttpClient;
+import java.net.http.HttpRequest;
+import java.net.http.HttpResponse;
+import java.nio.file.Files;
+import java.nio.file.Path;
+import java.time.Duration;
+import java.util.ArrayList;
+import java.util.HashMap;
+import java.util.List;
+import java.util.Map;
+import java.util.Set;
+import java.util.concurrent.ExecutorService;
+import java.util.concurrent.Executors;
+import java.util.concurrent.Future;
+import java.util.concurrent.TimeUnit;
+import java.util.regex.Pattern;
+import org.junit.jupiter.api.AfterEach;
+import org.junit.jupiter.api.BeforeEach;
+import org.junit.jupiter.api.Test;
+import org.junit.jupiter.api.io.TempDir;
+
+/** Probes and metrics of two coordinator-only nodes and a gateway-only one that has no broker. */
+class MonitoringTest {
+    private static final Duration LIMIT = Duration.ofSeconds(90);
+    private static final Path DOCS = Path.of("../docs/monitoring.md");
+
+    private final HttpClient http =
+            HttpClient.newBuilder().version(HttpClient.Version.HTTP_1_1).build();
+    private final ExecutorService starting = Executors.newCachedThreadPool();
+    private final List<MusterServer> servers = new ArrayList<>();
+    private final Map<String, Integer> ports = new HashMap<>();
+
+    @TempDir
+    private Path directory;
+
+    @BeforeEach
+    void findPorts() throws IOException {
+        List<ServerSocket> held = new ArrayList<>();
+        for (String name : List.of("a", "b", "gateway", "a-raft", "a-rpc", "b-raft", "b-rpc")) {
+            ServerSocket socket = new ServerSocket(0);
+            held.add(socket);
+            ports.put(name, socket.getLocalPort());
+        }
+        for (ServerSocket socket : held) {
+            socket.close();
+        }
+    }
+
+    @AfterEach
+    void stop() {
+        starting.shutdownNow();
+        servers.forEach(MusterServer::stop);
+    }
+
+    @Test
+    void probes_followStartAndQuorum_andMetricsAreAsDocumented() throws Exception {
+        // Given
+        Future<?> gateway = start("gateway", "gateway");
+        Future<?> first = start("a", "coordinator");
+        awaitPage("a", "/livez", 200, "ok");
+        awaitPage("a", "/readyz", 503, "[-]running failed");
+
+        // When
+        for (Future<?> started : List.of(start("b", "coordinator"), first, gateway)) {
+            started.get(LIMIT.toSeconds(), TimeUnit.SECONDS);
+        }
+
+        // Then
+        awaitPage("a", "/readyz", 200, "[+]quorum ok");
+        awaitPage("b", "/readyz", 200, "[+]quorum ok");
+        awaitPage("gateway", "/readyz", 503, "[-]listening failed", "[+]quorum ok", "[-]upstream failed");
+        assertThat(Main.execute("cluster", "status", "--admin", "127.0.0.1:" + ports.get("a-rpc")))
+                .isEqualTo(3);
+        assertThat(rowsOf(
+                        get("a", "/metrics").body() + get("gateway", "/metrics").body()))
+                .containsExactlyInAnyOrderElementsOf(
+                        find("(?m)^(\\| `muster_\\w+` \\| \\w+ \\|[^|]*\\|)", Files.readString(DOCS)));
+
+        // When
+        servers.remove(2).stop();
+
+        // Then
+        awaitPage("a", "/readyz", 503, "[-]quorum failed");
+        awaitPage("gateway", "/readyz", 503, "[-]quorum failed");
+        awaitPage("a", "/readyz?exclude=quorum", 200, "[+]running ok");
+        awaitPage("a", "/metrics", 200, "muster_raft_has_leader{shard=\"0\"} 0", "jvm_memory_used_bytes");
+        awaitPage("a", "/other", 404, "/metrics");
+    }
+
+    @Test
+    void takenPort_stopsTheStart_andNamesTheKey() throws Exception {
+        try (ServerSocket taken = new ServerSocket(0)) {
+            ports.put("a", taken.getLocalPort());
+
+            assertThatThrownBy(() -> start("a", "coordinator").get(LIMIT.toSeconds(), TimeUnit.SECONDS))
+                    .hasCauseInstanceOf(StartException.class)
+                    .hasMessageContaining("monitoring.port");
+        }
+    }
+
+    @Test
+    void closeReasons_areAsDocumented() throws IOException {
+        assertThat(find("(?m)^\\| `(\\w+)` \\|[^|\\n]*\\|$", Files.readString(DOCS)))
+                .map(String::toUpperCase)
+                .map(CloseReason::valueOf)
+                .containsExactlyInAnyOrder(CloseReason.values());
+    }
+
+    private Future<?> start(String id, String role) throws IOException, ConfigException {
+        Path data = Files.createDirectory(directory.resolve(id));
+        Path file = Files.writeString(
+                directory.resolve(id + ".yaml"), """
+                cluster: {name: test}
+                node: {id: %s, roles: [%s], dataDirectory: '%s'}
+                nodes: [%s, %s]
+                upstream: {bootstrapServers: ['127.0.0.1:1']}
+                raft: {warmUp: false}
+                monitoring: {port: %d}
+                """.formatted(id, role, data, node("a"), node("b"), ports.get(id)));
+        MusterServer server = new MusterServer(ConfigFile.read(file), Set.of());
+        servers.add(server);
+        return starting.submit(() -> {
+            server.start();
+            return server;
+        });
+    }
+
+    private String node(String id) {
+        return "{id: %s, raft: '127.0.0.1:%d', rpc: '127.0.0.1:%d'}"
+                .formatted(id, ports.get(id + "-raft"), ports.get(id + "-rpc"));
+    }
+
+    private void awaitPage(String id, String path, int status, String... texts) {
+        await(id + path)
+                .atMost(LIMIT)
+                .ignoreExceptionsInstanceOf(IOException.class)
+                .untilAsserted(() -> {
+                    HttpResponse<String> page = get(id, path);
+                    assertThat(page.body()).contains(texts);
+                    assertThat(page.statusCode()).isEqualTo(status);
+                });
+    }
+
+    private HttpResponse<String> get(String id, String path) throws IOException, InterruptedException {
+        URI uri = URI.create("http://127.0.0.1:" + ports.get(id) + path);
+        return http.send(HttpRequest.newBuilder(uri).timeout(LIMIT).build(), HttpResponse.BodyHandlers.ofString());
+    }
+
+    /** Name, type and labels of each of Muster's metrics, as the documentation's tables have them. */
+    private static List<String> rowsOf(String scrape) {
+        return Pattern.compile("# TYPE (muster_\\w+)(?<!_max) (\\w+)\n(.*)")
+                .matcher(scrape)
+                .results()
+                .map(metric -> "| `%s` | %s | %s |"
+                        .formatted(
+                                metric.group(1),
+                                metric.group(2),
+                                String.join(", ", find("[{,](?!le=)(\\w+)=", metric.group(3))))
+                        .replace("  ", " "))
+                .toList();
+    }
+
+    private static List<String> find(String regex, String text) {
+        return Pattern.compile(regex)
+                .matcher(text)
+                .results()
+                .map(match -> match.group(1))
+                .toList();
+    }
+}

@@ -1,0 +1,78 @@
+package io.muster.runtime;
+
+import static org.assertj.core.api.Assertions.assertThat;
+
+import io.muster.core.CoordinatorConfig;
+import io.muster.core.GroupState;
+import io.muster.core.GroupType;
+import io.muster.core.HistoryEntry;
+import org.junit.jupiter.api.BeforeEach;
+import org.junit.jupiter.api.Test;
+
+/** What a shard's leader tells the metrics. The fixture's thread runs only when told to, so no count here needs it. */
+final class ShardCountsTest {
+    private static final ClaimCounts NO_CLAIMS = new ClaimCounts(0, 0, 0);
+
+    private final ShardFixture shard = new ShardFixture(CoordinatorConfig.defaults("test")
+            .withRetention(new CoordinatorConfig.Retention(1_800_000, 60_000, 600_000, 600_000)));
+    private final ShardLeader leader = shard.leader();
+
+    @BeforeEach
+    void lead() {
+        shard.lead();
+    }
+
+    @Test
+    void census_followsAGroupFromItsJoinToItsEviction() {
+        shard.claimsTake(1_000);
+        var unused = leader.submit(SampleHeartbeats.join("g", "m"));
+        shard.run(500);
+        assertThat(leader.census().claims()).isEqualTo(new ClaimCounts(0, 1, 0));
+
+        shard.run(10_000);
+        assertThat(leader.census().claims()).isEqualTo(new ClaimCounts(1, 0, 0));
+        assertThat(leader.census().groups(GroupType.CONSUMER, GroupState.STABLE))
+                .isOne();
+        assertThat(leader.census().members(GroupType.CONSUMER)).isOne();
+
+        shard.run(200_000);
+        assertThat(leader.isEvicted("g")).isTrue();
+        assertThat(leader.census().claims()).isEqualTo(NO_CLAIMS);
+        assertThat(leader.census().groups(GroupType.CONSUMER, GroupState.EMPTY)).isOne();
+        assertThat(leader.counters().rebalances(HistoryEntry.Reason.JOINED)).isOne();
+        assertThat(leader.counters().rebalances(HistoryEntry.Reason.SESSION_EXPIRED))
+                .isOne();
+    }
+
+    @Test
+    void census_isEmptyOnAFollower_andCountsNothingTwiceInTheNextTerm() {
+        shard.joined("g", "m");
+
+        leader.leaderLost();
+        shard.run(100);
+        assertThat(leader.census().claims()).isEqualTo(NO_CLAIMS);
+        assertThat(leader.census().members(GroupType.CONSUMER)).isZero();
+
+        shard.lead();
+        shard.run(10_000);
+        assertThat(leader.census().claims()).isEqualTo(new ClaimCounts(1, 0, 0));
+        assertThat(leader.census().members(GroupType.CONSUMER)).isOne();
+    }
+
+    @Test
+    void heartbeats_areCountedOnce_withOrWithoutADecision() {
+        // Given
+        int epoch = shard.joined("g", "m").memberEpoch();
+        long before = leader.counters().acceptedHeartbeats();
+
+        // When
+        for (int i = 0; i < 5; i++) {
+            shard.ask(SampleHeartbeats.beat("g", "m", epoch));
+        }
+        shard.ask(SampleHeartbeats.beat("g", "stranger", epoch));
+
+        // Then
+        assertThat(leader.counters().acceptedHeartbeats()).isEqualTo(before + 5);
+        assertThat(leader.counters().refusedHeartbeats()).isOne();
+    }
+}
