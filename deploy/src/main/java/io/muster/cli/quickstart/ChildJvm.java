@@ -9,7 +9,7 @@ import java.util.List;
 import java.util.concurrent.TimeUnit;
 import java.util.stream.Stream;
 
-/** A child process of this JVM, on the same class path, that ends with its parent. */
+/** A child process of this JVM that ends with its parent. */
 final class ChildJvm implements AutoCloseable {
     /** Options for a short-lived JVM: they favour start-up time over peak speed. */
     static final List<String> QUICK_START = List.of(
@@ -37,14 +37,17 @@ final class ChildJvm implements AutoCloseable {
      *
      * @param name shown in messages
      * @param log file that takes its output, replaced if it exists
-     * @param jvmOptions options of the virtual machine
+     * @param jvmOptions options of the virtual machine; without {@code -cp} it has the class path of this one
      * @param mainAndArgs main class and its arguments
      */
     static ChildJvm start(String name, Path log, List<String> jvmOptions, List<String> mainAndArgs) throws IOException {
         List<String> command = new ArrayList<>();
         command.add(Path.of(System.getProperty("java.home"), "bin", "java").toString());
         command.addAll(jvmOptions);
-        command.addAll(List.of("-cp", System.getProperty("java.class.path"), TetheredMain.class.getName()));
+        if (!jvmOptions.contains("-cp")) {
+            command.addAll(List.of("-cp", System.getProperty("java.class.path")));
+        }
+        command.add(TetheredMain.class.getName());
         command.addAll(mainAndArgs);
         Process process = new ProcessBuilder(command)
                 .redirectErrorStream(true)

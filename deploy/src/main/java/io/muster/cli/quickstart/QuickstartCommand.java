@@ -40,6 +40,11 @@ public final class QuickstartCommand implements Callable<Integer> {
             description = "Directory to keep everything in. Default: a temporary one, removed at the end.")
     private @Nullable Path data;
 
+    @Option(
+            names = "--kafka",
+            description = "Version of the broker: 4.4, or 3.9, which Maven fetches (45 MB). Default: ${DEFAULT-VALUE}")
+    private KafkaRelease release = KafkaRelease.V4_4;
+
     @Option(names = "--no-demo", description = "Leave the word-count application out.")
     private boolean noDemo;
 
@@ -98,9 +103,9 @@ public final class QuickstartCommand implements Callable<Integer> {
     private void run(Path directory) throws QuickstartException, IOException, InterruptedException {
         QuickstartLayout layout = QuickstartLayout.of(directory, port);
         QuickstartFile.forget(directory);
-        out().println("Starting Apache Kafka and three Muster nodes in " + directory + " ...");
-        try (QuickstartKafka kafka =
-                        QuickstartKafka.start(directory.resolve("kafka"), layout.kafkaPort(), layout.controllerPort());
+        out().println("Starting Apache Kafka " + release + " and three Muster nodes in " + directory + " ...");
+        try (QuickstartKafka kafka = QuickstartKafka.start(
+                        release, directory.resolve("kafka"), layout.kafkaPort(), layout.controllerPort());
                 QuickstartNodes nodes = QuickstartNodes.start(layout, kafka.bootstrap())) {
             kafka.awaitReady(this::isStopRequested);
             nodes.awaitReady(this::isStopRequested);

@@ -28,21 +28,37 @@ final class QuickstartKafka implements AutoCloseable {
     }
 
     /** Starts the broker; returns before it is ready. */
-    static QuickstartKafka start(Path dir, int port, int controllerPort) throws IOException {
+    static QuickstartKafka start(KafkaRelease release, Path dir, int port, int controllerPort)
+            throws IOException, QuickstartException, InterruptedException {
         Path data = dir.resolve("data");
         Files.createDirectories(dir);
+        release.reserve(dir);
         Path properties = dir.resolve("server.properties");
         Files.writeString(properties, properties(data, port, controllerPort));
-        List<String> jvmOptions = new ArrayList<>(
-                List.of("-Xmx512m", "-Dlogback.configurationFile=io/muster/cli/quickstart/logback-kafka.xml"));
-        jvmOptions.addAll(ChildJvm.QUICK_START);
-        jvmOptions.addAll(ClassArchives.ofThisRun().useOrWrite("kafka"));
-        ChildJvm child = ChildJvm.start(
-                "Kafka",
-                dir.resolve("kafka.log"),
-                jvmOptions,
-                List.of(KafkaMain.class.getName(), properties.toString(), data.toString()));
-        return new QuickstartKafka(child, port);
+        List<String> jvmOptions = new ArrayList<>(ChildJvm.QUICK_START);
+        jvmOptions.add("-Xmx512m");
+        List<String> command =
+                new ArrayList<>(List.of(KafkaMain.class.getName(), properties.toString(), data.toString()));
+        switch (release) {
+            case V4_4 -> {
+                jvmOptions.add("-Dlogback.configurationFile=io/muster/cli/quickstart/logback-kafka.xml");
+                jvmOptions.addAll(ClassArchives.ofThisRun().useOrWrite("kafka"));
+                // Nothing but Muster shall answer the new group protocols.
+                command.addAll(List.of("--feature", "group.version=0", "--feature", "streams.version=0"));
+            }
+            case V3_9 ->
+                jvmOptions.addAll(List.of("-Dorg.slf4j.simpleLogger.defaultLogLevel=warn", "-cp", fetch("3.9.2", dir)));
+        }
+        return new QuickstartKafka(ChildJvm.start("Kafka", dir.resolve("kafka.log"), jvmOptions, command), port);
+    }
+
+    private static String fetch(String release, Path dir) throws QuickstartException, InterruptedException {
+        try {
+            return KafkaJars.fetch(release, dir.resolve("jars"));
+        } catch (IOException e) {
+            throw new QuickstartException(
+                    "Maven is needed to fetch Kafka " + release + ", and failed: " + e.getMessage());
+        }
     }
 
     private static String properties(Path data, int port, int controllerPort) {
