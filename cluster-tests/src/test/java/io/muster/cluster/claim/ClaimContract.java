@@ -233,9 +233,11 @@ abstract class ClaimContract {
 
             // Then
             assertThat(offsets.commit(zombie, "tx", old, 1, 3)).isEqualTo(Errors.UNKNOWN_MEMBER_ID);
-            assertThat(offsets.commit(zombie, "tx", old, 1, 4)).isEqualTo(Errors.UNKNOWN_MEMBER_ID);
+            assertThat(offsets.commit(zombie, "tx", old, 1, newestTransactionalCommit()))
+                    .isEqualTo(Errors.UNKNOWN_MEMBER_ID);
             assertThat(offsets.commit(successor, "tx", next, 2, 3)).isEqualTo(Errors.NONE);
-            assertThat(offsets.commit(successor, "tx", next, 3, 4)).isEqualTo(Errors.NONE);
+            assertThat(offsets.commit(successor, "tx", next, 3, newestTransactionalCommit()))
+                    .isEqualTo(Errors.NONE);
             offsets.end(successor);
             assertThat(offsets.fetch("tx")).isEqualTo(3);
         }
@@ -266,7 +268,8 @@ abstract class ClaimContract {
             assertThat(offsets.fetch("killed")).isEqualTo(1);
             assertThat(offsets.commit("killed", blue.fence("killed", next), 1)).isEqualTo(Errors.NONE);
             Offsets.Transaction zombie = offsets.begin("zombie-after-kill", "killed");
-            assertThat(offsets.commit(zombie, "killed", old, 3, 4)).isEqualTo(Errors.UNKNOWN_MEMBER_ID);
+            assertThat(offsets.commit(zombie, "killed", old, 3, newestTransactionalCommit()))
+                    .isEqualTo(Errors.UNKNOWN_MEMBER_ID);
             offsets.end(zombie);
         }
     }
@@ -387,6 +390,13 @@ abstract class ClaimContract {
             assertThat(new Offsets(broker).commitWithoutMember("given-back", 5)).isEqualTo(Errors.NONE);
             assertThat(join(broker, "given-back", "range").error()).isEqualTo(Errors.MEMBER_ID_REQUIRED);
         }
+    }
+
+    private int newestTransactionalCommit() {
+        return switch (version) {
+            case V4_4, V3_9 -> 4;
+            case V3_0, V2_7 -> 3;
+        };
     }
 
     private RawKafka connection() {

@@ -21,8 +21,7 @@ import org.apache.kafka.common.message.OffsetCommitRequestData.OffsetCommitReque
 import org.apache.kafka.common.message.OffsetCommitRequestData.OffsetCommitRequestTopic;
 import org.apache.kafka.common.message.OffsetCommitResponseData;
 import org.apache.kafka.common.message.OffsetFetchRequestData;
-import org.apache.kafka.common.message.OffsetFetchRequestData.OffsetFetchRequestGroup;
-import org.apache.kafka.common.message.OffsetFetchRequestData.OffsetFetchRequestTopics;
+import org.apache.kafka.common.message.OffsetFetchRequestData.OffsetFetchRequestTopic;
 import org.apache.kafka.common.message.OffsetFetchResponseData;
 import org.apache.kafka.common.message.TxnOffsetCommitRequestData;
 import org.apache.kafka.common.message.TxnOffsetCommitRequestData.TxnOffsetCommitRequestPartition;
@@ -94,7 +93,7 @@ final class Offsets {
         Awaitility.await()
                 .atMost(Duration.ofSeconds(30))
                 .until(
-                        () -> broker.call(ApiKeys.ADD_OFFSETS_TO_TXN, 3, add, AddOffsetsToTxnResponseData.class)
+                        () -> broker.call(ApiKeys.ADD_OFFSETS_TO_TXN, 2, add, AddOffsetsToTxnResponseData.class)
                                 .errorCode(),
                         code -> code == Errors.NONE.code());
         return new Transaction(transactionalId, producer.producerId(), producer.producerEpoch());
@@ -138,7 +137,7 @@ final class Offsets {
         Awaitility.await()
                 .atMost(Duration.ofSeconds(30))
                 .until(
-                        () -> broker.call(ApiKeys.END_TXN, 3, request, EndTxnResponseData.class)
+                        () -> broker.call(ApiKeys.END_TXN, 2, request, EndTxnResponseData.class)
                                 .errorCode(),
                         code -> code == Errors.NONE.code());
     }
@@ -147,16 +146,12 @@ final class Offsets {
     long fetch(String groupId) {
         OffsetFetchRequestData request = new OffsetFetchRequestData()
                 .setRequireStable(true)
-                .setGroups(List.of(new OffsetFetchRequestGroup()
-                        .setGroupId(groupId)
-                        .setTopics(List.of(
-                                new OffsetFetchRequestTopics().setName(TOPIC).setPartitionIndexes(List.of(0))))));
+                .setGroupId(groupId)
+                .setTopics(List.of(new OffsetFetchRequestTopic().setName(TOPIC).setPartitionIndexes(List.of(0))));
         return Awaitility.await()
                 .atMost(Duration.ofSeconds(30))
                 .until(
-                        () -> broker.call(ApiKeys.OFFSET_FETCH, 8, request, OffsetFetchResponseData.class)
-                                .groups()
-                                .get(0),
+                        () -> broker.call(ApiKeys.OFFSET_FETCH, 7, request, OffsetFetchResponseData.class),
                         group -> group.errorCode() == Errors.NONE.code()
                                 && group.topics().get(0).partitions().get(0).errorCode() == Errors.NONE.code())
                 .topics()

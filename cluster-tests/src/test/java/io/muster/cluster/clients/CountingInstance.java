@@ -10,15 +10,19 @@ import java.util.concurrent.atomic.AtomicReference;
 import java.util.stream.Collectors;
 import org.apache.kafka.common.TopicPartition;
 import org.apache.kafka.common.serialization.Serdes;
+import org.apache.kafka.common.serialization.StringSerializer;
 import org.apache.kafka.streams.CloseOptions;
 import org.apache.kafka.streams.CloseOptions.GroupMembershipOperation;
 import org.apache.kafka.streams.KafkaStreams;
+import org.apache.kafka.streams.KeyQueryMetadata;
+import org.apache.kafka.streams.StoreQueryParameters;
 import org.apache.kafka.streams.StreamsBuilder;
 import org.apache.kafka.streams.StreamsConfig;
 import org.apache.kafka.streams.Topology;
 import org.apache.kafka.streams.errors.StreamsUncaughtExceptionHandler.StreamThreadExceptionResponse;
 import org.apache.kafka.streams.kstream.Materialized;
 import org.apache.kafka.streams.processor.StateRestoreListener;
+import org.apache.kafka.streams.state.QueryableStoreTypes;
 import org.jspecify.annotations.Nullable;
 
 /**
@@ -39,7 +43,14 @@ final class CountingInstance implements StatefulInstance {
      * @param name its instance id, under which it comes back after a restart
      */
     CountingInstance(Application application, String name, Path stateDir) {
-        this.streams = new KafkaStreams(topology(application), config(application, name, stateDir));
+        this(application, name, stateDir, Map.of());
+    }
+
+    /** @param settings further properties of the application */
+    CountingInstance(Application application, String name, Path stateDir, Map<String, String> settings) {
+        Properties config = config(application, name, stateDir);
+        config.putAll(settings);
+        this.streams = new KafkaStreams(topology(application), config);
         streams.setGlobalStateRestoreListener(new Restores());
         streams.setUncaughtExceptionHandler(thrown -> {
             failure.compareAndSet(null, thrown);
@@ -86,6 +97,20 @@ final class CountingInstance implements StatefulInstance {
         config.put(StreamsConfig.consumerPrefix("auto.offset.reset"), "earliest");
         config.put(StreamsConfig.consumerPrefix("group.instance.id"), name);
         return config;
+    }
+
+    /** Which instances this one believes to hold the key's count. */
+    KeyQueryMetadata locate(String key) {
+        return streams.queryMetadataForKey("counts", key, new StringSerializer());
+    }
+
+    /** The key's count in this instance's active or standby store; null if it has none. */
+    @Nullable
+    Long count(String key) {
+        return streams.store(StoreQueryParameters.fromNameAndType(
+                                "counts", QueryableStoreTypes.<String, Long>keyValueStore())
+                        .enableStaleStores())
+                .get(key);
     }
 
     @Override

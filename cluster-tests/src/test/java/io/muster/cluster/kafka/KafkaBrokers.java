@@ -18,14 +18,19 @@ import java.util.stream.Collectors;
 import java.util.stream.IntStream;
 import org.apache.kafka.clients.admin.Admin;
 import org.apache.kafka.common.ElectionType;
+import org.apache.kafka.common.message.ApiVersionsRequestData;
+import org.apache.kafka.common.message.ApiVersionsResponseData;
+import org.apache.kafka.common.protocol.ApiKeys;
 import org.awaitility.Awaitility;
 
 /**
- * A Kafka cluster (KRaft) of real brokers, each a process with its data on disk, that ends with the test. Brokers can be paused,
- * killed and started again; the first of them are also the controllers. The logs stay in {@code target/kafka}.
+ * A Kafka cluster of real brokers, each a process with its data on disk, that ends with the test. Brokers can be paused,
+ * killed and started again; the first of them are also the controllers, unless the version uses ZooKeeper.
+ * The logs stay in {@code target/kafka}.
  */
 public final class KafkaBrokers implements AutoCloseable {
     private static final Duration START_LIMIT = Duration.ofSeconds(90);
+    private static final int ZOOKEEPER = -1;
     private static final String CLUSTER_ID = "bXVzdGVyLXRlc3RzLTAwMA";
 
     private final KafkaSetup setup;
@@ -57,7 +62,12 @@ public final class KafkaBrokers implements AutoCloseable {
     public static KafkaBrokers start(KafkaSetup setup, IntUnaryOperator advertised) {
         KafkaBrokers brokers = new KafkaBrokers(setup, advertised, newDirectory());
         try {
-            brokers.ids().forEach(brokers::format);
+            brokers.ids().forEach(brokers::configure);
+            if (setup.version().usesZooKeeper()) {
+                brokers.launchZooKeeper();
+            } else {
+                brokers.ids().forEach(brokers::format);
+            }
             brokers.ids().forEach(brokers::launch);
             brokers.ids().forEach(brokers::awaitReady);
             brokers.awaitCluster();
@@ -127,13 +137,30 @@ public final class KafkaBrokers implements AutoCloseable {
     /** Starts a broker again that was killed, with its data, and waits until it takes connections. */
     public void restart(int id) {
         launch(id);
+        if (setup.version().usesZooKeeper()) {
+            Awaitility.await("broker " + id + " registers again")
+                    .atMost(START_LIMIT)
+                    .ignoreException(UncheckedIOException.class)
+                    .untilAsserted(() -> relaunchAndAsk(id));
+        }
         awaitReady(id);
+    }
+
+    /** A broker exits if the ZooKeeper session of its killed predecessor has not expired yet. */
+    private void relaunchAndAsk(int id) {
+        if (!process(id).isAlive()) {
+            launch(id);
+        }
+        try (RawKafka broker = new RawKafka(setup.host(), port(id)).waitAtMost(START_LIMIT)) {
+            broker.call(ApiKeys.API_VERSIONS, 0, new ApiVersionsRequestData(), ApiVersionsResponseData.class);
+        }
     }
 
     @Override
     public void close() {
         processes.values().forEach(ChildProcess::close);
         ids().forEach(this::deleteData);
+        deleteData(ZOOKEEPER);
     }
 
     private List<Integer> ids() {
@@ -148,12 +175,15 @@ public final class KafkaBrokers implements AutoCloseable {
         return process;
     }
 
-    private void format(int id) {
+    private void configure(int id) {
         try (var out = Files.newBufferedWriter(propertiesFile(id))) {
             properties(id).store(out, null);
         } catch (IOException e) {
             throw new UncheckedIOException(e);
         }
+    }
+
+    private void format(int id) {
         List<String> command = new ArrayList<>(List.of("kafka.tools.StorageTool", "format"));
         command.addAll(List.of("--cluster-id", CLUSTER_ID));
         command.addAll(List.of("--config", propertiesFile(id).toString()));
@@ -172,15 +202,23 @@ public final class KafkaBrokers implements AutoCloseable {
 
     private Properties properties(int id) {
         Properties all = new Properties();
-        boolean voter = id < setup.voters();
-        all.setProperty("process.roles", voter ? "broker,controller" : "broker");
-        all.setProperty("node.id", Integer.toString(id));
-        all.setProperty("controller.quorum.voters", voters());
+        boolean voter = id < setup.voters() && !setup.version().usesZooKeeper();
+        if (setup.version().usesZooKeeper()) {
+            all.setProperty("broker.id", Integer.toString(id));
+            all.setProperty("zookeeper.connect", controller(0));
+            all.setProperty("zookeeper.session.timeout.ms", "6000");
+            all.setProperty("zookeeper.connection.timeout.ms", Long.toString(START_LIMIT.toMillis()));
+        } else {
+            all.setProperty("process.roles", voter ? "broker,controller" : "broker");
+            all.setProperty("node.id", Integer.toString(id));
+            all.setProperty("controller.quorum.voters", voters());
+            all.setProperty("controller.listener.names", "CONTROLLER");
+        }
         String listener = "PLAINTEXT://" + setup.host() + ":" + ports.get(id);
         all.setProperty("listeners", voter ? listener + ",CONTROLLER://" + controller(id) : listener);
         all.setProperty(
                 "advertised.listeners", "PLAINTEXT://" + setup.host() + ":" + advertised.applyAsInt(ports.get(id)));
-        all.setProperty("controller.listener.names", "CONTROLLER");
+
         all.setProperty("listener.security.protocol.map", "CONTROLLER:PLAINTEXT,PLAINTEXT:PLAINTEXT");
         all.setProperty("log.dirs", data(id).toString());
         all.setProperty("offsets.topic.num.partitions", "4");
@@ -203,6 +241,14 @@ public final class KafkaBrokers implements AutoCloseable {
 
     private String controller(int id) {
         return "127.0.0.1:" + controllerPorts.get(id);
+    }
+
+    private void launchZooKeeper() {
+        List<String> command = List.of(
+                "org.apache.zookeeper.server.ZooKeeperServerMain",
+                controllerPorts.get(0).toString(),
+                data(ZOOKEEPER).toString());
+        processes.put(ZOOKEEPER, java("ZooKeeper", dir.resolve("zookeeper.log"), "-Xmx128m", command));
     }
 
     private void launch(int id) {

@@ -38,6 +38,14 @@ public final class UpstreamVersions {
         return range == null ? -1 : (short) Math.min(range.maxVersion(), api.latestVersion());
     }
 
+    /** The oldest version the broker has; the oldest that Muster can read if that is not known. */
+    public short min(int brokerId, ApiKeys api) {
+        return find(brokerId)
+                .map(answer -> answer.apiKeys().find(api.id))
+                .map(ApiVersion::minVersion)
+                .orElse(api.oldestVersion());
+    }
+
     private Optional<ApiVersionsResponseData> find(int brokerId) {
         ApiVersionsResponseData own = byBroker.get(brokerId);
         return own != null ? Optional.of(own) : byBroker.values().stream().findFirst();

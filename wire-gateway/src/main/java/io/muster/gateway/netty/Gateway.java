@@ -11,6 +11,7 @@ import io.muster.gateway.kafka.permissions.PermissionRefresh;
 import io.muster.gateway.metrics.Meters;
 import io.muster.gateway.upstream.BrokerPulse;
 import io.muster.gateway.upstream.BrokerWatch;
+import io.muster.gateway.upstream.ControllerClient;
 import io.muster.gateway.upstream.EndOffsetReader;
 import io.muster.gateway.upstream.HostNames;
 import io.muster.gateway.upstream.ReadGate;
@@ -64,6 +65,7 @@ public final class Gateway implements AutoCloseable {
     private final GatewayTroubles troubles;
     private final Advertisement advertisement;
     private final EndOffsetReader endOffsets;
+    private final ControllerClient controller;
     private final HostNames names = new HostNames();
     private final ConnectionLog connectionLog = new ConnectionLog(System::nanoTime);
     private final EventLoopGroup acceptors;
@@ -91,9 +93,10 @@ public final class Gateway implements AutoCloseable {
         BrokerPulse pulse = new BrokerPulse(() -> wiring.on(workers().next()), brokers::upstreamOf, System::nanoTime);
         this.transport = transport;
         this.endOffsets = new EndOffsetReader(upstream);
+        this.controller = new ControllerClient(upstream);
         this.services = new Services(
-                new ApiDispatcher(ApiRegistry.all(
-                        new ApiRegistry.Parts(coordinator, brokers, versions, endOffsets, defaults, pulse::isSilent))),
+                new ApiDispatcher(ApiRegistry.all(new ApiRegistry.Parts(
+                        coordinator, brokers, versions, endOffsets, controller, defaults, pulse::isSilent))),
                 new UpstreamBrokers(brokers, versions, pulse, wiring, !upstream.asksForNames()),
                 new ClientFrames(
                         config.limits(),
@@ -204,6 +207,7 @@ public final class Gateway implements AutoCloseable {
     public void close() {
         watch.close();
         endOffsets.close();
+        controller.close();
         channels.forEach(channel -> CloseReason.GATEWAY_STOPPING.note(channel, null));
         var unusedClosed = channels.close().awaitUninterruptibly(CLOSE_SECONDS, TimeUnit.SECONDS);
         CompletableFuture.allOf(

@@ -1,6 +1,7 @@
 package io.muster.gateway.upstream;
 
 import io.muster.core.TopicInfo;
+import io.muster.gateway.kafka.TopicIds;
 import io.muster.runtime.TopicReport;
 import java.util.ArrayList;
 import java.util.Collection;
@@ -10,6 +11,7 @@ import java.util.Map;
 import java.util.Set;
 import java.util.TreeSet;
 import java.util.UUID;
+import org.apache.kafka.common.Uuid;
 import org.apache.kafka.common.protocol.Errors;
 import org.apache.kafka.common.requests.MetadataResponse;
 
@@ -25,9 +27,8 @@ record TopicFindings(Map<String, TopicInfo> present, Set<String> absent) {
             if (error == Errors.UNKNOWN_TOPIC_OR_PARTITION || error == Errors.INVALID_TOPIC_EXCEPTION) {
                 absent.add(topic.name());
             } else if (!topic.partitions().isEmpty()) {
-                UUID id = new UUID(
-                        topic.topicId().getMostSignificantBits(),
-                        topic.topicId().getLeastSignificantBits());
+                Uuid topicId = TopicIds.of(topic);
+                UUID id = new UUID(topicId.getMostSignificantBits(), topicId.getLeastSignificantBits());
                 present.put(
                         topic.name(),
                         new TopicInfo(topic.name(), id, topic.partitions().size(), racks.of(topic.partitions())));

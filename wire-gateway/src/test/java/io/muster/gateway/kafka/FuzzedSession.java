@@ -25,7 +25,13 @@ final class FuzzedSession extends OpenSession {
         brokers.learn(0, "broker", 9092);
         UpstreamVersions versions = new UpstreamVersions();
         List<Api> all = ApiRegistry.all(new ApiRegistry.Parts(
-                groups, brokers, versions, FuzzedSession::noEnds, CoordinatorConfig.defaults("fuzz"), broker -> false));
+                groups,
+                brokers,
+                versions,
+                FuzzedSession::noEnds,
+                request -> new CompletableFuture<>(),
+                CoordinatorConfig.defaults("fuzz"),
+                broker -> false));
         this.dispatcher = new ApiDispatcher(all);
         this.apis = EnumSet.copyOf(all.stream().map(Api::key).collect(Collectors.toSet()));
     }

@@ -9,7 +9,7 @@ import java.util.Set;
 import java.util.concurrent.CompletableFuture;
 
 /** A coordinator without groups. */
-class NoGroups implements Coordinator {
+public class NoGroups implements Coordinator {
     @Override
     public CompletableFuture<Response> submit(Command command) {
         return CompletableFuture.completedFuture(

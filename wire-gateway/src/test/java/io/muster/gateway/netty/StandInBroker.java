@@ -98,7 +98,7 @@ public final class StandInBroker implements AutoCloseable {
         }
     }
 
-    private static ApiVersionsResponseData versions() {
+    static ApiVersionsResponseData versions() {
         ApiVersionsResponseData answer = new ApiVersionsResponseData();
         Collection<ApiKeys> apis = ApiKeys.clientApis();
         apis.forEach(api -> answer.apiKeys()
@@ -109,7 +109,7 @@ public final class StandInBroker implements AutoCloseable {
         return answer;
     }
 
-    private MetadataResponseData metadata() {
+    MetadataResponseData metadata() {
         MetadataResponseData answer = new MetadataResponseData();
         ports.forEach((id, port) -> answer.brokers()
                 .add(new MetadataResponseBroker()

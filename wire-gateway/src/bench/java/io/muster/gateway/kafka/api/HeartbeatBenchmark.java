@@ -65,6 +65,7 @@ public class HeartbeatBenchmark {
             new VirtualBrokers("gateway", 19_092, id -> CompletableFuture.completedFuture(null), troubles -> {}),
             new UpstreamVersions(),
             partitions -> CompletableFuture.completedFuture(List.of()),
+            request -> new CompletableFuture<>(),
             CoordinatorConfig.defaults("bench"),
             broker -> false)));
     private ByteBuffer frame = ByteBuffer.allocate(0);

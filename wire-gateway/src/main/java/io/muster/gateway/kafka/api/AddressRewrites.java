@@ -66,7 +66,7 @@ final class AddressRewrites {
             answer.setControllerId(controller(answer.controllerId(), brokers));
             return true;
         });
-        return SilentAnswers.metadata(rewriting, live);
+        return SilentAnswers.metadata(new LoweredMetadata(rewriting), live);
     }
 
     /** Controllers, which version 1 can ask for, have no port at the gateway and stay as they are. */

@@ -5,6 +5,7 @@ import io.muster.gateway.coordinator.Coordinator;
 import io.muster.gateway.kafka.Api;
 import io.muster.gateway.kafka.LiveBrokers;
 import io.muster.gateway.kafka.PartitionEnds;
+import io.muster.gateway.kafka.TopicCreator;
 import io.muster.gateway.kafka.UpstreamVersions;
 import io.muster.gateway.kafka.VirtualBrokers;
 import io.muster.gateway.kafka.permissions.RememberedMembers;
@@ -49,6 +50,7 @@ public final class ApiRegistry {
     /**
      * What the APIs share.
      *
+     * @param controller creates topics as Muster's own principal
      * @param isSilent whether a broker is known to be unresponsive
      */
     public record Parts(
@@ -56,6 +58,7 @@ public final class ApiRegistry {
             VirtualBrokers brokers,
             UpstreamVersions versions,
             PartitionEnds endOffsets,
+            TopicCreator controller,
             CoordinatorConfig defaults,
             IntPredicate isSilent) {}
 
@@ -83,7 +86,10 @@ public final class ApiRegistry {
                 TopicChanges.growth(coordinator),
                 new ConsumerGroupHeartbeatApi(coordinator, remembered),
                 new ConsumerGroupDescribeApi(coordinator),
-                new StreamsGroupHeartbeatApi(coordinator, parts.endOffsets(), remembered),
+                new StreamsGroupHeartbeatApi(
+                        coordinator,
+                        new StreamsFollowUps(coordinator, parts.endOffsets(), parts.controller()),
+                        remembered),
                 new StreamsGroupDescribeApi(coordinator),
                 new StreamsGroupTopologyDescriptionUpdateApi(coordinator),
                 new ListGroupsApi(coordinator, brokers),
@@ -93,13 +99,13 @@ public final class ApiRegistry {
                 new JoinGroupApi(coordinator),
                 ClassicMemberApi.syncGroup(coordinator),
                 ClassicMemberApi.heartbeat(coordinator),
-                new OffsetCommitApi(coordinator),
-                new OffsetFetchApi(coordinator),
+                new RemovedVersions(new OffsetCommitApi(coordinator), parts.versions()),
+                new RemovedVersions(new OffsetFetchApi(coordinator), parts.versions()),
                 new OffsetDeleteApi(coordinator),
                 new TxnOffsetCommitApi(coordinator),
                 new AlterConfigsApi(),
                 new IncrementalAlterConfigsApi(),
-                new DescribeConfigsApi(parts.defaults()),
+                new RemovedVersions(new DescribeConfigsApi(parts.defaults()), parts.versions()),
                 new ListConfigResourcesApi(coordinator)));
         return apis;
     }

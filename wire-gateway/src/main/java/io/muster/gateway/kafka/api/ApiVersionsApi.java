@@ -23,20 +23,23 @@ import org.apache.kafka.common.protocol.Errors;
  * Features are left unchanged.
  */
 final class ApiVersionsApi implements Api {
-    /** Answered by Muster alone, whatever upstream has. */
+    /** Answered by Muster, whatever upstream has. */
     private static final Set<ApiKeys> ANSWERED = EnumSet.of(
             ApiKeys.CONSUMER_GROUP_HEARTBEAT,
             ApiKeys.CONSUMER_GROUP_DESCRIBE,
             ApiKeys.STREAMS_GROUP_HEARTBEAT,
             ApiKeys.STREAMS_GROUP_DESCRIBE,
-            ApiKeys.STREAMS_GROUP_TOPOLOGY_DESCRIPTION_UPDATE);
+            ApiKeys.STREAMS_GROUP_TOPOLOGY_DESCRIPTION_UPDATE,
+            ApiKeys.LIST_CONFIG_RESOURCES);
 
     /** Downgraded to a version that upstream supports, so clients may use all of Muster's versions. */
-    private static final Set<ApiKeys> LOWERED =
-            EnumSet.of(ApiKeys.LIST_GROUPS, ApiKeys.DESCRIBE_GROUPS, ApiKeys.LIST_CONFIG_RESOURCES);
+    private static final Set<ApiKeys> LOWERED = EnumSet.of(ApiKeys.LIST_GROUPS, ApiKeys.DESCRIBE_GROUPS);
 
-    /** The first version that looks up topics by id. Needed to translate ids for an upstream that commits only by name. */
-    private static final short METADATA_BY_ID = 12;
+    /** Their responses name brokers in every version, so a version that Muster cannot read must not pass. */
+    private static final Set<ApiKeys> ALWAYS_READ = EnumSet.of(ApiKeys.SHARE_FETCH, ApiKeys.SHARE_ACKNOWLEDGE);
+
+    /** Later versions of Produce and Fetch name topics by id. Upstream would not know an id that Muster has made up. */
+    private static final short LAST_RECORDS_BY_NAME = 12;
 
     /** Versions with a member epoch; the next ones name topics by id. */
     private static final short LAST_OFFSETS_BY_NAME = 9;
@@ -89,7 +92,7 @@ final class ApiVersionsApi implements Api {
     static ApiVersionsResponseData shown(ApiVersionsResponseData upstream) {
         ApiVersionCollection shown = new ApiVersionCollection(upstream.apiKeys().size() + ANSWERED.size());
         ApiVersion metadata = upstream.apiKeys().find(ApiKeys.METADATA.id);
-        boolean namesById = metadata != null && metadata.maxVersion() >= METADATA_BY_ID;
+        boolean namesById = metadata != null && metadata.maxVersion() >= LoweredMetadata.FIRST_WITH_LOOKUP_BY_ID;
         for (ApiVersion range : upstream.apiKeys()) {
             if (ApiKeys.hasId(range.apiKey()) && !ANSWERED.contains(ApiKeys.forId(range.apiKey()))) {
                 ApiVersion both = intersection(range, ApiKeys.forId(range.apiKey()), namesById);
@@ -103,12 +106,14 @@ final class ApiVersionsApi implements Api {
     }
 
     private static ApiVersion intersection(ApiVersion upstream, ApiKeys api, boolean namesById) {
-        short min = api == ApiKeys.PRODUCE
-                ? upstream.minVersion()
-                : (short) Math.max(upstream.minVersion(), api.oldestVersion());
+        short min = ALWAYS_READ.contains(api)
+                ? (short) Math.max(upstream.minVersion(), api.oldestVersion())
+                : upstream.minVersion();
         short max = (short) Math.min(upstream.maxVersion(), api.latestVersion());
-        if (LOWERED.contains(api)) {
+        if (LOWERED.contains(api) || (api == ApiKeys.METADATA && !namesById)) {
             max = api.latestVersion();
+        } else if ((api == ApiKeys.PRODUCE || api == ApiKeys.FETCH) && !namesById) {
+            max = (short) Math.min(max, LAST_RECORDS_BY_NAME);
         } else if (api == ApiKeys.OFFSET_COMMIT || api == ApiKeys.OFFSET_FETCH) {
             max = namesById ? api.latestVersion() : (short) Math.max(max, LAST_OFFSETS_BY_NAME);
         } else if (api == ApiKeys.TXN_OFFSET_COMMIT && namesById && max >= FIRST_THAT_ADDS_PARTITIONS) {

@@ -7,6 +7,7 @@ import io.muster.core.StreamsCommand.InternalTopicsReported;
 import io.muster.core.Topology.InternalTopic;
 import io.muster.gateway.coordinator.Coordinator;
 import io.muster.gateway.kafka.ClientSession;
+import io.muster.gateway.kafka.TopicCreator;
 import io.muster.gateway.kafka.offsets.ClientUpstream;
 import java.util.List;
 import java.util.Set;
@@ -15,6 +16,7 @@ import java.util.SortedSet;
 import java.util.TreeMap;
 import java.util.TreeSet;
 import java.util.concurrent.CompletableFuture;
+import java.util.concurrent.CompletionException;
 import java.util.concurrent.TimeUnit;
 import java.util.stream.Collectors;
 import org.apache.kafka.common.message.CreateTopicsRequestData;
@@ -23,6 +25,7 @@ import org.apache.kafka.common.message.CreateTopicsRequestData.CreatableTopicCon
 import org.apache.kafka.common.message.CreateTopicsResponseData;
 import org.apache.kafka.common.message.CreateTopicsResponseData.CreatableTopicResult;
 import org.apache.kafka.common.protocol.ApiKeys;
+import org.apache.kafka.common.protocol.ApiMessage;
 import org.apache.kafka.common.protocol.Errors;
 
 /** Creates internal topics on a client's own connection, so that its permissions decide, and reports the outcome. */
@@ -30,8 +33,10 @@ final class InternalTopicCreation {
     private static final int TIMEOUT_MILLIS = 30_000;
 
     private final Coordinator coordinator;
+    private final TopicCreator controller;
 
-    InternalTopicCreation(Coordinator coordinator) {
+    InternalTopicCreation(Coordinator coordinator, TopicCreator controller) {
+        this.controller = controller;
         this.coordinator = coordinator;
     }
 
@@ -48,7 +53,7 @@ final class InternalTopicCreation {
                 session.permissions().uncreatable(names).orTimeout(Answers.PERMISSION_MILLIS, TimeUnit.MILLISECONDS);
         return asked.handle((denied, failure) -> {
             if (failure != null || denied.isEmpty()) {
-                create(groupId, topics, session.upstream());
+                create(groupId, topics, request -> send(request, session.upstream(), failure == null));
                 return answer;
             }
             SortedMap<String, String> failures = new TreeMap<>();
@@ -68,16 +73,34 @@ final class InternalTopicCreation {
                 .toList());
     }
 
-    private void create(String groupId, List<InternalTopic> topics, ClientUpstream upstream) {
+    /**
+     * With ZooKeeper only the controller creates topics, and the client's connection may lead to another broker.
+     *
+     * @param permitted whether the broker has confirmed the client's permission, without which Muster does not act for it
+     */
+    CompletableFuture<ApiMessage> send(CreateTopicsRequestData request, ClientUpstream upstream, boolean permitted) {
+        return upstream.call(ApiKeys.CREATE_TOPICS, upstream.maxVersion(ApiKeys.CREATE_TOPICS), request)
+                .thenCompose(answer -> permitted && isNotController((CreateTopicsResponseData) answer)
+                        ? controller.create(request)
+                        : CompletableFuture.completedFuture(answer));
+    }
+
+    private static boolean isNotController(CreateTopicsResponseData answer) {
+        return answer.topics().stream().allMatch(topic -> topic.errorCode() == Errors.NOT_CONTROLLER.code());
+    }
+
+    private void create(String groupId, List<InternalTopic> topics, TopicCreator creator) {
         CreateTopicsRequestData request = new CreateTopicsRequestData().setTimeoutMs(TIMEOUT_MILLIS);
         topics.forEach(topic -> request.topics().add(creatable(topic)));
-        short version = upstream.maxVersion(ApiKeys.CREATE_TOPICS);
-        var unused = upstream.call(ApiKeys.CREATE_TOPICS, version, request).handle((answer, failure) -> {
+        var unused = creator.create(request).handle((answer, failure) -> {
             SortedMap<String, String> failures = new TreeMap<>();
             if (failure == null) {
                 readInto(failures, (CreateTopicsResponseData) answer);
             } else {
-                topics.forEach(topic -> failures.put(topic.name(), String.valueOf(failure.getMessage())));
+                Throwable cause = failure instanceof CompletionException && failure.getCause() != null
+                        ? failure.getCause()
+                        : failure;
+                topics.forEach(topic -> failures.put(topic.name(), String.valueOf(cause.getMessage())));
             }
             report(groupId, topics, failures);
             return failures;
@@ -101,7 +124,7 @@ final class InternalTopicCreation {
             Errors error = Errors.forCode(result.errorCode());
             if (error != Errors.NONE && error != Errors.TOPIC_ALREADY_EXISTS) {
                 String message = result.errorMessage();
-                failures.put(result.name(), message == null ? error.message() : message);
+                failures.put(result.name(), message == null || message.isEmpty() ? error.message() : message);
             }
         }
     }

@@ -97,7 +97,7 @@ final class OffsetFetchApi implements Api {
             OffsetRequests connection, OffsetFetchRequestData fetch, KafkaRequest request) {
         short version = request.version();
         if (version < FIRST_WITH_GROUPS) {
-            return connection.upstream().call(ApiKeys.OFFSET_FETCH, version, fetch);
+            return connection.fetch(fetch, version).thenApply(ApiMessage.class::cast);
         }
         List<CompletableFuture<Verdict>> verdicts = fetch.groups().stream()
                 .map(group -> isOwned(group.groupId())

@@ -5,6 +5,7 @@ import io.muster.core.StreamsCommand;
 import io.muster.gateway.coordinator.Coordinator;
 import io.muster.gateway.kafka.ClientSession;
 import io.muster.gateway.kafka.PartitionEnds;
+import io.muster.gateway.kafka.TopicCreator;
 import java.util.concurrent.CompletableFuture;
 
 /** Does the work that Streams heartbeat answers request: creates internal topics and reads changelog end offsets. */
@@ -13,10 +14,10 @@ final class StreamsFollowUps {
     private final PartitionEnds endOffsets;
     private final InternalTopicCreation creation;
 
-    StreamsFollowUps(Coordinator coordinator, PartitionEnds endOffsets) {
+    StreamsFollowUps(Coordinator coordinator, PartitionEnds endOffsets, TopicCreator controller) {
         this.coordinator = coordinator;
         this.endOffsets = endOffsets;
-        this.creation = new InternalTopicCreation(coordinator);
+        this.creation = new InternalTopicCreation(coordinator, controller);
     }
 
     /** Starts the requested work, and adds any authorization failure to the answer. */

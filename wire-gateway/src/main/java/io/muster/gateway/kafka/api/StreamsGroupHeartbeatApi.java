@@ -7,7 +7,6 @@ import io.muster.gateway.kafka.Api;
 import io.muster.gateway.kafka.ClientSession;
 import io.muster.gateway.kafka.KafkaRequest;
 import io.muster.gateway.kafka.MalformedRequestException;
-import io.muster.gateway.kafka.PartitionEnds;
 import io.muster.gateway.kafka.Route;
 import io.muster.gateway.kafka.order.Concern;
 import io.muster.gateway.kafka.permissions.RememberedMembers;
@@ -28,9 +27,9 @@ final class StreamsGroupHeartbeatApi implements Api {
     private final HeartbeatPipeline pipeline;
     private final StreamsFollowUps followUps;
 
-    StreamsGroupHeartbeatApi(Coordinator coordinator, PartitionEnds endOffsets, RememberedMembers remembered) {
+    StreamsGroupHeartbeatApi(Coordinator coordinator, StreamsFollowUps followUps, RememberedMembers remembered) {
         this.pipeline = new HeartbeatPipeline(coordinator, remembered);
-        this.followUps = new StreamsFollowUps(coordinator, endOffsets);
+        this.followUps = followUps;
     }
 
     @Override

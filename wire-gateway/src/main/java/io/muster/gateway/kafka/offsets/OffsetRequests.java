@@ -120,10 +120,14 @@ public final class OffsetRequests {
     /** Fetches offsets upstream, in a version that it has. */
     public CompletableFuture<OffsetFetchResponseData> fetch(OffsetFetchRequestData request, short version) {
         short upstreamMax = upstream.maxVersion(ApiKeys.OFFSET_FETCH);
+        short lowered = (short) Math.min(version, upstreamMax);
+        if (lowered < FetchByGroup.FIRST_WITH_GROUPS) {
+            FetchByGroup groups = new FetchByGroup(upstream, lowered);
+            return version < FetchByGroup.FIRST_WITH_GROUPS ? groups.fetchOne(request) : groups.fetchEach(request);
+        }
         return version >= FetchByName.FIRST_WITH_TOPIC_IDS && upstreamMax < FetchByName.FIRST_WITH_TOPIC_IDS
                 ? new FetchByName(upstream, names).fetch(request, upstreamMax)
-                : upstream.call(ApiKeys.OFFSET_FETCH, (short) Math.min(version, upstreamMax), request)
-                        .thenApply(OffsetFetchResponseData.class::cast);
+                : upstream.call(ApiKeys.OFFSET_FETCH, lowered, request).thenApply(OffsetFetchResponseData.class::cast);
     }
 
     /** A group's queue is dropped once all of its commits are answered. */

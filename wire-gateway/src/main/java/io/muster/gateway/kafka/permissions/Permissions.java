@@ -32,6 +32,9 @@ public final class Permissions {
     /** The last version that gives the operations of the cluster. */
     private static final short METADATA = 10;
 
+    /** An older upstream reports no operations, so all that depends on them is denied. */
+    private static final short FIRST_METADATA_WITH_OPERATIONS = 8;
+
     private final ClientUpstream upstream;
     private final GroupReads reads;
     private final OrderedReads ordered;
@@ -136,15 +139,16 @@ public final class Permissions {
     }
 
     private CompletableFuture<MetadataResponseData> metadata(Collection<String> topics) {
+        short version = (short) Math.min(METADATA, upstream.maxVersion(ApiKeys.METADATA));
         MetadataRequestData request = new MetadataRequestData()
                 .setAllowAutoTopicCreation(false)
-                .setIncludeClusterAuthorizedOperations(true)
-                .setIncludeTopicAuthorizedOperations(true)
+                .setIncludeClusterAuthorizedOperations(version >= FIRST_METADATA_WITH_OPERATIONS)
+                .setIncludeTopicAuthorizedOperations(version >= FIRST_METADATA_WITH_OPERATIONS)
                 .setTopics(topics.stream()
                         .distinct()
                         .map(name -> new MetadataRequestTopic().setName(name))
                         .toList());
-        return upstream.call(ApiKeys.METADATA, METADATA, request).thenApply(MetadataResponseData.class::cast);
+        return upstream.call(ApiKeys.METADATA, version, request).thenApply(MetadataResponseData.class::cast);
     }
 
     private static SortedSet<String> names(MetadataResponseData answer, Predicate<MetadataResponseTopic> which) {

@@ -1,0 +1,300 @@
+package io.muster.cluster.clients;
+
+import static org.assertj.core.api.Assertions.assertThat;
+
+import io.muster.cluster.kafka.KafkaBrokers;
+import io.muster.cluster.nodes.MusterCluster;
+import java.io.DataInputStream;
+import java.io.IOException;
+import java.net.InetAddress;
+import java.net.Socket;
+import java.nio.ByteBuffer;
+import java.nio.file.Path;
+import java.time.Duration;
+import java.util.List;
+import java.util.Map;
+import java.util.concurrent.ConcurrentHashMap;
+import java.util.concurrent.ConcurrentMap;
+import java.util.stream.IntStream;
+import org.apache.kafka.clients.admin.Admin;
+import org.apache.kafka.clients.admin.AlterConfigOp;
+import org.apache.kafka.clients.admin.ConfigEntry;
+import org.apache.kafka.clients.consumer.KafkaConsumer;
+import org.apache.kafka.clients.consumer.OffsetAndMetadata;
+import org.apache.kafka.clients.consumer.SubscriptionPattern;
+import org.apache.kafka.common.GroupType;
+import org.apache.kafka.common.Node;
+import org.apache.kafka.common.config.ConfigResource;
+import org.apache.kafka.common.protocol.ApiKeys;
+import org.apache.kafka.common.serialization.StringDeserializer;
+import org.apache.kafka.streams.KeyQueryMetadata;
+import org.apache.kafka.streams.StreamsConfig;
+import org.apache.kafka.streams.errors.InvalidStateStoreException;
+import org.awaitility.Awaitility;
+import org.awaitility.core.ConditionFactory;
+import org.junit.jupiter.api.AfterAll;
+import org.junit.jupiter.api.AutoClose;
+import org.junit.jupiter.api.BeforeAll;
+import org.junit.jupiter.api.Test;
+import org.junit.jupiter.api.TestInstance;
+import org.junit.jupiter.api.io.TempDir;
+import org.junit.jupiter.params.ParameterizedTest;
+import org.junit.jupiter.params.provider.CsvSource;
+
+/** Clients of Kafka 4.4 use the new group protocols through Muster, on brokers that do not have them. */
+@TestInstance(TestInstance.Lifecycle.PER_CLASS)
+@SuppressWarnings("NullAway.Init")
+abstract class NewProtocolsContract {
+    private static final int PARTITIONS = 4;
+    private static final int RECORDS = 40;
+    private static final String SETTINGS = """
+            coordinator:
+              consumer:
+                heartbeatInterval: 500ms
+                minHeartbeatInterval: 500ms
+              streams:
+                heartbeatInterval: 500ms
+                minHeartbeatInterval: 500ms
+                initialRebalanceDelay: 0ms
+            """;
+
+    @AutoClose
+    private MusterCluster muster;
+
+    private Admin admin;
+
+    abstract KafkaBrokers brokers();
+
+    @BeforeAll
+    void start() {
+        muster = MusterCluster.startOne(brokers(), SETTINGS);
+        admin = Admin.create(Map.of("bootstrap.servers", muster.bootstrap()));
+    }
+
+    @AfterAll
+    void stop() {
+        admin.close();
+    }
+
+    @Test
+    void streams_withStandbys_countExactlyOnce_andAnswerQueries(@TempDir Path stateDir) throws Exception {
+        // Given
+        CountingInstance.Application application = new CountingInstance.Application(
+                muster.bootstrap(),
+                groupAwayFromController(),
+                "counter-in",
+                "counter-out",
+                StreamsConfig.EXACTLY_ONCE_V2);
+        configure(application.id(), "streams.num.standby.replicas", "1");
+        NumberedTopic.create(
+                muster.bootstrap(), application.to(), PARTITIONS, brokers().count());
+        try (NumberedTopic numbers = topic(application.from());
+                CountingInstance a = instance(application, "a", stateDir)) {
+            try (CountingInstance b = instance(application, "b", stateDir)) {
+                await().until(() -> a.active().size() == 2 && b.active().size() == 2);
+
+                // When
+                numbers.write(RECORDS);
+
+                // Then
+                awaitCounted(application, numbers);
+                await().untilAsserted(() -> numbers.eachOnce().keySet().forEach(key -> assertHeldByBoth(key, a, b)));
+                assertThat(b.failure()).isNull();
+            }
+
+            // When one instance has left
+            numbers.write(RECORDS);
+
+            // Then
+            awaitCounted(application, numbers);
+            await().untilAsserted(() -> assertThat(numbers.eachOnce().keySet()).allSatisfy(key -> {
+                assertThat(a.locate(key).activeHost().host()).isEqualTo("a");
+                assertThat(a.count(key)).isEqualTo(1);
+            }));
+            awaitCommitted(application.id(), 2 * RECORDS);
+            assertListed(application.id(), GroupType.STREAMS);
+            assertThat(a.failure()).isNull();
+        }
+    }
+
+    @Test
+    void consumers_sharePartitions_andContinueAtTheCommittedOffsets() throws Exception {
+        // Given
+        ConcurrentMap<String, Integer> seen = new ConcurrentHashMap<>();
+        try (NumberedTopic numbers = topic("readers-in");
+                ConsumingMember first = new ConsumingMember(muster.bootstrap(), "readers", numbers.name(), seen)) {
+            try (ConsumingMember second = new ConsumingMember(muster.bootstrap(), "readers", numbers.name(), seen)) {
+                await().until(() -> first.partitions() == 2 && second.partitions() == 2);
+                numbers.write(RECORDS);
+                awaitCommitted("readers", RECORDS);
+            }
+
+            // When
+            numbers.write(RECORDS);
+
+            // Then
+            awaitCommitted("readers", 2 * RECORDS);
+            assertThat(seen).isEqualTo(numbers.eachOnce());
+            assertListed("readers", GroupType.CONSUMER);
+            assertThat(first.failure()).isNull();
+        }
+    }
+
+    /** Such a consumer learns only the ids of its topics, and looks up their names. */
+    @Test
+    void consumer_withAPattern_findsItsTopic() throws Exception {
+        // Given
+        Map<String, Object> config = Map.of(
+                "bootstrap.servers",
+                muster.bootstrap(),
+                "group.id",
+                "matchers",
+                "group.protocol",
+                "consumer",
+                "auto.offset.reset",
+                "earliest");
+        try (NumberedTopic numbers = topic("matched-1");
+                KafkaConsumer<String, String> consumer =
+                        new KafkaConsumer<>(config, new StringDeserializer(), new StringDeserializer())) {
+            numbers.write(1);
+
+            // When
+            consumer.subscribe(new SubscriptionPattern("matched-.*"));
+
+            // Then
+            await().until(() -> consumer.poll(Duration.ofMillis(200)).count() == 1);
+        }
+    }
+
+    /** The requests name no topics or resources, so all their fields are zeros. */
+    @ParameterizedTest
+    @CsvSource({"OFFSET_COMMIT, 0, 6", "OFFSET_COMMIT, 1, 12", "OFFSET_FETCH, 0, 6", "DESCRIBE_CONFIGS, 0, 4"})
+    void version_thatKafka4Removed_getsTheBrokersAnswer(ApiKeys api, short version, int bodyBytes) throws IOException {
+        // Given
+        int size = 10 + bodyBytes;
+        byte[] frame = ByteBuffer.allocate(Integer.BYTES + size)
+                .putInt(size)
+                .putShort(api.id)
+                .putShort(version)
+                .putInt(7)
+                .array();
+
+        // Then
+        assertThat(exchange(gatewayPort(0), frame)).isEqualTo(exchange(brokers().port(0), frame));
+    }
+
+    @Test
+    void adminCalls_seeTheRacks_andReachTheBrokerThatTheyName() throws Exception {
+        // Given
+        try (Admin direct = Admin.create(Map.of("bootstrap.servers", brokers().bootstrap()))) {
+            List<Node> expected = await()
+                    .until(
+                            () -> direct.describeCluster().nodes().get(),
+                            all -> all.size() == brokers().count())
+                    .stream()
+                    .map(broker -> new Node(broker.id(), broker.host(), gatewayPort(broker.id()), broker.rack()))
+                    .toList();
+
+            // Then
+            await().untilAsserted(() ->
+                    assertThat(admin.describeCluster().nodes().get()).containsExactlyInAnyOrderElementsOf(expected));
+            assertThat(admin.describeCluster().controller().get()).isIn(expected);
+            for (Node broker : expected) {
+                ConfigResource own = new ConfigResource(ConfigResource.Type.BROKER, broker.idString());
+                assertThat(configOf(own, "listeners")).contains(":" + brokers().port(broker.id()));
+            }
+        }
+    }
+
+    /** With ZooKeeper, such a group's broker cannot create its internal topics. */
+    private String groupAwayFromController() throws Exception {
+        int controller = admin.describeCluster().controller().get().id();
+        GroupsOfBrokers coordinators = new GroupsOfBrokers(brokers());
+        return IntStream.range(0, 10)
+                .mapToObj(i -> "counter" + i)
+                .filter(group -> brokers().count() == 1 || coordinators.of(group) != controller)
+                .findFirst()
+                .orElseThrow();
+    }
+
+    private static void assertHeldByBoth(String key, CountingInstance a, CountingInstance b) {
+        KeyQueryMetadata place = a.locate(key);
+        assertThat(place).isNotNull().isEqualTo(b.locate(key));
+        boolean activeOnA = a.active().contains(place.partition());
+        assertThat(place.activeHost().host()).isEqualTo(activeOnA ? "a" : "b");
+        assertThat(place.standbyHosts()).extracting("host").containsExactly(activeOnA ? "b" : "a");
+        assertThat(a.count(key)).isEqualTo(1);
+        assertThat(b.count(key)).isEqualTo(1);
+    }
+
+    private void assertListed(String groupId, GroupType type) throws Exception {
+        assertThat(admin.listGroups().all().get())
+                .filteredOn(group -> group.groupId().equals(groupId))
+                .extracting(group -> group.type().orElseThrow())
+                .containsExactly(type);
+    }
+
+    private void configure(String groupId, String name, String value) throws Exception {
+        ConfigResource group = new ConfigResource(ConfigResource.Type.GROUP, groupId);
+        AlterConfigOp change = new AlterConfigOp(new ConfigEntry(name, value), AlterConfigOp.OpType.SET);
+        admin.incrementalAlterConfigs(Map.of(group, List.of(change))).all().get();
+        assertThat(configOf(group, name)).isEqualTo(value);
+    }
+
+    private String configOf(ConfigResource resource, String name) throws Exception {
+        return admin.describeConfigs(List.of(resource))
+                .all()
+                .get()
+                .get(resource)
+                .get(name)
+                .value();
+    }
+
+    private void awaitCounted(CountingInstance.Application application, NumberedTopic numbers) {
+        await().untilAsserted(() -> assertThat(CopyApplication.output(brokers().bootstrap(), application.to()))
+                .isEqualTo(numbers.eachOnce()));
+    }
+
+    private void awaitCommitted(String groupId, long records) {
+        await().until(
+                        () -> admin.listConsumerGroupOffsets(groupId)
+                                .partitionsToOffsetAndMetadata()
+                                .get(),
+                        offsets -> offsets.values().stream()
+                                        .mapToLong(OffsetAndMetadata::offset)
+                                        .sum()
+                                == records);
+    }
+
+    private NumberedTopic topic(String name) throws Exception {
+        return new NumberedTopic(muster.bootstrap(), name, PARTITIONS, brokers().count());
+    }
+
+    private int gatewayPort(int brokerId) {
+        return muster.nodes().get(0).gatewayPort() + brokerId;
+    }
+
+    private static CountingInstance instance(CountingInstance.Application application, String name, Path stateDir) {
+        return new CountingInstance(
+                application,
+                name,
+                stateDir,
+                Map.of("application.server", name + ":8080", "producer.transaction.timeout.ms", "60000"));
+    }
+
+    private static byte[] exchange(int port, byte[] frame) throws IOException {
+        try (Socket socket = new Socket(InetAddress.getLoopbackAddress(), port)) {
+            socket.setSoTimeout(60_000);
+            socket.getOutputStream().write(frame);
+            DataInputStream in = new DataInputStream(socket.getInputStream());
+            return in.readNBytes(in.readInt());
+        }
+    }
+
+    /** A store cannot be queried while its task moves. */
+    private static ConditionFactory await() {
+        return Awaitility.await()
+                .atMost(Duration.ofSeconds(90))
+                .ignoreExceptionsInstanceOf(InvalidStateStoreException.class);
+    }
+}
