@@ -68,9 +68,9 @@ gateway:
   # without room it closes others too, starting with those that hold the most memory. MB, 1 to 1048576, at least maxRequestBytes. Default:
   # an eighth of the heap, but at least 100 and at least maxRequestBytes.
   # requestMemoryMegabytes: 100
-  # Memory for replies that clients have not read, over all connections. While it is full, large replies are not
-  # read from the brokers, and clients that read nothing for two seconds are disconnected. One connection may use a quarter of it. MB, 1 to
-  # 1048576. Default: an eighth of the heap, but at least 16.
+  # Memory for replies that clients have not read, over all connections. While it is full, clients that read nothing for two seconds are
+  # disconnected, and large replies that must be rewritten wait. Allow 128 kB for each consumer that reads slowly. One connection may use a
+  # quarter of it. MB, 1 to 1048576. Default: an eighth of the heap, but at least 16.
   # replyMemoryMegabytes: 64
   # A new connection is closed unless it completes its first request within this time. 1s to 10m, default 30s.
   firstRequestTimeout: 30s
@@ -80,6 +80,13 @@ gateway:
   # A connection without a request or a reply for this long is closed, unless it waits for an answer. 10s to 7d, default 10m as Kafka's
   # connections.max.idle.ms.
   idleTimeout: 10m
+  # On SIGTERM the gateway ends its connections one by one, each between two requests, within half of this time. Connections that still
+  # wait for a reply after the whole time are closed. 100ms to 10m, default 6s.
+  drainTimeout: 6s
+  # Client connections over all ports, and from one IP address; further ones are closed at once. Each takes two file descriptors. Behind a
+  # load balancer all clients may have one address. 1 to 2147483647, defaults 20000 and 15000.
+  maxConnections: 20000
+  maxConnectionsPerAddress: 15000
   # How long the gateway retries a commit after a transient error (no leader, a fence, a pending claim), and how long a request waits for
   # earlier ones of its connection. Keep it a little below the clients' request.timeout.ms (30s). It is capped at the smallest
   # minSessionTimeout minus 8s, or at a third of that timeout if that is more. 1s to 29s, default 25s.

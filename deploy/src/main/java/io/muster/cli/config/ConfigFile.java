@@ -187,9 +187,19 @@ public final class ConfigFile {
                 section.integer("maxRequestsInFlight", usual.inFlight(), 1, 10_000),
                 requestMemory,
                 megabytes(section, "replyMemoryMegabytes", usual.replyMemoryBytes()),
+                new ConnectionLimits.OpenConnections(
+                        section.integer("maxConnections", usual.connections().total(), 1, Integer.MAX_VALUE),
+                        section.integer(
+                                "maxConnectionsPerAddress", usual.connections().perAddress(), 1, Integer.MAX_VALUE)),
+                timeouts(section));
+    }
+
+    private static ConnectionLimits.Timeouts timeouts(ConfigSection section) throws ConfigException {
+        return new ConnectionLimits.Timeouts(
                 Duration.ofMillis(section.millis("firstRequestTimeout", "30s", "1s", "10m")),
                 Duration.ofMillis(section.millis("requestTimeout", "30s", "1s", "1h")),
-                Duration.ofMillis(section.millis("idleTimeout", "10m", "10s", "7d")));
+                Duration.ofMillis(section.millis("idleTimeout", "10m", "10s", "7d")),
+                Duration.ofMillis(section.millis("drainTimeout", "6s", "100ms", "10m")));
     }
 
     private static long megabytes(ConfigSection section, String key, long byDefault) throws ConfigException {

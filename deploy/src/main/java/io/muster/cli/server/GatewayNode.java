@@ -27,13 +27,14 @@ final class GatewayNode implements AutoCloseable {
     private static final Logger LOG = LoggerFactory.getLogger(GatewayNode.class);
     private static final Duration FAILOVER_PATIENCE = Duration.ofSeconds(2);
     private static final long LEAST_ANSWER_PATIENCE_MILLIS = 10_000;
-    private static final Duration DRAIN_PATIENCE = Duration.ofSeconds(6);
+
     private static final long FIRST_LISTEN_SECONDS = 10;
 
     private final UpstreamClaimExecutor claims;
     private final TopicPoller topics;
     private final ClusterCoordinator coordinator;
     private final Gateway gateway;
+    private final Duration drainTimeout;
 
     private GatewayNode(MusterConfig config, Optional<LocalCoordinator> own) {
         UpstreamConfig upstream = new UpstreamConfig(
@@ -41,6 +42,7 @@ final class GatewayNode implements AutoCloseable {
                 config.cluster().name(),
                 config.upstream().properties());
         this.claims = new UpstreamClaimExecutor(upstream, config.upstream().claimConnections());
+        this.drainTimeout = config.gateway().limits().timeouts().drain();
         this.topics = new TopicPoller(upstream, config.upstream().topicPollMillis());
         this.coordinator = new ClusterCoordinator(
                 new CoordinatorClientConfig(
@@ -134,7 +136,7 @@ final class GatewayNode implements AutoCloseable {
 
     @Override
     public void close() {
-        gateway.drain(DRAIN_PATIENCE);
+        gateway.drain(drainTimeout);
         gateway.close();
         coordinator.close();
         topics.close();

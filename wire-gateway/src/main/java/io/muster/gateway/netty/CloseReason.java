@@ -20,6 +20,8 @@ public enum CloseReason {
     IDLE_TIMEOUT(Level.INFO),
     REQUEST_MEMORY_FULL(Level.INFO),
     REPLY_MEMORY_FULL(Level.INFO),
+    MAX_CONNECTIONS(Level.WARN),
+    MAX_CONNECTIONS_PER_ADDRESS(Level.WARN),
     /** The broker closed or refused the client's upstream connection. */
     UPSTREAM_CLOSED(Level.INFO),
     UPSTREAM_SILENT(Level.INFO),

@@ -2,6 +2,7 @@ package io.muster.gateway.netty;
 
 import io.muster.core.Limits;
 import java.time.Duration;
+import java.util.stream.Stream;
 
 /**
  * Resource limits for a gateway's clients.
@@ -11,9 +12,7 @@ import java.time.Duration;
  * @param inFlight the number of unanswered requests at which a connection stops being read; at least 1
  * @param requestMemoryBytes the memory for incomplete requests across all connections; at least {@code requestBytes}
  * @param replyMemoryBytes the memory for unread replies across all connections; at least 1 MB
- * @param firstRequest time from a connection to the end of its first request
- * @param request time from the first to the last byte of a request
- * @param idle time without a request or a reply after which a connection is closed
+ * @param connections how many connections may be open
  */
 public record ConnectionLimits(
         int requestBytes,
@@ -21,9 +20,8 @@ public record ConnectionLimits(
         int inFlight,
         long requestMemoryBytes,
         long replyMemoryBytes,
-        Duration firstRequest,
-        Duration request,
-        Duration idle) {
+        OpenConnections connections,
+        Timeouts timeouts) {
     private static final int LEAST_BYTES = 1024;
     private static final int MB = 1024 * 1024;
 
@@ -42,7 +40,36 @@ public record ConnectionLimits(
         require(inFlight >= 1, "at least one request must be allowed in flight");
         require(requestMemoryBytes >= requestBytes, "the memory for requests must hold the largest request");
         require(replyMemoryBytes >= MB, "the memory for replies must be 1 MB or more");
-        require(firstRequest.toMillis() > 0 && request.toMillis() > 0 && idle.toMillis() > 0, "no time may be 0");
+    }
+
+    /**
+     * Connections beyond these numbers are closed at once.
+     *
+     * @param total over all ports of the gateway
+     * @param perAddress from one IP address
+     */
+    public record OpenConnections(int total, int perAddress) {}
+
+    /**
+     * All are positive.
+     *
+     * @param firstRequest time from a connection to the end of its first request
+     * @param request time from the first to the last byte of a request
+     * @param idle time without a request or a reply after which a connection is closed
+     * @param drain time in which a stopping gateway ends its connections between requests
+     */
+    public record Timeouts(Duration firstRequest, Duration request, Duration idle, Duration drain) {
+        public Timeouts {
+            require(
+                    Stream.of(firstRequest, request, idle, drain).allMatch(time -> time.toMillis() > 0),
+                    "no time may be 0");
+        }
+    }
+
+    /** A copy that allows other numbers of connections. */
+    ConnectionLimits with(OpenConnections other) {
+        return new ConnectionLimits(
+                requestBytes, groupRequestBytes, inFlight, requestMemoryBytes, replyMemoryBytes, other, timeouts);
     }
 
     /** Kafka's limits for requests and idle connections, and an eighth of the JVM's memory for each direction. */
@@ -54,9 +81,9 @@ public record ConnectionLimits(
                 200,
                 Math.max(share, KAFKA_REQUEST_BYTES),
                 Math.max(share, 16 * MB),
-                Duration.ofSeconds(30),
-                Duration.ofSeconds(30),
-                Duration.ofMinutes(10));
+                new OpenConnections(20_000, 15_000),
+                new Timeouts(
+                        Duration.ofSeconds(30), Duration.ofSeconds(30), Duration.ofMinutes(10), Duration.ofSeconds(6)));
     }
 
     private static void require(boolean holds, String otherwise) {

@@ -36,9 +36,9 @@ final class ConnectionTimes extends ChannelDuplexHandler {
     record TimeLimits(long first, long request, long idle) {
         static TimeLimits of(ConnectionLimits limits) {
             return new TimeLimits(
-                    limits.firstRequest().toNanos(),
-                    limits.request().toNanos(),
-                    limits.idle().toNanos());
+                    limits.timeouts().firstRequest().toNanos(),
+                    limits.timeouts().request().toNanos(),
+                    limits.timeouts().idle().toNanos());
         }
     }
 

@@ -61,6 +61,7 @@ public final class Gateway implements AutoCloseable {
     private final Optional<ClientTls> tls;
     private final Transport transport;
     private final Services services;
+    private final ConnectionQuota quota;
     private final BrokerWatch watch;
     private final GatewayTroubles troubles;
     private final Advertisement advertisement;
@@ -92,6 +93,7 @@ public final class Gateway implements AutoCloseable {
         UpstreamWiring wiring = new UpstreamWiring(transport, names, replies);
         BrokerPulse pulse = new BrokerPulse(() -> wiring.on(workers().next()), brokers::upstreamOf, System::nanoTime);
         this.transport = transport;
+        this.quota = new ConnectionQuota(config.limits().connections());
         this.endOffsets = new EndOffsetReader(upstream);
         this.controller = new ControllerClient(upstream);
         this.services = new Services(
@@ -239,7 +241,9 @@ public final class Gateway implements AutoCloseable {
                     protected void initChannel(SocketChannel channel) {
                         connectionLog.watch(channel);
                         meters.ifPresent(measuring -> measuring.watch(channel));
-                        accept(channel, brokerId);
+                        if (quota.admit(channel)) {
+                            accept(channel, brokerId);
+                        }
                     }
                 })
                 .bind(new InetSocketAddress(bindAddress.getAddress(), port));
