@@ -57,6 +57,11 @@ final class MemoryBudget {
         return usedBytes + (first == null ? 0 : first.wanted) - limitBytes;
     }
 
+    /** The bytes missing for all waiters together. Costs O(waiters). */
+    synchronized long missingForAllBytes() {
+        return usedBytes + waiting.stream().mapToLong(one -> one.wanted).sum() - limitBytes;
+    }
+
     /** The bytes requested by the first waiter; 0 if there is none. */
     synchronized long wantedBytes() {
         Share first = first();

@@ -26,7 +26,7 @@ final class ReplyMemory {
     private long complainedNanos;
 
     ReplyMemory(long limitBytes, LongSupplier nanoClock) {
-        this.budget = new MemoryBudget(limitBytes, nanoClock, waitedNanos -> closeStalled(STALLED_NANOS));
+        this.budget = new MemoryBudget(limitBytes, nanoClock, waitedNanos -> makeRoom());
         this.complainedNanos = nanoClock.getAsLong() - COMPLAINT_NANOS;
     }
 
@@ -61,14 +61,24 @@ final class ReplyMemory {
         }
     }
 
-    private synchronized void closeStalled(long forNanos) {
+    private void makeRoom() {
+        long missing = budget.missingForAllBytes();
+        long freed;
+        do {
+            freed = closeStalled(STALLED_NANOS);
+            missing -= freed;
+        } while (freed > 0 && missing > 0);
+    }
+
+    /** Closes the slowest client that has read nothing for this long. Returns the bytes that it held; 0 if there is none. */
+    private synchronized long closeStalled(long forNanos) {
         long now = budget.nanoTime();
         Optional<UntakenReplies> slowest = pending.stream()
                 .filter(one -> now - one.waitingSinceNanos() >= forNanos)
                 .min(Comparator.comparing((UntakenReplies one) -> !one.clientCouldTake())
                         .thenComparingLong(UntakenReplies::waitingSinceNanos));
         if (slowest.isEmpty()) {
-            return;
+            return 0;
         }
         pending.remove(slowest.get());
         Channel channel = slowest.get().channel();
@@ -79,7 +89,9 @@ final class ReplyMemory {
                     .addKeyValue("client", channel.remoteAddress())
                     .log("replies that clients do not take fill the memory for them; the slowest clients are closed");
         }
+        long held = slowest.get().bytes();
         channel.eventLoop().execute(() -> CloseReason.REPLY_MEMORY_FULL.close(channel));
+        return held;
     }
 
     /** The large replies of one connection to upstream. */

@@ -8,6 +8,7 @@ import java.util.Optional;
 import java.util.Set;
 import java.util.concurrent.TimeUnit;
 import java.util.function.LongSupplier;
+import java.util.function.Predicate;
 import org.slf4j.Logger;
 import org.slf4j.LoggerFactory;
 
@@ -46,6 +47,7 @@ final class RequestMemory {
     }
 
     private synchronized void makeRoom(long waitedNanos) {
+        closeStalled(budget.missingForAllBytes());
         boolean overdue = waitedNanos >= PATIENCE_NANOS;
         while (budget.missingBytes() > leavingBytes) {
             Optional<Requests> next = nextToClose(overdue);
@@ -56,11 +58,27 @@ final class RequestMemory {
         }
     }
 
+    /** Makes room for all waiters at once, because a queue of half frames would otherwise advance by one per look. */
+    private void closeStalled(long missingBytes) {
+        long now = budget.nanoTime();
+        while (leavingBytes < missingBytes) {
+            Optional<Requests> next = largest(one -> !one.paused && stands(one, now));
+            if (next.isEmpty()) {
+                return;
+            }
+            close(next.get());
+        }
+    }
+
     private Optional<Requests> nextToClose(boolean overdue) {
         long now = budget.nanoTime();
+        return largest(one -> !budget.isFirst(one.share) && (overdue || stands(one, now)));
+    }
+
+    private Optional<Requests> largest(Predicate<Requests> eligible) {
+        long now = budget.nanoTime();
         return holders.stream()
-                .filter(one -> !one.leaving && !budget.isFirst(one.share))
-                .filter(one -> overdue || stands(one, now))
+                .filter(one -> !one.leaving && eligible.test(one))
                 .max(Comparator.comparingLong((Requests one) -> one.bytes)
                         .thenComparingLong(one -> now - one.progressNanos));
     }
@@ -105,6 +123,9 @@ final class RequestMemory {
         private final MemoryBudget.Share share;
         private volatile long progressNanos = budget.nanoTime();
         private volatile boolean unfinished;
+        /** From asking for room until using it. */
+        private volatile boolean paused;
+
         private long bytes;
         private boolean leaving;
         private int collecting;
@@ -147,8 +168,11 @@ final class RequestMemory {
         }
 
         private boolean take(int more, Runnable whenRoom) {
+            paused = true;
             boolean taken = share.take(more, whenRoom);
             if (taken) {
+                progressed();
+                paused = false;
                 holds(this, more);
             }
             return taken;

@@ -23,7 +23,7 @@ final class UntakenReplies extends ChannelDuplexHandler implements ResponseOrder
     private final Channel channel;
     private final ReplyMemory memory;
     private final long mostBytes;
-    private long bytes;
+    private volatile long bytes;
     private long behindBytes;
     private long countedBytes;
     private long sharedBytes;
@@ -41,6 +41,11 @@ final class UntakenReplies extends ChannelDuplexHandler implements ResponseOrder
 
     Channel channel() {
         return channel;
+    }
+
+    /** The size of the unread replies. Any thread. */
+    long bytes() {
+        return bytes;
     }
 
     /** Whether a reply is ready for the client to read. Any thread. */
@@ -94,11 +99,11 @@ final class UntakenReplies extends ChannelDuplexHandler implements ResponseOrder
     }
 
     private void add(long more, long counted) {
-        boolean none = bytes == 0;
-        bytes += more;
+        long before = bytes;
+        bytes = before + more;
         countedBytes += counted;
         boolean could = bytes > behindBytes;
-        if (none || could != couldTake) {
+        if (before == 0 || could != couldTake) {
             waitingSinceNanos = memory.nanoTime();
             couldTake = could;
         }

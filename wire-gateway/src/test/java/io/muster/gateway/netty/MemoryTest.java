@@ -11,6 +11,7 @@ import java.util.List;
 import java.util.Optional;
 import java.util.concurrent.TimeUnit;
 import java.util.concurrent.atomic.AtomicLong;
+import java.util.stream.Stream;
 import org.junit.jupiter.api.Test;
 
 /** What all connections together may take. */
@@ -44,6 +45,40 @@ class MemoryTest {
         assertThat(clients.stream().filter(EmbeddedChannel::isOpen)).hasSizeBetween(4, 8);
         clients.forEach(EmbeddedChannel::finishAndReleaseAll);
         assertThat(memory.usedBytes()).isZero();
+    }
+
+    @Test
+    void queueOfHalfRequests_isClearedAtOnce() {
+        // Given
+        RequestMemory memory = new RequestMemory(4 * MB, now::get);
+        List<EmbeddedChannel> clients =
+                Stream.generate(() -> client(memory)).limit(100).toList();
+        clients.forEach(client -> client.writeInbound(half(MB)));
+        assertThat(clients.get(99).config().isAutoRead()).isFalse();
+
+        // When
+        look(clients, 1_250);
+
+        // Then
+        assertThat(clients.get(99).config().isAutoRead()).isTrue();
+        clients.forEach(EmbeddedChannel::finishAndReleaseAll);
+    }
+
+    @Test
+    void stalledClients_areClosedTogether_asFarAsTheRoomIsNeeded() {
+        // Given
+        ReplyMemory memory = new ReplyMemory(8 * MB, now::get);
+        List<EmbeddedChannel> clients =
+                Stream.generate(EmbeddedChannel::new).limit(8).toList();
+        clients.forEach(client -> new UntakenReplies(client, memory, MB).ready(Unpooled.wrappedBuffer(new byte[MB])));
+        now.addAndGet(TimeUnit.SECONDS.toNanos(2));
+
+        // When
+        upstream(memory).writeInbound(half(5 * MB / 2));
+        runTasks(clients);
+
+        // Then
+        assertThat(clients).filteredOn(EmbeddedChannel::isOpen).hasSize(5);
     }
 
     @Test
