@@ -3,6 +3,7 @@ package io.muster.gateway.kafka;
 import java.nio.ByteBuffer;
 import java.util.Optional;
 import java.util.concurrent.CompletableFuture;
+import java.util.function.Consumer;
 import java.util.function.Supplier;
 import org.apache.kafka.common.protocol.ApiMessage;
 
@@ -70,13 +71,14 @@ public sealed interface Route {
          */
         Optional<ApiMessage> rewrite(ByteBuffer body);
 
-        /**
-         * Whether {@link #rewrite} is needed, for which a large response must be copied.
-         *
-         * @param response stands behind the correlation id
-         */
-        default boolean concerns(FrameCursor response) {
+        /** Whether the frame that consists of these pieces needs {@link #rewrite}. */
+        default boolean concerns(ByteBuffer[] frame) {
             return true;
+        }
+
+        /** Edits one frame piece by piece instead, without changing its size; empty if the whole response is needed. */
+        default Optional<Consumer<ByteBuffer>> inPlace() {
+            return Optional.empty();
         }
     }
 }

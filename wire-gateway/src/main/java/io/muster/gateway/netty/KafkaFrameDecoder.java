@@ -1,13 +1,11 @@
 package io.muster.gateway.netty;
 
 import io.muster.gateway.kafka.KafkaFrames;
+import io.muster.gateway.upstream.LargeFrame;
 import io.muster.gateway.upstream.ReadGate;
 import io.netty.buffer.ByteBuf;
-import io.netty.channel.AdaptiveRecvByteBufAllocator;
 import io.netty.channel.ChannelDuplexHandler;
 import io.netty.channel.ChannelHandlerContext;
-import io.netty.channel.RecvByteBufAllocator;
-import io.netty.channel.WriteBufferWaterMark;
 import io.netty.handler.codec.CorruptedFrameException;
 import java.util.ArrayDeque;
 import java.util.Deque;
@@ -18,19 +16,18 @@ import org.jspecify.annotations.Nullable;
  * Splits the byte stream into length-prefixed frames while the channel's {@link ReadGate} is open. An invalid length closes the
  * connection.
  *
- * <p>The buffer of an incomplete frame grows as bytes arrive, and counts against the memory limit.
+ * <p>The buffer of an incomplete frame grows as bytes arrive, and counts against the memory limit. A {@link LargeFrame} that is passed
+ * on in pieces needs no such buffer.
  */
 final class KafkaFrameDecoder extends ChannelDuplexHandler {
     private static final int FIRST_BYTES = 512;
     private static final int STEPS_PER_TURN = 128;
-    private static final RecvByteBufAllocator GROWING_READS =
-            new AdaptiveRecvByteBufAllocator(64, 2048, 128 * 1024).maxMessagesPerRead(16);
-    private static final WriteBufferWaterMark WATER_MARKS = new WriteBufferWaterMark(128 * 1024, 256 * 1024);
 
     private final FrameLimits limits;
     private final FrameMemory memory;
     private final Deque<ByteBuf> received = new ArrayDeque<>();
     private @Nullable ByteBuf half;
+    private @Nullable LargeFrame large;
     private long halfSinceNanos;
     private boolean draining;
     private boolean ended;
@@ -45,10 +42,9 @@ final class KafkaFrameDecoder extends ChannelDuplexHandler {
         return half == null ? 0 : System.nanoTime() - gate.closedNanos() - halfSinceNanos;
     }
 
-    /** Sizes the channel's buffers for batches of records. */
     @Override
     public void handlerAdded(ChannelHandlerContext context) {
-        context.channel().config().setRecvByteBufAllocator(GROWING_READS).setWriteBufferWaterMark(WATER_MARKS);
+        Transport.sizeBuffers(context.channel().config());
     }
 
     @Override
@@ -123,14 +119,27 @@ final class KafkaFrameDecoder extends ChannelDuplexHandler {
             received.remove().release();
             return true;
         }
+        if (large != null && large.isPassing()) {
+            large.pass(next, gate);
+            return true;
+        }
         if (half == null && next.readableBytes() >= KafkaFrames.LENGTH_BYTES) {
             int whole = KafkaFrames.LENGTH_BYTES + limits.sizeOf(next);
             if (next.readableBytes() >= whole) {
                 context.fireChannelRead(next.readRetainedSlice(whole));
                 return true;
             }
+            if (whole > FrameMemory.SMALL_BYTES && isTakenInPieces(context, new LargeFrame(next, whole))) {
+                return true;
+            }
         }
         return collect(context, gate, next);
+    }
+
+    private boolean isTakenInPieces(ChannelHandlerContext context, LargeFrame frame) {
+        large = frame;
+        context.fireUserEventTriggered(frame);
+        return frame.isPassing();
     }
 
     /** Takes as much of the next buffer as belongs to the frame that is not complete yet. */

@@ -1,17 +1,18 @@
 package io.muster.gateway.netty;
 
-import io.muster.gateway.kafka.FrameCursor;
 import io.muster.gateway.kafka.KafkaFrames;
 import io.muster.gateway.kafka.KafkaRequest;
 import io.muster.gateway.kafka.Route;
 import io.muster.gateway.netty.ConnectionMetrics.Outcome;
 import io.muster.gateway.upstream.BrokerSilentException;
 import io.muster.gateway.upstream.ClientUpstreamConnection;
+import io.muster.gateway.upstream.LargeFrame;
 import io.netty.buffer.ByteBuf;
 import java.io.IOException;
 import java.nio.ByteBuffer;
 import java.util.Optional;
 import java.util.concurrent.CompletableFuture;
+import java.util.function.Consumer;
 import java.util.function.Supplier;
 import org.apache.kafka.common.protocol.ApiKeys;
 import org.apache.kafka.common.protocol.ApiMessage;
@@ -103,6 +104,7 @@ final class PassedRequests {
         private final Route.Pass pass;
         private final ResponseOrderer.Slot slot;
         private boolean answered;
+        private boolean partlySent;
 
         PassedReply(KafkaRequest request, Route.Pass pass, ResponseOrderer.Slot slot) {
             this.request = request;
@@ -116,9 +118,20 @@ final class PassedRequests {
                 frame.release();
             } else {
                 finish(Outcome.PASSED);
-                end.guard(request.api(), () -> slot.complete(response(frame), Optional.empty()));
+                end.guard(request.api(), () -> slot.complete(partlySent ? frame : response(frame), Optional.empty()));
             }
             done.complete(null);
+        }
+
+        @Override
+        public Optional<LargeFrame.Receiver> inPieces() {
+            if (answered || !slot.isFirst()) {
+                return Optional.empty();
+            }
+            Optional<Consumer<ByteBuffer>> edit =
+                    pass.rewrite().isPresent() ? pass.rewrite().get().inPlace() : Optional.of(piece -> {});
+            partlySent = edit.isPresent();
+            return edit.map(each -> new StreamedResponse(end.channel(), request.correlationId(), each, this::received));
         }
 
         /** The frame for the client; upstream's is released or returned. */
@@ -126,7 +139,7 @@ final class PassedRequests {
             boolean kept = false;
             try {
                 Optional<ApiMessage> other = pass.rewrite()
-                        .filter(rewrite -> rewrite.concerns(cursor(frame)))
+                        .filter(rewrite -> rewrite.concerns(frame.nioBuffers()))
                         .flatMap(rewrite -> rewrite.rewrite(body(frame)));
                 if (other.isPresent()) {
                     return frame(other.get());
@@ -173,7 +186,12 @@ final class PassedRequests {
         }
 
         private void answer(ApiMessage own) {
-            if (!answered) {
+            if (answered) {
+                return;
+            }
+            if (partlySent) {
+                giveUp();
+            } else {
                 finish(Outcome.FALLBACK);
                 end.guard(request.api(), () -> slot.complete(frame(own), Optional.empty()));
             }
@@ -181,11 +199,6 @@ final class PassedRequests {
 
         private ByteBuf frame(ApiMessage own) {
             return ResponseFrames.frame(request, own, end.channel().alloc());
-        }
-
-        private FrameCursor cursor(ByteBuf frame) {
-            return new FrameCursor(
-                    frame::getByte, frame.readerIndex() + KafkaFrames.RESPONSE_CORRELATION_ID_AT + Integer.BYTES);
         }
 
         private ByteBuffer body(ByteBuf frame) {

@@ -71,6 +71,11 @@ final class ResponseOrderer {
         private long readyNanos;
         private boolean waited;
 
+        /** Whether all earlier responses are sent, so that nothing else is written before this one completes. */
+        boolean isFirst() {
+            return slots.peek() == this;
+        }
+
         /**
          * Takes ownership of the response frame, and sends or releases it.
          *
@@ -84,7 +89,7 @@ final class ResponseOrderer {
             frame = response;
             whenLate = replacement;
             readyNanos = nanoClock.getAsLong();
-            waited = slots.peek() != this;
+            waited = !isFirst();
             if (waited) {
                 behind.ready(response);
             } else {

@@ -38,6 +38,11 @@ public final class ClientUpstreamConnection {
         /** The whole response frame, owned by the callee; its correlation id is not the client's. */
         void received(ByteBuf frame);
 
+        /** Takes a large response piece by piece, instead of by {@link #received}; it may be lost half way. Empty if that is not possible. */
+        default Optional<LargeFrame.Receiver> inPieces() {
+            return Optional.empty();
+        }
+
         /** There will be no response; upstream may or may not have acted on the request. */
         void lost(IOException reason);
 
@@ -352,6 +357,15 @@ public final class ClientUpstreamConnection {
         var unused = channel.close();
     }
 
+    private void offered(Channel channel, LargeFrame frame) {
+        if (state instanceof State.Open open && open.channel() == channel) {
+            Optional.ofNullable(open.inFlight().peek())
+                    .filter(first -> answers(frame.head(), first))
+                    .flatMap(first -> first.reply().inPieces())
+                    .ifPresent(receiver -> frame.take(new ResponsePieces(open, receiver)));
+        }
+    }
+
     private static boolean answers(ByteBuf frame, InFlight request) {
         return frame.readableBytes() >= KafkaFrames.RESPONSE_CORRELATION_ID_AT + Integer.BYTES
                 && frame.getInt(frame.readerIndex() + KafkaFrames.RESPONSE_CORRELATION_ID_AT)
@@ -384,11 +398,42 @@ public final class ClientUpstreamConnection {
         }
     }
 
+    /** Keeps a request in flight until the last piece of its response. */
+    private final class ResponsePieces implements LargeFrame.Receiver {
+        private final State.Open open;
+        private final LargeFrame.Receiver reply;
+
+        ResponsePieces(State.Open open, LargeFrame.Receiver reply) {
+            this.open = open;
+            this.reply = reply;
+        }
+
+        @Override
+        public ChannelFuture next(ByteBuf piece) {
+            listener.heard();
+            return reply.next(piece);
+        }
+
+        @Override
+        public void last(ByteBuf piece) {
+            open.inFlight().poll();
+            reply.last(piece);
+            closeIfIdle();
+        }
+    }
+
     /** The end of the upstream channel's pipeline. */
     private final class Responses extends ChannelInboundHandlerAdapter {
         @Override
         public void channelRead(ChannelHandlerContext context, Object message) {
             received(context.channel(), (ByteBuf) message);
+        }
+
+        @Override
+        public void userEventTriggered(ChannelHandlerContext context, Object event) {
+            if (event instanceof LargeFrame frame) {
+                offered(context.channel(), frame);
+            }
         }
 
         @Override

@@ -22,6 +22,8 @@ public final class ReadGate {
         TOO_MANY_REQUESTS,
         /** The client does not take its replies. */
         REPLIES_UNREAD,
+        /** The client's socket has not taken the last piece of a {@link LargeFrame}. */
+        PIECE_UNSENT,
         /** There is no memory for the next frame. */
         NO_MEMORY,
         /** The gateway is stopping. */

@@ -3,6 +3,8 @@ package io.muster.gateway.netty;
 import static org.assertj.core.api.Assertions.assertThat;
 
 import java.nio.ByteBuffer;
+import java.time.Duration;
+import java.util.Collections;
 import java.util.List;
 import java.util.Optional;
 import java.util.Random;
@@ -16,6 +18,7 @@ import org.apache.kafka.common.message.ProduceRequestData.PartitionProduceData;
 import org.apache.kafka.common.message.ProduceRequestData.TopicProduceData;
 import org.apache.kafka.common.message.ProduceResponseData;
 import org.apache.kafka.common.protocol.ApiKeys;
+import org.apache.kafka.common.protocol.ApiMessage;
 import org.apache.kafka.common.protocol.MessageUtil;
 import org.apache.kafka.common.record.internal.MemoryRecords;
 import org.junit.jupiter.api.Test;
@@ -56,35 +59,73 @@ class LargeFramesTest {
         }
     }
 
-    @ParameterizedTest
-    @ValueSource(booleans = {false, true})
-    void fetch_keepsItsRecords_andNamesOnlyTheGateway(boolean leaderMoved) throws Exception {
+    @Test
+    void largeFetches_keepTheirRecordsAndOrder_andNameNoBroker() throws Exception {
         try (StandInBroker broker = new StandInBroker();
                 OpenGateway gateway = OpenGateway.before(broker, new NoGroups(), config -> config);
                 RawClient client = new RawClient(gateway.port(0))) {
             // Given
-            broker.answers(ApiKeys.FETCH, request -> Optional.of(fetched(leaderMoved, broker.port())));
+            broker.answers(ApiKeys.FETCH, request -> Optional.of(moved(fetched(12), broker.port())));
 
             // When
-            client.send(ApiKeys.FETCH, FETCH_VERSION, 7, new FetchRequestData());
+            client.send(ApiKeys.FETCH, FETCH_VERSION, 7, new FetchRequestData())
+                    .send(ApiKeys.FETCH, FETCH_VERSION, 8, new FetchRequestData());
 
             // Then
-            assertThat(client.receive(ApiKeys.FETCH, FETCH_VERSION)).isEqualTo(fetched(leaderMoved, gateway.port(0)));
+            ApiMessage first = client.receive(ApiKeys.FETCH, FETCH_VERSION);
+            first.unknownTaggedFields().clear();
+            assertThat(first).isEqualTo(fetched(12));
+            assertThat(client.receive().getInt()).isEqualTo(8);
         }
     }
 
-    private static FetchResponseData fetched(boolean leaderMoved, int port) {
-        FetchResponseData response = new FetchResponseData();
-        response.responses()
-                .add(new FetchableTopicResponse()
-                        .setPartitions(List.of(
-                                new PartitionData().setRecords(records()), new PartitionData().setRecords(records()))));
-        if (leaderMoved) {
-            response.nodeEndpoints()
-                    .add(new FetchResponseData.NodeEndpoint()
-                            .setHost("127.0.0.1")
-                            .setPort(port));
+    @Test
+    void smallFetch_namesTheNewLeaderAtTheGateway() throws Exception {
+        try (StandInBroker broker = new StandInBroker();
+                OpenGateway gateway = OpenGateway.before(broker, new NoGroups(), config -> config);
+                RawClient client = new RawClient(gateway.port(0))) {
+            broker.answers(ApiKeys.FETCH, request -> Optional.of(moved(fetched(0), broker.port())));
+
+            client.send(ApiKeys.FETCH, FETCH_VERSION, 7, new FetchRequestData());
+
+            assertThat(client.receive(ApiKeys.FETCH, FETCH_VERSION)).isEqualTo(moved(fetched(0), gateway.port(0)));
         }
+    }
+
+    @ParameterizedTest
+    @ValueSource(booleans = {false, true})
+    void brokerThatFailsWithinAResponse_endsTheConnection_withoutAnotherAnswer(boolean hangs) throws Exception {
+        try (StandInBroker broker = new StandInBroker();
+                OpenGateway gateway = OpenGateway.before(
+                        broker, new NoGroups(), config -> config.withSilencePatience(Duration.ofSeconds(2)));
+                RawClient client = new RawClient(gateway.port(0))) {
+            // Given
+            broker.answers(ApiKeys.FETCH, request -> Optional.of(fetched(1)));
+            broker.cutsAnswersAt(100_000);
+            client.send(ApiKeys.FETCH, FETCH_VERSION, 7, new FetchRequestData());
+            client.skip(100_000);
+
+            // When
+            if (hangs) {
+                broker.silence();
+            } else {
+                broker.dropAllConnections();
+            }
+
+            // Then
+            assertThat(client.isClosed()).isTrue();
+        }
+    }
+
+    private static FetchResponseData fetched(int megabytes) {
+        return new FetchResponseData()
+                .setResponses(List.of(new FetchableTopicResponse()
+                        .setPartitions(Collections.nCopies(megabytes, new PartitionData().setRecords(records())))));
+    }
+
+    private static FetchResponseData moved(FetchResponseData response, int port) {
+        response.nodeEndpoints()
+                .add(new FetchResponseData.NodeEndpoint().setHost("127.0.0.1").setPort(port));
         return response;
     }
 

@@ -45,6 +45,11 @@ final class RawClient implements AutoCloseable {
         return send(frame(api, version, correlationId, body));
     }
 
+    /** Waits for this many bytes, and drops them. */
+    void skip(int bytes) throws IOException {
+        in.skipNBytes(bytes);
+    }
+
     /** The next response without its length. */
     ByteBuffer receive() throws IOException {
         return ByteBuffer.wrap(in.readNBytes(in.readInt()));

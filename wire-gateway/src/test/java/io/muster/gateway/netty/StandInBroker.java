@@ -33,6 +33,7 @@ public final class StandInBroker implements AutoCloseable {
     private final Map<ApiKeys, Answerer> answerers = new ConcurrentHashMap<>();
     final AtomicInteger requests = new AtomicInteger();
     private final AtomicInteger pulses = new AtomicInteger();
+    private volatile int mostAnswerBytes = Integer.MAX_VALUE;
     private volatile CountDownLatch speech = new CountDownLatch(0);
 
     /** Answers a request; empty for no answer at all. */
@@ -67,6 +68,11 @@ public final class StandInBroker implements AutoCloseable {
         speech = new CountDownLatch(1);
     }
 
+    /** Sends only this much of a longer answer from now on. */
+    void cutsAnswersAt(int bytes) {
+        mostAnswerBytes = bytes;
+    }
+
     /** Answers all that it was asked meanwhile, and goes on. */
     public void speak() {
         speech.countDown();
@@ -93,6 +99,10 @@ public final class StandInBroker implements AutoCloseable {
     @Override
     public void close() throws IOException {
         server.close();
+        dropAllConnections();
+    }
+
+    void dropAllConnections() throws IOException {
         for (Socket client : clients) {
             client.close();
         }
@@ -159,7 +169,7 @@ public final class StandInBroker implements AutoCloseable {
                     .flip();
             byte[] bytes = new byte[frame.remaining()];
             frame.get(bytes);
-            client.getOutputStream().write(bytes);
+            client.getOutputStream().write(bytes, 0, Math.min(bytes.length, mostAnswerBytes));
         }
     }
 

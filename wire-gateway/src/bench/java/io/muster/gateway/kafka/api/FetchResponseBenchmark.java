@@ -1,6 +1,5 @@
 package io.muster.gateway.kafka.api;
 
-import io.muster.gateway.kafka.FrameCursor;
 import io.muster.gateway.kafka.KafkaFrames;
 import java.nio.ByteBuffer;
 import java.util.Collections;
@@ -33,14 +32,15 @@ import org.openjdk.jmh.annotations.Warmup;
 @Fork(1)
 public class FetchResponseBenchmark {
     private static final short VERSION = ApiKeys.FETCH.latestVersion();
+    private static final int HEADER_BYTES = 9;
 
     @Param({"1", "100"})
     int partitions;
 
-    private final EndpointWalk walk = new EndpointWalk(FetchResponseData.SCHEMAS[VERSION]);
+    private final List<WalkSteps.Step> steps = WalkSteps.of(FetchResponseData.SCHEMAS[VERSION]);
     private ByteBuffer response = ByteBuffer.allocate(0);
 
-    /** A response from its header's tagged fields on, with 1 kB per partition. */
+    /** A frame with 1 kB per partition. */
     @Setup
     public void encode() {
         PartitionData partition =
@@ -49,16 +49,18 @@ public class FetchResponseBenchmark {
                 .setResponses(List.of(
                         new FetchableTopicResponse().setPartitions(Collections.nCopies(partitions, partition))));
         ByteBuffer body = MessageUtil.toByteBufferAccessor(data, VERSION).buffer();
-        response = ByteBuffer.allocateDirect(1 + body.remaining()).put((byte) 0).put(body);
+        response = ByteBuffer.allocateDirect(HEADER_BYTES + body.remaining())
+                .position(HEADER_BYTES)
+                .put(body);
     }
 
     @Benchmark
     public boolean walk() {
-        return walk.mayNameEndpoints(new FrameCursor(response::get, 0));
+        return EndpointWalk.finds(steps, response.rewind());
     }
 
     @Benchmark
     public Object decode() {
-        return KafkaFrames.readResponse(response.position(1), ApiKeys.FETCH, VERSION);
+        return KafkaFrames.readResponse(response.position(HEADER_BYTES), ApiKeys.FETCH, VERSION);
     }
 }

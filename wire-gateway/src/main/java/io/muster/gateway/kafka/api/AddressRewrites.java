@@ -100,9 +100,9 @@ final class AddressRewrites {
     }
 
     static Api shareFetch(VirtualBrokers brokers) {
-        return new EndpointRewriting(
+        return new Rewriting(
                 ApiKeys.SHARE_FETCH,
-                ApiKeys.SHARE_FETCH.oldestVersion(),
+                0,
                 response -> SHARE_FETCH.move(brokers, ((ShareFetchResponseData) response).nodeEndpoints()));
     }
 

@@ -2,12 +2,12 @@ package io.muster.gateway.kafka.api;
 
 import io.muster.gateway.kafka.Api;
 import io.muster.gateway.kafka.ClientSession;
-import io.muster.gateway.kafka.FrameCursor;
 import io.muster.gateway.kafka.KafkaRequest;
 import io.muster.gateway.kafka.Route;
 import java.nio.ByteBuffer;
 import java.util.List;
 import java.util.Optional;
+import java.util.function.Consumer;
 import java.util.function.Predicate;
 import java.util.stream.IntStream;
 import org.apache.kafka.common.protocol.ApiKeys;
@@ -28,7 +28,7 @@ final class EndpointRewriting implements Api {
                 .mapToObj(version -> version < firstVersion
                         ? Route.Pass.UNREAD
                         : Route.Pass.rewritten(new Walked(
-                                new EndpointWalk(key.messageType.responseSchemas()[version]),
+                                WalkSteps.of(key.messageType.responseSchemas()[version]),
                                 Rewriting.rewrite(key, (short) version, change))))
                 .toList();
     }
@@ -43,10 +43,16 @@ final class EndpointRewriting implements Api {
         return byVersion.get(request.version());
     }
 
-    private record Walked(EndpointWalk walk, Route.ResponseRewrite decoded) implements Route.ResponseRewrite {
+    private record Walked(List<WalkSteps.Step> steps, Route.ResponseRewrite decoded) implements Route.ResponseRewrite {
         @Override
-        public boolean concerns(FrameCursor response) {
-            return walk.mayNameEndpoints(response);
+        public boolean concerns(ByteBuffer[] frame) {
+            return EndpointWalk.finds(steps, frame);
+        }
+
+        /** The length has been sent when the endpoints come, so they are left out. Clients then use their metadata. */
+        @Override
+        public Optional<Consumer<ByteBuffer>> inPlace() {
+            return Optional.of(EndpointWalk.blanking(steps));
         }
 
         @Override

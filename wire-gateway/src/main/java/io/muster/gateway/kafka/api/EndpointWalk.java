@@ -1,79 +1,110 @@
 package io.muster.gateway.kafka.api;
 
-import io.muster.gateway.kafka.FrameCursor;
-import java.util.Arrays;
+import io.muster.gateway.kafka.api.WalkSteps.Kind;
+import io.muster.gateway.kafka.api.WalkSteps.Step;
+import java.nio.ByteBuffer;
 import java.util.List;
-import java.util.Map;
-import java.util.Set;
 import java.util.function.Consumer;
-import java.util.stream.Stream;
-import org.apache.kafka.common.protocol.types.BoundField;
-import org.apache.kafka.common.protocol.types.CompactArrayOf;
-import org.apache.kafka.common.protocol.types.Schema;
-import org.apache.kafka.common.protocol.types.TaggedFields;
-import org.apache.kafka.common.protocol.types.Type;
 
-/** Finds out whether a response names node endpoints (KIP-951) by skipping all fields before them. The steps follow Kafka's schema. */
+/** Walks through one Produce or Fetch response, piece by piece, to its tagged node endpoints (KIP-951). Costs O(partitions). */
 final class EndpointWalk {
-    private static final String ENDPOINTS = "node_endpoints";
-    private static final Map<Type, Integer> FIXED_BYTES =
-            Map.of(Type.BOOLEAN, 1, Type.INT8, 1, Type.INT16, 2, Type.INT32, 4, Type.INT64, 8, Type.UUID, 16);
-    private static final Set<Type> WITH_LENGTH = Set.of(
-            Type.COMPACT_STRING, Type.COMPACT_NULLABLE_STRING, Type.COMPACT_RECORDS, Type.COMPACT_NULLABLE_RECORDS);
+    private static final int ENDPOINTS_TAG = 0;
 
-    private final Consumer<FrameCursor> skipToEndpoints;
-    private final boolean tagged;
+    /** Clients skip a field whose tag they do not know (KIP-482). */
+    private static final byte UNKNOWN_TAG = 127;
 
-    /** @throws IllegalArgumentException if the schema has a type that cannot be skipped */
-    EndpointWalk(Schema response) {
-        BoundField[] fields = response.fields();
-        this.tagged = response.get(ENDPOINTS) == null;
-        this.skipToEndpoints = skipAll(
-                Arrays.stream(fields).limit(fields.length - 1L).takeWhile(field -> !field.def.name.equals(ENDPOINTS)));
+    private static final int DEEPEST_NESTING = 8;
+
+    private final List<Step> steps;
+    private final boolean blanks;
+    private final int[] elementsLeft = new int[DEEPEST_NESTING];
+    private int depth;
+    private int next;
+    private int bytesToSkip;
+    private int varint;
+    private int varintShift;
+    private boolean atEndpoints;
+    private boolean found;
+
+    private EndpointWalk(List<Step> steps, boolean blanks) {
+        this.steps = steps;
+        this.blanks = blanks;
     }
 
-    /** @param response stands behind the correlation id */
-    boolean mayNameEndpoints(FrameCursor response) {
-        response.skipTaggedFields();
-        skipToEndpoints.accept(response);
-        return (tagged ? response.skipTaggedFields() : response.compactLength()) > 0;
+    /** Whether the frame that consists of these pieces has node endpoints. */
+    static boolean finds(List<Step> steps, ByteBuffer... pieces) {
+        EndpointWalk walk = new EndpointWalk(steps, false);
+        for (ByteBuffer piece : pieces) {
+            walk.walk(piece);
+        }
+        return walk.found;
     }
 
-    private static Consumer<FrameCursor> skipAll(Stream<BoundField> fields) {
-        List<Consumer<FrameCursor>> steps =
-                fields.map(field -> skip(field.def.type)).toList();
-        return cursor -> {
-            for (int i = 0; i < steps.size(); i++) {
-                steps.get(i).accept(cursor);
+    /** Takes the pieces of one frame in order, and overwrites its node endpoints with an unknown field of the same size. */
+    static Consumer<ByteBuffer> blanking(List<Step> steps) {
+        return new EndpointWalk(steps, true)::walk;
+    }
+
+    private void walk(ByteBuffer piece) {
+        skip(piece);
+        while (piece.hasRemaining() && next < steps.size()) {
+            Step step = steps.get(next);
+            switch (step.kind()) {
+                case FIXED -> {
+                    bytesToSkip = step.operand();
+                    next++;
+                }
+                case ELEMENT -> element(step);
+                case REPEAT -> next = step.operand();
+                case SIZED, COUNT, TAG, OUTER_TAG -> readByteOfVarint(step, piece);
             }
-        };
+            skip(piece);
+        }
     }
 
-    private static Consumer<FrameCursor> skip(Type type) {
-        Integer bytes = FIXED_BYTES.get(type);
-        if (bytes != null) {
-            return cursor -> cursor.skip(bytes);
+    private void element(Step step) {
+        if (elementsLeft[depth]-- > 0) {
+            next++;
+        } else {
+            depth--;
+            next = step.operand();
         }
-        if (WITH_LENGTH.contains(type)) {
-            return cursor -> cursor.skip(cursor.compactLength());
-        }
-        if (type instanceof TaggedFields) {
-            return FrameCursor::skipTaggedFields;
-        }
-        if (type instanceof CompactArrayOf) {
-            return skipArray(skip(type.arrayElementType().orElseThrow()));
-        }
-        if (type instanceof Schema structure && !type.isNullable()) {
-            return skipAll(Arrays.stream(structure.fields()));
-        }
-        throw new IllegalArgumentException("a field of type " + type + " cannot be skipped");
     }
 
-    private static Consumer<FrameCursor> skipArray(Consumer<FrameCursor> element) {
-        return cursor -> {
-            for (int left = cursor.compactLength(); left > 0; left--) {
-                element.accept(cursor);
-            }
-        };
+    private void readByteOfVarint(Step step, ByteBuffer piece) {
+        byte part = piece.get();
+        varint |= (part & 0x7f) << varintShift;
+        varintShift += 7;
+        if (part < 0) {
+            return;
+        }
+        if (step.kind() == Kind.SIZED) {
+            bytesToSkip = Math.max(0, varint - step.operand());
+        } else if (step.kind() == Kind.COUNT) {
+            elementsLeft[++depth] = varint - step.operand();
+        } else if (step.kind() == Kind.OUTER_TAG) {
+            outerTag(piece);
+        }
+        varint = 0;
+        varintShift = 0;
+        next++;
+    }
+
+    private void outerTag(ByteBuffer piece) {
+        atEndpoints = varint == ENDPOINTS_TAG;
+        found |= atEndpoints;
+        if (atEndpoints && blanks) {
+            piece.put(piece.position() - 1, UNKNOWN_TAG);
+        }
+    }
+
+    private void skip(ByteBuffer piece) {
+        int bytes = Math.min(bytesToSkip, piece.remaining());
+        bytesToSkip -= bytes;
+        if (atEndpoints && blanks) {
+            piece.put(new byte[bytes]);
+        } else {
+            piece.position(piece.position() + bytes);
+        }
     }
 }
