@@ -57,7 +57,7 @@ class ReadersThroughKillsTest {
     private static Collection<Duration> awaitGaps(SteadyReaders readers, String event) {
         Map<String, Duration> gaps = readers.awaitReading();
         LOG.warn("longest gaps through the {}: {}", event, gaps);
-        return gaps.values();
+        return readers.groups().stream().map(gaps::get).toList();
     }
 
     private static List<GroupView> views(MusterCluster muster, SteadyReaders readers) {

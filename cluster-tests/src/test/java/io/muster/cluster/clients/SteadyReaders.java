@@ -7,13 +7,13 @@ import io.muster.cluster.kafka.KafkaBrokers;
 import io.muster.cluster.nodes.MusterCluster;
 import java.io.IOException;
 import java.nio.charset.StandardCharsets;
-import java.nio.file.Path;
 import java.time.Duration;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.Map;
 import java.util.Set;
 import java.util.TreeMap;
+import java.util.TreeSet;
 import java.util.concurrent.CompletableFuture;
 import java.util.concurrent.ExecutionException;
 import java.util.concurrent.Executors;
@@ -25,35 +25,22 @@ import org.apache.kafka.clients.producer.KafkaProducer;
 import org.apache.kafka.clients.producer.ProducerRecord;
 import org.apache.kafka.common.serialization.StringDeserializer;
 import org.apache.kafka.common.serialization.StringSerializer;
-import org.slf4j.Logger;
-import org.slf4j.LoggerFactory;
 
 /**
  * Writes to each partition of a topic ten times a second, directly on the brokers, and reads it through Muster. A Java consumer with
- * default settings always reads. A librdkafka consumer, configured as the README says, reads in another group if {@code soak.python} names
- * a Python with confluent-kafka.
+ * default settings always reads. Each {@link OtherClient} reads in a group of its own.
  */
 final class SteadyReaders implements AutoCloseable {
-    private static final Logger LOG = LoggerFactory.getLogger(SteadyReaders.class);
+
     private static final int PARTITIONS = 6;
     private static final Duration PERIOD = Duration.ofMillis(100);
     private static final Duration LIMIT = Duration.ofSeconds(90);
 
-    private static final String PYTHON_CONSUMER = """
-            import sys
-            from confluent_kafka import Consumer
-            bootstrap, group, topic = sys.argv[1:]
-            consumer = Consumer({"bootstrap.servers": bootstrap, "group.id": group, "group.protocol": "consumer",
-                                 "reconnect.backoff.max.ms": 1000})
-            consumer.subscribe([topic])
-            while True:
-                record = consumer.poll()
-                print(record.error() or record.partition(), flush=True)
-            """;
-
+    private final List<OtherClient> others = OtherClient.installed();
     private final String topic;
     private final KafkaProducer<String, String> producer;
-    private final ScheduledExecutorService threads = Executors.newScheduledThreadPool(3);
+    private final ScheduledExecutorService threads = Executors.newScheduledThreadPool(2 + others.size());
+    private final Set<String> modernGroups = new TreeSet<>();
     private final Map<String, ReadGaps> groups = new TreeMap<>();
     private final List<CompletableFuture<Void>> readers = new ArrayList<>();
     private final List<Process> processes = new ArrayList<>();
@@ -69,17 +56,21 @@ final class SteadyReaders implements AutoCloseable {
                 new StringSerializer());
         var unused = threads.scheduleWithFixedDelay(this::write, 0, PERIOD.toMillis(), TimeUnit.MILLISECONDS);
         startJava(muster.bootstrap(), topic + "-java");
-        startLibrdkafka(muster.bootstrap(), topic + "-librdkafka");
+        for (OtherClient client : others) {
+            startOther(client, muster.bootstrap());
+        }
     }
 
+    /** The groups that Muster coordinates. */
     Set<String> groups() {
-        return groups.keySet();
+        return modernGroups;
     }
 
     /** Waits until every partition is read again. Returns each group's longest gap since the last call; fails if a consumer saw an error. */
     Map<String, Duration> awaitReading() {
         long since = System.nanoTime() + Duration.ofSeconds(1).toNanos(); // Earlier records may have been buffered.
         await("every partition is read").atMost(LIMIT).until(() -> {
+            assertThat(processes).allMatch(Process::isAlive);
             readers.stream().filter(CompletableFuture::isDone).forEach(CompletableFuture::join);
             return groups.values().stream().allMatch(gaps -> gaps.partitionsReadSince(since) == PARTITIONS);
         });
@@ -95,6 +86,7 @@ final class SteadyReaders implements AutoCloseable {
     }
 
     private void startJava(String bootstrap, String group) {
+        modernGroups.add(group);
         Map<String, Object> config =
                 Map.of("bootstrap.servers", bootstrap, "group.id", group, "group.protocol", "consumer");
         start(group, gaps -> {
@@ -107,20 +99,17 @@ final class SteadyReaders implements AutoCloseable {
         });
     }
 
-    private void startLibrdkafka(String bootstrap, String group) throws IOException {
-        String python = System.getProperty("soak.python");
-        if (python == null) {
-            LOG.warn("SKIPPED librdkafka: soak.python is not set");
-            return;
+    private void startOther(OtherClient client, String bootstrap) throws IOException {
+        String group = topic + "-" + client.name();
+        if (client.modern()) {
+            modernGroups.add(group);
         }
-        Process process = new ProcessBuilder(python, "-c", PYTHON_CONSUMER, bootstrap, group, topic)
-                .redirectError(Path.of("target", group + ".log").toFile())
-                .start();
+        Process process = client.start(bootstrap, group, topic);
         processes.add(process);
         start(
                 group,
                 gaps -> process.inputReader(StandardCharsets.UTF_8).lines().forEach(line -> {
-                    assertThat(line).as("what librdkafka has polled").containsOnlyDigits();
+                    assertThat(line).as("what %s has polled", client.name()).containsOnlyDigits();
                     gaps.read(Integer.parseInt(line));
                 }));
     }

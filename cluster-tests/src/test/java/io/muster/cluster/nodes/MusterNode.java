@@ -11,6 +11,7 @@ import io.muster.security.ClusterCredentials;
 import java.io.IOException;
 import java.io.UncheckedIOException;
 import java.nio.file.Files;
+import java.nio.file.Path;
 import java.time.Duration;
 import java.util.List;
 import java.util.concurrent.TimeUnit;
@@ -96,6 +97,14 @@ public final class MusterNode implements AutoCloseable {
     /** Waits until the node says that it is ready. */
     public void awaitReady() {
         process().awaitLine("Muster is ready", START_LIMIT);
+    }
+
+    /** The resident memory of its process, in bytes. Needs Linux. */
+    public long residentBytes() throws IOException {
+        return Files.readAllLines(Path.of("/proc", Long.toString(process().pid()), "status")).stream()
+                .filter(line -> line.startsWith("VmRSS"))
+                .mapToLong(line -> 1024 * Long.parseLong(line.replaceAll("\\D", "")))
+                .sum();
     }
 
     public boolean isAlive() {
