@@ -105,6 +105,11 @@ gateway:
   #   keyStoreFile: /etc/muster/gateway.p12
   #   # A file whose first line is the password of the key or the key store. Default: no password.
   #   passwordFile: /etc/muster/gateway.password
+  #   # Mutual TLS: clients must show a certificate from one of the authorities in this PEM file. Default: they show none.
+  #   clientCaFile: /etc/muster/clients-ca.crt
+  #   # With clientCaFile: the SCRAM user or delegation token for each certificate, as *.properties files. Other certificates are
+  #   # refused. Default: none, and clients authenticate by SASL themselves.
+  #   credentialsDirectory: /etc/muster/clients
   #   # A connection is closed unless its handshake ends within this time. 1s to 10m, default 10s.
   #   handshakeTimeout: 10s
   #   # How often the files of this section are checked for changes. 1s to 1d, default 10s.
@@ -116,7 +121,11 @@ upstream:
   bootstrapServers: ["kafka1:9092", "kafka2:9092"]
   # Kafka client properties for Muster's own principal, for example security.protocol and sasl.jaas.config. Default: none.
   # It needs READ on the groups that Muster owns and DESCRIBE on topics. bootstrap.servers is refused here.
+  # security.protocol and the ssl.* properties also apply to the clients' connections to the brokers; the sasl.* properties never do.
   properties: {}
+  # With security.protocol SSL and a key store, the brokers take every client for Muster. The node then starts only if this is true
+  # (docs/security.md). Default false.
+  shareCertificate: false
   # How often the gateway polls the metadata of the topics that groups need. 100ms to 10m, default 2s.
   topicPollInterval: 2s
   # The most connections that this gateway opens to one broker to claim new groups. A claim blocks one for the broker's

@@ -229,7 +229,10 @@ public final class KafkaBrokers implements AutoCloseable {
         all.setProperty("transaction.state.log.min.isr", "1");
         all.setProperty("share.coordinator.state.topic.min.isr", "1");
         all.setProperty("group.initial.rebalance.delay.ms", "0");
-        setup.properties().forEach((key, value) -> all.setProperty(key, value.replace("{id}", Integer.toString(id))));
+        setup.properties()
+                .forEach((key, value) -> all.setProperty(
+                        key,
+                        value.replace("{id}", Integer.toString(id)).replace("{default}", all.getProperty(key, ""))));
         return all;
     }
 

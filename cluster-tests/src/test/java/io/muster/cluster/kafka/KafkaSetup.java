@@ -9,7 +9,8 @@ import java.util.TreeMap;
  *
  * @param count number of brokers, whose ids begin with 0
  * @param voters how many of them, from the first on, are controllers too
- * @param properties server properties over those that make a small test cluster; {@code {id}} stands for the broker's id
+ * @param properties server properties over those that make a small test cluster; {@code {id}} stands for the broker's id, and
+ *     {@code {default}} for the value that is replaced
  * @param features feature levels to format with; those that the version does not know are left out
  * @param clients client properties of an administrator, for brokers that do not let everybody in
  * @param host the address of this machine that clients are told

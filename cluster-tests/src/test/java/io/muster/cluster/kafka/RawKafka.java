@@ -9,6 +9,7 @@ import java.net.Socket;
 import java.nio.ByteBuffer;
 import java.nio.charset.StandardCharsets;
 import java.time.Duration;
+import javax.net.SocketFactory;
 import org.apache.kafka.common.message.SaslAuthenticateRequestData;
 import org.apache.kafka.common.message.SaslAuthenticateResponseData;
 import org.apache.kafka.common.message.SaslHandshakeRequestData;
@@ -31,8 +32,12 @@ public final class RawKafka implements AutoCloseable {
     }
 
     public RawKafka(String host, int port) {
+        this(SocketFactory.getDefault(), host, port);
+    }
+
+    public RawKafka(SocketFactory sockets, String host, int port) {
         try {
-            this.socket = new Socket(host, port);
+            this.socket = sockets.createSocket(host, port);
             this.in = new DataInputStream(socket.getInputStream());
         } catch (IOException e) {
             throw new UncheckedIOException(e);

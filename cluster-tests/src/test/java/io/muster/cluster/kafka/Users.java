@@ -1,8 +1,16 @@
 package io.muster.cluster.kafka;
 
+import java.time.Duration;
 import java.util.List;
 import java.util.Map;
+import java.util.concurrent.ExecutionException;
 import java.util.stream.Collectors;
+import org.apache.kafka.clients.admin.Admin;
+import org.apache.kafka.clients.admin.ScramCredentialInfo;
+import org.apache.kafka.clients.admin.ScramMechanism;
+import org.apache.kafka.clients.admin.UserScramCredentialAlteration;
+import org.apache.kafka.clients.admin.UserScramCredentialUpsertion;
+import org.awaitility.Awaitility;
 
 /** Users of brokers that ask for a name and a password (SASL/PLAIN); a user's password is its name. */
 public record Users(List<String> names) {
@@ -59,5 +67,23 @@ public record Users(List<String> names) {
 
     private static String login(String name) {
         return LOGIN + " username=\"" + name + "\" password=\"" + name + "\"";
+    }
+
+    /** Lets the users in by SCRAM too, and waits until the broker knows that. */
+    public void addScramCredentials(Admin admin) throws ExecutionException, InterruptedException {
+        List<ScramMechanism> mechanisms = List.of(ScramMechanism.SCRAM_SHA_256, ScramMechanism.SCRAM_SHA_512);
+        for (ScramMechanism mechanism : mechanisms) {
+            admin.alterUserScramCredentials(names.stream()
+                            .<UserScramCredentialAlteration>map(name -> new UserScramCredentialUpsertion(
+                                    name, new ScramCredentialInfo(mechanism, 4096), name))
+                            .toList())
+                    .all()
+                    .get();
+        }
+        Awaitility.await()
+                .atMost(Duration.ofMinutes(1))
+                .ignoreException(ExecutionException.class)
+                .until(() -> admin.describeUserScramCredentials(names).all().get().values().stream()
+                        .allMatch(user -> user.credentialInfos().size() == mechanisms.size()));
     }
 }

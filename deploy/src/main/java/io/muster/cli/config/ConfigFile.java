@@ -14,6 +14,7 @@ import io.muster.cli.config.MusterConfig.Upstream;
 import io.muster.gateway.netty.ConnectionLimits;
 import io.muster.gateway.netty.GatewayConfig.Advertise;
 import io.muster.gateway.upstream.JaasSyntax;
+import io.muster.gateway.upstream.UpstreamConfig.SharedRight;
 import io.muster.raft.RaftConfig;
 import java.io.IOException;
 import java.nio.file.Files;
@@ -75,6 +76,9 @@ public final class ConfigFile {
                 raft(root.section("raft")),
                 MonitoringConfig.read(root.section("monitoring")));
         root.requireNothingElse();
+        if (node.has(Role.GATEWAY)) {
+            GatewayTlsSection.checkAgainstUpstream(config);
+        }
         if (node.has(Role.COORDINATOR)
                 && cluster.nodes().stream().noneMatch(each -> each.id().equals(node.id()))) {
             throw new ConfigException("node.id is '" + node.id() + "', but the list of nodes has no such id");
@@ -211,6 +215,7 @@ public final class ConfigFile {
         Upstream upstream = new Upstream(
                 needed ? section.strings("bootstrapServers") : List.of(),
                 section.texts("properties"),
+                sharedRights(section),
                 section.millis("topicPollInterval", "2s", "100ms", "10m"),
                 section.integer("claimConnections", 500, 1, 10_000));
         section.requireNothingElse();
@@ -226,6 +231,14 @@ public final class ConfigFile {
             Address.parse("upstream.bootstrapServers", server);
         }
         return upstream;
+    }
+
+    private static Set<SharedRight> sharedRights(ConfigSection section) throws ConfigException {
+        Set<SharedRight> shared = EnumSet.noneOf(SharedRight.class);
+        if (section.flag("shareCertificate", false)) {
+            shared.add(SharedRight.CERTIFICATE);
+        }
+        return shared;
     }
 
     private static RaftConfig.Pace raft(ConfigSection section) throws ConfigException {

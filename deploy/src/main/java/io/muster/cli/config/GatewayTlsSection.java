@@ -1,6 +1,9 @@
 package io.muster.cli.config;
 
+import io.muster.gateway.netty.IdentityRules;
 import io.muster.gateway.netty.TlsConfig;
+import io.muster.gateway.upstream.UpstreamTls;
+import java.nio.file.Files;
 import java.nio.file.Path;
 import java.time.Duration;
 import java.util.Optional;
@@ -17,6 +20,7 @@ final class GatewayTlsSection {
         TlsConfig tls = new TlsConfig(
                 key(section),
                 path(section, "passwordFile"),
+                clients(section),
                 Duration.ofMillis(section.millis("handshakeTimeout", "10s", "1s", "10m")),
                 Duration.ofMillis(section.millis("reloadInterval", "10s", "1s", "1d")));
         section.requireNothingElse();
@@ -28,6 +32,16 @@ final class GatewayTlsSection {
         return Optional.of(tls);
     }
 
+    /** Tries the TLS properties for the brokers, and checks that both sides of the gateway fit together. */
+    static void checkAgainstUpstream(MusterConfig config) throws ConfigException {
+        try {
+            IdentityRules.check(config.gateway().tls(), config.upstreamConfig());
+            UpstreamTls.of(config.upstreamConfig()).ifPresent(UpstreamTls::close);
+        } catch (IllegalArgumentException e) {
+            throw new ConfigException(String.valueOf(e.getMessage()));
+        }
+    }
+
     private static TlsConfig.KeyFiles key(ConfigSection section) throws ConfigException {
         boolean pem = section.has("certificateFile") || section.has("keyFile");
         if (pem == section.has("keyStoreFile")) {
@@ -36,6 +50,16 @@ final class GatewayTlsSection {
         return pem
                 ? new TlsConfig.Pem(Path.of(section.string("certificateFile")), Path.of(section.string("keyFile")))
                 : new TlsConfig.Pkcs12(Path.of(section.string("keyStoreFile")));
+    }
+
+    private static Optional<TlsConfig.ClientCertificates> clients(ConfigSection section) throws ConfigException {
+        Optional<Path> credentials = path(section, "credentialsDirectory");
+        if (credentials.isPresent() && !Files.isDirectory(credentials.get())) {
+            throw new ConfigException("gateway.tls.credentialsDirectory: there is no directory " + credentials.get());
+        }
+        return credentials.isPresent() || section.has("clientCaFile")
+                ? Optional.of(new TlsConfig.ClientCertificates(Path.of(section.string("clientCaFile")), credentials))
+                : Optional.empty();
     }
 
     private static Optional<Path> path(ConfigSection section, String key) throws ConfigException {

@@ -4,6 +4,8 @@ import io.muster.core.CoordinatorConfig;
 import io.muster.gateway.netty.ConnectionLimits;
 import io.muster.gateway.netty.GatewayConfig.Advertise;
 import io.muster.gateway.netty.TlsConfig;
+import io.muster.gateway.upstream.UpstreamConfig;
+import io.muster.gateway.upstream.UpstreamConfig.SharedRight;
 import io.muster.raft.RaftConfig;
 import io.muster.runtime.ClusterIdentity;
 import io.muster.security.ClusterCredentials;
@@ -124,10 +126,15 @@ public record MusterConfig(
      * @param claimConnections the most connections per broker on which new groups are claimed
      */
     public record Upstream(
-            List<String> bootstrapServers, Map<String, String> properties, int topicPollMillis, int claimConnections) {
+            List<String> bootstrapServers,
+            Map<String, String> properties,
+            Set<SharedRight> shared,
+            int topicPollMillis,
+            int claimConnections) {
         public Upstream {
             bootstrapServers = List.copyOf(bootstrapServers);
             properties = Map.copyOf(properties);
+            shared = Set.copyOf(shared);
         }
 
         /** Leaves out the properties, which hold passwords. */
@@ -148,5 +155,11 @@ public record MusterConfig(
                 .filter(each -> each.id().equals(node.id()))
                 .findFirst()
                 .orElseThrow(() -> new IllegalStateException("node " + node.id() + " is not in the list of nodes"));
+    }
+
+    /** How this process reaches the brokers; only of a gateway. */
+    public UpstreamConfig upstreamConfig() {
+        return new UpstreamConfig(
+                upstream.bootstrapServers(), cluster.name(), upstream.properties(), upstream.shared());
     }
 }

@@ -37,10 +37,7 @@ final class GatewayNode implements AutoCloseable {
     private final Duration drainTimeout;
 
     private GatewayNode(MusterConfig config, Optional<LocalCoordinator> own) {
-        UpstreamConfig upstream = new UpstreamConfig(
-                config.upstream().bootstrapServers(),
-                config.cluster().name(),
-                config.upstream().properties());
+        UpstreamConfig upstream = config.upstreamConfig();
         this.claims = new UpstreamClaimExecutor(upstream, config.upstream().claimConnections());
         this.drainTimeout = config.gateway().limits().timeouts().drain();
         this.topics = new TopicPoller(upstream, config.upstream().topicPollMillis());

@@ -13,6 +13,7 @@ class GatewayTlsSectionTest {
             value = {
                 "{}                                     | needs either certificateFile and keyFile, or keyStoreFile",
                 "{keyFile: k, keyStoreFile: s}          | needs either certificateFile and keyFile, or keyStoreFile",
+                "{keyStoreFile: s, credentialsDirectory: src} | tls.clientCaFile is missing",
                 "{certificateFile: c}                   | tls.keyFile is missing",
                 "{keyStoreFile: s, password: p}         | unknown key tls.password",
                 "{keyStoreFile: absent.p12}             | absent.p12 cannot be read",

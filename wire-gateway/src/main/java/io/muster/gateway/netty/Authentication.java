@@ -6,6 +6,7 @@ import io.muster.gateway.kafka.MalformedRequestException;
 import io.muster.gateway.kafka.permissions.Permissions;
 import io.muster.gateway.upstream.ClientUpstreamConnection;
 import io.netty.buffer.ByteBuf;
+import java.util.concurrent.TimeUnit;
 import org.apache.kafka.common.message.SaslAuthenticateResponseData;
 import org.apache.kafka.common.protocol.ApiKeys;
 
@@ -24,6 +25,10 @@ final class Authentication {
     private final Permissions permissions;
     private Exchange exchange = Exchange.NONE;
     private boolean named;
+    private long authenticatedNanos;
+
+    /** The lifetime of the session; 0 if it has no end. */
+    private long sessionNanos;
 
     private enum Exchange {
         NONE,
@@ -54,11 +59,18 @@ final class Authentication {
     /**
      * A request arrives.
      *
-     * @throws MalformedRequestException if the client must authenticate first
+     * @throws MalformedRequestException if the client must authenticate first, or tries to although the gateway does so for it
      */
     void arrived(ApiKeys api) throws MalformedRequestException {
-        if (api == ApiKeys.SASL_HANDSHAKE || api == ApiKeys.SASL_AUTHENTICATE) {
+        if (concerns(api) && upstream.logsIn()) {
+            throw new MalformedRequestException(api.name + " of a client that is known by its certificate");
+        }
+        if (concerns(api) || upstream.logsIn()) {
             return;
+        }
+        if (sessionNanos > 0 && System.nanoTime() - authenticatedNanos > sessionNanos) {
+            // The broker cannot end the session for requests that it never sees.
+            throw new MalformedRequestException(api.name + " after the end of the client's SASL session");
         }
         if (exchange != Exchange.NONE) {
             // The broker closes the connection if it rejects the tokens.
@@ -73,6 +85,7 @@ final class Authentication {
     /** A request goes upstream. */
     void passes(KafkaRequest request) {
         if (request.api() == ApiKeys.SASL_HANDSHAKE) {
+            sessionNanos = 0;
             upstream.beginExchange();
             exchange = request.version() == 0 ? Exchange.FIRST_TOKEN : Exchange.REQUESTS;
             permissions.forget();
@@ -85,6 +98,8 @@ final class Authentication {
     void answered(SaslAuthenticateResponseData answer) {
         if (answer.errorCode() == 0) {
             named = true;
+            authenticatedNanos = System.nanoTime();
+            sessionNanos = TimeUnit.MILLISECONDS.toNanos(answer.sessionLifetimeMs());
             if (answer.sessionLifetimeMs() > 0) {
                 end();
             }

@@ -14,6 +14,7 @@ import io.muster.gateway.kafka.permissions.Permissions;
 import io.muster.gateway.upstream.ClientCalls;
 import io.muster.gateway.upstream.ClientUpstreamConnection;
 import io.muster.gateway.upstream.ReadGate;
+import io.muster.gateway.upstream.ScramLogin;
 import io.netty.buffer.ByteBuf;
 import io.netty.buffer.Unpooled;
 import io.netty.channel.Channel;
@@ -97,6 +98,11 @@ final class ClientConnection extends ChannelInboundHandlerAdapter implements Cli
                 () -> end.close(CloseReason.UPSTREAM_SILENT));
         this.passed = new PassedRequests(upstream, authentication, silence, thread, end);
         this.answered = new AnsweredRequests(thread, end, this::finishIfDone);
+    }
+
+    /** See {@link ClientUpstreamConnection#logInBy}. */
+    void logInBy(ScramLogin login) {
+        upstream.logInBy(login);
     }
 
     /** Must precede this handler in the pipeline. */

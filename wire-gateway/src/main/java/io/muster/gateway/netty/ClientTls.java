@@ -1,5 +1,6 @@
 package io.muster.gateway.netty;
 
+import io.muster.gateway.upstream.ScramLogin;
 import io.muster.gateway.upstream.TlsLayer;
 import io.netty.channel.Channel;
 import io.netty.channel.ChannelHandlerContext;
@@ -8,20 +9,21 @@ import io.netty.handler.ssl.NotSslRecordException;
 import io.netty.handler.ssl.SslHandler;
 import io.netty.handler.ssl.SslHandshakeCompletionEvent;
 import io.netty.util.concurrent.DefaultThreadFactory;
+import java.util.Optional;
 import java.util.concurrent.Executors;
 import java.util.concurrent.ScheduledExecutorService;
 import java.util.concurrent.TimeUnit;
+import java.util.function.Consumer;
 import javax.net.ssl.SSLException;
-import org.slf4j.Logger;
-import org.slf4j.LoggerFactory;
-import org.slf4j.event.Level;
+import javax.net.ssl.SSLPeerUnverifiedException;
+import javax.net.ssl.SSLSession;
+import javax.security.auth.x500.X500Principal;
 
 /** Terminates the TLS of a gateway's clients, and reloads the files for it. Thread-safe. */
 final class ClientTls implements AutoCloseable {
-    private static final Logger LOG = LoggerFactory.getLogger(ClientTls.class);
-
     private final TlsConfig config;
     private final ServerCertificate certificate;
+    private final Optional<CertificateLogins> logins;
     private final ScheduledExecutorService reloads =
             Executors.newSingleThreadScheduledExecutor(new DefaultThreadFactory("gateway-tls", true));
 
@@ -29,7 +31,11 @@ final class ClientTls implements AutoCloseable {
     ClientTls(TlsConfig config) {
         this.config = config;
         this.certificate = new ServerCertificate(config);
+        this.logins = config.clients()
+                .flatMap(TlsConfig.ClientCertificates::credentialsDirectory)
+                .map(CertificateLogins::new);
         repeat(certificate::reload);
+        logins.ifPresent(each -> repeat(each::reload));
     }
 
     private void repeat(Runnable reload) {
@@ -42,16 +48,33 @@ final class ClientTls implements AutoCloseable {
      *
      * @param serve adds the handlers for requests; runs on the channel's event loop before the first byte is decrypted
      */
-    void accept(Channel channel, Runnable serve) {
+    void accept(Channel channel, Consumer<Optional<ScramLogin>> serve) {
         SslHandler tls = certificate.context().newHandler(channel.alloc());
         tls.setHandshakeTimeoutMillis(config.handshakeTimeout().toMillis());
         TlsLayer.addTo(channel, tls);
-        channel.pipeline().addLast(new HandshakeEnd(serve));
+        channel.pipeline()
+                .addLast(new HandshakeEnd(() -> admit(channel, tls.engine().getSession(), serve)));
+    }
+
+    private void admit(Channel channel, SSLSession session, Consumer<Optional<ScramLogin>> serve) {
+        Optional<ScramLogin> login = logins.flatMap(each -> each.admit(channel, subjectOf(session)));
+        if (logins.isEmpty() || login.isPresent()) {
+            serve.accept(login);
+        }
+    }
+
+    private static X500Principal subjectOf(SSLSession session) {
+        try {
+            return (X500Principal) session.getPeerPrincipal();
+        } catch (SSLPeerUnverifiedException e) {
+            throw new IllegalStateException("the handshake did not require a certificate", e);
+        }
     }
 
     @Override
     public void close() {
         reloads.shutdown();
+        logins.ifPresent(CertificateLogins::close);
     }
 
     private static final class HandshakeEnd extends ChannelInboundHandlerAdapter {
@@ -67,25 +90,28 @@ final class ClientTls implements AutoCloseable {
                 return;
             }
             if (!handshake.isSuccess()) {
-                // A health check that only connects is no news. The text about a plain client may quote its bytes.
-                Throwable cause = handshake.cause();
-                LOG.atLevel(cause instanceof SSLException ? Level.INFO : Level.DEBUG)
-                        .addKeyValue("client", context.channel().remoteAddress())
-                        .addKeyValue("reason", cause instanceof NotSslRecordException ? "it does not speak TLS" : cause)
-                        .log("a client's TLS handshake failed");
+                noteFailure(context.channel(), handshake.cause());
             } else if (context.channel().isActive()
                     && context.channel().parent().isOpen()) {
                 succeeded.run();
                 context.pipeline().remove(this);
             } else {
                 // The port was closed during the handshake, so nobody would drain this connection.
-                var unused = context.close();
+                CloseReason.GATEWAY_STOPPING.close(context.channel());
             }
         }
 
         @Override
         public void exceptionCaught(ChannelHandlerContext context, Throwable cause) {
+            noteFailure(context.channel(), cause);
             var unused = context.close();
+        }
+
+        /** Netty's text about a plain client may quote its bytes. */
+        private static void noteFailure(Channel channel, Throwable cause) {
+            CloseReason.TLS_HANDSHAKE_FAILED.note(
+                    channel,
+                    cause instanceof NotSslRecordException ? new SSLException("the client does not speak TLS") : cause);
         }
     }
 }

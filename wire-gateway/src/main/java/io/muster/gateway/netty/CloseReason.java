@@ -10,6 +10,9 @@ public enum CloseReason {
     /** The gateway gave no reason, so the client closed it. */
     CLIENT_CLOSED(Level.DEBUG),
     NETWORK_ERROR(Level.INFO),
+    TLS_HANDSHAKE_FAILED(Level.INFO),
+    /** The client's certificate has no upstream credentials that work. */
+    CERTIFICATE_REFUSED(Level.WARN),
     /** A frame's length was negative or above the limit. */
     INVALID_FRAME_SIZE(Level.INFO),
     /** A request could not be parsed, or came before the authentication. */

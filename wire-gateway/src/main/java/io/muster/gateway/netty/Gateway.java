@@ -15,7 +15,9 @@ import io.muster.gateway.upstream.ControllerClient;
 import io.muster.gateway.upstream.EndOffsetReader;
 import io.muster.gateway.upstream.HostNames;
 import io.muster.gateway.upstream.ReadGate;
+import io.muster.gateway.upstream.ScramLogin;
 import io.muster.gateway.upstream.UpstreamConfig;
+import io.muster.gateway.upstream.UpstreamTls;
 import io.netty.bootstrap.ServerBootstrap;
 import io.netty.channel.Channel;
 import io.netty.channel.ChannelFuture;
@@ -81,6 +83,8 @@ public final class Gateway implements AutoCloseable {
      * @param defaults the cluster's defaults, which describe answers show
      */
     public Gateway(GatewayConfig config, UpstreamConfig upstream, Coordinator coordinator, CoordinatorConfig defaults) {
+        IdentityRules.check(config.tls(), upstream);
+        IdentityRules.warn(config.tls(), upstream);
         this.config = config;
         this.tls = config.tls().map(ClientTls::new);
         this.bindAddress = new InetSocketAddress(config.bindHost(), 0);
@@ -90,7 +94,7 @@ public final class Gateway implements AutoCloseable {
                 new VirtualBrokers(config.advertisedHost(), config.basePort(), this::open, troubles::brokersLeftOut);
         UpstreamVersions versions = new UpstreamVersions();
         ReplyMemory replies = new ReplyMemory(config.limits().replyMemoryBytes(), System::nanoTime);
-        UpstreamWiring wiring = new UpstreamWiring(transport, names, replies);
+        UpstreamWiring wiring = new UpstreamWiring(transport, names, UpstreamTls.of(upstream), replies);
         BrokerPulse pulse = new BrokerPulse(() -> wiring.on(workers().next()), brokers::upstreamOf, System::nanoTime);
         this.transport = transport;
         this.quota = new ConnectionQuota(config.limits().connections());
@@ -155,11 +159,16 @@ public final class Gateway implements AutoCloseable {
         return !services.upstream().addresses().ids().isEmpty();
     }
 
-    /** Rehearses the arrival of many clients, if a port is open (ADR 24). Blocks for some seconds; a lost connection only ends it early. */
-    public void warmUp() {
+    /**
+     * Rehearses the arrival of many clients, if a port is open and needs no certificate (ADR 24). Blocks for some seconds.
+     *
+     * @return whether it ran to its end; a lost connection ends it early
+     */
+    public boolean warmUp() {
         SortedSet<Integer> brokerIds = services.upstream().addresses().ids();
-        if (brokerIds.isEmpty()) {
-            return;
+        boolean needsCertificate = config.tls().flatMap(TlsConfig::clients).isPresent();
+        if (brokerIds.isEmpty() || needsCertificate) {
+            return false;
         }
         InetAddress host = bindAddress.getAddress().isAnyLocalAddress()
                 ? InetAddress.getLoopbackAddress()
@@ -170,8 +179,10 @@ public final class Gateway implements AutoCloseable {
                             config.tls(),
                             services.upstream().anonymous())
                     .run();
+            return true;
         } catch (IOException e) {
             LOG.atInfo().addKeyValue("reason", e).log("the gateway's warm-up ended early");
+            return false;
         }
     }
 
@@ -218,6 +229,7 @@ public final class Gateway implements AutoCloseable {
                 .join();
         names.close();
         tls.ifPresent(ClientTls::close);
+        services.upstream().wiring().tls().ifPresent(UpstreamTls::close);
         var unusedAcceptors = acceptors.shutdownGracefully(0, CLOSE_SECONDS, TimeUnit.SECONDS);
         var unusedWorkers = workers.shutdownGracefully(0, CLOSE_SECONDS, TimeUnit.SECONDS)
                 .awaitUninterruptibly(CLOSE_SECONDS, TimeUnit.SECONDS);
@@ -268,14 +280,15 @@ public final class Gateway implements AutoCloseable {
     private void accept(Channel channel, int brokerId) {
         channels.add(channel);
         if (tls.isPresent()) {
-            tls.get().accept(channel, () -> serve(channel, brokerId));
+            tls.get().accept(channel, login -> serve(channel, brokerId, login));
         } else {
-            serve(channel, brokerId);
+            serve(channel, brokerId, Optional.empty());
         }
     }
 
-    private void serve(Channel channel, int brokerId) {
+    private void serve(Channel channel, int brokerId, Optional<ScramLogin> login) {
         ClientConnection connection = new ClientConnection(channel, brokerId, services);
+        login.ifPresent(connection::logInBy);
         unfinished.add(connection);
         var unused = connection.finished().thenRun(() -> unfinished.remove(connection));
         KafkaFrameDecoder requests = services.frames().requestsOf(channel);

@@ -1,5 +1,6 @@
 package io.muster.gateway.netty;
 
+import io.netty.handler.ssl.ClientAuth;
 import io.netty.handler.ssl.SslContext;
 import io.netty.handler.ssl.SslContextBuilder;
 import io.netty.handler.ssl.SslProvider;
@@ -78,7 +79,11 @@ final class ServerCertificate {
     }
 
     private SslContext build(Map<Path, ByteBuffer> files) throws IOException, GeneralSecurityException {
-        SslContext built = withKey(files).sslProvider(SslProvider.JDK).build();
+        SslContextBuilder builder = withKey(files).sslProvider(SslProvider.JDK);
+        config.clients()
+                .ifPresent(
+                        clients -> builder.clientAuth(ClientAuth.REQUIRE).trustManager(open(files, clients.caFile())));
+        SslContext built = builder.build();
         LocalHandshake.verify(built);
         return built;
     }

@@ -2,17 +2,23 @@ package io.muster.gateway.netty;
 
 import java.nio.file.Path;
 import java.time.Duration;
+import java.util.ArrayList;
 import java.util.List;
 import java.util.Optional;
-import java.util.stream.Stream;
 
 /**
  * TLS between clients and a gateway. It names files and holds no secret.
  *
  * @param passwordFile holds the password of the key, if it has one
+ * @param clients empty if clients show no certificate
  * @param reloadInterval how often the files are checked for changes
  */
-public record TlsConfig(KeyFiles key, Optional<Path> passwordFile, Duration handshakeTimeout, Duration reloadInterval) {
+public record TlsConfig(
+        KeyFiles key,
+        Optional<Path> passwordFile,
+        Optional<ClientCertificates> clients,
+        Duration handshakeTimeout,
+        Duration reloadInterval) {
     /** Where the gateway's private key and certificate chain are. */
     public sealed interface KeyFiles {
         List<Path> all();
@@ -34,12 +40,23 @@ public record TlsConfig(KeyFiles key, Optional<Path> passwordFile, Duration hand
         }
     }
 
+    /**
+     * Mutual TLS.
+     *
+     * @param caFile the PEM certificates of the authorities that issue the clients' certificates
+     * @param credentialsDirectory the upstream credentials of each certificate; if empty, clients authenticate by SASL themselves
+     */
+    public record ClientCertificates(Path caFile, Optional<Path> credentialsDirectory) {}
+
     /** @throws IllegalArgumentException if a gateway could not start with the files as they are now */
     public void checkFiles() {
         var unused = new ServerCertificate(this);
     }
 
     List<Path> files() {
-        return Stream.concat(key.all().stream(), passwordFile.stream()).toList();
+        List<Path> files = new ArrayList<>(key.all());
+        passwordFile.ifPresent(files::add);
+        clients.map(ClientCertificates::caFile).ifPresent(files::add);
+        return files;
     }
 }

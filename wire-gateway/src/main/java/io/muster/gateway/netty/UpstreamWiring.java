@@ -2,10 +2,12 @@ package io.muster.gateway.netty;
 
 import io.muster.gateway.upstream.ClientUpstreamConnection;
 import io.muster.gateway.upstream.HostNames;
+import io.muster.gateway.upstream.UpstreamTls;
 import io.netty.channel.EventLoop;
+import java.util.Optional;
 
 /** How connections to upstream's brokers are made. */
-record UpstreamWiring(Transport transport, HostNames names, ReplyMemory replies) {
+record UpstreamWiring(Transport transport, HostNames names, Optional<UpstreamTls> tls, ReplyMemory replies) {
     /** A bare token of an authentication may be empty. */
     private static final int LEAST_BYTES = 0;
 
@@ -17,6 +19,7 @@ record UpstreamWiring(Transport transport, HostNames names, ReplyMemory replies)
                 loop,
                 transport.clientType(),
                 names,
+                tls,
                 () -> new KafkaFrameDecoder(FrameLimits.of(LEAST_BYTES, MOST_BYTES), replies.of(loop)));
     }
 }

@@ -58,7 +58,8 @@ public final class ClientCalls implements ClientUpstream {
         return versions.max(brokerId, api);
     }
 
-    private record Decoded(ApiKeys api, short version, CompletableFuture<ApiMessage> answer)
+    /** Completes a future with the decoded response. */
+    record Decoded(ApiKeys api, short version, CompletableFuture<ApiMessage> answer)
             implements ClientUpstreamConnection.Reply {
         @Override
         public void received(ByteBuf frame) {

@@ -25,6 +25,7 @@ import java.util.Optional;
 import java.util.OptionalLong;
 import java.util.Queue;
 import java.util.function.Supplier;
+import org.jspecify.annotations.Nullable;
 
 /**
  * The upstream connection of one client: opened when first needed, opened again when needed after it was lost. Requests get
@@ -32,6 +33,9 @@ import java.util.function.Supplier;
  */
 public final class ClientUpstreamConnection {
     private static final int CONNECT_TIMEOUT_MILLIS = 10_000;
+
+    /** Requests without a response count against no other limit. */
+    private static final int MOST_BEHIND_LOGIN = 256;
 
     /** Receives the outcome of a request. */
     public interface Reply {
@@ -81,6 +85,7 @@ public final class ClientUpstreamConnection {
             EventLoop loop,
             Class<? extends SocketChannel> channelType,
             HostNames names,
+            Optional<UpstreamTls> tls,
             Supplier<ChannelHandler> framing) {}
 
     private sealed interface State {
@@ -106,6 +111,8 @@ public final class ClientUpstreamConnection {
     private final Supplier<Optional<BrokerAddress>> address;
     private final Listener listener;
     private final List<Outgoing> held = new ArrayList<>();
+    private final List<Outgoing> behindLogin = new ArrayList<>();
+    private @Nullable ScramLogin login;
     private State state = new State.Idle();
     private boolean reading = true;
     private boolean closing;
@@ -129,9 +136,47 @@ public final class ClientUpstreamConnection {
         Outgoing outgoing = new Outgoing(frame, reply, false, System.nanoTime());
         if (inExchange) {
             held.add(outgoing);
+        } else if (login != null && (!behindLogin.isEmpty() || state instanceof State.Idle || login.isDue())) {
+            sendAfter(login, outgoing);
         } else {
             send(outgoing);
         }
+    }
+
+    /** Has the gateway authenticate instead of the client. Must precede the first request. */
+    public void logInBy(ScramLogin own) {
+        login = own;
+    }
+
+    /** Whether the gateway authenticates instead of the client. */
+    public boolean logsIn() {
+        return login != null;
+    }
+
+    private void sendAfter(ScramLogin own, Outgoing outgoing) {
+        behindLogin.add(outgoing);
+        if (behindLogin.size() == 1) {
+            own.run(this, this::loginEnded);
+        } else if (behindLogin.size() >= MOST_BEHIND_LOGIN) {
+            listener.writable(false);
+        }
+    }
+
+    private void loginEnded(Optional<IOException> failure) {
+        List<Outgoing> all = List.copyOf(behindLogin);
+        behindLogin.clear();
+        if (failure.isEmpty() && state instanceof State.Open open) {
+            all.forEach(outgoing -> write(open, outgoing));
+            open.channel().flush();
+            listener.waiting();
+        } else {
+            lose(all, failure.orElseGet(() -> new IOException("upstream closed the connection")));
+            if (all.stream().anyMatch(outgoing -> outgoing.reply().isEmpty())) {
+                listener.ended();
+            }
+        }
+        listener.writable(!(state instanceof State.Open open) || open.channel().isWritable());
+        closeIfIdle();
     }
 
     /** Holds back everything except the client's SASL exchange, until {@link #endExchange}. */
@@ -187,15 +232,17 @@ public final class ClientUpstreamConnection {
     /** Calls {@link Reply#overdue} of those that have waited since this time or longer. */
     public void overdue(long sinceNanos) {
         List<Reply> all = new ArrayList<>();
+        List<Outgoing> unsent = new ArrayList<>(behindLogin);
         if (state instanceof State.Open open) {
             open.inFlight().stream()
                     .filter(one -> one.sinceNanos() - sinceNanos <= 0)
                     .forEach(one -> all.add(one.reply()));
         } else if (state instanceof State.Connecting connecting) {
-            connecting.waiting().stream()
-                    .filter(one -> one.sinceNanos() - sinceNanos <= 0)
-                    .forEach(one -> one.reply().ifPresent(all::add));
+            unsent.addAll(connecting.waiting());
         }
+        unsent.stream()
+                .filter(one -> one.sinceNanos() - sinceNanos <= 0)
+                .forEach(one -> one.reply().ifPresent(all::add));
         all.forEach(Reply::overdue);
     }
 
@@ -266,6 +313,7 @@ public final class ClientUpstreamConnection {
                 .handler(new ChannelInitializer<SocketChannel>() {
                     @Override
                     protected void initChannel(SocketChannel channel) {
+                        wiring.tls().ifPresent(tls -> tls.secure(channel, target.get()));
                         channel.pipeline().addLast(wiring.framing().get(), new Responses());
                     }
                 });
@@ -297,6 +345,7 @@ public final class ClientUpstreamConnection {
 
     private boolean isIdle() {
         return held.isEmpty()
+                && behindLogin.isEmpty()
                 && !(state instanceof State.Connecting)
                 && !(state instanceof State.Open open && !open.inFlight().isEmpty());
     }

@@ -3,7 +3,11 @@ package io.muster.gateway.upstream;
 import java.util.List;
 import java.util.Locale;
 import java.util.Map;
+import java.util.Set;
+import java.util.stream.Stream;
 import org.apache.kafka.clients.CommonClientConfigs;
+import org.apache.kafka.common.config.SecurityConfig;
+import org.apache.kafka.common.config.SslConfigs;
 
 /**
  * How Muster's own principal reaches the upstream cluster.
@@ -12,10 +16,26 @@ import org.apache.kafka.clients.CommonClientConfigs;
  * @param clusterName names this Muster cluster's claims upstream; must not change while claims stand
  * @param clientProperties Kafka client properties for security, for example {@code sasl.jaas.config}
  */
-public record UpstreamConfig(List<String> bootstrapServers, String clusterName, Map<String, String> clientProperties) {
+public record UpstreamConfig(
+        List<String> bootstrapServers,
+        String clusterName,
+        Map<String, String> clientProperties,
+        Set<SharedRight> shared) {
+    /** What clients may do as Muster's own principal. */
+    public enum SharedRight {
+        /** Everything: their connections show Muster's certificate to brokers that take it as the principal. */
+        CERTIFICATE
+    }
+
+    /** Shares none of Muster's rights. */
+    public UpstreamConfig(List<String> bootstrapServers, String clusterName, Map<String, String> clientProperties) {
+        this(bootstrapServers, clusterName, clientProperties, Set.of());
+    }
+
     public UpstreamConfig {
         bootstrapServers = List.copyOf(bootstrapServers);
         clientProperties = Map.copyOf(clientProperties);
+        shared = Set.copyOf(shared);
         if (bootstrapServers.isEmpty()) {
             throw new IllegalArgumentException("no bootstrap server of the upstream cluster is given");
         }
@@ -26,10 +46,32 @@ public record UpstreamConfig(List<String> bootstrapServers, String clusterName, 
 
     /** Whether the brokers require SASL authentication. */
     public boolean asksForNames() {
+        return protocol().startsWith("SASL");
+    }
+
+    /** Whether the brokers speak TLS. */
+    public boolean usesTls() {
+        return protocol().endsWith("SSL");
+    }
+
+    /** Whether the brokers may know Muster by a certificate. With SASL they take the principal from there instead. */
+    public boolean isNamedByCertificate() {
+        return usesTls()
+                && !asksForNames()
+                && Stream.of(
+                                SslConfigs.SSL_KEYSTORE_LOCATION_CONFIG,
+                                SslConfigs.SSL_KEYSTORE_KEY_CONFIG,
+                                SslConfigs.SSL_KEYMANAGER_ALGORITHM_CONFIG,
+                                SslConfigs.SSL_ENGINE_FACTORY_CLASS_CONFIG,
+                                SecurityConfig.SECURITY_PROVIDERS_CONFIG)
+                        .anyMatch(clientProperties::containsKey);
+    }
+
+    private String protocol() {
         return clientProperties
                 .getOrDefault(CommonClientConfigs.SECURITY_PROTOCOL_CONFIG, "")
-                .toUpperCase(Locale.ROOT)
-                .startsWith("SASL");
+                .trim()
+                .toUpperCase(Locale.ROOT);
     }
 
     /** Both the protocol name, which no other Muster cluster shares, and the static member's instance id. */

@@ -43,6 +43,7 @@ class AuthenticationTest {
                     loop,
                     NioSocketChannel.class,
                     names,
+                    Optional.empty(),
                     () -> new KafkaFrameDecoder(FrameLimits.of(0, 1), new ReplyMemory(1, () -> 0L).of(loop))),
             Optional::empty,
             new Unheeding());

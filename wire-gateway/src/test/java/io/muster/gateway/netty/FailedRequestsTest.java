@@ -216,7 +216,7 @@ class FailedRequestsTest {
                         brokers,
                         new UpstreamVersions(),
                         pulse,
-                        new UpstreamWiring(Transport.best(), names, replies),
+                        new UpstreamWiring(Transport.best(), names, Optional.empty(), replies),
                         true),
                 new ClientFrames(ConnectionLimits.defaults(), new RequestMemory(1, System::nanoTime), replies),
                 new ConnectionPatience(ALWAYS_LATE, PATIENCE, PATIENCE, PATIENCE, PATIENCE),

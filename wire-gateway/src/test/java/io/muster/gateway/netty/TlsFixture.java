@@ -46,7 +46,7 @@ final class TlsFixture {
     }
 
     static TlsConfig config(TlsConfig.KeyFiles key, Optional<Path> passwordFile, Duration handshakeTimeout) {
-        return new TlsConfig(key, passwordFile, handshakeTimeout, Duration.ofMillis(50));
+        return new TlsConfig(key, passwordFile, Optional.empty(), handshakeTimeout, Duration.ofMillis(50));
     }
 
     /** A connection that trusts the authority only and resumes no session. Its handshake has not begun. */

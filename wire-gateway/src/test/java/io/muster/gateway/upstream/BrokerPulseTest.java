@@ -38,6 +38,7 @@ class BrokerPulseTest {
                             loops.next(),
                             NioSocketChannel.class,
                             names,
+                            Optional.empty(),
                             () -> new LengthFieldBasedFrameDecoder(1_024, 0, Integer.BYTES)),
                     id -> Optional.of(new BrokerAddress("127.0.0.1", broker.port())),
                     nowNanos::incrementAndGet);

@@ -1,0 +1,56 @@
+package io.muster.cluster.gateway;
+
+import io.muster.cluster.kafka.RawKafka;
+import io.netty.pkitesting.CertificateBuilder;
+import io.netty.pkitesting.X509Bundle;
+import java.util.HashMap;
+import java.util.Map;
+import java.util.Optional;
+import javax.net.ssl.SSLContext;
+
+/** Issues certificates, and sets up the clients that trust it. */
+final class TestAuthority {
+    private final X509Bundle root = new CertificateBuilder()
+            .subject("CN=authority")
+            .setIsCertificateAuthority(true)
+            .buildSelfSigned();
+
+    TestAuthority() throws Exception {}
+
+    String pem() {
+        return root.getCertificatePEM();
+    }
+
+    /** A certificate for {@code localhost}, but for no IP address. */
+    X509Bundle issue(String name) throws Exception {
+        return new CertificateBuilder()
+                .subject("CN=" + name)
+                .addSanDnsName("localhost")
+                .buildIssuedBy(root);
+    }
+
+    /** Kafka's properties for a client without a certificate. */
+    Map<String, String> trusting() {
+        return new HashMap<>(
+                Map.of("security.protocol", "SSL", "ssl.truststore.type", "PEM", "ssl.truststore.certificates", pem()));
+    }
+
+    /** Kafka's properties for a client or broker with a certificate. */
+    Map<String, String> certified(String name) throws Exception {
+        X509Bundle own = issue(name);
+        Map<String, String> properties = trusting();
+        properties.put("ssl.keystore.type", "PEM");
+        properties.put("ssl.keystore.key", own.getPrivateKeyPEM());
+        properties.put("ssl.keystore.certificate.chain", own.getCertificatePEM());
+        return properties;
+    }
+
+    RawKafka connect(int port, Optional<X509Bundle> own) throws Exception {
+        SSLContext context = SSLContext.getInstance("TLS");
+        context.init(
+                own.isPresent() ? own.get().toKeyManagerFactory().getKeyManagers() : null,
+                root.toTrustManagerFactory().getTrustManagers(),
+                null);
+        return new RawKafka(context.getSocketFactory(), "localhost", port).waitAtMost(SecuredKafka.LIMIT);
+    }
+}
