@@ -21,6 +21,7 @@ import io.netty.pkitesting.X509Bundle;
 import java.io.IOException;
 import java.io.UncheckedIOException;
 import java.net.SocketTimeoutException;
+import java.nio.charset.StandardCharsets;
 import java.nio.file.Files;
 import java.nio.file.Path;
 import java.time.Duration;
@@ -40,10 +41,14 @@ import org.apache.kafka.clients.consumer.KafkaConsumer;
 import org.apache.kafka.clients.producer.KafkaProducer;
 import org.apache.kafka.clients.producer.ProducerRecord;
 import org.apache.kafka.common.TopicPartition;
+import org.apache.kafka.common.message.ConsumerGroupDescribeRequestData;
+import org.apache.kafka.common.message.ConsumerGroupDescribeResponseData;
 import org.apache.kafka.common.message.ConsumerGroupHeartbeatRequestData;
 import org.apache.kafka.common.message.ConsumerGroupHeartbeatResponseData;
 import org.apache.kafka.common.message.ListTransactionsRequestData;
 import org.apache.kafka.common.message.ListTransactionsResponseData;
+import org.apache.kafka.common.message.SaslAuthenticateRequestData;
+import org.apache.kafka.common.message.SaslAuthenticateResponseData;
 import org.apache.kafka.common.message.SaslHandshakeRequestData;
 import org.apache.kafka.common.message.SaslHandshakeResponseData;
 import org.apache.kafka.common.protocol.ApiKeys;
@@ -106,6 +111,25 @@ class SecuredGatewayTest {
 
         try (RawKafka stranger = connect()) {
             assertThatThrownBy(() -> stranger.as("stranger")).hasMessageContaining("Invalid username or password");
+        }
+    }
+
+    @Test
+    void saslClient_halfwayThroughScram_canNeitherHeartbeatNorDescribe() throws Exception {
+        start(Listener.SASL, Optional.empty());
+        ConsumerGroupDescribeRequestData describe =
+                new ConsumerGroupDescribeRequestData().setGroupIds(List.of(ScriptedGroups.OWNED));
+
+        try (RawKafka member = halfwayThroughScram();
+                RawKafka reader = halfwayThroughScram()) {
+            assertClosed(() -> verdict(member));
+            assertClosed(() -> await().until(
+                            () -> reader.call(
+                                    ApiKeys.CONSUMER_GROUP_DESCRIBE,
+                                    1,
+                                    describe,
+                                    ConsumerGroupDescribeResponseData.class),
+                            answer -> answer.groups().get(0).errorCode() != Errors.COORDINATOR_NOT_AVAILABLE.code()));
         }
     }
 
@@ -335,6 +359,18 @@ class SecuredGatewayTest {
 
     private RawKafka connect(String name) throws Exception {
         return kafka.authority.connect(port, Optional.of(kafka.authority.issue(name)));
+    }
+
+    /** Names a user, but proves no password. */
+    private RawKafka halfwayThroughScram() throws Exception {
+        RawKafka client = connect();
+        scramHandshake(client);
+        SaslAuthenticateRequestData first =
+                new SaslAuthenticateRequestData().setAuthBytes("n,,n=alice,r=nonce".getBytes(StandardCharsets.UTF_8));
+        assertThat(client.call(ApiKeys.SASL_AUTHENTICATE, 2, first, SaslAuthenticateResponseData.class)
+                        .errorCode())
+                .isZero();
+        return client;
     }
 
     private Admin saslAdmin(String mechanism, String user) {

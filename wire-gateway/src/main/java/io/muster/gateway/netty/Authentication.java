@@ -6,9 +6,15 @@ import io.muster.gateway.kafka.MalformedRequestException;
 import io.muster.gateway.kafka.permissions.Permissions;
 import io.muster.gateway.upstream.ClientUpstreamConnection;
 import io.netty.buffer.ByteBuf;
+import io.netty.buffer.Unpooled;
+import java.io.IOException;
+import java.util.List;
+import java.util.Optional;
 import java.util.concurrent.TimeUnit;
+import org.apache.kafka.common.message.MetadataRequestData;
 import org.apache.kafka.common.message.SaslAuthenticateResponseData;
 import org.apache.kafka.common.protocol.ApiKeys;
+import org.apache.kafka.common.protocol.ApiMessage;
 
 /**
  * Tracks a client's SASL exchange with its broker. The broker authenticates; this class only knows which frames may come next. Confined
@@ -20,6 +26,9 @@ import org.apache.kafka.common.protocol.ApiKeys;
  */
 final class Authentication {
     private static final byte FIRST_OF_A_REQUEST = 0;
+
+    /** Brokers have had this version since Kafka 1.0. */
+    private static final short METADATA_VERSION = 4;
 
     private final ClientUpstreamConnection upstream;
     private final Permissions permissions;
@@ -75,6 +84,9 @@ final class Authentication {
         if (exchange != Exchange.NONE) {
             // The broker closes the connection if it rejects the tokens.
             named |= exchange == Exchange.TOKENS;
+            if (named && exchange == Exchange.REQUESTS) {
+                testSession();
+            }
             end();
         }
         if (!named && api != ApiKeys.API_VERSIONS) {
@@ -111,6 +123,18 @@ final class Authentication {
         return api == ApiKeys.SASL_HANDSHAKE || api == ApiKeys.SASL_AUTHENTICATE;
     }
 
+    /**
+     * Only the broker knows whether the exchange is complete. If it is not, the broker answers one request with ILLEGAL_SASL_STATE and
+     * disconnects. That request must not be a permission check, which would take the lack of a denial for a grant.
+     */
+    private void testSession() {
+        ApiMessage noTopics = new MetadataRequestData().setTopics(List.of());
+        upstream.sendInExchange(
+                Unpooled.wrappedBuffer(
+                        KafkaFrames.request(ApiKeys.METADATA, METADATA_VERSION, "muster-login", 0, noTopics)),
+                Optional.of(new IgnoredReply()));
+    }
+
     private void end() {
         exchange = Exchange.NONE;
         upstream.endExchange();
@@ -129,5 +153,15 @@ final class Authentication {
         } catch (MalformedRequestException token) {
             return false;
         }
+    }
+
+    private static final class IgnoredReply implements ClientUpstreamConnection.Reply {
+        @Override
+        public void received(ByteBuf frame) {
+            frame.release();
+        }
+
+        @Override
+        public void lost(IOException reason) {}
     }
 }

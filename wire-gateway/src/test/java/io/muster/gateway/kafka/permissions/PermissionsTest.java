@@ -27,6 +27,8 @@ import org.apache.kafka.common.protocol.ApiKeys;
 import org.apache.kafka.common.protocol.ApiMessage;
 import org.apache.kafka.common.protocol.Errors;
 import org.junit.jupiter.api.Test;
+import org.junit.jupiter.params.ParameterizedTest;
+import org.junit.jupiter.params.provider.EnumSource;
 
 class PermissionsTest {
     private static final long LONG_NANOS = Duration.ofMinutes(1).toNanos();
@@ -211,11 +213,12 @@ class PermissionsTest {
         assertThat(later).isCompletedWithValue(false);
     }
 
-    @Test
-    void read_thatTheBrokerFailedToSay_isNotAllowed_norRemembered() {
+    @ParameterizedTest
+    @EnumSource(names = {"UNKNOWN_SERVER_ERROR", "ILLEGAL_SASL_STATE"})
+    void read_thatTheBrokerFailedToSay_isNotAllowed_norRemembered(Errors failure) {
         // When
         CompletableFuture<Boolean> may = permissions.mayRead("g");
-        broker.answer(heartbeat(Errors.UNKNOWN_SERVER_ERROR));
+        broker.answer(heartbeat(failure));
 
         // Then
         assertThat(may).isCompletedExceptionally();
