@@ -26,6 +26,7 @@ import org.jspecify.annotations.Nullable;
 import picocli.CommandLine.Model.CommandSpec;
 import picocli.CommandLine.Option;
 import picocli.CommandLine.ParameterException;
+import picocli.CommandLine.ParseResult;
 import picocli.CommandLine.Spec;
 
 /** Options common to all admin commands: the node to ask and the output format. */
@@ -151,10 +152,11 @@ final class AdminOptions {
         }
     }
 
+    /** An option wins over the environment. Between equals, TLS wins. */
     private @Nullable ClusterCredentials credentials() {
-        if (tlsDirectory != null && secretFile != null) {
-            throw wrongUsage(
-                    "give --tls-directory (MUSTER_TLS_DIRECTORY) or --secret-file (MUSTER_SECRET_FILE), not both");
+        ParseResult given = spec.commandLine().getParseResult();
+        if (given.hasMatchedOption("--secret-file") && !given.hasMatchedOption("--tls-directory")) {
+            tlsDirectory = null;
         }
         try {
             if (tlsDirectory != null) {

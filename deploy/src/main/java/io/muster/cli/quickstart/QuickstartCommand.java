@@ -48,6 +48,11 @@ public final class QuickstartCommand implements Callable<Integer> {
     @Option(names = "--no-demo", description = "Leave the word-count application out.")
     private boolean noDemo;
 
+    @Option(
+            names = "--secure",
+            description = "Make a private CA, and use TLS for clients and mutual TLS for nodes and admin commands.")
+    private boolean secure;
+
     @Option(names = "--once", description = "Run the application until the counts are right, show its group, and end.")
     private boolean once;
 
@@ -101,8 +106,9 @@ public final class QuickstartCommand implements Callable<Integer> {
     }
 
     private void run(Path directory) throws QuickstartException, IOException, InterruptedException {
-        QuickstartLayout layout = QuickstartLayout.of(directory, port);
+        QuickstartLayout layout = QuickstartLayout.of(directory, port, secure);
         QuickstartFile.forget(directory);
+        layout.security().prepare(layout.nodes());
         out().println("Starting Apache Kafka " + release + " and three Muster nodes in " + directory + " ...");
         try (QuickstartKafka kafka = QuickstartKafka.start(
                         release, directory.resolve("kafka"), layout.kafkaPort(), layout.controllerPort());
@@ -122,7 +128,7 @@ public final class QuickstartCommand implements Callable<Integer> {
     private void runDemo(QuickstartLayout layout, QuickstartNodes nodes)
             throws QuickstartException, InterruptedException {
         try (WordCountDemo demo =
-                new WordCountDemo(layout.bootstrap(), layout.directory().resolve("streams"))) {
+                new WordCountDemo(layout.clientProperties(), layout.directory().resolve("streams"))) {
             demo.start();
             if (once) {
                 runOnce(layout, demo);
@@ -146,9 +152,9 @@ public final class QuickstartCommand implements Callable<Integer> {
         }
         out().println("Counted right: " + demo.counts().size() + " words in " + demo.sentenceCount() + " sentences.");
         String admin = layout.nodes().get(0).rpc();
-        String secret = layout.secretFile().toString();
-        show("groups", "describe", WordCount.GROUP, "--admin", admin, "--secret-file", secret);
-        show("groups", "history", WordCount.GROUP, "--admin", admin, "--secret-file", secret);
+        String credentials = layout.security().adminOption();
+        show("groups", "describe", WordCount.GROUP, "--admin", admin, credentials);
+        show("groups", "history", WordCount.GROUP, "--admin", admin, credentials);
     }
 
     /** One line of progress a second; a round takes longer while the counts have to catch up, five seconds at most. */
@@ -189,8 +195,12 @@ public final class QuickstartCommand implements Callable<Integer> {
     private void printAddresses(QuickstartLayout layout, QuickstartNodes nodes) {
         String admin = layout.nodes().get(0).rpc();
         out().println("Ready. Clients connect with bootstrap.servers=" + layout.bootstrap());
+        if (secure) {
+            out().println("They also need the TLS settings in "
+                    + layout.security().clientFile());
+        }
         out().println("Try, in another terminal:");
-        out().println("  export MUSTER_SECRET_FILE=" + layout.secretFile());
+        out().println("  export " + layout.security().adminVariable());
         out().println("  muster cluster status --admin " + admin);
         if (!noDemo) {
             out().println("  muster groups describe " + WordCount.GROUP + " --admin " + admin);

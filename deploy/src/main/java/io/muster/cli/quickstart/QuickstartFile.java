@@ -8,17 +8,25 @@ import java.nio.file.Path;
 import java.nio.file.StandardCopyOption;
 import java.util.ArrayList;
 import java.util.List;
+import org.jspecify.annotations.Nullable;
 
 /**
  * What scripts read in {@code quickstart.json} once everything is ready.
  *
  * @param bootstrapServers all gateways, as a client's {@code bootstrap.servers}
  * @param upstream the broker's own address
- * @param secretFile what the admin commands need, see MUSTER_SECRET_FILE
+ * @param secretFile what the admin commands need, see MUSTER_SECRET_FILE; null with {@code --secure}
+ * @param tlsDirectory what they need with {@code --secure}, see MUSTER_TLS_DIRECTORY
  * @param pid of the quickstart itself
  */
 record QuickstartFile(
-        String bootstrapServers, String upstream, String secretFile, long pid, long kafkaPid, List<NodeEntry> nodes) {
+        String bootstrapServers,
+        String upstream,
+        @Nullable String secretFile,
+        @Nullable String tlsDirectory,
+        long pid,
+        long kafkaPid,
+        List<NodeEntry> nodes) {
     private static final String NAME = "quickstart.json";
 
     /** One node. */
@@ -31,10 +39,12 @@ record QuickstartFile(
             entries.add(new NodeEntry(
                     node.name(), node.gateway(), node.rpc(), nodes.pids().get(i)));
         }
+        QuickstartSecurity security = layout.security();
         return new QuickstartFile(
                 layout.bootstrap(),
                 kafka.bootstrap(),
-                layout.secretFile().toString(),
+                security.tls() ? null : security.secretFile().toString(),
+                security.tls() ? security.operatorDirectory().toString() : null,
                 ProcessHandle.current().pid(),
                 kafka.process().pid(),
                 entries);

@@ -3,7 +3,9 @@ package io.muster.cli.quickstart;
 import java.io.IOException;
 import java.nio.file.Path;
 import java.util.ArrayList;
+import java.util.HashMap;
 import java.util.List;
+import java.util.Map;
 
 /**
  * Directories and ports of one quickstart.
@@ -12,7 +14,8 @@ import java.util.List;
  * @param kafkaPort the broker's port, of which clients need not know
  * @param nodes the Muster nodes
  */
-record QuickstartLayout(Path directory, int kafkaPort, int controllerPort, List<NodeLayout> nodes) {
+record QuickstartLayout(
+        Path directory, int kafkaPort, int controllerPort, List<NodeLayout> nodes, QuickstartSecurity security) {
     static final int NODES = 3;
 
     /** Distance between the ports of two gateways, so that each has room for more brokers. */
@@ -50,7 +53,7 @@ record QuickstartLayout(Path directory, int kafkaPort, int controllerPort, List<
      *
      * @param port of the first gateway; the others follow in steps of ten
      */
-    static QuickstartLayout of(Path directory, int port) throws IOException, QuickstartException {
+    static QuickstartLayout of(Path directory, int port, boolean secure) throws IOException, QuickstartException {
         for (int id = 1; id <= NODES; id++) {
             FreePorts.requireFree(gatewayPort(port, id));
         }
@@ -64,16 +67,19 @@ record QuickstartLayout(Path directory, int kafkaPort, int controllerPort, List<
                     kept.get(2 * id),
                     kept.get(2 * id + 1)));
         }
-        return new QuickstartLayout(directory, kept.get(0), kept.get(1), nodes);
+        return new QuickstartLayout(
+                directory, kept.get(0), kept.get(1), nodes, new QuickstartSecurity(directory, secure));
     }
 
     private static int gatewayPort(int port, int id) {
         return port + (id - 1) * GATEWAY_STEP;
     }
 
-    /** The secret shared by the nodes and the operator. */
-    Path secretFile() {
-        return directory.resolve("secret");
+    /** The properties with which a Kafka client reaches the gateways. */
+    Map<String, Object> clientProperties() {
+        Map<String, Object> properties = new HashMap<>(security.clientProperties());
+        properties.put("bootstrap.servers", bootstrap());
+        return Map.copyOf(properties);
     }
 
     /** All gateways, as a client's {@code bootstrap.servers}. */

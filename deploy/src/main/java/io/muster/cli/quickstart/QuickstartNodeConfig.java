@@ -13,7 +13,7 @@ final class QuickstartNodeConfig {
         return """
                 cluster:
                   name: quickstart
-                  secretFile: %s
+                  %s
                 node:
                   id: %s
                   dataDirectory: %s
@@ -22,16 +22,18 @@ final class QuickstartNodeConfig {
                   listenHost: 127.0.0.1
                   basePort: %d
                   advertisedHost: 127.0.0.1
+                  %s
                 raft:
                   warmUp: false # three warm-ups on one machine would slow the start
                 upstream:
                   bootstrapServers: ['%s']
                 """.formatted(
-                        layout.secretFile(),
+                        layout.security().clusterKey(node.name()),
                         node.name(),
                         node.directory(),
                         members,
                         node.gatewayPort() - QuickstartKafka.BROKER_ID,
+                        layout.security().gatewayKey(node.name()),
                         upstream);
     }
 }

@@ -1,6 +1,7 @@
 package io.muster.cli.quickstart;
 
 import java.time.Duration;
+import java.util.HashMap;
 import java.util.List;
 import java.util.Map;
 import java.util.function.BiConsumer;
@@ -17,14 +18,11 @@ final class TopicReader<V> implements AutoCloseable {
     private final KafkaConsumer<String, V> consumer;
     private final List<TopicPartition> partitions;
 
-    TopicReader(String bootstrap, String topic, int partitionCount, Deserializer<V> values) {
-        this.consumer = new KafkaConsumer<>(
-                Map.of(
-                        ConsumerConfig.BOOTSTRAP_SERVERS_CONFIG, bootstrap,
-                        ConsumerConfig.ISOLATION_LEVEL_CONFIG, "read_committed",
-                        ConsumerConfig.ENABLE_AUTO_COMMIT_CONFIG, "false"),
-                new StringDeserializer(),
-                values);
+    TopicReader(Map<String, Object> client, String topic, int partitionCount, Deserializer<V> values) {
+        Map<String, Object> config = new HashMap<>(client);
+        config.put(ConsumerConfig.ISOLATION_LEVEL_CONFIG, "read_committed");
+        config.put(ConsumerConfig.ENABLE_AUTO_COMMIT_CONFIG, "false");
+        this.consumer = new KafkaConsumer<>(config, new StringDeserializer(), values);
         this.partitions = IntStream.range(0, partitionCount)
                 .mapToObj(number -> new TopicPartition(topic, number))
                 .toList();

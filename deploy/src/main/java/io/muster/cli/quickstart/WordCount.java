@@ -41,10 +41,10 @@ final class WordCount {
     }
 
     /** The configuration of an ordinary application; only the bootstrap address has to do with Muster. */
-    static Properties config(String bootstrap, String stateDir) {
+    static Properties config(Map<String, Object> client, String stateDir) {
         Properties config = new Properties();
         config.put(StreamsConfig.APPLICATION_ID_CONFIG, GROUP);
-        config.put(StreamsConfig.BOOTSTRAP_SERVERS_CONFIG, bootstrap);
+        config.putAll(client);
         config.put(StreamsConfig.GROUP_PROTOCOL_CONFIG, "streams");
         config.put(StreamsConfig.PROCESSING_GUARANTEE_CONFIG, StreamsConfig.EXACTLY_ONCE_V2);
         config.put(StreamsConfig.NUM_STREAM_THREADS_CONFIG, 2);

@@ -3,12 +3,12 @@ package io.muster.cli.quickstart;
 import java.nio.file.Path;
 import java.time.Duration;
 import java.util.ArrayList;
+import java.util.HashMap;
 import java.util.List;
 import java.util.Map;
 import java.util.TreeMap;
 import java.util.concurrent.ExecutionException;
 import org.apache.kafka.clients.admin.Admin;
-import org.apache.kafka.clients.admin.AdminClientConfig;
 import org.apache.kafka.clients.admin.NewTopic;
 import org.apache.kafka.clients.producer.KafkaProducer;
 import org.apache.kafka.clients.producer.ProducerConfig;
@@ -42,26 +42,21 @@ final class WordCountDemo implements AutoCloseable {
     private int sent;
 
     /** Creates the topics and connects; {@link #start} then runs the application. */
-    WordCountDemo(String bootstrap, Path stateDir) throws QuickstartException, InterruptedException {
-        createTopics(bootstrap);
-        producer = new KafkaProducer<>(
-                Map.of(
-                        ProducerConfig.BOOTSTRAP_SERVERS_CONFIG,
-                        bootstrap,
-                        ProducerConfig.TRANSACTIONAL_ID_CONFIG,
-                        "muster-demo-sentences"),
-                new StringSerializer(),
-                new StringSerializer());
-        streams = new KafkaStreams(WordCount.topology(), WordCount.config(bootstrap, stateDir.toString()));
-        sentences = new TopicReader<>(bootstrap, WordCount.SENTENCES, WordCount.PARTITIONS, new StringDeserializer());
-        counts = new TopicReader<>(bootstrap, WordCount.COUNTS, WordCount.PARTITIONS, new LongDeserializer());
+    WordCountDemo(Map<String, Object> client, Path stateDir) throws QuickstartException, InterruptedException {
+        createTopics(client);
+        Map<String, Object> transactional = new HashMap<>(client);
+        transactional.put(ProducerConfig.TRANSACTIONAL_ID_CONFIG, "muster-demo-sentences");
+        producer = new KafkaProducer<>(transactional, new StringSerializer(), new StringSerializer());
+        streams = new KafkaStreams(WordCount.topology(), WordCount.config(client, stateDir.toString()));
+        sentences = new TopicReader<>(client, WordCount.SENTENCES, WordCount.PARTITIONS, new StringDeserializer());
+        counts = new TopicReader<>(client, WordCount.COUNTS, WordCount.PARTITIONS, new LongDeserializer());
     }
 
-    private static void createTopics(String bootstrap) throws QuickstartException, InterruptedException {
+    private static void createTopics(Map<String, Object> client) throws QuickstartException, InterruptedException {
         List<NewTopic> topics = List.of(
                 new NewTopic(WordCount.SENTENCES, WordCount.PARTITIONS, (short) 1),
                 new NewTopic(WordCount.COUNTS, WordCount.PARTITIONS, (short) 1));
-        try (Admin admin = Admin.create(Map.of(AdminClientConfig.BOOTSTRAP_SERVERS_CONFIG, bootstrap))) {
+        try (Admin admin = Admin.create(client)) {
             for (Map.Entry<String, KafkaFuture<Void>> created :
                     admin.createTopics(topics).values().entrySet()) {
                 awaitCreated(created.getKey(), created.getValue());
