@@ -30,7 +30,7 @@ node:
   id: node1
   # What this process does: coordinator, gateway, or both. Default: both.
   roles: [coordinator, gateway]
-  # The directory for the Raft log, the stores and muster.pid. Must exist. Required.
+  # The directory for the Raft log, the stores, the known brokers and muster.pid. Must exist. Required.
   dataDirectory: /var/lib/muster
   # The address on which a coordinator listens. Use 0.0.0.0 if other machines reach it through a translated address. Default: the hosts of
   # its own entry under nodes.
@@ -128,6 +128,9 @@ upstream:
   shareCertificate: false
   # How often the gateway polls the metadata of the topics that groups need. 100ms to 10m, default 2s.
   topicPollInterval: 2s
+  # How long a broker keeps its gateway port while the cluster does not list it. Keep it above the time of a broker's restart. A broker that
+  # returns later gets its port again. 10s to 7d, default 15m.
+  brokerRetention: 15m
   # The most connections that this gateway opens to one broker to claim new groups. A claim blocks one for the broker's
   # group.initial.rebalance.delay.ms (3s), so the default claims 10,000 groups a minute per gateway and broker. Claims that nobody waits
   # for use half of them. They are opened as needed and closed within a minute when idle. Lower it if the brokers limit connections.

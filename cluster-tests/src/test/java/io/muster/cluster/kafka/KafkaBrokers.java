@@ -45,7 +45,7 @@ public final class KafkaBrokers implements AutoCloseable {
         this.advertised = advertised;
         this.dir = dir;
         List<Integer> free = TestPorts.find(setup.count() + setup.voters());
-        this.ports = free.subList(0, setup.count());
+        this.ports = new ArrayList<>(free.subList(0, setup.count()));
         this.controllerPorts = free.subList(setup.count(), free.size());
     }
 
@@ -144,6 +144,13 @@ public final class KafkaBrokers implements AutoCloseable {
                     .untilAsserted(() -> relaunchAndAsk(id));
         }
         awaitReady(id);
+    }
+
+    /** Starts a broker that was killed again, at another port. */
+    public void move(int id) {
+        ports.set(id, TestPorts.findRange(1));
+        configure(id);
+        restart(id);
     }
 
     /** A broker exits if the ZooKeeper session of its killed predecessor has not expired yet. */

@@ -20,6 +20,7 @@ public final class Relay implements AutoCloseable {
     private static final Logger LOG = LoggerFactory.getLogger(Relay.class);
 
     private final ServerSocket entrance;
+    private volatile int destination;
     private final Set<Socket> open = ConcurrentHashMap.newKeySet();
 
     /** Carries the bytes of one direction of one connection, until a side ends. */
@@ -47,7 +48,13 @@ public final class Relay implements AutoCloseable {
         } catch (IOException e) {
             throw new UncheckedIOException(e);
         }
-        start(() -> accept(destination, drivers), entrance);
+        this.destination = destination;
+        start(() -> accept(drivers), entrance);
+    }
+
+    /** Sends new connections to another port. */
+    public void redirect(int port) {
+        destination = port;
     }
 
     /** The port where it accepts connections. */
@@ -61,7 +68,7 @@ public final class Relay implements AutoCloseable {
         open.forEach(Relay::close);
     }
 
-    private void accept(int destination, Supplier<Drivers> drivers) throws IOException {
+    private void accept(Supplier<Drivers> drivers) throws IOException {
         while (true) {
             Socket from = entrance.accept();
             open.add(from);

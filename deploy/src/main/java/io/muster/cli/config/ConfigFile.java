@@ -217,6 +217,7 @@ public final class ConfigFile {
                 section.texts("properties"),
                 sharedRights(section),
                 section.millis("topicPollInterval", "2s", "100ms", "10m"),
+                section.millis("brokerRetention", "15m", "10s", "7d"),
                 section.integer("claimConnections", 500, 1, 10_000));
         section.requireNothingElse();
         if (upstream.properties().containsKey("bootstrap.servers")) {

@@ -4,6 +4,7 @@ import io.muster.core.CoordinatorConfig;
 import io.muster.gateway.netty.ConnectionLimits;
 import io.muster.gateway.netty.GatewayConfig.Advertise;
 import io.muster.gateway.netty.TlsConfig;
+import io.muster.gateway.upstream.BrokerWatchConfig;
 import io.muster.gateway.upstream.UpstreamConfig;
 import io.muster.gateway.upstream.UpstreamConfig.SharedRight;
 import io.muster.raft.RaftConfig;
@@ -11,6 +12,7 @@ import io.muster.runtime.ClusterIdentity;
 import io.muster.security.ClusterCredentials;
 import java.net.InetSocketAddress;
 import java.nio.file.Path;
+import java.time.Duration;
 import java.util.List;
 import java.util.Map;
 import java.util.Optional;
@@ -130,6 +132,7 @@ public record MusterConfig(
             Map<String, String> properties,
             Set<SharedRight> shared,
             int topicPollMillis,
+            int brokerRetentionMillis,
             int claimConnections) {
         public Upstream {
             bootstrapServers = List.copyOf(bootstrapServers);
@@ -159,7 +162,11 @@ public record MusterConfig(
 
     /** How this process reaches the brokers; only of a gateway. */
     public UpstreamConfig upstreamConfig() {
+        BrokerWatchConfig watch = new BrokerWatchConfig(
+                BrokerWatchConfig.DEFAULT.period(),
+                Duration.ofMillis(upstream.brokerRetentionMillis()),
+                Optional.of(node.dataDirectory().resolve("brokers.properties")));
         return new UpstreamConfig(
-                upstream.bootstrapServers(), cluster.name(), upstream.properties(), upstream.shared());
+                upstream.bootstrapServers(), cluster.name(), upstream.properties(), upstream.shared(), watch);
     }
 }

@@ -16,7 +16,7 @@ public record LiveBrokers(VirtualBrokers brokers, IntPredicate isSilent) {
 
     /** Another live broker; empty if there is none. */
     public OptionalInt otherThan(int brokerId) {
-        return brokers.ids().stream()
+        return brokers.substitutes().stream()
                 .mapToInt(id -> id)
                 .filter(id -> id != brokerId && !isSilent.test(id))
                 .findFirst();

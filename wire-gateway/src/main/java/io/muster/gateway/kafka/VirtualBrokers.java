@@ -1,6 +1,8 @@
 package io.muster.gateway.kafka;
 
 import java.util.Collections;
+import java.util.Comparator;
+import java.util.List;
 import java.util.Map;
 import java.util.NavigableSet;
 import java.util.Optional;
@@ -13,15 +15,15 @@ import java.util.concurrent.CompletionException;
 import java.util.concurrent.ConcurrentHashMap;
 import java.util.concurrent.ConcurrentSkipListMap;
 import java.util.function.Consumer;
-import java.util.function.IntFunction;
+import org.jspecify.annotations.Nullable;
 import org.slf4j.Logger;
 import org.slf4j.LoggerFactory;
 
 /**
  * The upstream brokers that are known, and the gateway's port for each: base port + broker id. Any thread.
  *
- * <p>A broker is never forgotten: its port stays, and leads to the address it was last seen at. A broker whose port cannot be opened
- * is not shown to clients, unless another gateway has a port for it.
+ * <p>A port leads to the address at which its broker was last seen, until the broker is removed or another one answers there (ADR 26).
+ * A broker without an open port is not shown to clients, unless another gateway has a port for it.
  */
 public final class VirtualBrokers {
     private static final Logger LOG = LoggerFactory.getLogger(VirtualBrokers.class);
@@ -29,27 +31,34 @@ public final class VirtualBrokers {
 
     private final String host;
     private final int basePort;
-    private final IntFunction<CompletableFuture<Void>> opener;
+    private final Listeners listeners;
     private final Consumer<SortedMap<Integer, String>> troubled;
     private final Map<Integer, BrokerAddress> upstream = new ConcurrentHashMap<>();
     private final ConcurrentSkipListMap<Integer, BrokerPort> ports = new ConcurrentSkipListMap<>();
     private SortedMap<Integer, String> reported = Collections.emptySortedMap();
     private volatile Map<Integer, BrokerAddress> spread = Map.of();
+    private volatile Set<Integer> listed = Set.of();
+    private volatile @Nullable String clusterId;
 
     /**
      * @param host the gateway as clients reach it
-     * @param opener opens the port of a broker without blocking; completes exceptionally, with a message for people, if it cannot
      * @param troubled receives the reasons why brokers are hidden, by id, whenever they change
      */
     public VirtualBrokers(
-            String host,
-            int basePort,
-            IntFunction<CompletableFuture<Void>> opener,
-            Consumer<SortedMap<Integer, String>> troubled) {
+            String host, int basePort, Listeners listeners, Consumer<SortedMap<Integer, String>> troubled) {
         this.troubled = troubled;
         this.host = host;
         this.basePort = basePort;
-        this.opener = opener;
+        this.listeners = listeners;
+    }
+
+    /** The gateway's sockets. Calls do not block, and take effect in their order. */
+    public interface Listeners {
+        /** Opens the broker's port; completes exceptionally, with a message for people, if it cannot. */
+        CompletableFuture<Void> open(int brokerId);
+
+        /** Closes the broker's port, and its connections once their requests are answered. */
+        default void close(int brokerId) {}
     }
 
     /** A broker's port at the gateway. */
@@ -60,6 +69,9 @@ public final class VirtualBrokers {
         record Bound() implements BrokerPort {}
 
         record Failed(String reason) implements BrokerPort {}
+
+        /** Closed, because another broker answers at the address. */
+        record Blocked(String reason) implements BrokerPort {}
     }
 
     /**
@@ -78,12 +90,51 @@ public final class VirtualBrokers {
 
     /** Records which brokers exist now. Problems with other brokers are not reported until they return. */
     public void present(Set<Integer> brokerIds) {
+        listed = Set.copyOf(brokerIds);
         ports.forEach((brokerId, port) -> {
             if (port instanceof BrokerPort.Failed && !brokerIds.contains(brokerId)) {
                 ports.remove(brokerId, port);
             }
         });
         report();
+    }
+
+    /** Records the id of the upstream cluster; null if it has none. */
+    public void belongTo(@Nullable String id) {
+        clusterId = id;
+    }
+
+    /** Whether an answer with this cluster id comes from another cluster. Answers of old versions have no id. */
+    public boolean isForeign(@Nullable String id) {
+        String own = clusterId;
+        return own != null && id != null && !own.equals(id);
+    }
+
+    /** Closes the broker's port and forgets it, until it is learnt again. */
+    public void remove(int brokerId) {
+        BrokerPort port = ports.get(brokerId);
+        if (!(port instanceof BrokerPort.Opening)) {
+            listeners.close(brokerId);
+            upstream.remove(brokerId);
+            ports.remove(brokerId);
+            report();
+        }
+    }
+
+    /** Closes the broker's port until {@link #unblock}. */
+    public void block(int brokerId, String reason) {
+        if (ports.replace(brokerId, new BrokerPort.Bound(), new BrokerPort.Blocked(reason))) {
+            listeners.close(brokerId);
+            logLeftOut(brokerId, reason);
+            report();
+        }
+    }
+
+    /** Opens the broker's port if it is blocked. */
+    public void unblock(int brokerId) {
+        if (ports.get(brokerId) instanceof BrokerPort.Blocked blocked && ports.remove(brokerId, blocked)) {
+            open(brokerId, Optional.empty());
+        }
     }
 
     /** Tries once more to open the ports that could not be opened. */
@@ -131,6 +182,9 @@ public final class VirtualBrokers {
         if (port instanceof BrokerPort.Failed failed) {
             return Optional.of(failed.reason());
         }
+        if (port instanceof BrokerPort.Blocked blocked) {
+            return Optional.of(blocked.reason());
+        }
         return port instanceof BrokerPort.Opening opening ? opening.trouble() : Optional.empty();
     }
 
@@ -138,7 +192,7 @@ public final class VirtualBrokers {
         return (long) basePort + brokerId > HIGHEST_PORT
                 ? CompletableFuture.failedFuture(
                         new IllegalStateException("there is no port " + ((long) basePort + brokerId)))
-                : opener.apply(brokerId);
+                : listeners.open(brokerId);
     }
 
     /** Logs a failure once, not on each retry. */
@@ -147,17 +201,28 @@ public final class VirtualBrokers {
                 failure instanceof CompletionException && failure.getCause() != null ? failure.getCause() : failure;
         BrokerPort.Failed failed = new BrokerPort.Failed(String.valueOf(cause.getMessage()));
         if (!before.equals(Optional.of(failed.reason()))) {
-            LOG.atError()
-                    .addKeyValue("broker", brokerId)
-                    .addKeyValue("reason", failed.reason())
-                    .log("clients of this gateway cannot reach a broker; it is left out");
+            logLeftOut(brokerId, failed.reason());
         }
         return failed;
     }
 
-    /** Where the broker itself listens. */
+    private static void logLeftOut(int brokerId, String reason) {
+        LOG.atError()
+                .addKeyValue("broker", brokerId)
+                .addKeyValue("reason", reason)
+                .log("clients of this gateway cannot reach a broker; it is left out");
+    }
+
+    /** Where the broker itself listens; empty while it is blocked. */
     public Optional<BrokerAddress> upstreamOf(int brokerId) {
-        return Optional.ofNullable(upstream.get(brokerId));
+        return ports.get(brokerId) instanceof BrokerPort.Blocked
+                ? Optional.empty()
+                : Optional.ofNullable(upstream.get(brokerId));
+    }
+
+    /** The last address of each known broker, by id. */
+    public SortedMap<Integer, BrokerAddress> known() {
+        return new TreeMap<>(upstream);
     }
 
     /** Shows these brokers at these gateway addresses from now on, and all others at this gateway. */
@@ -185,6 +250,14 @@ public final class VirtualBrokers {
             }
         });
         return ids;
+    }
+
+    /** The brokers that have a port, in the order in which they stand in for others: those that upstream lists come first. */
+    public List<Integer> substitutes() {
+        Set<Integer> live = listed;
+        return ids().stream()
+                .sorted(Comparator.comparing(id -> !live.contains(id)))
+                .toList();
     }
 
     /** Why brokers are not shown, by id; empty if all are. */

@@ -271,6 +271,12 @@ final class ClientConnection extends ChannelInboundHandlerAdapter implements Cli
         });
     }
 
+    /** Drains the connection because its port was closed. Any thread. */
+    void brokerGone() {
+        CloseReason.BROKER_GONE.note(channel, null);
+        drainAfter(Duration.ZERO);
+    }
+
     private void closeIfAnswered() {
         if (orderer.inFlight() == 0 && channel.isOpen()) {
             CloseReason.GATEWAY_STOPPING.note(channel, null);

@@ -37,6 +37,7 @@ import java.net.InetAddress;
 import java.net.InetSocketAddress;
 import java.time.Duration;
 import java.util.List;
+import java.util.Map;
 import java.util.Optional;
 import java.util.Set;
 import java.util.SortedSet;
@@ -74,6 +75,7 @@ public final class Gateway implements AutoCloseable {
     private final EventLoopGroup acceptors;
     private final EventLoopGroup workers;
     private final Set<ClientConnection> unfinished = ConcurrentHashMap.newKeySet();
+    private final Map<Integer, Channel> listeners = new ConcurrentHashMap<>();
     private final ChannelGroup channels = new DefaultChannelGroup(GlobalEventExecutor.INSTANCE);
     private volatile Optional<GatewayMeters> meters = Optional.empty();
 
@@ -90,8 +92,8 @@ public final class Gateway implements AutoCloseable {
         this.bindAddress = new InetSocketAddress(config.bindHost(), 0);
         Transport transport = Transport.best();
         this.troubles = new GatewayTroubles(coordinator::troubles);
-        VirtualBrokers brokers =
-                new VirtualBrokers(config.advertisedHost(), config.basePort(), this::open, troubles::brokersLeftOut);
+        VirtualBrokers brokers = new VirtualBrokers(
+                config.advertisedHost(), config.basePort(), new BrokerListeners(), troubles::brokersLeftOut);
         UpstreamVersions versions = new UpstreamVersions();
         ReplyMemory replies = new ReplyMemory(config.limits().replyMemoryBytes(), System::nanoTime);
         UpstreamWiring wiring = new UpstreamWiring(transport, names, UpstreamTls.of(upstream), replies);
@@ -262,6 +264,7 @@ public final class Gateway implements AutoCloseable {
         var unused = bound.addListener(done -> {
             if (bound.isSuccess()) {
                 channels.add(bound.channel());
+                listeners.put(brokerId, bound.channel());
                 LOG.atInfo()
                         .addKeyValue("broker", brokerId)
                         .addKeyValue("port", port)
@@ -301,5 +304,21 @@ public final class Gateway implements AutoCloseable {
                         times,
                         connection.untakenReplies(),
                         connection);
+    }
+
+    private final class BrokerListeners implements VirtualBrokers.Listeners {
+        @Override
+        public CompletableFuture<Void> open(int brokerId) {
+            return Gateway.this.open(brokerId);
+        }
+
+        @Override
+        public void close(int brokerId) {
+            Channel listener = listeners.remove(brokerId);
+            if (listener != null) {
+                var unused = listener.close();
+            }
+            unfinished.stream().filter(client -> client.brokerId() == brokerId).forEach(ClientConnection::brokerGone);
+        }
     }
 }

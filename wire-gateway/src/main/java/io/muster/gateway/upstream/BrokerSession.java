@@ -136,6 +136,11 @@ final class BrokerSession implements AutoCloseable {
         return response.responseBody();
     }
 
+    /** Closes the connection to the broker, and forgets what its host name resolved to. */
+    void forget(Node broker) {
+        client.close(broker.idString());
+    }
+
     /** Makes a call that waits in another thread fail soon. */
     void interrupt() {
         client.initiateClose();

@@ -3,32 +3,30 @@ package io.muster.gateway.upstream;
 import io.muster.gateway.kafka.UpstreamVersions;
 import io.muster.gateway.kafka.VirtualBrokers;
 import java.util.List;
+import java.util.Optional;
+import java.util.Set;
 import java.util.concurrent.CompletableFuture;
 import java.util.concurrent.Executors;
 import java.util.concurrent.ScheduledExecutorService;
 import java.util.concurrent.TimeUnit;
 import java.util.function.Consumer;
-import java.util.stream.Collectors;
 import org.apache.kafka.common.Node;
-import org.apache.kafka.common.message.MetadataRequestData;
-import org.apache.kafka.common.message.MetadataResponseData.MetadataResponseBroker;
-import org.apache.kafka.common.requests.ApiVersionsRequest;
-import org.apache.kafka.common.requests.ApiVersionsResponse;
-import org.apache.kafka.common.requests.MetadataRequest;
-import org.apache.kafka.common.requests.MetadataResponse;
 import org.slf4j.Logger;
 import org.slf4j.LoggerFactory;
 
 /** Learns which brokers upstream has, with Muster's own principal: soon after the start, and from time to time. */
 public final class BrokerWatch implements AutoCloseable {
     private static final Logger LOG = LoggerFactory.getLogger(BrokerWatch.class);
-    private static final int TIMEOUT_MILLIS = 5_000;
+
     private static final long RETRY_MILLIS = 500;
-    private static final long PERIOD_MILLIS = 10_000;
 
     private final VirtualBrokers brokers;
     private final UpstreamVersions versions;
     private final BrokerSession session;
+    private final IdentityCheck identities;
+    private final BrokerAbsences absences;
+    private final Optional<BrokerFile> file;
+    private final long periodMillis;
     private final ScheduledExecutorService thread;
     private final CompletableFuture<Void> first = new CompletableFuture<>();
     private volatile Consumer<Boolean> afterLook = answered -> {};
@@ -37,6 +35,10 @@ public final class BrokerWatch implements AutoCloseable {
         this.brokers = brokers;
         this.versions = versions;
         this.session = new BrokerSession(config);
+        this.identities = new IdentityCheck(session, versions);
+        this.absences = new BrokerAbsences(config.watch().retention());
+        this.file = config.watch().file().map(path -> new BrokerFile(path, config.bootstrapServers()));
+        this.periodMillis = config.watch().period().toMillis();
         this.thread = Executors.newSingleThreadScheduledExecutor(UpstreamClaimExecutor.threads("broker-watch"));
     }
 
@@ -47,7 +49,12 @@ public final class BrokerWatch implements AutoCloseable {
      */
     public CompletableFuture<Void> start(Consumer<Boolean> afterLook) {
         this.afterLook = afterLook;
-        thread.execute(this::look);
+        thread.execute(() -> {
+            look();
+            if (brokers.known().isEmpty() && !thread.isShutdown()) {
+                file.flatMap(BrokerFile::read).ifPresent(this::restore);
+            }
+        });
         return first;
     }
 
@@ -61,21 +68,21 @@ public final class BrokerWatch implements AutoCloseable {
     }
 
     private void look() {
-        boolean found = false;
+        Optional<ClusterView> view = Optional.empty();
         try {
-            found = lookAtAny();
+            view = askAny();
+            if (thread.isShutdown()) {
+                return;
+            }
+            afterLook.accept(view.isPresent());
+            view.ifPresentOrElse(this::follow, absences::reset);
             brokers.retry();
         } catch (RuntimeException e) {
             LOG.error("a look at the brokers of the upstream cluster failed", e);
         }
         if (!thread.isShutdown()) {
-            afterLook.accept(found);
-        }
-        if (found && !first.isDone()) {
-            var unusedSettled = brokers.settled().whenComplete((done, failure) -> begin());
-        }
-        if (!thread.isShutdown()) {
-            var unused = thread.schedule(this::look, found ? PERIOD_MILLIS : RETRY_MILLIS, TimeUnit.MILLISECONDS);
+            var unused =
+                    thread.schedule(this::look, view.isPresent() ? periodMillis : RETRY_MILLIS, TimeUnit.MILLISECONDS);
         }
     }
 
@@ -88,36 +95,109 @@ public final class BrokerWatch implements AutoCloseable {
         }
     }
 
-    private boolean lookAtAny() {
-        for (Node broker : session.bootstrap()) {
-            try {
-                lookAt(broker);
-                return true;
-            } catch (UpstreamException e) {
-                LOG.debug("a bootstrap server did not answer", e);
-            }
-        }
-        return false;
+    private void restore(ClusterView stored) {
+        LOG.atWarn()
+                .addKeyValue("brokers", stored.brokers().keySet())
+                .log("no upstream broker can be reached; the gateway opens the ports of those it knew last");
+        learn(stored);
     }
 
-    private void lookAt(Node broker) throws UpstreamException {
-        MetadataRequestData noTopics =
-                new MetadataRequestData().setTopics(List.of()).setAllowAutoTopicCreation(false);
-        MetadataResponse metadata =
-                (MetadataResponse) session.call(broker, new MetadataRequest.Builder(noTopics), TIMEOUT_MILLIS);
-        ApiVersionsResponse supported =
-                (ApiVersionsResponse) session.call(broker, new ApiVersionsRequest.Builder(), TIMEOUT_MILLIS);
-        if (metadata.data().brokers().isEmpty()) {
-            throw new UpstreamException("upstream named no broker");
-        }
-        for (MetadataResponseBroker one : metadata.data().brokers()) {
-            if (versions.of(one.nodeId()).isEmpty()) {
-                versions.learn(one.nodeId(), supported.data());
+    /** Another cluster counts only at a bootstrap address, and only if no broker of the known one answers. */
+    private Optional<ClusterView> askAny() {
+        Optional<ClusterView> foreign = Optional.empty();
+        for (Node server : session.bootstrap()) {
+            Optional<ClusterView> view = ask(server);
+            if (isOurs(view)) {
+                return view;
             }
-            brokers.learn(one.nodeId(), one.host(), one.port());
+            foreign = foreign.or(() -> view);
         }
-        brokers.present(metadata.data().brokers().stream()
-                .map(MetadataResponseBroker::nodeId)
-                .collect(Collectors.toSet()));
+        for (Node broker : known()) {
+            Optional<ClusterView> view = ask(broker);
+            session.forget(broker);
+            if (isOurs(view)) {
+                return view;
+            }
+        }
+        foreign.ifPresent(view -> LOG.atWarn()
+                .addKeyValue("clusterId", view.clusterId())
+                .log("the bootstrap servers lead to another cluster now; the gateway follows them"));
+        return foreign;
+    }
+
+    private boolean isOurs(Optional<ClusterView> view) {
+        return view.isPresent() && !brokers.isForeign(view.get().clusterId());
+    }
+
+    private Optional<ClusterView> ask(Node broker) {
+        if (thread.isShutdown()) {
+            return Optional.empty();
+        }
+        try {
+            return Optional.of(ClusterView.of(broker, session));
+        } catch (UpstreamException e) {
+            LOG.debug("a broker did not answer", e);
+            return Optional.empty();
+        }
+    }
+
+    private void follow(ClusterView view) {
+        learn(view);
+        Set<Integer> listed = view.brokers().keySet();
+        absences.expired(brokers.known().keySet(), listed, System.nanoTime())
+                .forEach(id -> remove(id, "upstream no longer lists it"));
+        String clusterId = view.clusterId();
+        file.ifPresent(kept -> kept.write(new ClusterView(clusterId, brokers.known(), view.versions())));
+        if (clusterId != null) {
+            known().stream()
+                    .takeWhile(broker -> !thread.isShutdown())
+                    .forEach(broker -> check(broker, clusterId, listed.contains(broker.id())));
+        }
+    }
+
+    private void learn(ClusterView view) {
+        brokers.belongTo(view.clusterId());
+        view.brokers().forEach((id, address) -> {
+            if (versions.of(id).isEmpty()) {
+                versions.learn(id, view.versions());
+            }
+            brokers.learn(id, address.host(), address.port());
+        });
+        brokers.present(view.brokers().keySet());
+        if (!first.isDone()) {
+            var unused = brokers.settled().whenComplete((done, failure) -> begin());
+        }
+    }
+
+    private void check(Node broker, String clusterId, boolean listed) {
+        try {
+            Optional<String> mismatch = identities.mismatch(broker, clusterId);
+            if (mismatch.isEmpty()) {
+                brokers.unblock(broker.id());
+            } else if (!known().contains(broker)) {
+                LOG.debug("broker {} moved while it was checked", broker.id());
+            } else if (listed) {
+                brokers.block(broker.id(), mismatch.get());
+            } else {
+                remove(broker.id(), mismatch.get());
+            }
+        } catch (UpstreamException e) {
+            LOG.debug("a broker cannot be checked", e);
+        }
+    }
+
+    private void remove(int brokerId, String reason) {
+        LOG.atInfo()
+                .addKeyValue("broker", brokerId)
+                .addKeyValue("reason", reason)
+                .log("a broker's port is closed");
+        brokers.remove(brokerId);
+    }
+
+    private List<Node> known() {
+        return brokers.known().entrySet().stream()
+                .map(one -> new Node(
+                        one.getKey(), one.getValue().host(), one.getValue().port()))
+                .toList();
     }
 }

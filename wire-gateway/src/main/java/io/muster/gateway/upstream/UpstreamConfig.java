@@ -20,11 +20,21 @@ public record UpstreamConfig(
         List<String> bootstrapServers,
         String clusterName,
         Map<String, String> clientProperties,
-        Set<SharedRight> shared) {
+        Set<SharedRight> shared,
+        BrokerWatchConfig watch) {
     /** What clients may do as Muster's own principal. */
     public enum SharedRight {
         /** Everything: their connections show Muster's certificate to brokers that take it as the principal. */
         CERTIFICATE
+    }
+
+    /** Follows the brokers in the default way. */
+    public UpstreamConfig(
+            List<String> bootstrapServers,
+            String clusterName,
+            Map<String, String> clientProperties,
+            Set<SharedRight> shared) {
+        this(bootstrapServers, clusterName, clientProperties, shared, BrokerWatchConfig.DEFAULT);
     }
 
     /** Shares none of Muster's rights. */
@@ -42,6 +52,11 @@ public record UpstreamConfig(
         if (clusterName.isBlank()) {
             throw new IllegalArgumentException("the cluster name is blank");
         }
+    }
+
+    /** A copy that follows the brokers in another way. */
+    public UpstreamConfig with(BrokerWatchConfig other) {
+        return new UpstreamConfig(bootstrapServers, clusterName, clientProperties, shared, other);
     }
 
     /** Whether the brokers require SASL authentication. */

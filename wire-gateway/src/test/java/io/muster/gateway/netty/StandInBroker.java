@@ -14,6 +14,7 @@ import java.util.Collection;
 import java.util.Map;
 import java.util.Optional;
 import java.util.Set;
+import java.util.concurrent.CompletableFuture;
 import java.util.concurrent.ConcurrentHashMap;
 import java.util.concurrent.CountDownLatch;
 import java.util.concurrent.atomic.AtomicInteger;
@@ -28,6 +29,7 @@ import org.awaitility.Awaitility;
 /** A broker of a made-up cluster: it answers ApiVersions and Metadata, and what a test teaches it. */
 public final class StandInBroker implements AutoCloseable {
     private final ServerSocket server;
+    private final CompletableFuture<Void> stoppedAccepting = new CompletableFuture<>();
     private final Set<Socket> clients = ConcurrentHashMap.newKeySet();
     private final Map<Integer, Integer> ports = new ConcurrentHashMap<>();
     private final Map<ApiKeys, Answerer> answerers = new ConcurrentHashMap<>();
@@ -99,6 +101,7 @@ public final class StandInBroker implements AutoCloseable {
     @Override
     public void close() throws IOException {
         server.close();
+        stoppedAccepting.join();
         dropAllConnections();
     }
 
@@ -106,6 +109,7 @@ public final class StandInBroker implements AutoCloseable {
         for (Socket client : clients) {
             client.close();
         }
+        clients.clear();
     }
 
     static ApiVersionsResponseData versions() {
@@ -137,7 +141,7 @@ public final class StandInBroker implements AutoCloseable {
                 start(() -> serve(client));
             }
         } catch (IOException e) {
-            clients.clear();
+            stoppedAccepting.complete(null);
         }
     }
 

@@ -5,6 +5,7 @@ import io.muster.gateway.kafka.BrokerAddress;
 import io.muster.gateway.kafka.LiveBrokers;
 import io.muster.gateway.kafka.VirtualBrokers;
 import java.util.Collection;
+import java.util.List;
 import java.util.Optional;
 import java.util.function.BiConsumer;
 import java.util.function.Function;
@@ -62,22 +63,39 @@ final class AddressRewrites {
         VirtualBrokers brokers = live.brokers();
         Rewriting rewriting = new Rewriting(ApiKeys.METADATA, 0, response -> {
             MetadataResponseData answer = (MetadataResponseData) response;
+            if (brokers.isForeign(answer.clusterId())) {
+                // Clients ignore an answer without brokers.
+                answer.brokers().clear();
+            }
             METADATA.move(brokers, answer.brokers());
-            answer.setControllerId(controller(answer.controllerId(), brokers));
+            answer.setControllerId(controller(
+                    answer.controllerId(),
+                    answer.brokers().stream()
+                            .map(MetadataResponseBroker::nodeId)
+                            .toList()));
             return true;
         });
         return SilentAnswers.metadata(new LoweredMetadata(rewriting), live);
     }
 
-    /** Controllers, which version 1 can ask for, have no port at the gateway and stay as they are. */
+    /** Controllers, which version 1 can ask for, have no port at the gateway and are left out. */
     static Api describeCluster(VirtualBrokers brokers) {
         return new Rewriting(ApiKeys.DESCRIBE_CLUSTER, 0, response -> {
             DescribeClusterResponseData answer = (DescribeClusterResponseData) response;
-            if (answer.endpointType() != BROKERS) {
-                return false;
+            if (answer.endpointType() != BROKERS || brokers.isForeign(answer.clusterId())) {
+                answer.brokers().clear();
             }
+            // A removed broker stays registered as a fenced one, which must not open its port again.
+            answer.brokers()
+                    .removeIf(broker -> broker.isFenced()
+                            && brokers.upstreamOf(broker.brokerId()).isEmpty());
             CLUSTER.move(brokers, answer.brokers());
-            answer.setControllerId(controller(answer.controllerId(), brokers));
+            answer.setControllerId(controller(
+                    answer.controllerId(),
+                    answer.brokers().stream()
+                            .filter(broker -> !broker.isFenced())
+                            .map(DescribeClusterBroker::brokerId)
+                            .toList()));
             return true;
         });
     }
@@ -120,11 +138,11 @@ final class AddressRewrites {
                 response -> PRODUCE.move(brokers, ((ProduceResponseData) response).nodeEndpoints()));
     }
 
-    /** Any broker accepts requests for the controller, so an unreachable one can be replaced. */
-    private static int controller(int brokerId, VirtualBrokers brokers) {
-        return brokerId < 0 || brokers.shown(brokerId).isPresent()
+    /** With KRaft any broker accepts requests for the controller, so one that is left out can be replaced. */
+    private static int controller(int brokerId, List<Integer> shown) {
+        return brokerId < 0 || shown.contains(brokerId)
                 ? brokerId
-                : brokers.ids().first();
+                : shown.stream().findFirst().orElse(-1);
     }
 
     /** How one kind of response names brokers. */

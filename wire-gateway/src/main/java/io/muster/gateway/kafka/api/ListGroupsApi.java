@@ -117,7 +117,7 @@ final class ListGroupsApi implements Api {
                 || (place.error() == Errors.NONE
                         && brokers.shown(place.brokerId()).isEmpty())
                 || (seesAll && place.error() == Errors.GROUP_AUTHORIZATION_FAILED)) {
-            return brokerId == brokers.ids().first();
+            return brokers.substitutes().indexOf(brokerId) == 0;
         }
         return place.error() == Errors.NONE && place.brokerId() == brokerId;
     }
