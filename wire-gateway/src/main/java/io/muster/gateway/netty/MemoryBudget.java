@@ -51,6 +51,11 @@ final class MemoryBudget {
         return usedBytes;
     }
 
+    /** The bytes that are held without a reservation. */
+    synchronized long unreservedBytes() {
+        return usedBytes - takenBytes;
+    }
+
     /** The bytes missing for the first waiter or, without one, the excess over the budget; not positive if there is room. */
     synchronized long missingBytes() {
         Share first = first();

@@ -8,6 +8,7 @@ import java.util.HashSet;
 import java.util.Optional;
 import java.util.Set;
 import java.util.concurrent.TimeUnit;
+import java.util.concurrent.atomic.AtomicLong;
 import java.util.function.LongSupplier;
 import org.slf4j.Logger;
 import org.slf4j.LoggerFactory;
@@ -23,10 +24,13 @@ final class ReplyMemory {
 
     private final MemoryBudget budget;
     private final Set<UntakenReplies> pending = new HashSet<>();
+    /** The bytes of clients that are about to be closed. */
+    private final AtomicLong leavingBytes = new AtomicLong();
+
     private long complainedNanos;
 
     ReplyMemory(long limitBytes, LongSupplier nanoClock) {
-        this.budget = new MemoryBudget(limitBytes, nanoClock, waitedNanos -> makeRoom());
+        this.budget = new MemoryBudget(limitBytes, nanoClock, this::makeRoom);
         this.complainedNanos = nanoClock.getAsLong() - COMPLAINT_NANOS;
     }
 
@@ -55,30 +59,30 @@ final class ReplyMemory {
     /** Accounts for replies that are already in memory. Closes a client immediately if the limit is far exceeded. */
     void add(long bytes) {
         budget.add(bytes);
-        long missing = bytes < 0 ? 0 : budget.usedBytes() - budget.limitBytes();
+        long missing = bytes < 0 ? 0 : budget.unreservedBytes() - leavingBytes.get() - budget.limitBytes();
         if (missing > 0) {
             closeStalled(missing > budget.limitBytes() ? 0 : STALLED_NANOS);
         }
     }
 
-    private void makeRoom() {
-        long missing = budget.missingForAllBytes();
-        long freed;
-        do {
-            freed = closeStalled(STALLED_NANOS);
-            missing -= freed;
-        } while (freed > 0 && missing > 0);
+    /** A short queue clears by itself. Once it has stood for a while, room is made for all of it. */
+    private synchronized void makeRoom(long waitedNanos) {
+        long missing = waitedNanos < STALLED_NANOS ? budget.missingBytes() : budget.missingForAllBytes();
+        boolean closed = true;
+        while (closed && missing > leavingBytes.get()) {
+            closed = closeStalled(STALLED_NANOS);
+        }
     }
 
-    /** Closes the slowest client that has read nothing for this long. Returns the bytes that it held; 0 if there is none. */
-    private synchronized long closeStalled(long forNanos) {
+    /** Closes the slowest client that has read nothing for this long; false if there is none. */
+    private synchronized boolean closeStalled(long forNanos) {
         long now = budget.nanoTime();
         Optional<UntakenReplies> slowest = pending.stream()
                 .filter(one -> now - one.waitingSinceNanos() >= forNanos)
                 .min(Comparator.comparing((UntakenReplies one) -> !one.clientCouldTake())
                         .thenComparingLong(UntakenReplies::waitingSinceNanos));
         if (slowest.isEmpty()) {
-            return 0;
+            return false;
         }
         pending.remove(slowest.get());
         Channel channel = slowest.get().channel();
@@ -90,8 +94,12 @@ final class ReplyMemory {
                     .log("replies that clients do not take fill the memory for them; the slowest clients are closed");
         }
         long held = slowest.get().bytes();
-        channel.eventLoop().execute(() -> CloseReason.REPLY_MEMORY_FULL.close(channel));
-        return held;
+        leavingBytes.addAndGet(held);
+        channel.eventLoop().execute(() -> {
+            CloseReason.REPLY_MEMORY_FULL.close(channel);
+            leavingBytes.addAndGet(-held);
+        });
+        return true;
     }
 
     /** The large replies of one connection to upstream. */

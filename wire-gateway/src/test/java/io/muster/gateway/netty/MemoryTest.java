@@ -75,6 +75,7 @@ class MemoryTest {
 
         // When
         upstream(memory).writeInbound(half(5 * MB / 2));
+        upstream(memory).writeInbound(half(MB));
         runTasks(clients);
 
         // Then
