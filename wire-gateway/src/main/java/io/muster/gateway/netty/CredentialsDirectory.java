@@ -6,6 +6,7 @@ import java.io.Reader;
 import java.nio.file.DirectoryIteratorException;
 import java.nio.file.DirectoryStream;
 import java.nio.file.Files;
+import java.nio.file.NoSuchFileException;
 import java.nio.file.Path;
 import java.util.ArrayList;
 import java.util.HashMap;
@@ -27,7 +28,7 @@ final class CredentialsDirectory {
     private static final Logger LOG = LoggerFactory.getLogger(CredentialsDirectory.class);
 
     private final Path directory;
-    private volatile Map<X500Principal, List<ScramCredentials>> bySubject = Map.of();
+    private volatile Map<String, List<ScramCredentials>> bySubject = Map.of();
     private Set<String> reported = Set.of();
 
     CredentialsDirectory(Path directory) {
@@ -35,18 +36,22 @@ final class CredentialsDirectory {
         reload();
     }
 
+    /** Compares names exactly, as Kafka does. {@link X500Principal#equals} would fold case and look-alike characters. */
     Optional<ScramCredentials> of(X500Principal subject) {
-        List<ScramCredentials> found = bySubject.getOrDefault(subject, List.of());
+        List<ScramCredentials> found = bySubject.getOrDefault(subject.getName(), List.of());
         return found.size() == 1 ? Optional.of(found.get(0)) : Optional.empty();
     }
 
-    /** Keeps what it has if the directory cannot be listed. Logs each problem once. */
+    /** Keeps what it has if the directory exists but cannot be listed. Logs each problem once. */
     void reload() {
         Set<String> problems = new TreeSet<>();
         try (DirectoryStream<Path> files = Files.newDirectoryStream(directory, "*.properties")) {
-            Map<X500Principal, List<ScramCredentials>> all = new HashMap<>();
+            Map<String, List<ScramCredentials>> all = new HashMap<>();
             files.forEach(file -> readInto(all, file).ifPresent(problem -> problems.add(file + ": " + problem)));
             bySubject = all;
+        } catch (NoSuchFileException e) {
+            bySubject = Map.of();
+            problems.add(directory + " does not exist");
         } catch (IOException | DirectoryIteratorException e) {
             problems.add(directory + " cannot be listed; the old credentials stay");
         }
@@ -58,7 +63,7 @@ final class CredentialsDirectory {
     }
 
     /** @return what is wrong with the file, without its password */
-    private static Optional<String> readInto(Map<X500Principal, List<ScramCredentials>> all, Path file) {
+    private static Optional<String> readInto(Map<String, List<ScramCredentials>> all, Path file) {
         try (Reader reader = Files.newBufferedReader(file)) {
             Properties values = new Properties();
             values.load(reader);
@@ -67,8 +72,8 @@ final class CredentialsDirectory {
                     required(values, "username"),
                     required(values, "password"),
                     Boolean.parseBoolean(values.getProperty("tokenauth")));
-            List<ScramCredentials> ofSubject =
-                    all.computeIfAbsent(new X500Principal(required(values, "subject")), subject -> new ArrayList<>());
+            List<ScramCredentials> ofSubject = all.computeIfAbsent(
+                    new X500Principal(required(values, "subject")).getName(), subject -> new ArrayList<>());
             ofSubject.add(credentials);
             return ofSubject.size() > 1 ? Optional.of("another file has the same subject") : Optional.empty();
         } catch (IOException e) {

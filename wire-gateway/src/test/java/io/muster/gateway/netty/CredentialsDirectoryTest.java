@@ -27,6 +27,19 @@ final class CredentialsDirectoryTest {
         assertThat(credentials.of(ALICE).toString()).doesNotContain("hidden");
         assertThat(credentials.of(new X500Principal("CN=alice,O=Other"))).isEmpty();
         assertThat(credentials.of(new X500Principal("CN=alice"))).isEmpty();
+        assertThat(credentials.of(new X500Principal("CN=Alice,O=Shop"))).isEmpty();
+    }
+
+    @Test
+    void removedDirectory_revokesAll() throws IOException {
+        write("a", ALICE.getName(), "SCRAM-SHA-512");
+        CredentialsDirectory credentials = new CredentialsDirectory(directory);
+        Files.delete(directory.resolve("a.properties"));
+        Files.delete(directory);
+
+        credentials.reload();
+
+        assertThat(credentials.of(ALICE)).isEmpty();
     }
 
     @Test
