@@ -41,6 +41,7 @@ import org.apache.kafka.clients.consumer.KafkaConsumer;
 import org.apache.kafka.clients.producer.KafkaProducer;
 import org.apache.kafka.clients.producer.ProducerRecord;
 import org.apache.kafka.common.TopicPartition;
+import org.apache.kafka.common.message.ApiVersionsRequestData;
 import org.apache.kafka.common.message.ConsumerGroupDescribeRequestData;
 import org.apache.kafka.common.message.ConsumerGroupDescribeResponseData;
 import org.apache.kafka.common.message.ConsumerGroupHeartbeatRequestData;
@@ -114,14 +115,15 @@ class SecuredGatewayTest {
         }
     }
 
-    @Test
-    void saslClient_halfwayThroughScram_canNeitherHeartbeatNorDescribe() throws Exception {
+    @ParameterizedTest
+    @ValueSource(booleans = {false, true})
+    void saslClient_halfwayThroughScram_canNeitherHeartbeatNorDescribe(boolean interrupted) throws Exception {
         start(Listener.SASL, Optional.empty());
         ConsumerGroupDescribeRequestData describe =
                 new ConsumerGroupDescribeRequestData().setGroupIds(List.of(ScriptedGroups.OWNED));
 
-        try (RawKafka member = halfwayThroughScram();
-                RawKafka reader = halfwayThroughScram()) {
+        try (RawKafka member = halfwayThroughScram(interrupted);
+                RawKafka reader = halfwayThroughScram(interrupted)) {
             assertClosed(() -> verdict(member));
             assertClosed(() -> await().until(
                             () -> reader.call(
@@ -362,9 +364,14 @@ class SecuredGatewayTest {
     }
 
     /** Names a user, but proves no password. */
-    private RawKafka halfwayThroughScram() throws Exception {
+    private RawKafka halfwayThroughScram(boolean interrupted) throws Exception {
         RawKafka client = connect();
         scramHandshake(client);
+        if (interrupted) {
+            client.send(ApiKeys.API_VERSIONS, 99, new ApiVersionsRequestData()); // The gateway answers this itself.
+            client.receive(ApiKeys.API_VERSIONS, 0);
+        }
+
         SaslAuthenticateRequestData first =
                 new SaslAuthenticateRequestData().setAuthBytes("n,,n=alice,r=nonce".getBytes(StandardCharsets.UTF_8));
         assertThat(client.call(ApiKeys.SASL_AUTHENTICATE, 2, first, SaslAuthenticateResponseData.class)

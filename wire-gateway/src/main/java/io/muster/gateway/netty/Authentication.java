@@ -102,6 +102,9 @@ final class Authentication {
             exchange = request.version() == 0 ? Exchange.FIRST_TOKEN : Exchange.REQUESTS;
             permissions.forget();
         } else if (request.api() == ApiKeys.SASL_AUTHENTICATE) {
+            // A request that the broker never saw may have ended the exchange here, but not there.
+            upstream.beginExchange();
+            exchange = Exchange.REQUESTS;
             permissions.forget();
         }
     }

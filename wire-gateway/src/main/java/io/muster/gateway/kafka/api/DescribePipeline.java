@@ -72,7 +72,7 @@ final class DescribePipeline<D extends GroupDescription> {
 
     private CompletableFuture<Outcome<D>> describe(
             String groupId, @Nullable GroupAccess access, ClientUpstream upstream) {
-        if (access == null || !access.mayDescribe()) {
+        if (access == null || access.isUndecided() || !access.mayDescribe()) {
             Errors error = access == null ? Errors.COORDINATOR_NOT_AVAILABLE : access.error();
             return CompletableFuture.completedFuture(Outcome.refused(groupId, error, null));
         }

@@ -18,6 +18,11 @@ public record GroupAccess(Errors error, int operations) {
         return error != Errors.GROUP_AUTHORIZATION_FAILED;
     }
 
+    /** Whether the broker failed before it decided, for example in its authorizer. */
+    public boolean isUndecided() {
+        return Permissions.isUndecided(error);
+    }
+
     public boolean may(AclOperation operation) {
         return operations != UNKNOWN && (operations & (1 << operation.code())) != 0;
     }

@@ -39,7 +39,7 @@ final class GroupReads {
 
     /** @throws IllegalStateException if the broker failed before deciding, for example in its authorizer */
     private static boolean isAllowed(Errors error) {
-        if (error == Errors.UNKNOWN_SERVER_ERROR || error == Errors.ILLEGAL_SASL_STATE) {
+        if (Permissions.isUndecided(error)) {
             throw new IllegalStateException("the broker failed to say whether the client may READ the group");
         }
         return error != Errors.GROUP_AUTHORIZATION_FAILED;

@@ -159,7 +159,12 @@ public final class Permissions {
 
     /** A topic that the broker failed to check is also hidden. */
     static boolean hidesTopic(short errorCode) {
-        return errorCode == Errors.TOPIC_AUTHORIZATION_FAILED.code() || errorCode == Errors.UNKNOWN_SERVER_ERROR.code();
+        return errorCode == Errors.TOPIC_AUTHORIZATION_FAILED.code() || isUndecided(Errors.forCode(errorCode));
+    }
+
+    /** These errors can precede the authorization, so they grant nothing. */
+    static boolean isUndecided(Errors error) {
+        return error == Errors.UNKNOWN_SERVER_ERROR || error == Errors.ILLEGAL_SASL_STATE;
     }
 
     private static boolean isAbsent(MetadataResponseTopic topic) {
