@@ -1,5 +1,6 @@
 package io.muster.cluster.kafka;
 
+import io.muster.gateway.upstream.ScramCredentials;
 import java.io.ByteArrayOutputStream;
 import java.io.DataInputStream;
 import java.io.IOException;
@@ -10,6 +11,8 @@ import java.nio.ByteBuffer;
 import java.nio.charset.StandardCharsets;
 import java.time.Duration;
 import javax.net.SocketFactory;
+import javax.security.sasl.SaslClient;
+import javax.security.sasl.SaslException;
 import org.apache.kafka.common.message.SaslAuthenticateRequestData;
 import org.apache.kafka.common.message.SaslAuthenticateResponseData;
 import org.apache.kafka.common.message.SaslHandshakeRequestData;
@@ -66,7 +69,29 @@ public final class RawKafka implements AutoCloseable {
 
     /** Says who is asking, after a handshake for SASL/PLAIN. */
     public RawKafka authenticate(String user) {
-        byte[] credentials = ("\0" + user + "\0" + user).getBytes(StandardCharsets.UTF_8);
+        saslStep(user, ("\0" + user + "\0" + user).getBytes(StandardCharsets.UTF_8));
+        return this;
+    }
+
+    /** Says who is asking, by SCRAM; the password is the name. */
+    public RawKafka asByScram(String user) {
+        ScramCredentials credentials = new ScramCredentials("SCRAM-SHA-256", user, user, false);
+        call(
+                ApiKeys.SASL_HANDSHAKE,
+                1,
+                new SaslHandshakeRequestData().setMechanism(credentials.mechanism()),
+                SaslHandshakeResponseData.class);
+        SaslClient sasl = credentials.newClient();
+        try {
+            byte[] challenge = saslStep(user, sasl.evaluateChallenge(new byte[0]));
+            saslStep(user, sasl.evaluateChallenge(challenge));
+        } catch (SaslException e) {
+            throw new UncheckedIOException(e);
+        }
+        return this;
+    }
+
+    private byte[] saslStep(String user, byte[] credentials) {
         SaslAuthenticateResponseData answer = call(
                 ApiKeys.SASL_AUTHENTICATE,
                 2,
@@ -75,7 +100,7 @@ public final class RawKafka implements AutoCloseable {
         if (answer.errorCode() != 0) {
             throw new IllegalStateException(user + " is not let in: " + answer.errorMessage());
         }
-        return this;
+        return answer.authBytes();
     }
 
     /** Says who is asking as old clients do: after SaslHandshake 0 follow bare tokens, without requests around them. */

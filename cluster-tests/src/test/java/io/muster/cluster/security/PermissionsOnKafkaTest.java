@@ -9,6 +9,8 @@ import io.muster.cluster.kafka.KafkaVersion;
 import io.muster.cluster.kafka.RawKafka;
 import io.muster.cluster.kafka.Users;
 import io.muster.cluster.nodes.MusterCluster;
+import io.muster.gateway.kafka.Api;
+import io.muster.gateway.kafka.api.ApiRegistry;
 import java.io.UncheckedIOException;
 import java.time.Duration;
 import java.util.List;
@@ -36,7 +38,8 @@ import org.junit.jupiter.params.provider.MethodSource;
 @SuppressWarnings("NullAway.Init")
 class PermissionsOnKafkaTest {
     private static final Duration LIMIT = Duration.ofSeconds(30);
-    private static final Users USERS = new Users(List.of(Requests.READER, Requests.OPERATOR, Places.MUSTER));
+    private static final Users USERS =
+            new Users(List.of(Requests.READER, Requests.OPERATOR, ApiTable.ALLOWED, ApiTable.DENIED, Places.MUSTER));
     private static final KafkaSetup STOCK =
             withSessions(KafkaSetup.of(KafkaVersion.V4_4)).property("group.streams.initial.rebalance.delay.ms", "0");
 
@@ -85,6 +88,35 @@ class PermissionsOnKafkaTest {
 
     static Stream<String> asked() {
         return Requests.names().stream();
+    }
+
+    @ParameterizedTest(name = "{0}")
+    @MethodSource("io.muster.cluster.security.ApiTable#rows")
+    void eachApi_isAllowedAndDenied_asByKafka(ApiTable.Row row) {
+        // Given
+        int kafka = portOf("Kafka");
+        int gateway = portOf("Muster");
+        ApiTable.join(kafka);
+        ApiTable.join(gateway);
+
+        // Then
+        assertThat(ApiTable.denials(gateway, ApiTable.ALLOWED, row))
+                .isEqualTo(ApiTable.denials(kafka, ApiTable.ALLOWED, row))
+                .isEmpty();
+        assertThat(ApiTable.denials(gateway, ApiTable.DENIED, row))
+                .isEqualTo(ApiTable.denials(kafka, ApiTable.DENIED, row))
+                .isNotEmpty();
+    }
+
+    @Test
+    void eachApiOfTheGateway_hasARowOrIsPassed() {
+        // Given
+        ApiRegistry.Parts none = new ApiRegistry.Parts(null, null, null, null, null, null, null);
+
+        // Then
+        assertThat(ApiRegistry.all(none).stream().map(Api::key).filter(api -> !ApiTable.PASSED.contains(api)))
+                .containsExactlyInAnyOrderElementsOf(
+                        ApiTable.rows().stream().map(ApiTable.Row::api).toList());
     }
 
     @Test

@@ -55,7 +55,21 @@ final class Places {
             bindings.add(allow(operator, ResourceType.TOPIC, "*", PatternType.LITERAL, AclOperation.DESCRIBE));
             bindings.add(allow(MUSTER, ResourceType.GROUP, "*", PatternType.LITERAL, AclOperation.READ));
             bindings.add(allow(MUSTER, ResourceType.TOPIC, "*", PatternType.LITERAL, AclOperation.DESCRIBE));
+            for (String user : List.of(ApiTable.ALLOWED, ApiTable.DENIED)) {
+                bindings.add(allow(user, ResourceType.TOPIC, "in", PatternType.LITERAL, AclOperation.READ));
+                bindings.add(allow(
+                        user, ResourceType.TRANSACTIONAL_ID, ApiTable.GROUP, PatternType.LITERAL, AclOperation.WRITE));
+            }
+            bindings.add(allow(
+                    ApiTable.ALLOWED, ResourceType.GROUP, ApiTable.GROUP, PatternType.PREFIXED, AclOperation.ALL));
+            bindings.add(allow(
+                    ApiTable.ALLOWED,
+                    ResourceType.CLUSTER,
+                    Resource.CLUSTER_NAME,
+                    PatternType.LITERAL,
+                    AclOperation.DESCRIBE_CONFIGS));
             admin.createAcls(bindings).all().get();
+            users.addScramCredentials(admin);
         }
     }
 

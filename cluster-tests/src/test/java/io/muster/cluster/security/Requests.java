@@ -53,7 +53,7 @@ final class Requests {
         if (asked == null) {
             throw new IllegalArgumentException(name);
         }
-        try (RawKafka connection = new RawKafka(port).waitAtMost(LIMIT).as(asked.user())) {
+        try (RawKafka connection = new RawKafka(port).waitAtMost(LIMIT).asByScram(asked.user())) {
             Exchange exchange = new Exchange(port, connection, new ArrayList<>());
             asked.exchange().accept(exchange);
             return exchange.answers();

@@ -2,6 +2,7 @@ package io.muster.cluster.security;
 
 import java.util.List;
 import java.util.Map;
+import java.util.stream.Stream;
 import org.apache.kafka.common.message.StreamsGroupDescribeRequestData;
 import org.apache.kafka.common.message.StreamsGroupDescribeResponseData;
 import org.apache.kafka.common.message.StreamsGroupHeartbeatRequestData;
@@ -31,8 +32,8 @@ final class StreamsQuestions {
                 new Question(Requests.OPERATOR, StreamsQuestions::streamsDescribed));
     }
 
-    private static void streamsJoined(Exchange on, String group, String topic, String changelog) {
-        StreamsGroupHeartbeatRequestData request = new StreamsGroupHeartbeatRequestData()
+    static StreamsGroupHeartbeatRequestData join(String group, String topic, String... changelogs) {
+        return new StreamsGroupHeartbeatRequestData()
                 .setGroupId(group)
                 .setMemberId("m")
                 .setMemberEpoch(0)
@@ -46,8 +47,13 @@ final class StreamsQuestions {
                         .setSubtopologies(List.of(new StreamsGroupHeartbeatRequestData.Subtopology()
                                 .setSubtopologyId("0")
                                 .setSourceTopics(List.of(topic))
-                                .setStateChangelogTopics(List.of(
-                                        new StreamsGroupHeartbeatRequestData.TopicInfo().setName(changelog))))));
+                                .setStateChangelogTopics(Stream.of(changelogs)
+                                        .map(name -> new StreamsGroupHeartbeatRequestData.TopicInfo().setName(name))
+                                        .toList()))));
+    }
+
+    private static void streamsJoined(Exchange on, String group, String topic, String changelog) {
+        StreamsGroupHeartbeatRequestData request = join(group, topic, changelog);
         StreamsGroupHeartbeatResponseData answer = on.connection()
                 .call(ApiKeys.STREAMS_GROUP_HEARTBEAT, 1, request, StreamsGroupHeartbeatResponseData.class);
         on.add(group + " on " + topic + " and " + changelog, answer.errorCode(), answer.status());

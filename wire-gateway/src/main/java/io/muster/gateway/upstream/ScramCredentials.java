@@ -26,7 +26,7 @@ public record ScramCredentials(String mechanism, String username, String passwor
     }
 
     /** The client's side of one exchange. */
-    SaslClient newClient() {
+    public SaslClient newClient() {
         try {
             return new ScramSaslClient(
                     ScramMechanism.forMechanismName(mechanism),
