@@ -126,6 +126,9 @@ upstream:
   # With security.protocol SSL and a key store, the brokers take every client for Muster. The node then starts only if this is true
   # (docs/security.md). Default false.
   shareCertificate: false
+  # Whether Muster's principal creates the internal topics of Streams groups, instead of the client's. It then needs CREATE on them, and
+  # any member of a group can have topics created that it may DESCRIBE. Default false.
+  createInternalTopics: false
   # How often the gateway polls the metadata of the topics that groups need. 100ms to 10m, default 2s.
   topicPollInterval: 2s
   # How long a broker keeps its gateway port while the cluster does not list it. Keep it above the time of a broker's restart. A broker that

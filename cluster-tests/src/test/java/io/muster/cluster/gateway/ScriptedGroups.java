@@ -5,7 +5,10 @@ import io.muster.core.ConsumerHeartbeat;
 import io.muster.core.GroupError;
 import io.muster.core.GroupState;
 import io.muster.core.GroupType;
+import io.muster.core.Partitions;
 import io.muster.core.Response;
+import io.muster.core.StreamsHeartbeat;
+import io.muster.core.Topology.InternalTopic;
 import io.muster.gateway.coordinator.Coordinator;
 import io.muster.runtime.GroupSummary;
 import java.util.Collections;
@@ -22,6 +25,9 @@ final class ScriptedGroups implements Coordinator {
 
     @Override
     public CompletableFuture<Response> submit(Command command) {
+        if (command instanceof StreamsHeartbeat heartbeat) {
+            return CompletableFuture.completedFuture(askingForATopic(heartbeat.memberId()));
+        }
         Response response = command instanceof ConsumerHeartbeat heartbeat
                         && heartbeat.groupId().equals(OWNED)
                 ? new Response.ConsumerHeartbeatAnswer(
@@ -49,5 +55,18 @@ final class ScriptedGroups implements Coordinator {
     @Override
     public void topicsTouched(Set<String> names, Set<String> deleted) {
         touched.addAll(names);
+    }
+
+    /** Asks for an internal topic with the member's name. */
+    private static Response askingForATopic(String memberId) {
+        InternalTopic topic = new InternalTopic(memberId, 1, 0, Collections.emptySortedMap());
+        return new Response.StreamsHeartbeatAnswer(
+                memberId,
+                1,
+                Response.MemberSettings.NONE,
+                List.of(),
+                null,
+                new Response.EndpointInformation(0, null),
+                new Response.FollowUps(false, List.of(topic), Partitions.none()));
     }
 }

@@ -52,6 +52,8 @@ import org.apache.kafka.common.message.SaslAuthenticateRequestData;
 import org.apache.kafka.common.message.SaslAuthenticateResponseData;
 import org.apache.kafka.common.message.SaslHandshakeRequestData;
 import org.apache.kafka.common.message.SaslHandshakeResponseData;
+import org.apache.kafka.common.message.StreamsGroupHeartbeatRequestData;
+import org.apache.kafka.common.message.StreamsGroupHeartbeatResponseData;
 import org.apache.kafka.common.protocol.ApiKeys;
 import org.apache.kafka.common.protocol.Errors;
 import org.apache.kafka.common.security.token.delegation.DelegationToken;
@@ -281,6 +283,28 @@ class SecuredGatewayTest {
                 await().during(SecuredKafka.SHORT_SESSION.plusMillis(500)).untilAsserted(() -> askBroker(alice));
             }
         });
+    }
+
+    @Test
+    void internalTopic_ofAClientThatMayNotCreate_isCreatedByMusterOnRequest() throws Exception {
+        start(Listener.SASL, Optional.empty(), SharedRight.INTERNAL_TOPICS);
+        StreamsGroupHeartbeatRequestData heartbeat = new StreamsGroupHeartbeatRequestData()
+                .setGroupId(BOB)
+                .setMemberId("changelog")
+                .setMemberEpoch(1);
+
+        try (RawKafka bob = connect().as(BOB);
+                Admin alice = saslAdmin("PLAIN", ALICE)) {
+            await().until(
+                            () -> bob.call(
+                                    ApiKeys.STREAMS_GROUP_HEARTBEAT,
+                                    1,
+                                    heartbeat,
+                                    StreamsGroupHeartbeatResponseData.class),
+                            answer -> answer.errorCode() == 0);
+
+            await().until(() -> alice.listTopics().names().get().contains("changelog"));
+        }
     }
 
     @Test

@@ -14,6 +14,13 @@ import java.util.function.Function;
 import java.util.stream.Collectors;
 import java.util.stream.Stream;
 import org.apache.kafka.clients.admin.Admin;
+import org.apache.kafka.common.acl.AccessControlEntry;
+import org.apache.kafka.common.acl.AclBinding;
+import org.apache.kafka.common.acl.AclOperation;
+import org.apache.kafka.common.acl.AclPermissionType;
+import org.apache.kafka.common.resource.PatternType;
+import org.apache.kafka.common.resource.ResourcePattern;
+import org.apache.kafka.common.resource.ResourceType;
 
 /** A broker with an authorizer and several TLS listeners, which all require a certificate. A user's password is its name. */
 final class SecuredKafka implements AutoCloseable {
@@ -23,7 +30,7 @@ final class SecuredKafka implements AutoCloseable {
     /** May do everything, as Muster may. */
     static final String ALICE = "alice";
 
-    /** May do nothing. */
+    /** May only READ the group with the same name. */
     static final String BOB = "bob";
 
     private static final String MODULES = "org.apache.kafka.common.security.";
@@ -59,6 +66,11 @@ final class SecuredKafka implements AutoCloseable {
     SecuredKafka() throws Exception {
         brokers = KafkaBrokers.start(KafkaVersion.V4_4, 1, brokerProperties());
         try (Admin admin = Admin.create(Map.of("bootstrap.servers", brokers.bootstrap()))) {
+            admin.createAcls(List.of(new AclBinding(
+                            new ResourcePattern(ResourceType.GROUP, BOB, PatternType.LITERAL),
+                            new AccessControlEntry("User:" + BOB, "*", AclOperation.READ, AclPermissionType.ALLOW))))
+                    .all()
+                    .get();
             new Users(List.of(ALICE, BOB)).addScramCredentials(admin);
         }
     }

@@ -239,6 +239,9 @@ public final class ConfigFile {
         if (section.flag("shareCertificate", false)) {
             shared.add(SharedRight.CERTIFICATE);
         }
+        if (section.flag("createInternalTopics", false)) {
+            shared.add(SharedRight.INTERNAL_TOPICS);
+        }
         return shared;
     }
 

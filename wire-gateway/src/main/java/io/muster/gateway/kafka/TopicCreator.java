@@ -8,4 +8,9 @@ import org.apache.kafka.common.protocol.ApiMessage;
 public interface TopicCreator {
     /** Upstream's CreateTopics response; completes exceptionally if there is none. */
     CompletableFuture<ApiMessage> create(CreateTopicsRequestData request);
+
+    /** Whether it creates all internal topics, even for clients that may not. */
+    default boolean replacesClients() {
+        return false;
+    }
 }

@@ -17,8 +17,10 @@ public final class ControllerClient implements TopicCreator, AutoCloseable {
     private static final int TIMEOUT_MILLIS = 5_000;
 
     private final SessionPool sessions;
+    private final boolean replacesClients;
 
     public ControllerClient(UpstreamConfig config) {
+        this.replacesClients = config.shared().contains(UpstreamConfig.SharedRight.INTERNAL_TOPICS);
         this.sessions = new SessionPool(config, "create-topics", CONNECTIONS);
     }
 
@@ -31,6 +33,11 @@ public final class ControllerClient implements TopicCreator, AutoCloseable {
             answer.completeExceptionally(e);
         }
         return answer;
+    }
+
+    @Override
+    public boolean replacesClients() {
+        return replacesClients;
     }
 
     @Override

@@ -25,7 +25,9 @@ public record UpstreamConfig(
     /** What clients may do as Muster's own principal. */
     public enum SharedRight {
         /** Everything: their connections show Muster's certificate to brokers that take it as the principal. */
-        CERTIFICATE
+        CERTIFICATE,
+        /** The creation of the internal topics that a Streams topology names. */
+        INTERNAL_TOPICS
     }
 
     /** Follows the brokers in the default way. */

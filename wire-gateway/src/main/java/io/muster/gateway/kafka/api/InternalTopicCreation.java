@@ -28,7 +28,7 @@ import org.apache.kafka.common.protocol.ApiKeys;
 import org.apache.kafka.common.protocol.ApiMessage;
 import org.apache.kafka.common.protocol.Errors;
 
-/** Creates internal topics on a client's own connection, so that its permissions decide, and reports the outcome. */
+/** Creates internal topics with a client's permissions or, if so configured, with Muster's, and reports the outcome. */
 final class InternalTopicCreation {
     private static final int TIMEOUT_MILLIS = 30_000;
 
@@ -48,6 +48,10 @@ final class InternalTopicCreation {
      */
     CompletableFuture<Response> create(String groupId, StreamsHeartbeatAnswer answer, ClientSession session) {
         List<InternalTopic> topics = answer.followUps().topicsToCreate();
+        if (controller.replacesClients()) {
+            create(groupId, topics, controller);
+            return CompletableFuture.completedFuture(answer);
+        }
         Set<String> names = topics.stream().map(InternalTopic::name).collect(Collectors.toSet());
         var asked =
                 session.permissions().uncreatable(names).orTimeout(Answers.PERMISSION_MILLIS, TimeUnit.MILLISECONDS);
