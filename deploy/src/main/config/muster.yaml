@@ -51,6 +51,8 @@ gateway:
   # Clients use any of these ports as their bootstrap server.
   basePort: 19092
   # The host name that clients are told. Default: listenHost, or localhost if that is 0.0.0.0.
+  # With {id} in it, as in "b-{id}.muster1.example.com", all brokers share basePort and each has a name of its own. That needs tls. Clients
+  # bootstrap from b-bootstrap.muster1.example.com (docs/security.md).
   advertisedHost: muster1
   # Which gateways clients are sent to. all: the brokers are spread over the live gateways that say all, so clients must be able to reach
   # each of them. self: this gateway names itself for every broker, and no other gateway names it; for a sidecar, a load balancer or a

@@ -8,6 +8,7 @@ import static org.assertj.core.api.Assertions.assertThatThrownBy;
 import static org.awaitility.Awaitility.await;
 
 import io.muster.cluster.gateway.SecuredKafka.Listener;
+import io.muster.cluster.kafka.ChildProcess;
 import io.muster.cluster.kafka.RawKafka;
 import io.muster.cluster.kafka.TestPorts;
 import io.muster.core.CoordinatorConfig;
@@ -19,6 +20,7 @@ import io.muster.gateway.upstream.UpstreamConfig;
 import io.muster.gateway.upstream.UpstreamConfig.SharedRight;
 import io.netty.pkitesting.X509Bundle;
 import java.io.IOException;
+import java.io.OutputStream;
 import java.io.UncheckedIOException;
 import java.net.SocketTimeoutException;
 import java.nio.charset.StandardCharsets;
@@ -30,6 +32,7 @@ import java.util.HashMap;
 import java.util.List;
 import java.util.Map;
 import java.util.Optional;
+import java.util.Properties;
 import java.util.Set;
 import java.util.UUID;
 import java.util.concurrent.ExecutionException;
@@ -64,6 +67,7 @@ import org.awaitility.core.ConditionFactory;
 import org.junit.jupiter.api.AfterAll;
 import org.junit.jupiter.api.AfterEach;
 import org.junit.jupiter.api.BeforeAll;
+import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
 import org.junit.jupiter.params.ParameterizedTest;
@@ -166,8 +170,8 @@ class SecuredGatewayTest {
     }
 
     @Test
-    void warmUp_beforeSaslBrokers_runsToItsEnd() throws Exception {
-        start(Listener.SASL, Optional.empty());
+    void warmUp_onASharedPortBeforeSaslBrokers_runsToItsEnd() throws Exception {
+        start("b-{id}.muster.test", upstream(Listener.SASL), Optional.empty());
 
         assertThat(gateway.warmUp()).isTrue();
     }
@@ -304,6 +308,35 @@ class SecuredGatewayTest {
                             answer -> answer.errorCode() == 0);
 
             await().until(() -> alice.listTopics().names().get().contains("changelog"));
+        }
+    }
+
+    /** Only a JVM of its own can be given host names. */
+    @Test
+    @Tag("soak")
+    void javaClient_findsItsBrokerOnASharedPort() throws Exception {
+        start("b-{id}.muster.test", upstream(Listener.SASL), mapped());
+        Path hosts = Files.writeString(
+                directory.resolve("hosts"), "127.0.0.1 b-bootstrap.muster.test\n127.0.0.1 b-0.muster.test\n");
+        Path config = directory.resolve("client.config");
+        Properties alice = new Properties();
+        alice.putAll(kafka.authority.certified(ALICE));
+        try (OutputStream out = Files.newOutputStream(config)) {
+            alice.store(out, null);
+        }
+
+        try (ChildProcess tool = ChildProcess.start(
+                "kafka-groups",
+                directory.resolve("tool.log"),
+                List.of("-XX:TieredStopAtLevel=1", "-Djdk.net.hosts.file=" + hosts),
+                System.getProperty("java.class.path"),
+                List.of(
+                        "org.apache.kafka.tools.GroupsCommand",
+                        "--list",
+                        "--bootstrap-server=b-bootstrap.muster.test:" + port,
+                        "--command-config=" + config))) {
+            assertThat(tool.awaitExit(LIMIT)).isZero();
+            assertThat(tool.log()).content().contains(ScriptedGroups.OWNED);
         }
     }
 

@@ -21,11 +21,13 @@ final class TestAuthority {
         return root.getCertificatePEM();
     }
 
-    /** A certificate for {@code localhost}, but for no IP address. */
+    /** A certificate for {@code localhost} and the names of a shared port, but for no IP address. */
     X509Bundle issue(String name) throws Exception {
         return new CertificateBuilder()
                 .subject("CN=" + name)
                 .addSanDnsName("localhost")
+                .addSanDnsName("b-bootstrap.muster.test")
+                .addSanDnsName("b-0.muster.test")
                 .buildIssuedBy(root);
     }
 

@@ -1,5 +1,6 @@
 package io.muster.cli.config;
 
+import io.muster.gateway.kafka.AddressScheme;
 import io.muster.gateway.netty.IdentityRules;
 import io.muster.gateway.netty.TlsConfig;
 import io.muster.gateway.upstream.UpstreamTls;
@@ -13,6 +14,11 @@ final class GatewayTlsSection {
     private GatewayTlsSection() {}
 
     static Optional<TlsConfig> read(ConfigSection gateway) throws ConfigException {
+        String host = gateway.string("advertisedHost", "");
+        // Java clients send no name that lacks a dot.
+        if (new AddressScheme(host, 0).sharesPort() && !(gateway.has("tls") && host.contains("."))) {
+            throw new ConfigException("gateway.advertisedHost with {id} needs a domain, and gateway.tls");
+        }
         if (!gateway.has("tls")) {
             return Optional.empty();
         }

@@ -5,6 +5,7 @@ import static org.assertj.core.api.Assertions.assertThatThrownBy;
 import com.fasterxml.jackson.dataformat.yaml.YAMLMapper;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.CsvSource;
+import org.junit.jupiter.params.provider.ValueSource;
 
 class GatewayTlsSectionTest {
     @ParameterizedTest
@@ -27,5 +28,14 @@ class GatewayTlsSectionTest {
                 .hasMessageContaining(complaint)
                 .message()
                 .hasLineCount(1);
+    }
+
+    @ParameterizedTest
+    @ValueSource(strings = {"{advertisedHost: 'b{id}.example.com'}", "{advertisedHost: 'b{id}', tls: {}}"})
+    void read_withNamesThatNoHandshakeCarries_isRefused(String yaml) throws Exception {
+        ConfigSection gateway = ConfigSection.root(new YAMLMapper().readTree(yaml));
+
+        assertThatThrownBy(() -> GatewayTlsSection.read(gateway))
+                .hasMessageContaining("needs a domain, and gateway.tls");
     }
 }

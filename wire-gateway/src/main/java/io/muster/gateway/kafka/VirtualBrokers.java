@@ -20,7 +20,7 @@ import org.slf4j.Logger;
 import org.slf4j.LoggerFactory;
 
 /**
- * The upstream brokers that are known, and the gateway's port for each: base port + broker id. Any thread.
+ * The upstream brokers that are known, and the gateway's port for each (see {@link AddressScheme}). Any thread.
  *
  * <p>A port leads to the address at which its broker was last seen, until the broker is removed or another one answers there (ADR 26).
  * A broker without an open port is not shown to clients, unless another gateway has a port for it.
@@ -29,8 +29,7 @@ public final class VirtualBrokers {
     private static final Logger LOG = LoggerFactory.getLogger(VirtualBrokers.class);
     private static final int HIGHEST_PORT = 65_535;
 
-    private final String host;
-    private final int basePort;
+    private final AddressScheme scheme;
     private final Listeners listeners;
     private final Consumer<SortedMap<Integer, String>> troubled;
     private final Map<Integer, BrokerAddress> upstream = new ConcurrentHashMap<>();
@@ -47,8 +46,7 @@ public final class VirtualBrokers {
     public VirtualBrokers(
             String host, int basePort, Listeners listeners, Consumer<SortedMap<Integer, String>> troubled) {
         this.troubled = troubled;
-        this.host = host;
-        this.basePort = basePort;
+        this.scheme = new AddressScheme(host, basePort);
         this.listeners = listeners;
     }
 
@@ -189,9 +187,9 @@ public final class VirtualBrokers {
     }
 
     private CompletableFuture<Void> start(int brokerId) {
-        return (long) basePort + brokerId > HIGHEST_PORT
+        return scheme.portOf(brokerId) > HIGHEST_PORT
                 ? CompletableFuture.failedFuture(
-                        new IllegalStateException("there is no port " + ((long) basePort + brokerId)))
+                        new IllegalStateException("there is no port " + scheme.portOf(brokerId)))
                 : listeners.open(brokerId);
     }
 
@@ -237,7 +235,7 @@ public final class VirtualBrokers {
 
     private Optional<BrokerAddress> ownPort(int brokerId) {
         return ports.get(brokerId) instanceof BrokerPort.Bound
-                ? Optional.of(new BrokerAddress(host, basePort + brokerId))
+                ? Optional.of(scheme.addressOf(brokerId))
                 : Optional.empty();
     }
 

@@ -1,5 +1,6 @@
 package io.muster.gateway.netty;
 
+import io.muster.gateway.kafka.AddressScheme;
 import io.muster.gateway.kafka.BrokerAddress;
 import io.muster.session.GatewayPresence;
 import java.nio.charset.StandardCharsets;
@@ -35,7 +36,7 @@ final class BrokerSpread {
                     .max(byRoom.thenComparing(gateway -> weight(gateway, brokerId)))
                     .orElseThrow();
             loads.merge(chosen.address(), 1, Integer::sum);
-            spread.put(brokerId, new BrokerAddress(chosen.host(), chosen.basePort() + brokerId));
+            spread.put(brokerId, new AddressScheme(chosen.host(), chosen.basePort()).addressOf(brokerId));
         }
         return spread;
     }

@@ -11,6 +11,8 @@ public enum CloseReason {
     CLIENT_CLOSED(Level.DEBUG),
     NETWORK_ERROR(Level.INFO),
     TLS_HANDSHAKE_FAILED(Level.INFO),
+    /** On a shared port, the client's handshake named no broker. */
+    UNKNOWN_HOST_NAME(Level.INFO),
     /** The client's certificate has no upstream credentials that work. */
     CERTIFICATE_REFUSED(Level.WARN),
     /** A frame's length was negative or above the limit. */

@@ -3,6 +3,8 @@ package io.muster.gateway.netty;
 import io.muster.core.CoordinatorConfig;
 import io.muster.gateway.coordinator.Coordinator;
 import io.muster.gateway.kafka.ApiDispatcher;
+import io.muster.gateway.kafka.BrokerAddress;
+import io.muster.gateway.kafka.LiveBrokers;
 import io.muster.gateway.kafka.UpstreamVersions;
 import io.muster.gateway.kafka.VirtualBrokers;
 import io.muster.gateway.kafka.api.ApiRegistry;
@@ -39,16 +41,19 @@ import java.time.Duration;
 import java.util.List;
 import java.util.Map;
 import java.util.Optional;
+import java.util.OptionalInt;
 import java.util.Set;
 import java.util.SortedSet;
 import java.util.concurrent.CompletableFuture;
 import java.util.concurrent.ConcurrentHashMap;
 import java.util.concurrent.TimeUnit;
 import java.util.concurrent.atomic.LongAdder;
+import java.util.function.Consumer;
+import java.util.function.Function;
 import org.slf4j.Logger;
 import org.slf4j.LoggerFactory;
 
-/** A gateway: it listens on a port for each broker of the upstream cluster. */
+/** A gateway: it listens on a port for each broker of the upstream cluster, or on one for all. */
 public final class Gateway implements AutoCloseable {
     private static final Logger LOG = LoggerFactory.getLogger(Gateway.class);
     private static final int BACKLOG = 1024;
@@ -65,6 +70,7 @@ public final class Gateway implements AutoCloseable {
     private final Transport transport;
     private final Services services;
     private final ConnectionQuota quota;
+    private final SharedPort sharedPort;
     private final BrokerWatch watch;
     private final GatewayTroubles troubles;
     private final Advertisement advertisement;
@@ -99,6 +105,7 @@ public final class Gateway implements AutoCloseable {
         UpstreamWiring wiring = new UpstreamWiring(transport, names, UpstreamTls.of(upstream), replies);
         BrokerPulse pulse = new BrokerPulse(() -> wiring.on(workers().next()), brokers::upstreamOf, System::nanoTime);
         this.transport = transport;
+        this.sharedPort = new SharedPort(config.addresses(), new LiveBrokers(brokers, pulse::isSilent));
         this.quota = new ConnectionQuota(config.limits().connections());
         this.endOffsets = new EndOffsetReader(upstream);
         this.controller = new ControllerClient(upstream);
@@ -175,9 +182,13 @@ public final class Gateway implements AutoCloseable {
         InetAddress host = bindAddress.getAddress().isAnyLocalAddress()
                 ? InetAddress.getLoopbackAddress()
                 : bindAddress.getAddress();
+        BrokerAddress shown = config.addresses().addressOf(brokerIds.first());
         try {
+            // TLS sends the address's name, which chooses the broker on a shared port.
+            InetAddress named =
+                    config.addresses().sharesPort() ? InetAddress.getByAddress(shown.host(), host.getAddress()) : host;
             new WarmUpClient(
-                            new InetSocketAddress(host, config.basePort() + brokerIds.first()),
+                            new InetSocketAddress(named, shown.port()),
                             config.tls(),
                             services.upstream().anonymous())
                     .run();
@@ -242,8 +253,20 @@ public final class Gateway implements AutoCloseable {
     }
 
     private CompletableFuture<Void> open(int brokerId) {
-        int port = config.basePort() + brokerId;
-        CompletableFuture<Void> opened = new CompletableFuture<>();
+        int port = config.addresses().addressOf(brokerId).port();
+        if (config.addresses().sharesPort()) {
+            return sharedPort.open(() -> listen(port, "*", sharedPort::brokerOf));
+        }
+        return listen(port, Integer.toString(brokerId), client -> OptionalInt.of(brokerId))
+                .thenAccept(listener -> listeners.put(brokerId, listener));
+    }
+
+    /**
+     * @param broker whose port it is, for people
+     * @param brokerOf finds a client's broker after any TLS handshake, or closes the connection
+     */
+    private CompletableFuture<Channel> listen(int port, String broker, Function<Channel, OptionalInt> brokerOf) {
+        CompletableFuture<Channel> opened = new CompletableFuture<>();
         ChannelFuture bound = new ServerBootstrap()
                 .group(acceptors, workers)
                 .channel(transport.serverType())
@@ -256,7 +279,7 @@ public final class Gateway implements AutoCloseable {
                         connectionLog.watch(channel);
                         meters.ifPresent(measuring -> measuring.watch(channel));
                         if (quota.admit(channel)) {
-                            accept(channel, brokerId);
+                            accept(channel, brokerOf);
                         }
                     }
                 })
@@ -264,15 +287,15 @@ public final class Gateway implements AutoCloseable {
         var unused = bound.addListener(done -> {
             if (bound.isSuccess()) {
                 channels.add(bound.channel());
-                listeners.put(brokerId, bound.channel());
+
                 LOG.atInfo()
-                        .addKeyValue("broker", brokerId)
+                        .addKeyValue("broker", broker)
                         .addKeyValue("port", port)
                         .log("listening");
-                opened.complete(null);
+                opened.complete(bound.channel());
             } else {
                 opened.completeExceptionally(new IllegalStateException(
-                        "cannot listen on " + config.bindHost() + ":" + port + " for broker " + brokerId + ": "
+                        "cannot listen on " + config.bindHost() + ":" + port + " for broker " + broker + ": "
                                 + bound.cause().getMessage(),
                         bound.cause()));
             }
@@ -280,12 +303,14 @@ public final class Gateway implements AutoCloseable {
         return opened;
     }
 
-    private void accept(Channel channel, int brokerId) {
+    private void accept(Channel channel, Function<Channel, OptionalInt> brokerOf) {
+        Consumer<Optional<ScramLogin>> serve =
+                login -> brokerOf.apply(channel).ifPresent(brokerId -> serve(channel, brokerId, login));
         channels.add(channel);
         if (tls.isPresent()) {
-            tls.get().accept(channel, login -> serve(channel, brokerId, login));
+            tls.get().accept(channel, serve);
         } else {
-            serve(channel, brokerId, Optional.empty());
+            serve.accept(Optional.empty());
         }
     }
 

@@ -1,5 +1,6 @@
 package io.muster.gateway.netty;
 
+import io.muster.gateway.kafka.AddressScheme;
 import java.time.Duration;
 import java.util.Optional;
 
@@ -7,7 +8,7 @@ import java.util.Optional;
  * How a gateway appears to clients.
  *
  * @param bindHost the address to listen on, for example {@code 0.0.0.0}
- * @param advertisedHost the name or address by which clients reach this gateway
+ * @param advertisedHost the name or address by which clients reach this gateway; see {@link AddressScheme} for a name per broker
  * @param basePort the port of broker 0; broker n has this plus n; 1 to 65535
  * @param advertise which gateways clients are sent to
  * @param limits resource limits for clients
@@ -101,5 +102,9 @@ public record GatewayConfig(
     public GatewayConfig withTls(Optional<TlsConfig> next) {
         return new GatewayConfig(
                 bindHost, advertisedHost, basePort, advertise, limits, patience, permissionRefresh, next);
+    }
+
+    AddressScheme addresses() {
+        return new AddressScheme(advertisedHost, basePort);
     }
 }

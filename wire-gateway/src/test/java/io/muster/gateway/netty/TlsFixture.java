@@ -51,8 +51,12 @@ final class TlsFixture {
 
     /** A connection that trusts the authority only and resumes no session. Its handshake has not begun. */
     SSLSocket connect(int port) throws Exception {
+        return (SSLSocket) clientContext().getSocketFactory().createSocket("127.0.0.1", port);
+    }
+
+    SSLContext clientContext() throws Exception {
         SSLContext context = SSLContext.getInstance("TLS");
         context.init(null, authority.toTrustManagerFactory().getTrustManagers(), null);
-        return (SSLSocket) context.getSocketFactory().createSocket("127.0.0.1", port);
+        return context;
     }
 }
