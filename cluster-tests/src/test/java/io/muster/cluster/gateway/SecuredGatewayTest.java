@@ -311,6 +311,19 @@ class SecuredGatewayTest {
         }
     }
 
+    @Test
+    @Tag("soak")
+    void certificateConnection_isLoggedInAgain_afterTheBrokerRestarts() throws Exception {
+        start(Listener.SASL, mapped());
+        try (RawKafka bob = connect(BOB)) {
+            askBroker(bob);
+
+            kafka.restart();
+
+            assertThat(verdict(bob)).isEqualTo(Errors.GROUP_AUTHORIZATION_FAILED);
+        }
+    }
+
     /** Only a JVM of its own can be given host names. */
     @Test
     @Tag("soak")

@@ -75,6 +75,11 @@ final class SecuredKafka implements AutoCloseable {
         }
     }
 
+    void restart() {
+        brokers.kill(0);
+        brokers.restart(0);
+    }
+
     String address(Listener listener) {
         return "localhost:" + (firstPort + listener.portOffset);
     }
