@@ -1,4 +1,5 @@
 import java.time.Duration;
+import java.util.HashMap;
 import java.util.List;
 import java.util.Map;
 import org.apache.kafka.clients.consumer.KafkaConsumer;
@@ -7,7 +8,13 @@ import org.apache.kafka.common.serialization.StringDeserializer;
 /** Prints the partition of each record. Runs from source, with any kafka-clients from 2.1 on. */
 class OldConsumer {
     public static void main(String[] args) {
-        Map<String, Object> config = Map.of("bootstrap.servers", args[0], "group.id", args[1]);
+        Map<String, Object> config = new HashMap<>(Map.of("bootstrap.servers", args[0], "group.id", args[1]));
+        if (System.getenv("MECHANISM") != null) {
+            config.put("security.protocol", "SASL_SSL");
+            config.put("ssl.truststore.location", System.getenv("TRUST_STORE"));
+            config.put("sasl.mechanism", System.getenv("MECHANISM"));
+            config.put("sasl.jaas.config", System.getenv("JAAS_CONFIG"));
+        }
         try (var consumer = new KafkaConsumer<>(config, new StringDeserializer(), new StringDeserializer())) {
             consumer.subscribe(List.of(args[2]));
             while (true) {

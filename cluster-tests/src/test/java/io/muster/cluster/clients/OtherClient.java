@@ -1,6 +1,5 @@
 package io.muster.cluster.clients;
 
-import java.io.IOException;
 import java.nio.file.Path;
 import java.util.ArrayList;
 import java.util.List;
@@ -14,12 +13,12 @@ import org.slf4j.LoggerFactory;
  *
  * @param modern whether it uses {@code group.protocol=consumer}
  */
-record OtherClient(String name, boolean modern, List<String> command) {
+public record OtherClient(String name, boolean modern, List<String> command) {
     private static final Logger LOG = LoggerFactory.getLogger(OtherClient.class);
     private static final String SCRIPTS = "src/test/resources/readers/";
 
     /** Those that the system properties name, see CONTRIBUTING.md. */
-    static List<OtherClient> installed() {
+    public static List<OtherClient> installed() {
         List<OtherClient> all = new ArrayList<>();
         property("soak.python")
                 .ifPresent(python ->
@@ -34,11 +33,11 @@ record OtherClient(String name, boolean modern, List<String> command) {
         return all;
     }
 
-    Process start(String bootstrap, String group, String topic) throws IOException {
+    /** Its log goes to {@code target/GROUP.log}. */
+    public ProcessBuilder process(String bootstrap, String group, String topic) {
         return new ProcessBuilder(Stream.concat(command.stream(), Stream.of(bootstrap, group, topic))
                         .toList())
-                .redirectError(Path.of("target", group + ".log").toFile())
-                .start();
+                .redirectError(Path.of("target", group + ".log").toFile());
     }
 
     private static OtherClient node(String name, String modules) {

@@ -104,7 +104,7 @@ final class SteadyReaders implements AutoCloseable {
         if (client.modern()) {
             modernGroups.add(group);
         }
-        Process process = client.start(bootstrap, group, topic);
+        Process process = client.process(bootstrap, group, topic).start();
         processes.add(process);
         start(
                 group,

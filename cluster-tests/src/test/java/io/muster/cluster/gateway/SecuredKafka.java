@@ -80,6 +80,11 @@ final class SecuredKafka implements AutoCloseable {
         brokers.restart(0);
     }
 
+    /** The listener without TLS and SASL. */
+    String plainAddress() {
+        return brokers.bootstrap();
+    }
+
     String address(Listener listener) {
         return "localhost:" + (firstPort + listener.portOffset);
     }

@@ -3,6 +3,10 @@ package io.muster.cluster.gateway;
 import io.muster.cluster.kafka.RawKafka;
 import io.netty.pkitesting.CertificateBuilder;
 import io.netty.pkitesting.X509Bundle;
+import java.io.OutputStream;
+import java.nio.file.Files;
+import java.nio.file.Path;
+import java.security.KeyStore;
 import java.util.HashMap;
 import java.util.Map;
 import java.util.Optional;
@@ -19,6 +23,17 @@ final class TestAuthority {
 
     String pem() {
         return root.getCertificatePEM();
+    }
+
+    /** Writes a JKS trust store, for clients that cannot read PEM. */
+    Path writeTrustStore(Path file) throws Exception {
+        KeyStore store = KeyStore.getInstance("JKS");
+        store.load(null, null);
+        store.setCertificateEntry("authority", root.getCertificate());
+        try (OutputStream out = Files.newOutputStream(file)) {
+            store.store(out, new char[0]);
+        }
+        return file;
     }
 
     /** A certificate for {@code localhost} and the names of a shared port, but for no IP address. */
