@@ -258,6 +258,12 @@ public final class VirtualBrokers {
                 .toList();
     }
 
+    /** The brokers that have a port and that upstream lists; all with a port if it lists none of them. */
+    public List<Integer> listedIds() {
+        List<Integer> live = ids().stream().filter(listed::contains).toList();
+        return live.isEmpty() ? List.copyOf(ids()) : live;
+    }
+
     /** Why brokers are not shown, by id; empty if all are. */
     public SortedMap<Integer, String> troubles() {
         SortedMap<Integer, String> troubles = new TreeMap<>();

@@ -9,12 +9,16 @@ import io.netty.handler.ssl.NotSslRecordException;
 import io.netty.handler.ssl.SslHandler;
 import io.netty.handler.ssl.SslHandshakeCompletionEvent;
 import io.netty.util.concurrent.DefaultThreadFactory;
+import java.util.List;
 import java.util.Optional;
 import java.util.concurrent.Executors;
 import java.util.concurrent.ScheduledExecutorService;
 import java.util.concurrent.TimeUnit;
 import java.util.function.Consumer;
+import javax.net.ssl.SNIHostName;
+import javax.net.ssl.SSLEngine;
 import javax.net.ssl.SSLException;
+import javax.net.ssl.SSLParameters;
 import javax.net.ssl.SSLPeerUnverifiedException;
 import javax.net.ssl.SSLSession;
 import javax.security.auth.x500.X500Principal;
@@ -51,9 +55,17 @@ final class ClientTls implements AutoCloseable {
     void accept(Channel channel, Consumer<Optional<ScramLogin>> serve) {
         SslHandler tls = certificate.context().newHandler(channel.alloc());
         tls.setHandshakeTimeoutMillis(config.handshakeTimeout().toMillis());
+        readServerName(tls.engine());
         TlsLayer.addTo(channel, tls);
         channel.pipeline()
                 .addLast(new HandshakeEnd(() -> admit(channel, tls.engine().getSession(), serve)));
+    }
+
+    /** Without a matcher, the JDK resumes a session under another host name and keeps the old one, which would choose the wrong broker. */
+    private static void readServerName(SSLEngine engine) {
+        SSLParameters parameters = engine.getSSLParameters();
+        parameters.setSNIMatchers(List.of(SNIHostName.createSNIMatcher(".*")));
+        engine.setSSLParameters(parameters);
     }
 
     private void admit(Channel channel, SSLSession session, Consumer<Optional<ScramLogin>> serve) {

@@ -52,7 +52,7 @@ final class SharedPort {
 
     /** Chooses at random, so that a client which meets a dead broker gets past it by trying again. */
     private OptionalInt any() {
-        List<Integer> ids = List.copyOf(live.brokers().ids());
+        List<Integer> ids = live.brokers().listedIds();
         return ids.isEmpty()
                 ? OptionalInt.empty()
                 : OptionalInt.of(
