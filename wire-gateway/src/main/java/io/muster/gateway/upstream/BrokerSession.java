@@ -1,13 +1,11 @@
 package io.muster.gateway.upstream;
 
 import java.io.IOException;
-import java.net.InetSocketAddress;
 import java.util.ArrayList;
 import java.util.HashMap;
 import java.util.List;
 import java.util.Map;
 import org.apache.kafka.clients.ApiVersions;
-import org.apache.kafka.clients.ClientDnsLookup;
 import org.apache.kafka.clients.ClientRequest;
 import org.apache.kafka.clients.ClientResponse;
 import org.apache.kafka.clients.ClientUtils;
@@ -24,6 +22,7 @@ import org.apache.kafka.common.requests.AbstractRequest;
 import org.apache.kafka.common.requests.AbstractResponse;
 import org.apache.kafka.common.utils.Time;
 import org.apache.kafka.common.utils.Timer;
+import org.apache.kafka.common.utils.Utils;
 import org.apache.kafka.common.utils.internals.LogContext;
 
 /**
@@ -153,12 +152,11 @@ final class BrokerSession implements AutoCloseable {
         metrics.close();
     }
 
-    /** Ids below zero keep these apart from the brokers' own. */
+    /** Ids below zero keep these apart from the brokers' own. Names are not resolved yet: a stopped container may have none. */
     private static List<Node> nodes(List<String> bootstrapServers) {
         List<Node> nodes = new ArrayList<>();
-        for (InetSocketAddress address :
-                ClientUtils.parseAndValidateAddresses(bootstrapServers, ClientDnsLookup.USE_ALL_DNS_IPS)) {
-            nodes.add(new Node(-1 - nodes.size(), address.getHostString(), address.getPort()));
+        for (String server : bootstrapServers) {
+            nodes.add(new Node(-1 - nodes.size(), Utils.getHost(server), Utils.getPort(server)));
         }
         return nodes;
     }

@@ -19,6 +19,7 @@ public final class BrokerWatch implements AutoCloseable {
     private static final Logger LOG = LoggerFactory.getLogger(BrokerWatch.class);
 
     private static final long RETRY_MILLIS = 500;
+    private static final int PERIODS_BEFORE_ANOTHER_CLUSTER = 3;
 
     private final VirtualBrokers brokers;
     private final UpstreamVersions versions;
@@ -30,6 +31,7 @@ public final class BrokerWatch implements AutoCloseable {
     private final ScheduledExecutorService thread;
     private final CompletableFuture<Void> first = new CompletableFuture<>();
     private volatile Consumer<Boolean> afterLook = answered -> {};
+    private long answeredNanos = System.nanoTime();
 
     public BrokerWatch(UpstreamConfig config, VirtualBrokers brokers, UpstreamVersions versions) {
         this.brokers = brokers;
@@ -50,9 +52,11 @@ public final class BrokerWatch implements AutoCloseable {
     public CompletableFuture<Void> start(Consumer<Boolean> afterLook) {
         this.afterLook = afterLook;
         thread.execute(() -> {
+            Optional<ClusterView> stored = file.flatMap(BrokerFile::read);
+            stored.ifPresent(view -> brokers.belongTo(view.clusterId()));
             look();
             if (brokers.known().isEmpty() && !thread.isShutdown()) {
-                file.flatMap(BrokerFile::read).ifPresent(this::restore);
+                stored.ifPresent(this::restore);
             }
         });
         return first;
@@ -102,7 +106,7 @@ public final class BrokerWatch implements AutoCloseable {
         learn(stored);
     }
 
-    /** Another cluster counts only at a bootstrap address, and only if no broker of the known one answers. */
+    /** Another cluster counts only at a bootstrap address, and only if no broker of the known one has answered for a while. */
     private Optional<ClusterView> askAny() {
         Optional<ClusterView> foreign = Optional.empty();
         for (Node server : session.bootstrap()) {
@@ -114,10 +118,13 @@ public final class BrokerWatch implements AutoCloseable {
         }
         for (Node broker : known()) {
             Optional<ClusterView> view = ask(broker);
-            session.forget(broker);
             if (isOurs(view)) {
                 return view;
             }
+        }
+        if (System.nanoTime() - answeredNanos
+                < TimeUnit.MILLISECONDS.toNanos(PERIODS_BEFORE_ANOTHER_CLUSTER * periodMillis)) {
+            return Optional.empty();
         }
         foreign.ifPresent(view -> LOG.atWarn()
                 .addKeyValue("clusterId", view.clusterId())
@@ -138,10 +145,13 @@ public final class BrokerWatch implements AutoCloseable {
         } catch (UpstreamException e) {
             LOG.debug("a broker did not answer", e);
             return Optional.empty();
+        } finally {
+            session.forget(broker); // The next look must see where the name leads by then.
         }
     }
 
     private void follow(ClusterView view) {
+        answeredNanos = System.nanoTime();
         learn(view);
         Set<Integer> listed = view.brokers().keySet();
         absences.expired(brokers.known().keySet(), listed, System.nanoTime())

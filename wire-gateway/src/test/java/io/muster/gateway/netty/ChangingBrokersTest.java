@@ -178,10 +178,54 @@ class ChangingBrokersTest {
         }
     }
 
+    @Test
+    void restartedGateway_staysWithItsCluster() throws Exception {
+        // Given
+        List<String> bootstrap = List.of(
+                "127.0.0.1:" + servers.get(0).port(),
+                "127.0.0.1:" + servers.get(1).port());
+        try (Gateway gateway = gateway(LONG, bootstrap)) {
+            connect(gateway, 0).close();
+            await().until(() -> Files.exists(file));
+        }
+
+        // When
+        belongs(0, "red");
+        try (Gateway gateway = gateway(LONG, bootstrap);
+                RawClient client = connect(gateway, 1)) {
+            // Then
+            await().until(() -> !isOpen(0));
+            assertThat(metadata(client).clusterId()).isEqualTo("blue");
+        }
+    }
+
+    @Test
+    void recreatedCluster_isFollowed() throws Exception {
+        try (Gateway gateway = gateway(LONG)) {
+            connect(gateway, 0).close();
+
+            belongs(0, "red");
+            belongs(1, "red");
+
+            await().until(() -> Files.readString(file).contains("cluster=red") && serverBehind(1) == 1);
+        }
+    }
+
+    @Test
+    void bootstrapNameWithoutAnAddress_doesNotStopTheStart() {
+        try (Gateway gateway = gateway(LONG, List.of("kafka.invalid:9092"))) {
+            assertThat(gateway.start()).isNotDone();
+        }
+    }
+
     private Gateway gateway(Duration retention) {
+        return gateway(retention, List.of("127.0.0.1:" + servers.get(0).port()));
+    }
+
+    private Gateway gateway(Duration retention, List<String> bootstrap) {
         return new Gateway(
                 GatewayConfig.of("127.0.0.1", "127.0.0.1", basePort),
-                new UpstreamConfig(List.of("127.0.0.1:" + servers.get(0).port()), "test", Map.of())
+                new UpstreamConfig(bootstrap, "test", Map.of())
                         .with(new BrokerWatchConfig(Duration.ofMillis(50), retention, Optional.of(file))),
                 new NoGroups(),
                 CoordinatorConfig.defaults("test"));
