@@ -3,7 +3,6 @@ package io.muster.gateway.netty;
 import io.muster.core.CoordinatorConfig;
 import io.muster.gateway.coordinator.Coordinator;
 import io.muster.gateway.kafka.ApiDispatcher;
-import io.muster.gateway.kafka.BrokerAddress;
 import io.muster.gateway.kafka.LiveBrokers;
 import io.muster.gateway.kafka.UpstreamVersions;
 import io.muster.gateway.kafka.VirtualBrokers;
@@ -20,26 +19,15 @@ import io.muster.gateway.upstream.ReadGate;
 import io.muster.gateway.upstream.ScramLogin;
 import io.muster.gateway.upstream.UpstreamConfig;
 import io.muster.gateway.upstream.UpstreamTls;
-import io.netty.bootstrap.ServerBootstrap;
 import io.netty.channel.Channel;
-import io.netty.channel.ChannelFuture;
-import io.netty.channel.ChannelInitializer;
-import io.netty.channel.ChannelOption;
-import io.netty.channel.EventLoopGroup;
-import io.netty.channel.MultiThreadIoEventLoopGroup;
 import io.netty.channel.group.ChannelGroup;
-import io.netty.channel.group.ChannelMatchers;
 import io.netty.channel.group.DefaultChannelGroup;
 import io.netty.channel.socket.SocketChannel;
 import io.netty.handler.flush.FlushConsolidationHandler;
-import io.netty.util.concurrent.DefaultThreadFactory;
 import io.netty.util.concurrent.GlobalEventExecutor;
 import java.io.IOException;
-import java.net.InetAddress;
-import java.net.InetSocketAddress;
 import java.time.Duration;
 import java.util.List;
-import java.util.Map;
 import java.util.Optional;
 import java.util.OptionalInt;
 import java.util.Set;
@@ -56,8 +44,6 @@ import org.slf4j.LoggerFactory;
 /** A gateway: it listens on a port for each broker of the upstream cluster, or on one for all. */
 public final class Gateway implements AutoCloseable {
     private static final Logger LOG = LoggerFactory.getLogger(Gateway.class);
-    private static final int BACKLOG = 1024;
-
     /** Replies to requests that arrived together are sent together, this many at a time. */
     private static final int FLUSH_AFTER = 64;
 
@@ -65,9 +51,8 @@ public final class Gateway implements AutoCloseable {
     private static final Duration DRAIN_STEP = Duration.ofMillis(10);
 
     private final GatewayConfig config;
-    private final InetSocketAddress bindAddress;
     private final Optional<ClientTls> tls;
-    private final Transport transport;
+    private final GatewayPorts ports;
     private final Services services;
     private final ConnectionQuota quota;
     private final SharedPort sharedPort;
@@ -78,10 +63,7 @@ public final class Gateway implements AutoCloseable {
     private final ControllerClient controller;
     private final HostNames names = new HostNames();
     private final ConnectionLog connectionLog = new ConnectionLog(System::nanoTime);
-    private final EventLoopGroup acceptors;
-    private final EventLoopGroup workers;
     private final Set<ClientConnection> unfinished = ConcurrentHashMap.newKeySet();
-    private final Map<Integer, Channel> listeners = new ConcurrentHashMap<>();
     private final ChannelGroup channels = new DefaultChannelGroup(GlobalEventExecutor.INSTANCE);
     private volatile Optional<GatewayMeters> meters = Optional.empty();
 
@@ -95,20 +77,19 @@ public final class Gateway implements AutoCloseable {
         IdentityRules.warn(config.tls(), upstream);
         this.config = config;
         this.tls = config.tls().map(ClientTls::new);
-        this.bindAddress = new InetSocketAddress(config.bindHost(), 0);
         Transport transport = Transport.best();
+        this.ports = new GatewayPorts(config, transport, this::accept);
         this.troubles = new GatewayTroubles(coordinator::troubles);
         VirtualBrokers brokers = new VirtualBrokers(
                 config.advertisedHost(), config.basePort(), new BrokerListeners(), troubles::brokersLeftOut);
         UpstreamVersions versions = new UpstreamVersions();
         ReplyMemory replies = new ReplyMemory(config.limits().replyMemoryBytes(), System::nanoTime);
         UpstreamWiring wiring = new UpstreamWiring(transport, names, UpstreamTls.of(upstream), replies);
-        BrokerPulse pulse = new BrokerPulse(() -> wiring.on(workers().next()), brokers::upstreamOf, System::nanoTime);
-        this.transport = transport;
+        BrokerPulse pulse = new BrokerPulse(() -> wiring.on(ports.nextLoop()), brokers::upstreamOf, System::nanoTime);
         this.sharedPort = new SharedPort(config.addresses(), new LiveBrokers(brokers, pulse::isSilent));
         this.quota = new ConnectionQuota(config.limits().connections());
         this.endOffsets = new EndOffsetReader(upstream);
-        this.controller = new ControllerClient(upstream);
+        this.controller = new ControllerClient(upstream, brokers);
         this.services = new Services(
                 new ApiDispatcher(ApiRegistry.all(new ApiRegistry.Parts(
                         coordinator, brokers, versions, endOffsets, controller, defaults, pulse::isSilent))),
@@ -121,19 +102,13 @@ public final class Gateway implements AutoCloseable {
                 new Services.Offsets(coordinator, new TopicNames()),
                 PermissionRefresh.every(config.permissionRefresh()),
                 new LongAdder());
-        this.acceptors =
-                new MultiThreadIoEventLoopGroup(1, new DefaultThreadFactory("gateway-accept"), transport.ioHandlers());
-        this.workers = new MultiThreadIoEventLoopGroup(
-                Runtime.getRuntime().availableProcessors(),
-                new DefaultThreadFactory("gateway"),
-                transport.ioHandlers());
         this.watch = new BrokerWatch(upstream, brokers, versions);
         this.advertisement = new Advertisement(config, brokers, coordinator);
     }
 
     /** Starts; completes when the ports of the first brokers are open, exceptionally if none can be. */
     public CompletableFuture<Void> start() {
-        if (bindAddress.isUnresolved()) {
+        if (!ports.hasAddress()) {
             return CompletableFuture.failedFuture(
                     new IllegalStateException("there is no address " + config.bindHost()));
         }
@@ -179,16 +154,9 @@ public final class Gateway implements AutoCloseable {
         if (brokerIds.isEmpty() || needsCertificate) {
             return false;
         }
-        InetAddress host = bindAddress.getAddress().isAnyLocalAddress()
-                ? InetAddress.getLoopbackAddress()
-                : bindAddress.getAddress();
-        BrokerAddress shown = config.addresses().addressOf(brokerIds.first());
         try {
-            // TLS sends the address's name, which chooses the broker on a shared port.
-            InetAddress named =
-                    config.addresses().sharesPort() ? InetAddress.getByAddress(shown.host(), host.getAddress()) : host;
             new WarmUpClient(
-                            new InetSocketAddress(named, shown.port()),
+                            ports.localAddress(brokerIds.first()),
                             config.tls(),
                             services.upstream().anonymous())
                     .run();
@@ -220,7 +188,7 @@ public final class Gateway implements AutoCloseable {
      */
     public void drain(Duration patience) {
         withdraw();
-        var unusedPorts = channels.close(ChannelMatchers.isServerChannel()).awaitUninterruptibly(patience.toMillis());
+        ports.stopListening();
         List<ClientConnection> connections = List.copyOf(unfinished);
         for (int i = 0; i < connections.size(); i++) {
             long stepNanos = Math.min(DRAIN_STEP.toNanos(), patience.toNanos() / 2 / connections.size());
@@ -234,6 +202,7 @@ public final class Gateway implements AutoCloseable {
         watch.close();
         endOffsets.close();
         controller.close();
+        ports.stopListening();
         channels.forEach(channel -> CloseReason.GATEWAY_STOPPING.note(channel, null));
         var unusedClosed = channels.close().awaitUninterruptibly(CLOSE_SECONDS, TimeUnit.SECONDS);
         CompletableFuture.allOf(
@@ -243,67 +212,16 @@ public final class Gateway implements AutoCloseable {
         names.close();
         tls.ifPresent(ClientTls::close);
         services.upstream().wiring().tls().ifPresent(UpstreamTls::close);
-        var unusedAcceptors = acceptors.shutdownGracefully(0, CLOSE_SECONDS, TimeUnit.SECONDS);
-        var unusedWorkers = workers.shutdownGracefully(0, CLOSE_SECONDS, TimeUnit.SECONDS)
-                .awaitUninterruptibly(CLOSE_SECONDS, TimeUnit.SECONDS);
+        ports.close();
     }
 
-    private EventLoopGroup workers() {
-        return workers;
-    }
-
-    private CompletableFuture<Void> open(int brokerId) {
-        int port = config.addresses().addressOf(brokerId).port();
-        if (config.addresses().sharesPort()) {
-            return sharedPort.open(() -> listen(port, "*", sharedPort::brokerOf));
+    private void accept(SocketChannel channel, Function<Channel, OptionalInt> brokerOf) {
+        connectionLog.watch(channel);
+        meters.ifPresent(measuring -> measuring.watch(channel));
+        if (!quota.admit(channel)) {
+            return;
         }
-        return listen(port, Integer.toString(brokerId), client -> OptionalInt.of(brokerId))
-                .thenAccept(listener -> listeners.put(brokerId, listener));
-    }
-
-    /**
-     * @param broker whose port it is, for people
-     * @param brokerOf finds a client's broker after any TLS handshake, or closes the connection
-     */
-    private CompletableFuture<Channel> listen(int port, String broker, Function<Channel, OptionalInt> brokerOf) {
-        CompletableFuture<Channel> opened = new CompletableFuture<>();
-        ChannelFuture bound = new ServerBootstrap()
-                .group(acceptors, workers)
-                .channel(transport.serverType())
-                .option(ChannelOption.SO_BACKLOG, BACKLOG)
-                .option(ChannelOption.SO_REUSEADDR, true)
-                .childOption(ChannelOption.TCP_NODELAY, true)
-                .childHandler(new ChannelInitializer<SocketChannel>() {
-                    @Override
-                    protected void initChannel(SocketChannel channel) {
-                        connectionLog.watch(channel);
-                        meters.ifPresent(measuring -> measuring.watch(channel));
-                        if (quota.admit(channel)) {
-                            accept(channel, brokerOf);
-                        }
-                    }
-                })
-                .bind(new InetSocketAddress(bindAddress.getAddress(), port));
-        var unused = bound.addListener(done -> {
-            if (bound.isSuccess()) {
-                channels.add(bound.channel());
-
-                LOG.atInfo()
-                        .addKeyValue("broker", broker)
-                        .addKeyValue("port", port)
-                        .log("listening");
-                opened.complete(bound.channel());
-            } else {
-                opened.completeExceptionally(new IllegalStateException(
-                        "cannot listen on " + config.bindHost() + ":" + port + " for broker " + broker + ": "
-                                + bound.cause().getMessage(),
-                        bound.cause()));
-            }
-        });
-        return opened;
-    }
-
-    private void accept(Channel channel, Function<Channel, OptionalInt> brokerOf) {
+        Transport.sizeBuffers(channel.config());
         Consumer<Optional<ScramLogin>> serve =
                 login -> brokerOf.apply(channel).ifPresent(brokerId -> serve(channel, brokerId, login));
         channels.add(channel);
@@ -334,15 +252,12 @@ public final class Gateway implements AutoCloseable {
     private final class BrokerListeners implements VirtualBrokers.Listeners {
         @Override
         public CompletableFuture<Void> open(int brokerId) {
-            return Gateway.this.open(brokerId);
+            return ports.openPort(brokerId, sharedPort);
         }
 
         @Override
         public void close(int brokerId) {
-            Channel listener = listeners.remove(brokerId);
-            if (listener != null) {
-                var unused = listener.close();
-            }
+            ports.closePort(brokerId);
             unfinished.stream().filter(client -> client.brokerId() == brokerId).forEach(ClientConnection::brokerGone);
         }
     }

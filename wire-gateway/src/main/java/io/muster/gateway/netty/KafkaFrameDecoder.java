@@ -43,11 +43,6 @@ final class KafkaFrameDecoder extends ChannelDuplexHandler {
     }
 
     @Override
-    public void handlerAdded(ChannelHandlerContext context) {
-        Transport.sizeBuffers(context.channel().config());
-    }
-
-    @Override
     public void channelRead(ChannelHandlerContext context, Object message) {
         ByteBuf bytes = (ByteBuf) message;
         if (ended) {

@@ -1,6 +1,6 @@
 package io.muster.gateway.netty;
 
-import io.muster.gateway.upstream.ClientUpstreamConnection;
+import io.muster.gateway.upstream.BrokerConnector;
 import io.muster.gateway.upstream.HostNames;
 import io.muster.gateway.upstream.UpstreamTls;
 import io.netty.channel.EventLoop;
@@ -14,12 +14,10 @@ record UpstreamWiring(Transport transport, HostNames names, Optional<UpstreamTls
     /** Half the range of an int. Upstream is trusted to send no more than was requested. */
     private static final int MOST_BYTES = Integer.MAX_VALUE / 2;
 
-    ClientUpstreamConnection.Wiring on(EventLoop loop) {
-        return new ClientUpstreamConnection.Wiring(
-                loop,
-                transport.clientType(),
-                names,
-                tls,
-                () -> new KafkaFrameDecoder(FrameLimits.of(LEAST_BYTES, MOST_BYTES), replies.of(loop)));
+    BrokerConnector on(EventLoop loop) {
+        return new BrokerConnector(loop, transport.clientType(), names, tls, channel -> {
+            Transport.sizeBuffers(channel.config());
+            return new KafkaFrameDecoder(FrameLimits.of(LEAST_BYTES, MOST_BYTES), replies.of(loop));
+        });
     }
 }

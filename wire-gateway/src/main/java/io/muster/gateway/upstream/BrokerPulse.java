@@ -27,16 +27,14 @@ public final class BrokerPulse {
     private static final long RETRY_NANOS = Duration.ofSeconds(5).toNanos();
     private static final long COARSE_NANOS = Duration.ofMillis(20).toNanos();
 
-    private final Supplier<ClientUpstreamConnection.Wiring> wirings;
+    private final Supplier<BrokerConnector> wirings;
     private final IntFunction<Optional<BrokerAddress>> addresses;
     private final LongSupplier nanoClock;
     private final Map<Integer, Pulse> pulses = new ConcurrentHashMap<>();
 
     /** @param wirings supplies the connection settings and event loop for each probe */
     public BrokerPulse(
-            Supplier<ClientUpstreamConnection.Wiring> wirings,
-            IntFunction<Optional<BrokerAddress>> addresses,
-            LongSupplier nanoClock) {
+            Supplier<BrokerConnector> wirings, IntFunction<Optional<BrokerAddress>> addresses, LongSupplier nanoClock) {
         this.wirings = wirings;
         this.addresses = addresses;
         this.nanoClock = nanoClock;
@@ -124,11 +122,11 @@ public final class BrokerPulse {
                 triedNanos = now;
                 askedNanos = unanswered ? askedNanos : now;
             }
-            ClientUpstreamConnection.Wiring wiring = wirings.get();
+            BrokerConnector wiring = wirings.get();
             wiring.loop().execute(() -> ask(wiring));
         }
 
-        private void ask(ClientUpstreamConnection.Wiring wiring) {
+        private void ask(BrokerConnector wiring) {
             ClientUpstreamConnection connection =
                     new ClientUpstreamConnection(wiring, () -> addresses.apply(brokerId), new Unheeding());
             var unused = wiring.loop().schedule(connection::close, RETRY_NANOS, TimeUnit.NANOSECONDS);

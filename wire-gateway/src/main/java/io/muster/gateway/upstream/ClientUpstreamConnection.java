@@ -2,20 +2,14 @@ package io.muster.gateway.upstream;
 
 import io.muster.gateway.kafka.BrokerAddress;
 import io.muster.gateway.kafka.KafkaFrames;
-import io.netty.bootstrap.Bootstrap;
 import io.netty.buffer.ByteBuf;
 import io.netty.buffer.Unpooled;
 import io.netty.channel.Channel;
 import io.netty.channel.ChannelFuture;
 import io.netty.channel.ChannelFutureListener;
-import io.netty.channel.ChannelHandler;
 import io.netty.channel.ChannelHandlerContext;
 import io.netty.channel.ChannelInboundHandlerAdapter;
-import io.netty.channel.ChannelInitializer;
-import io.netty.channel.ChannelOption;
 import io.netty.channel.ConnectTimeoutException;
-import io.netty.channel.EventLoop;
-import io.netty.channel.socket.SocketChannel;
 import java.io.IOException;
 import java.net.ConnectException;
 import java.util.ArrayDeque;
@@ -32,7 +26,6 @@ import org.jspecify.annotations.Nullable;
  * correlation ids of its own, so that Muster's requests can go between the client's. Used on the client's event loop only.
  */
 public final class ClientUpstreamConnection {
-    private static final int CONNECT_TIMEOUT_MILLIS = 10_000;
 
     /** Requests without a response count against no other limit. */
     private static final int MOST_BEHIND_LOGIN = 256;
@@ -80,14 +73,6 @@ public final class ClientUpstreamConnection {
         void closed();
     }
 
-    /** How connections are made. */
-    public record Wiring(
-            EventLoop loop,
-            Class<? extends SocketChannel> channelType,
-            HostNames names,
-            Optional<UpstreamTls> tls,
-            Supplier<ChannelHandler> framing) {}
-
     private sealed interface State {
         /** Not needed yet, or lost. */
         record Idle() implements State {}
@@ -107,7 +92,7 @@ public final class ClientUpstreamConnection {
 
     private record InFlight(int correlationId, Reply reply, long sinceNanos) {}
 
-    private final Wiring wiring;
+    private final BrokerConnector connector;
     private final Supplier<Optional<BrokerAddress>> address;
     private final Listener listener;
     private final List<Outgoing> held = new ArrayList<>();
@@ -120,8 +105,9 @@ public final class ClientUpstreamConnection {
     private boolean tokens;
     private int nextCorrelationId;
 
-    public ClientUpstreamConnection(Wiring wiring, Supplier<Optional<BrokerAddress>> address, Listener listener) {
-        this.wiring = wiring;
+    public ClientUpstreamConnection(
+            BrokerConnector connector, Supplier<Optional<BrokerAddress>> address, Listener listener) {
+        this.connector = connector;
         this.address = address;
         this.listener = listener;
     }
@@ -304,21 +290,7 @@ public final class ClientUpstreamConnection {
         }
         State.Connecting connecting = new State.Connecting(new ArrayList<>(List.of(first)));
         state = connecting;
-        Bootstrap bootstrap = new Bootstrap()
-                .group(wiring.loop())
-                .channel(wiring.channelType())
-                .resolver(wiring.names())
-                .option(ChannelOption.TCP_NODELAY, true)
-                .option(ChannelOption.CONNECT_TIMEOUT_MILLIS, CONNECT_TIMEOUT_MILLIS)
-                .handler(new ChannelInitializer<SocketChannel>() {
-                    @Override
-                    protected void initChannel(SocketChannel channel) {
-                        wiring.tls().ifPresent(tls -> tls.secure(channel, target.get()));
-                        channel.pipeline().addLast(wiring.framing().get(), new Responses());
-                    }
-                });
-        ChannelFuture connected =
-                bootstrap.connect(target.get().host(), target.get().port());
+        ChannelFuture connected = connector.connect(target.get(), new Responses());
         var unusedReport = connected.addListener(done -> listener.connected(connected));
         var unused = connected.addListener(done -> connected(connecting, connected));
     }

@@ -1,6 +1,7 @@
 package io.muster.gateway.upstream;
 
 import io.muster.gateway.kafka.TopicCreator;
+import io.muster.gateway.kafka.VirtualBrokers;
 import java.util.List;
 import java.util.concurrent.CompletableFuture;
 import java.util.concurrent.RejectedExecutionException;
@@ -16,10 +17,13 @@ public final class ControllerClient implements TopicCreator, AutoCloseable {
     private static final int CONNECTIONS = 2;
     private static final int TIMEOUT_MILLIS = 5_000;
 
+    private final VirtualBrokers brokers;
     private final SessionPool sessions;
     private final boolean replacesClients;
 
-    public ControllerClient(UpstreamConfig config) {
+    /** @param brokers tells the upstream cluster from another one at a bootstrap address */
+    public ControllerClient(UpstreamConfig config, VirtualBrokers brokers) {
+        this.brokers = brokers;
         this.replacesClients = config.shared().contains(UpstreamConfig.SharedRight.INTERNAL_TOPICS);
         this.sessions = new SessionPool(config, "create-topics", CONNECTIONS);
     }
@@ -45,8 +49,7 @@ public final class ControllerClient implements TopicCreator, AutoCloseable {
         sessions.close();
     }
 
-    private static void send(
-            BrokerSession session, CreateTopicsRequestData request, CompletableFuture<ApiMessage> answer) {
+    private void send(BrokerSession session, CreateTopicsRequestData request, CompletableFuture<ApiMessage> answer) {
         try {
             int timeoutMillis = request.timeoutMs() + TIMEOUT_MILLIS;
             answer.complete(session.call(controller(session), new CreateTopicsRequest.Builder(request), timeoutMillis)
@@ -56,13 +59,13 @@ public final class ControllerClient implements TopicCreator, AutoCloseable {
         }
     }
 
-    private static Node controller(BrokerSession session) throws UpstreamException {
+    private Node controller(BrokerSession session) throws UpstreamException {
         UpstreamException failure = new UpstreamException("upstream has no controller");
         for (Node broker : session.bootstrap()) {
             try {
                 MetadataResponse metadata = (MetadataResponse)
                         session.call(broker, new MetadataRequest.Builder(List.of(), false), TIMEOUT_MILLIS);
-                if (metadata.controller() != null) {
+                if (metadata.controller() != null && !brokers.isForeign(metadata.clusterId())) {
                     return metadata.controller();
                 }
             } catch (UpstreamException e) {

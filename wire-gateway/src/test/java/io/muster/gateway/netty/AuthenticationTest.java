@@ -10,6 +10,7 @@ import io.muster.gateway.kafka.MalformedRequestException;
 import io.muster.gateway.kafka.offsets.ClientUpstream;
 import io.muster.gateway.kafka.permissions.PermissionRefresh;
 import io.muster.gateway.kafka.permissions.Permissions;
+import io.muster.gateway.upstream.BrokerConnector;
 import io.muster.gateway.upstream.ClientUpstreamConnection;
 import io.muster.gateway.upstream.HostNames;
 import io.netty.buffer.ByteBuf;
@@ -39,12 +40,12 @@ class AuthenticationTest {
     private final Permissions permissions =
             new Permissions(new AllowingBroker(), new PermissionRefresh(Duration.ofMinutes(1), () -> 0L, () -> 0));
     private final ClientUpstreamConnection upstream = new ClientUpstreamConnection(
-            new ClientUpstreamConnection.Wiring(
+            new BrokerConnector(
                     loop,
                     NioSocketChannel.class,
                     names,
                     Optional.empty(),
-                    () -> new KafkaFrameDecoder(FrameLimits.of(0, 1), new ReplyMemory(1, () -> 0L).of(loop))),
+                    socket -> new KafkaFrameDecoder(FrameLimits.of(0, 1), new ReplyMemory(1, () -> 0L).of(loop))),
             Optional::empty,
             new Unheeding());
 

@@ -34,12 +34,12 @@ class BrokerPulseTest {
                             : Optional.of(new ApiVersionsResponseData()));
             AtomicLong nowNanos = new AtomicLong();
             BrokerPulse pulse = new BrokerPulse(
-                    () -> new ClientUpstreamConnection.Wiring(
+                    () -> new BrokerConnector(
                             loops.next(),
                             NioSocketChannel.class,
                             names,
                             Optional.empty(),
-                            () -> new LengthFieldBasedFrameDecoder(1_024, 0, Integer.BYTES)),
+                            socket -> new LengthFieldBasedFrameDecoder(1_024, 0, Integer.BYTES)),
                     id -> Optional.of(new BrokerAddress("127.0.0.1", broker.port())),
                     nowNanos::incrementAndGet);
             pulse.ask(0, Duration.ZERO);

@@ -1,0 +1,147 @@
+package io.muster.gateway.netty;
+
+import io.muster.gateway.kafka.BrokerAddress;
+import io.netty.bootstrap.ServerBootstrap;
+import io.netty.channel.Channel;
+import io.netty.channel.ChannelFuture;
+import io.netty.channel.ChannelInitializer;
+import io.netty.channel.ChannelOption;
+import io.netty.channel.EventLoop;
+import io.netty.channel.EventLoopGroup;
+import io.netty.channel.MultiThreadIoEventLoopGroup;
+import io.netty.channel.group.ChannelGroup;
+import io.netty.channel.group.DefaultChannelGroup;
+import io.netty.channel.socket.SocketChannel;
+import io.netty.util.concurrent.DefaultThreadFactory;
+import io.netty.util.concurrent.GlobalEventExecutor;
+import java.io.IOException;
+import java.net.InetAddress;
+import java.net.InetSocketAddress;
+import java.util.Map;
+import java.util.OptionalInt;
+import java.util.concurrent.CompletableFuture;
+import java.util.concurrent.ConcurrentHashMap;
+import java.util.concurrent.TimeUnit;
+import java.util.function.BiConsumer;
+import java.util.function.Function;
+import org.slf4j.Logger;
+import org.slf4j.LoggerFactory;
+
+/** The listening sockets of a gateway, and its event loops. Thread-safe. */
+final class GatewayPorts implements AutoCloseable {
+    private static final Logger LOG = LoggerFactory.getLogger(GatewayPorts.class);
+    private static final int BACKLOG = 1024;
+    private static final long CLOSE_SECONDS = 5;
+
+    private final GatewayConfig config;
+    private final InetSocketAddress bindAddress;
+    private final Transport transport;
+    private final BiConsumer<SocketChannel, Function<Channel, OptionalInt>> accept;
+    private final EventLoopGroup acceptors;
+    private final EventLoopGroup workers;
+    private final Map<Integer, Channel> byBroker = new ConcurrentHashMap<>();
+    private final ChannelGroup channels = new DefaultChannelGroup(GlobalEventExecutor.INSTANCE, true);
+
+    /** @param accept takes a new connection, and the way to find its broker */
+    GatewayPorts(
+            GatewayConfig config,
+            Transport transport,
+            BiConsumer<SocketChannel, Function<Channel, OptionalInt>> accept) {
+        this.config = config;
+        this.bindAddress = new InetSocketAddress(config.bindHost(), 0);
+        this.transport = transport;
+        this.accept = accept;
+        this.acceptors =
+                new MultiThreadIoEventLoopGroup(1, new DefaultThreadFactory("gateway-accept"), transport.ioHandlers());
+        this.workers = new MultiThreadIoEventLoopGroup(
+                Runtime.getRuntime().availableProcessors(),
+                new DefaultThreadFactory("gateway"),
+                transport.ioHandlers());
+    }
+
+    boolean hasAddress() {
+        return !bindAddress.isUnresolved();
+    }
+
+    EventLoop nextLoop() {
+        return workers.next();
+    }
+
+    /** Where this process reaches a broker's port. TLS sends the address's name, which chooses the broker on a shared port. */
+    InetSocketAddress localAddress(int brokerId) throws IOException {
+        InetAddress host = bindAddress.getAddress().isAnyLocalAddress()
+                ? InetAddress.getLoopbackAddress()
+                : bindAddress.getAddress();
+        BrokerAddress shown = config.addresses().addressOf(brokerId);
+        return new InetSocketAddress(
+                config.addresses().sharesPort() ? InetAddress.getByAddress(shown.host(), host.getAddress()) : host,
+                shown.port());
+    }
+
+    /** @param shared is used if all brokers have one port */
+    CompletableFuture<Void> openPort(int brokerId, SharedPort shared) {
+        int port = config.addresses().addressOf(brokerId).port();
+        if (config.addresses().sharesPort()) {
+            return shared.open(() -> listen(port, "*", shared::brokerOf));
+        }
+        return listen(port, Integer.toString(brokerId), client -> OptionalInt.of(brokerId))
+                .thenAccept(listener -> byBroker.put(brokerId, listener));
+    }
+
+    void closePort(int brokerId) {
+        Channel listener = byBroker.remove(brokerId);
+        if (listener != null) {
+            var unused = listener.close();
+        }
+    }
+
+    /** Closes all ports for good. Accepted connections go on. */
+    void stopListening() {
+        var unused = channels.close().awaitUninterruptibly(CLOSE_SECONDS, TimeUnit.SECONDS);
+    }
+
+    @Override
+    public void close() {
+        var unusedAcceptors = acceptors.shutdownGracefully(0, CLOSE_SECONDS, TimeUnit.SECONDS);
+        var unusedWorkers = workers.shutdownGracefully(0, CLOSE_SECONDS, TimeUnit.SECONDS)
+                .awaitUninterruptibly(CLOSE_SECONDS, TimeUnit.SECONDS);
+    }
+
+    /**
+     * @param broker whose port it is, for people
+     * @param brokerOf finds a client's broker after any TLS handshake, or closes the connection
+     */
+    private CompletableFuture<Channel> listen(int port, String broker, Function<Channel, OptionalInt> brokerOf) {
+        CompletableFuture<Channel> opened = new CompletableFuture<>();
+        ChannelFuture bound = new ServerBootstrap()
+                .group(acceptors, workers)
+                .channel(transport.serverType())
+                .option(ChannelOption.SO_BACKLOG, BACKLOG)
+                .option(ChannelOption.SO_REUSEADDR, true)
+                .childOption(ChannelOption.TCP_NODELAY, true)
+                .childHandler(new ChannelInitializer<SocketChannel>() {
+                    @Override
+                    protected void initChannel(SocketChannel channel) {
+                        accept.accept(channel, brokerOf);
+                    }
+                })
+                .bind(new InetSocketAddress(bindAddress.getAddress(), port));
+        var unused = bound.addListener(done -> {
+            if (bound.isSuccess()) {
+                channels.add(bound.channel());
+
+                LOG.atInfo()
+                        .addKeyValue("broker", broker)
+                        .addKeyValue("port", port)
+                        .log("listening");
+                opened.complete(bound.channel());
+            } else {
+                opened.completeExceptionally(new IllegalStateException(
+                        "cannot listen on " + config.bindHost() + ":" + port + " for broker " + broker + ": "
+                                + bound.cause().getMessage(),
+                        bound.cause()));
+            }
+        });
+        return opened;
+    }
+}
