@@ -23,6 +23,7 @@
         <include>LICENSE</include>
         <include>README.md</include>
         <include>CHANGELOG.md</include>
+        <include>docs/**</include>
       </includes>
     </fileSet>
   </fileSets>

@@ -101,17 +101,17 @@ gateway:
   # TLS on all ports of this gateway (docs/security.md). Default: none. Gateways that name each other must all have it, or none.
   # tls:
   #   # PEM files: the certificate for advertisedHost, followed by any intermediate ones, and its private key (PKCS#8).
-  #   certificateFile: /etc/muster/gateway.crt
-  #   keyFile: /etc/muster/gateway.key
+  #   certificateFile: /etc/muster/tls/listener.crt
+  #   keyFile: /etc/muster/tls/listener.key
   #   # A PKCS12 file instead of those two.
-  #   keyStoreFile: /etc/muster/gateway.p12
+  #   # keyStoreFile: /etc/muster/gateway.p12
   #   # A file whose first line is the password of the key or the key store. Default: no password.
-  #   passwordFile: /etc/muster/gateway.password
+  #   # passwordFile: /etc/muster/gateway.password
   #   # Mutual TLS: clients must show a certificate from one of the authorities in this PEM file. Default: they show none.
-  #   clientCaFile: /etc/muster/clients-ca.crt
+  #   # clientCaFile: /etc/muster/clients-ca.crt
   #   # With clientCaFile: the SCRAM user or delegation token for each certificate, as *.properties files. Other certificates are
   #   # refused. Default: none, and clients authenticate by SASL themselves.
-  #   credentialsDirectory: /etc/muster/clients
+  #   # credentialsDirectory: /etc/muster/clients
   #   # A connection is closed unless its handshake ends within this time. 1s to 10m, default 10s.
   #   handshakeTimeout: 10s
   #   # How often the files of this section are checked for changes. 1s to 1d, default 10s.
@@ -217,7 +217,7 @@ raft:
   spreadLeaders: true
   # Whether the node rehearses a fail-over after its start, so that the first real one does not wait for code to be loaded and compiled.
   # The log shows a leader's part as shard -1. For the gateway's part, one broker sees 300 short connections of client muster-warm-up,
-  # one after the other; they change nothing. Default true.
+  # one after the other (30 with gateway.tls, none with clientCaFile); they change nothing. Default true.
   warmUp: true
   # Log entries after which a shard takes a snapshot. 100 to 100000000, default 100000.
   snapshotThreshold: 100000
