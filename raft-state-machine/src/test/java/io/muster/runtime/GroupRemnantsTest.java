@@ -63,9 +63,7 @@ final class GroupRemnantsTest {
 
         shortMemory.run(200_000);
 
-        assertThat(shortMemory.records("g"))
-                .filteredOn(CommonRecord.HistoryAppended.class::isInstance)
-                .hasSizeGreaterThan(3);
+        assertThat(shortMemory.history("g")).hasSizeGreaterThan(3);
     }
 
     @Test
