@@ -82,6 +82,7 @@ final class ClaimReports {
             return;
         }
         boolean wasLocked = Progress.of(draft).locked();
+        boolean servedWithoutLock = EarlyService.isOn(draft) || cameWithoutLock(draft);
         Progress.change(draft, progress -> progress.ended());
         if (outcome instanceof ClaimOutcome.Joined joined) {
             held(draft, joined.identity(), joined.sessionTimeoutMillis());
@@ -95,6 +96,10 @@ final class ClaimReports {
             absent(draft);
         } else if (outcome instanceof ClaimOutcome.OwnedElsewhere elsewhere) {
             ownedElsewhere(draft, elsewhere, arrivedAtMillis);
+        } else if (outcome instanceof ClaimOutcome.Lost lost && servedWithoutLock) {
+            // A late join of ours displaced this one. Recording a lost claim would skip the retry's check of the
+            // offsets.
+            unavailable(draft, report.operation(), lost.detail(), false);
         } else if (outcome instanceof ClaimOutcome.Lost lost) {
             lost(draft, report.operation(), lost);
         } else if (outcome instanceof ClaimOutcome.Unavailable unavailable) {
@@ -181,11 +186,6 @@ final class ClaimReports {
     }
 
     private static void lost(GroupDraft draft, ClaimOperation operation, ClaimOutcome.Lost lost) {
-        if (EarlyService.isOn(draft)) {
-            // A late join of ours displaced this one. The members were served without a lock, so a retry is enough.
-            unavailable(draft, operation, lost.detail(), false);
-            return;
-        }
         if (operation instanceof ClaimOperation.Leave) {
             // The report of an earlier fence was lost. Fence again to get a valid identity, then leave with it.
             Progress.change(draft, progress -> progress.wanting(Wanted.FENCE));

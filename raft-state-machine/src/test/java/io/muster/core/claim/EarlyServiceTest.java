@@ -165,6 +165,21 @@ class EarlyServiceTest {
     }
 
     @Test
+    void newLeader_whoseJoinTheOldOnesDisplaced_stillFindsCommitsOfOthers() {
+        // Given
+        servedOn(OffsetsDigest.EMPTY);
+        story.newLeader();
+
+        // When
+        story.report(new ClaimOutcome.Lost("replaced"));
+        story.fires(TimerKey.Kind.CLAIM_RETRY);
+        story.report(new ClaimOutcome.Joined(new ClaimIdentity("second", 1), SESSION_MILLIS, true, OTHERS));
+
+        // Then
+        assertThat(story.openedUp()).isTrue();
+    }
+
+    @Test
     void status_followsTheClaim() {
         assertThat(status()).isEqualTo(ClaimStatus.NONE);
         servedOn(SOME);
