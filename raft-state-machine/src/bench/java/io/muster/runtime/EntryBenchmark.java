@@ -145,6 +145,11 @@ public class EntryBenchmark {
     /** Writes nothing, and is empty. */
     private record Discarding() implements ShardStore {
         @Override
+        public Optional<byte[]> last(byte[] prefix) {
+            return Optional.empty();
+        }
+
+        @Override
         public Optional<byte[]> get(byte[] key) {
             return Optional.empty();
         }
