@@ -9,6 +9,7 @@ import io.muster.cli.config.ConfigException;
 import io.muster.cli.config.ConfigFile;
 import io.muster.gateway.netty.CloseReason;
 import io.muster.node.StartException;
+import io.muster.packaging.Scrape;
 import java.io.IOException;
 import java.net.ServerSocket;
 import java.net.URI;
@@ -85,10 +86,10 @@ class MonitoringTest {
         awaitPage("gateway", "/readyz", 503, "[-]listening failed", "[+]quorum ok", "[-]upstream failed");
         assertThat(Main.execute("cluster", "status", "--admin", "127.0.0.1:" + ports.get("a-rpc")))
                 .isEqualTo(3);
-        assertThat(rowsOf(
-                        get("a", "/metrics").body() + get("gateway", "/metrics").body()))
-                .containsExactlyInAnyOrderElementsOf(
-                        find("(?m)^(\\| `muster_\\w+` \\| \\w+ \\|[^|]*\\|)", Files.readString(DOCS)));
+        Scrape scrape = new Scrape(
+                get("a", "/metrics").body() + get("gateway", "/metrics").body());
+        scrape.assertMatchesReference();
+        scrape.assertServesDashboardAndAlerts();
 
         // When
         servers.remove(2).stop();
@@ -158,20 +159,6 @@ class MonitoringTest {
     private HttpResponse<String> get(String id, String path) throws IOException, InterruptedException {
         URI uri = URI.create("http://127.0.0.1:" + ports.get(id) + path);
         return http.send(HttpRequest.newBuilder(uri).timeout(LIMIT).build(), HttpResponse.BodyHandlers.ofString());
-    }
-
-    /** Name, type and labels of each of Muster's metrics, as the documentation's tables have them. */
-    private static List<String> rowsOf(String scrape) {
-        return Pattern.compile("# TYPE (muster_\\w+)(?<!_max) (\\w+)\n(.*)")
-                .matcher(scrape)
-                .results()
-                .map(metric -> "| `%s` | %s | %s |"
-                        .formatted(
-                                metric.group(1),
-                                metric.group(2),
-                                String.join(", ", find("[{,](?!le=)(\\w+)=", metric.group(3))))
-                        .replace("  ", " "))
-                .toList();
     }
 
     private static List<String> find(String regex, String text) {

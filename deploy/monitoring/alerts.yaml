@@ -1,0 +1,124 @@
+# Prometheus alerts for Muster (docs/monitoring.md). Scrape each cluster as one job with "muster" in its name.
+groups:
+  - name: muster
+    rules:
+      - alert: MusterProcessDown
+        expr: up{job=~".*muster.*"} == 0
+        for: 3m
+        labels: {severity: warning}
+        annotations:
+          summary: "{{ $labels.instance }} does not answer scrapes."
+          description: "Read its log, and run muster cluster status."
+
+      - alert: MusterShardHasNoLeader
+        expr: max by (job, namespace, shard) (muster_raft_is_leader) == 0
+        for: 1m
+        labels: {severity: critical}
+        annotations:
+          summary: "Shard {{ $labels.shard }} has no leader."
+          description: "Its groups can neither rebalance nor commit. Bring a majority of the nodes back."
+
+      - alert: MusterNoCoordinator
+        expr: count by (job, namespace) (up{job=~".*muster.*"}) unless count by (job, namespace) (muster_raft_term)
+        for: 3m
+        labels: {severity: critical}
+        annotations:
+          summary: "No node of {{ $labels.job }} coordinates."
+          description: "All nodes are down, or wait for each other at their first start. Read their logs."
+
+      - alert: MusterNodeNotStarted
+        expr: up{job=~".*muster.*"} == 1 unless on (job, instance) (muster_raft_term or muster_gateway_leaders_reachable)
+        for: 10m
+        labels: {severity: warning}
+        annotations:
+          summary: "{{ $labels.instance }} does not finish its start."
+          description: "Its log says what it waits for. A node without data needs all other nodes."
+
+      - alert: MusterNodeCutOff
+        expr: muster_raft_has_leader == 0 and on (job, namespace, shard) muster_raft_is_leader == 1
+        for: 3m
+        labels: {severity: warning}
+        annotations:
+          summary: "{{ $labels.instance }} does not hear the leader of shard {{ $labels.shard }}."
+          description: "Check the network and the certificates between the nodes."
+
+      - alert: MusterNodeBehind
+        expr: |-
+          muster_raft_applied_index
+          < on (job, namespace, shard) group_left () max by (job, namespace, shard) (muster_raft_commit_index offset 2m)
+        for: 5m
+        labels: {severity: warning}
+        annotations:
+          summary: "{{ $labels.instance }} is over two minutes behind in shard {{ $labels.shard }}."
+          description: "Check the node's disk and network."
+
+      - alert: MusterLeaderChangesOften
+        expr: max by (job, namespace, shard) (increase(muster_raft_leader_changes_total[15m])) > 5
+        for: 5m
+        labels: {severity: warning}
+        annotations:
+          summary: "The leader of shard {{ $labels.shard }} keeps changing."
+          description: "Look for starved processors, long collector pauses, slow disks and lost packets."
+
+      - alert: MusterCommitsSlow
+        expr: histogram_quantile(0.99, sum by (job, namespace, shard, le) (rate(muster_raft_commit_duration_seconds_bucket[5m]))) > 0.5
+        for: 10m
+        labels: {severity: warning}
+        annotations:
+          summary: "Shard {{ $labels.shard }} needs over 0.5 s for some log entries."
+          description: "Rebalances wait for the log. Check the disks, and the network between the nodes."
+
+      - alert: MusterGatewayWithoutBrokers
+        expr: muster_gateway_upstream_reachable == 0
+        for: 2m
+        labels: {severity: critical}
+        annotations:
+          summary: "{{ $labels.instance }} reaches no broker."
+          description: "Check Kafka, upstream.bootstrapServers and Muster's credentials."
+
+      - alert: MusterGatewayWithoutLeader
+        expr: muster_gateway_leaders_reachable == 0
+        for: 2m
+        labels: {severity: critical}
+        annotations:
+          summary: "{{ $labels.instance }} does not reach every shard's leader."
+          description: "Its clients cannot use Muster's groups. Check the quorum and the rpc ports."
+
+      - alert: MusterGatewayAtLimit
+        expr: rate(muster_gateway_client_disconnects_total{reason=~"max_connections.*|.*_memory_full"}[5m]) > 0
+        for: 10m
+        labels: {severity: warning}
+        annotations:
+          summary: "{{ $labels.instance }} closes connections because of {{ $labels.reason }}."
+          description: "The log names the clients. Raise the limit under gateway, or add gateways."
+
+      - alert: MusterClaimsInTrouble
+        expr: sum by (job, namespace) (muster_coordinator_claims{status="in_trouble"}) > 0
+        for: 5m
+        labels: {severity: warning}
+        annotations:
+          summary: "Muster cannot claim {{ $value }} groups at the brokers."
+          description: "Run muster groups list, then muster groups describe for the reason."
+
+      - alert: MusterDecisionsFail
+        expr: increase(muster_coordinator_failures_total[15m]) > 0
+        labels: {severity: warning}
+        annotations:
+          summary: "A decision in shard {{ $labels.shard }} ended in an exception."
+          description: "This is a defect. Please report it with the log of {{ $labels.instance }}."
+
+      - alert: MusterHeapNearlyFull
+        expr: jvm_gc_live_data_size_bytes{job=~".*muster.*"} / jvm_gc_max_data_size_bytes > 0.8
+        for: 10m
+        labels: {severity: warning}
+        annotations:
+          summary: "Live data fills over 80% of the heap of {{ $labels.instance }}."
+          description: "Raise MUSTER_HEAP on all nodes (docs/sizing.md)."
+
+      - alert: MusterFilesNearLimit
+        expr: process_files_open_files{job=~".*muster.*"} / process_files_max_files > 0.8
+        for: 5m
+        labels: {severity: warning}
+        annotations:
+          summary: "{{ $labels.instance }} uses over 80% of its file descriptors."
+          description: "Each client connection needs two. Raise the limit of open files."

@@ -1,0 +1,18 @@
+package io.muster.packaging;
+
+import java.util.List;
+import java.util.regex.Pattern;
+
+/** Picks parts out of text files. */
+final class Matches {
+    private Matches() {}
+
+    /** The first group of each match. */
+    static List<String> of(String regex, String text) {
+        return Pattern.compile(regex)
+                .matcher(text)
+                .results()
+                .map(match -> match.group(1))
+                .toList();
+    }
+}

@@ -1,0 +1,119 @@
+# Each story is healthy for 20 minutes and then goes wrong. No alert may fire before, and the story's alert must fire once after.
+rule_files: [../../../../monitoring/alerts.yaml]
+tests:
+  - interval: 1m
+    input_series:
+      - {series: 'up{job="muster",instance="a"}', values: 1x20 0x40}
+      - {series: 'muster_raft_term{job="muster",instance="a",shard="0"}', values: 1x20 stale}
+    promql_expr_test:
+      - &quiet {expr: ALERTS, eval_time: 20m, exp_samples: []}
+      - {expr: 'count(ALERTS{alertname="MusterProcessDown",alertstate="firing"})', eval_time: 50m, exp_samples: &once [{labels: '{}', value: 1}]}
+
+  - interval: 1m
+    input_series:
+      - {series: 'muster_raft_is_leader{job="muster",instance="a",shard="0"}', values: 1x20 0x40}
+      - {series: 'muster_raft_is_leader{job="muster",instance="b",shard="0"}', values: 0x60}
+    promql_expr_test:
+      - *quiet
+      - {expr: 'count(ALERTS{alertname="MusterShardHasNoLeader",alertstate="firing"})', eval_time: 50m, exp_samples: *once}
+
+  - interval: 1m
+    input_series:
+      - {series: 'up{job="muster",instance="a"}', values: 1x60}
+      - {series: 'muster_raft_term{job="muster",instance="a",shard="0"}', values: 1x20 stale}
+    promql_expr_test:
+      - *quiet
+      - {expr: 'count(ALERTS{alertname="MusterNoCoordinator",alertstate="firing"})', eval_time: 50m, exp_samples: *once}
+
+  - interval: 1m
+    input_series:
+      - {series: 'up{job="muster",instance="a"}', values: 1x60}
+      - {series: 'muster_raft_term{job="muster",instance="a",shard="0"}', values: 1x20 stale}
+    promql_expr_test:
+      - *quiet
+      - {expr: 'count(ALERTS{alertname="MusterNodeNotStarted",alertstate="firing"})', eval_time: 50m, exp_samples: *once}
+
+  - interval: 1m
+    input_series:
+      - {series: 'muster_raft_has_leader{job="muster",instance="a",shard="0"}', values: 1x20 0x40}
+      - {series: 'muster_raft_is_leader{job="muster",instance="b",shard="0"}', values: 1x60}
+    promql_expr_test:
+      - *quiet
+      - {expr: 'count(ALERTS{alertname="MusterNodeCutOff",alertstate="firing"})', eval_time: 50m, exp_samples: *once}
+
+  - interval: 1m
+    input_series:
+      - {series: 'muster_raft_applied_index{job="muster",instance="a",shard="0"}', values: 0+100x20 2000x40}
+      - {series: 'muster_raft_commit_index{job="muster",instance="b",shard="0"}', values: 50+100x60}
+    promql_expr_test:
+      - *quiet
+      - {expr: 'count(ALERTS{alertname="MusterNodeBehind",alertstate="firing"})', eval_time: 50m, exp_samples: *once}
+
+  - interval: 1m
+    input_series:
+      - {series: 'muster_raft_leader_changes_total{job="muster",instance="a",shard="0"}', values: 1x8 4x11 4+1x40}
+    promql_expr_test:
+      - *quiet
+      - {expr: 'count(ALERTS{alertname="MusterLeaderChangesOften",alertstate="firing"})', eval_time: 50m, exp_samples: *once}
+
+  - interval: 1m
+    input_series:
+      - {series: 'muster_raft_commit_duration_seconds_bucket{job="muster",instance="a",shard="0",le="0.5"}', values: 0+10x20 200+9x40}
+      - {series: 'muster_raft_commit_duration_seconds_bucket{job="muster",instance="a",shard="0",le="1.0"}', values: 0+10x60}
+      - {series: 'muster_raft_commit_duration_seconds_bucket{job="muster",instance="a",shard="0",le="+Inf"}', values: 0+10x60}
+    promql_expr_test:
+      - *quiet
+      - {expr: 'count(ALERTS{alertname="MusterCommitsSlow",alertstate="firing"})', eval_time: 50m, exp_samples: *once}
+
+  - interval: 1m
+    input_series:
+      - {series: 'muster_gateway_upstream_reachable{job="muster",instance="a"}', values: 1x20 0x40}
+    promql_expr_test:
+      - *quiet
+      - {expr: 'count(ALERTS{alertname="MusterGatewayWithoutBrokers",alertstate="firing"})', eval_time: 50m, exp_samples: *once}
+
+  - interval: 1m
+    input_series:
+      - {series: 'muster_gateway_leaders_reachable{job="muster",instance="a"}', values: 1x20 0x40}
+    promql_expr_test:
+      - *quiet
+      - {expr: 'count(ALERTS{alertname="MusterGatewayWithoutLeader",alertstate="firing"})', eval_time: 50m, exp_samples: *once}
+
+  - interval: 1m
+    input_series:
+      - {series: 'muster_gateway_client_disconnects_total{job="muster",instance="a",reason="max_connections"}', values: 0x20 0+1x40}
+      - {series: 'muster_gateway_client_disconnects_total{job="muster",instance="a",reason="client_closed"}', values: 0+1x60}
+    promql_expr_test:
+      - *quiet
+      - {expr: 'count(ALERTS{alertname="MusterGatewayAtLimit",alertstate="firing"})', eval_time: 50m, exp_samples: *once}
+
+  - interval: 1m
+    input_series:
+      - {series: 'muster_coordinator_claims{job="muster",instance="a",shard="0",status="in_trouble"}', values: 0x20 1x40}
+      - {series: 'muster_coordinator_claims{job="muster",instance="a",shard="0",status="held"}', values: 9x60}
+    promql_expr_test:
+      - *quiet
+      - {expr: 'count(ALERTS{alertname="MusterClaimsInTrouble",alertstate="firing"})', eval_time: 50m, exp_samples: *once}
+
+  - interval: 1m
+    input_series:
+      - {series: 'muster_coordinator_failures_total{job="muster",instance="a",shard="0"}', values: 0x40 1x20}
+    promql_expr_test:
+      - *quiet
+      - {expr: 'count(ALERTS{alertname="MusterDecisionsFail",alertstate="firing"})', eval_time: 50m, exp_samples: *once}
+
+  - interval: 1m
+    input_series:
+      - {series: 'jvm_gc_live_data_size_bytes{job="muster",instance="a"}', values: 70x20 90x40}
+      - {series: 'jvm_gc_max_data_size_bytes{job="muster",instance="a"}', values: 100x60}
+    promql_expr_test:
+      - *quiet
+      - {expr: 'count(ALERTS{alertname="MusterHeapNearlyFull",alertstate="firing"})', eval_time: 50m, exp_samples: *once}
+
+  - interval: 1m
+    input_series:
+      - {series: 'process_files_open_files{job="muster",instance="a"}', values: 70x20 90x40}
+      - {series: 'process_files_max_files{job="muster",instance="a"}', values: 100x60}
+    promql_expr_test:
+      - *quiet
+      - {expr: 'count(ALERTS{alertname="MusterFilesNearLimit",alertstate="firing"})', eval_time: 50m, exp_samples: *once}
