@@ -231,6 +231,10 @@
           <artifactId>maven-surefire-plugin</artifactId>
           <version>3.5.4</version>
           <configuration>
+            <environmentVariables>
+              <!-- A node on a busy build machine may stand still for longer than the commands' usual second. -->
+              <MUSTER_CONNECT_TIMEOUT>20</MUSTER_CONNECT_TIMEOUT>
+            </environmentVariables>
             <trimStackTrace>false</trimStackTrace>
             <redirectTestOutputToFile>true</redirectTestOutputToFile>
           </configuration>

@@ -18,7 +18,10 @@ import picocli.CommandLine.ScopeType;
         version = "Muster 0.1.0-SNAPSHOT",
         synopsisSubcommandLabel = "COMMAND",
         description = "A replicated group coordinator for Apache Kafka.",
+        exitCodeListHeading = "%nExit codes:%n",
+        exitCodeList = {"0:Done.", "1:Refused or failed.", "2:Wrong usage."},
         subcommands = {
+            CompletionCommand.class,
             QuickstartCommand.class,
             CertsCommand.class,
             ServerCommand.class,

@@ -119,6 +119,7 @@ public final class NodeShards implements LocalShards, LocalNode, AutoCloseable {
     }
 
     /** What decides for a shard whenever this node leads it. */
+    @Override
     public ShardLeader leader(int shard) {
         return leaders.get(shard);
     }

@@ -1,10 +1,15 @@
 package io.muster.rpc;
 
+import com.google.protobuf.Message;
+import com.google.rpc.BadRequest;
 import io.grpc.Status;
 import io.grpc.StatusException;
 import io.grpc.StatusRuntimeException;
+import io.grpc.protobuf.StatusProto;
 import io.muster.core.GroupError;
 import io.muster.core.Response;
+import io.muster.rpc.transport.ErrorDetails;
+import java.util.concurrent.CompletionException;
 import org.jspecify.annotations.Nullable;
 
 /** Turns refusals and failures into gRPC statuses with readable messages. */
@@ -12,19 +17,38 @@ final class AdminErrors {
     private AdminErrors() {}
 
     /** Returns the response, or throws its status if it is a refusal. */
-    static Response requireDone(Response response) {
+    static Response requireDone(Response response, Message... details) {
         if (response instanceof Response.Refused refused) {
-            throw statusOf(refused.error(), refused.message()).asRuntimeException();
+            throw ErrorDetails.error(
+                    statusOf(refused.error(), refused.message()),
+                    refused.error().name(),
+                    details);
         }
         if (response instanceof Response.MembersRemoved removed) {
             removed.results().forEach(result -> {
                 GroupError error = result.error();
                 if (error != null) {
-                    throw statusOf(error, "The group has no such member.").asRuntimeException();
+                    throw ErrorDetails.error(statusOf(error, "The group has no such member."), error.name(), details);
                 }
             });
         }
         return response;
+    }
+
+    /** INVALID_ARGUMENT that names the request's field. */
+    static StatusRuntimeException invalid(String field, String message) {
+        BadRequest.Builder detail = BadRequest.newBuilder();
+        detail.addFieldViolationsBuilder().setField(field);
+        return ErrorDetails.error(Status.INVALID_ARGUMENT.withDescription(message), "INVALID_ARGUMENT", detail.build());
+    }
+
+    /** The error to send for a failure. It keeps the details that it has; otherwise its code is its reason. */
+    static StatusRuntimeException errorOf(Throwable failure) {
+        if (!ErrorDetails.reasonOf(failure).isEmpty()) {
+            return StatusProto.toStatusRuntimeException(StatusProto.fromThrowable(failure));
+        }
+        Status status = statusOf(failure instanceof CompletionException ? failure.getCause() : failure);
+        return ErrorDetails.error(status, status.getCode().name());
     }
 
     static Status statusOf(@Nullable Throwable failure) {

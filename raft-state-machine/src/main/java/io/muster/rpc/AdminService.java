@@ -8,22 +8,21 @@ import io.grpc.Status;
 import io.muster.core.Command;
 import io.muster.core.GroupCommand;
 import io.muster.core.GroupCommand.MemberKey;
-import io.muster.core.GroupInspection;
 import io.muster.core.Response;
 import io.muster.core.StreamsCommand;
 import io.muster.rpc.client.AdminPeers;
 import io.muster.rpc.proto.AdminServiceGrpc;
 import io.muster.rpc.proto.AdminWire;
 import io.muster.rpc.transport.DaemonThreads;
-import io.muster.runtime.ShardRouter;
+import io.muster.rpc.transport.ErrorDetails;
 import io.muster.session.ConnectedGateways;
 import io.muster.session.LocalShards;
 import io.muster.session.NodeIdentity;
-import io.muster.wire.DescriptionCodec;
-import io.muster.wire.ListingCodec;
+import io.muster.wire.AdminGroupCodec;
 import java.io.IOException;
 import java.util.List;
 import java.util.Optional;
+import java.util.OptionalInt;
 import java.util.concurrent.CompletableFuture;
 import java.util.concurrent.ExecutorService;
 import java.util.concurrent.Executors;
@@ -36,9 +35,15 @@ public final class AdminService implements BindableService, AutoCloseable {
     private final LocalNode node;
     private final AdminPeers peers;
     private final ExecutorService threads = Executors.newFixedThreadPool(2, DaemonThreads.named("admin"));
+
+    /** Snapshots and transfers take seconds, and must not delay a status. */
+    private final ExecutorService slowThreads = Executors.newFixedThreadPool(2, DaemonThreads.named("admin-slow"));
+
     private final NodeStates states;
     private final LeaderCalls leaders;
-    private final ShardRouter router;
+    private final GroupSources groups;
+    private final GroupPages pages;
+    private final Watches watches;
 
     /** @param gateways those that are connected to this node */
     public AdminService(
@@ -49,7 +54,9 @@ public final class AdminService implements BindableService, AutoCloseable {
         this.peers = peers;
         this.states = new NodeStates(self, node, peers, gateways, threads);
         this.leaders = new LeaderCalls(self, shards, peers);
-        this.router = new ShardRouter(shards.count());
+        this.groups = new GroupSources(self.nodeId(), shards, node, peers);
+        this.pages = new GroupPages(shards.count(), node, leaders);
+        this.watches = new Watches(groups, () -> clusterStatus(AdminWire.ClusterStatusRequest.getDefaultInstance()));
     }
 
     @Override
@@ -62,7 +69,9 @@ public final class AdminService implements BindableService, AutoCloseable {
 
     @Override
     public void close() {
+        watches.close();
         threads.shutdownNow();
+        slowThreads.shutdownNow();
         states.close();
         peers.close();
     }
@@ -75,11 +84,12 @@ public final class AdminService implements BindableService, AutoCloseable {
                 .add(AdminServiceGrpc.getTransferLeadershipMethod(), this::transferLeadership)
                 .add(AdminServiceGrpc.getTakeSnapshotMethod(), this::takeSnapshot)
                 .add(AdminServiceGrpc.getRaiseFeatureLevelMethod(), this::raiseFeatureLevel)
-                .add(AdminServiceGrpc.getListGroupsMethod(), this::listGroups);
+                .add(AdminServiceGrpc.getListGroupsMethod(), pages::list)
+                .addStream(AdminServiceGrpc.getWatchClusterMethod(), (request, out) -> watches.watchCluster(out));
     }
 
     private CompletableFuture<AdminWire.ClusterStatusResponse> clusterStatus(AdminWire.ClusterStatusRequest request) {
-        return states.ofAll(request.getDigests())
+        return (request.getDigests() ? states.ofAll(true) : states.ofAllPromptly())
                 .thenApply(all -> AdminWire.ClusterStatusResponse.newBuilder()
                         .setClusterName(self.clusterName())
                         .setShards(shards.count())
@@ -90,13 +100,13 @@ public final class AdminService implements BindableService, AutoCloseable {
     private CompletableFuture<AdminWire.TransferLeadershipResponse> transferLeadership(
             AdminWire.TransferLeadershipRequest request) {
         if (!request.getToNodeId().isEmpty() && !peers.knows(request.getToNodeId())) {
-            return LeaderCalls.failed(Status.INVALID_ARGUMENT, "there is no node " + request.getToNodeId());
+            throw AdminErrors.invalid("to_node_id", "there is no node " + request.getToNodeId());
         }
         return leaders.ask(
                 AdminServiceGrpc.getTransferLeadershipMethod(),
                 request.getShard(),
                 request,
-                led -> CompletableFuture.supplyAsync(() -> transfer(led), threads));
+                led -> CallDeadlines.supply(() -> transfer(led), slowThreads));
     }
 
     private AdminWire.TransferLeadershipResponse transfer(AdminWire.TransferLeadershipRequest request) {
@@ -114,7 +124,7 @@ public final class AdminService implements BindableService, AutoCloseable {
         if (request.hasShard() && (request.getShard() < 0 || request.getShard() >= shards.count())) {
             return leaders.noSuchShard(request.getShard());
         }
-        return CompletableFuture.supplyAsync(() -> snapshot(request), threads);
+        return CallDeadlines.supply(() -> snapshot(request), slowThreads);
     }
 
     private AdminWire.TakeSnapshotResponse snapshot(AdminWire.TakeSnapshotRequest request) {
@@ -123,6 +133,7 @@ public final class AdminService implements BindableService, AutoCloseable {
             if (request.hasShard() && request.getShard() != shard) {
                 continue;
             }
+            CallDeadlines.requireAwaited();
             try {
                 response.addSnapshots(AdminWire.TakeSnapshotResponse.Taken.newBuilder()
                         .setShard(shard)
@@ -139,9 +150,10 @@ public final class AdminService implements BindableService, AutoCloseable {
 
     private CompletableFuture<AdminWire.RaiseFeatureLevelResponse> raiseFeatureLevel(
             AdminWire.RaiseFeatureLevelRequest request) {
-        return request.getForwarded()
-                ? raise(request)
-                : states.ofAll(false).thenCompose(all -> raiseEveryShard(request, all));
+        OptionalInt forwarded = Forwarding.shardOf(request);
+        return forwarded.isPresent()
+                ? raise(forwarded.getAsInt(), request)
+                : states.ofAll(false).thenComposeAsync(all -> raiseEveryShard(request, all), CallDeadlines.sameCall());
     }
 
     /** Raises every shard's feature level, provided that all nodes confirm that they support it. */
@@ -157,70 +169,44 @@ public final class AdminService implements BindableService, AutoCloseable {
         for (int shard = 0; shard < shards.count(); shard++) {
             AdminWire.RaiseFeatureLevelRequest each = AdminWire.RaiseFeatureLevelRequest.newBuilder()
                     .setLevel(level)
-                    .setShard(shard)
                     .build();
-            all = all.thenCompose(unused -> raise(each));
+            int next = shard;
+            all = all.thenComposeAsync(unused -> raise(next, each), CallDeadlines.sameCall());
         }
         return all;
     }
 
-    private CompletableFuture<AdminWire.RaiseFeatureLevelResponse> raise(AdminWire.RaiseFeatureLevelRequest request) {
+    private CompletableFuture<AdminWire.RaiseFeatureLevelResponse> raise(
+            int shard, AdminWire.RaiseFeatureLevelRequest request) {
         return leaders.ask(
                 AdminServiceGrpc.getRaiseFeatureLevelMethod(),
-                request.getShard(),
+                shard,
                 request,
-                led -> shards.raiseFeatureLevel(led.getShard(), led.getLevel())
+                led -> shards.raiseFeatureLevel(shard, led.getLevel())
                         .thenApply(AdminErrors::requireDone)
                         .thenApply(done -> AdminWire.RaiseFeatureLevelResponse.newBuilder()
                                 .setLevel(led.getLevel())
                                 .build()));
     }
 
-    private CompletableFuture<AdminWire.ListGroupsResponse> listGroups(AdminWire.ListGroupsRequest request) {
-        if (request.getForwarded()) {
-            return listShard(request);
-        }
-        AdminWire.ListGroupsResponse none = AdminWire.ListGroupsResponse.getDefaultInstance();
-        CompletableFuture<AdminWire.ListGroupsResponse> all = CompletableFuture.completedFuture(none);
-        for (int shard = 0; shard < shards.count(); shard++) {
-            int wanted = shard;
-            CompletableFuture<AdminWire.ListGroupsResponse> some = listShard(AdminWire.ListGroupsRequest.newBuilder()
-                            .setShard(wanted)
-                            .build())
-                    .exceptionally(
-                            failure -> none.toBuilder().addMissingShards(wanted).build());
-            all = all.thenCombine(
-                    some, (sum, more) -> sum.toBuilder().mergeFrom(more).build());
-        }
-        return all;
-    }
-
-    private CompletableFuture<AdminWire.ListGroupsResponse> listShard(AdminWire.ListGroupsRequest request) {
-        return leaders.ask(
-                AdminServiceGrpc.getListGroupsMethod(),
-                request.getShard(),
-                request,
-                led -> shards.listGroups(led.getShard())
-                        .thenApply(groups -> AdminWire.ListGroupsResponse.newBuilder()
-                                .addAllGroups(ListingCodec.encode(groups).getGroupsList())
-                                .build()));
-    }
-
     // ---- groups
 
     private void addGroupMethods(UnaryMethods methods) {
+        methods.addStream(
+                AdminServiceGrpc.getWatchGroupMethod(),
+                (request, out) ->
+                        watches.watchGroup(required(request.getGroupId()), LeaderCalls.isForwarded(request), out));
         addGroupMethod(
                 methods,
-                AdminServiceGrpc.getInspectGroupMethod(),
+                AdminServiceGrpc.getDescribeGroupMethod(),
                 AdminWire.GroupRequest::getGroupId,
-                request -> submit(new GroupCommand.Inspect(request.getGroupId()))
-                        .thenApply(response -> DescriptionCodec.encode((GroupInspection) response)));
+                request -> groups.describe(request.getGroupId(), threads));
         addGroupMethod(
                 methods,
                 AdminServiceGrpc.getGroupHistoryMethod(),
                 AdminWire.GroupRequest::getGroupId,
                 request -> submit(new GroupCommand.History(request.getGroupId()))
-                        .thenApply(response -> DescriptionCodec.encode((Response.GroupHistory) response)));
+                        .thenApply(response -> history((Response.GroupHistory) response)));
         addGroupMethod(
                 methods,
                 AdminServiceGrpc.getDeleteGroupMethod(),
@@ -251,7 +237,22 @@ public final class AdminService implements BindableService, AutoCloseable {
             MethodDescriptor<Q, A> method,
             Function<Q, String> groupId,
             Function<Q, CompletableFuture<A>> here) {
-        methods.add(method, leaders.atLeader(method, request -> router.shardOf(groupId.apply(request)), here));
+        methods.add(
+                method, leaders.atLeader(method, request -> groups.shardOf(required(groupId.apply(request))), here));
+    }
+
+    /** Kafka's protocol has no longer strings. */
+    private static String required(String groupId) {
+        if (groupId.isEmpty() || groupId.length() > Short.MAX_VALUE) {
+            throw AdminErrors.invalid("group_id", "a group id has 1 to " + Short.MAX_VALUE + " characters");
+        }
+        return groupId;
+    }
+
+    private static AdminWire.GroupHistoryResponse history(Response.GroupHistory history) {
+        return AdminWire.GroupHistoryResponse.newBuilder()
+                .addAllEntries(AdminGroupCodec.encode(history.entries()))
+                .build();
     }
 
     private CompletableFuture<AdminWire.GroupResponse> change(Command command) {
@@ -260,6 +261,8 @@ public final class AdminService implements BindableService, AutoCloseable {
 
     /** Decides here; a refusal becomes gRPC's status. */
     private CompletableFuture<Response> submit(Command command) {
-        return shards.submit(command).thenApply(AdminErrors::requireDone);
+        return shards.submit(command)
+                .thenApply(response ->
+                        AdminErrors.requireDone(response, ErrorDetails.resource("group", command.groupId())));
     }
 }

@@ -1,6 +1,7 @@
 package io.muster.rpc;
 
 import io.muster.runtime.ClaimCounts;
+import io.muster.runtime.GroupQueries;
 import java.io.IOException;
 import java.util.List;
 import java.util.Optional;
@@ -10,6 +11,9 @@ import java.util.concurrent.CompletableFuture;
 public interface LocalNode {
     /** The shards as this node sees them, in order. */
     List<ShardState> shardStates();
+
+    /** Answers for the shard's groups whenever this node leads it. Returns at once. */
+    GroupQueries leader(int shard);
 
     /** How the claims of a shard stand; empty if this node does not lead it. Returns at once. */
     CompletableFuture<Optional<ClaimCounts>> countClaims(int shard);

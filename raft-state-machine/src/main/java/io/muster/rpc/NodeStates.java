@@ -18,10 +18,12 @@ import java.util.concurrent.Executor;
 import java.util.concurrent.ExecutorService;
 import java.util.concurrent.Executors;
 import java.util.concurrent.TimeUnit;
+import java.util.function.Function;
 
 /** Collects the status of this node and its peers. */
 final class NodeStates implements AutoCloseable {
     private static final long STATUS_TIMEOUT_MILLIS = 3_000;
+    private static final long PROMPT_TIMEOUT_MILLIS = 1_000;
     private static final long DIGEST_TIMEOUT_MILLIS = 600_000;
     private static final long CLAIMS_TIMEOUT_MILLIS = 500;
 
@@ -34,6 +36,8 @@ final class NodeStates implements AutoCloseable {
     /** Computes store digests one at a time, without delaying other requests. */
     private final ExecutorService digesting = Executors.newSingleThreadExecutor(DaemonThreads.named("admin-digest"));
 
+    private volatile boolean askedBefore;
+
     NodeStates(NodeIdentity self, LocalNode node, AdminPeers peers, ConnectedGateways gateways, Executor threads) {
         this.self = self;
         this.node = node;
@@ -44,25 +48,45 @@ final class NodeStates implements AutoCloseable {
 
     /** The status of all nodes, ordered by id. A node that does not answer is marked as unreachable. */
     CompletableFuture<List<AdminWire.NodeState>> ofAll(boolean digests) {
+        return collect(peer -> digests ? withDigests(peer) : ofPeer(peer, false, STATUS_TIMEOUT_MILLIS));
+    }
+
+    /** Like {@link #ofAll}, but a silent node costs one second. The first round gets more, because it loads classes and connects. */
+    CompletableFuture<List<AdminWire.NodeState>> ofAllPromptly() {
+        long timeoutMillis = askedBefore ? PROMPT_TIMEOUT_MILLIS : STATUS_TIMEOUT_MILLIS;
+        return collect(peer -> ofPeer(peer, false, timeoutMillis)).whenComplete((all, failure) -> askedBefore = true);
+    }
+
+    /** Only a node that answers at all gets the time that digests take. */
+    private CompletableFuture<AdminWire.NodeState> withDigests(Peer peer) {
+        return ofPeer(peer, false, STATUS_TIMEOUT_MILLIS)
+                .thenComposeAsync(
+                        state -> state.getReachable()
+                                ? ofPeer(peer, true, DIGEST_TIMEOUT_MILLIS)
+                                : CompletableFuture.completedFuture(state),
+                        CallDeadlines.sameCall());
+    }
+
+    private CompletableFuture<List<AdminWire.NodeState>> collect(
+            Function<Peer, CompletableFuture<AdminWire.NodeState>> ask) {
         List<CompletableFuture<AdminWire.NodeState>> states =
-                peers.all().stream().map(peer -> ofPeer(peer, digests)).toList();
+                peers.all().stream().map(ask).toList();
         return CompletableFuture.allOf(states.toArray(CompletableFuture<?>[]::new))
                 .thenApply(
                         unused -> states.stream().map(CompletableFuture::join).toList());
     }
 
-    private CompletableFuture<AdminWire.NodeState> ofPeer(Peer peer, boolean digests) {
+    private CompletableFuture<AdminWire.NodeState> ofPeer(Peer peer, boolean digests, long timeoutMillis) {
         return peers.ask(
                         peer.nodeId(),
                         AdminServiceGrpc.getNodeStatusMethod(),
                         AdminWire.NodeStatusRequest.newBuilder()
                                 .setDigests(digests)
                                 .build(),
-                        digests ? DIGEST_TIMEOUT_MILLIS : STATUS_TIMEOUT_MILLIS)
+                        digests ? timeoutMillis : CallDeadlines.partMillis(timeoutMillis))
                 .exceptionally(failure -> AdminWire.NodeState.newBuilder()
                         .setNodeId(peer.nodeId())
-                        .setTrouble(Status.fromThrowable(failure).getCode() + ": "
-                                + Status.fromThrowable(failure).getDescription())
+                        .setTrouble(trouble(Status.fromThrowable(failure)))
                         .build())
                 .thenApply(state -> state.toBuilder()
                         .setRpcAddress(peer.address())
@@ -70,11 +94,16 @@ final class NodeStates implements AutoCloseable {
                         .build());
     }
 
+    private static String trouble(Status status) {
+        return status.getCode() + ": "
+                + (status.getCode() == Status.Code.DEADLINE_EXCEEDED ? "no answer in time" : status.getDescription());
+    }
+
     /** The status of this node. */
     CompletableFuture<AdminWire.NodeState> ofThis(boolean digests) {
         CompletableFuture<AdminWire.NodeState> state = digests
-                ? CompletableFuture.supplyAsync(this::stateWithDigests, digesting)
-                : CompletableFuture.supplyAsync(this::state, threads);
+                ? CallDeadlines.supply(this::stateWithDigests, digesting)
+                : CallDeadlines.supply(this::state, threads);
         return state.thenCompose(this::withClaims);
     }
 
@@ -106,6 +135,7 @@ final class NodeStates implements AutoCloseable {
     private AdminWire.NodeState stateWithDigests() {
         AdminWire.NodeState.Builder state = state().toBuilder();
         for (AdminWire.ShardState.Builder shard : state.getShardsBuilderList()) {
+            CallDeadlines.requireAwaited();
             shard.setStoreDigest(node.storeDigest(shard.getShard()));
         }
         return state.build();

@@ -2,13 +2,14 @@ package io.muster.rpc;
 
 import io.grpc.BindableService;
 import io.grpc.HandlerRegistry;
-import io.grpc.Metadata;
 import io.grpc.MethodDescriptor;
 import io.grpc.MethodDescriptor.MethodType;
 import io.grpc.ServerCall;
 import io.grpc.ServerMethodDefinition;
 import io.grpc.Status;
+import io.grpc.StatusRuntimeException;
 import io.grpc.util.MutableHandlerRegistry;
+import io.muster.rpc.transport.ErrorDetails;
 import java.io.ByteArrayInputStream;
 import java.io.IOException;
 import java.io.InputStream;
@@ -45,7 +46,9 @@ final class StartingServices extends HandlerRegistry {
                 .setResponseMarshaller(new UnreadMessages())
                 .build();
         return ServerMethodDefinition.create(descriptor, (call, headers) -> {
-            call.close(Status.UNAVAILABLE.withDescription(STARTING), new Metadata());
+            StatusRuntimeException starting =
+                    ErrorDetails.error(Status.UNAVAILABLE.withDescription(STARTING), ErrorDetails.NODE_STARTING);
+            call.close(starting.getStatus(), starting.getTrailers());
             return new ServerCall.Listener<>() {};
         });
     }

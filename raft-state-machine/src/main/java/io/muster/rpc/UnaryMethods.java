@@ -1,14 +1,16 @@
 package io.muster.rpc;
 
 import io.grpc.MethodDescriptor;
+import io.grpc.ServerInterceptors;
 import io.grpc.ServerServiceDefinition;
 import io.grpc.ServiceDescriptor;
+import io.grpc.StatusRuntimeException;
+import io.grpc.stub.ServerCallStreamObserver;
 import io.grpc.stub.ServerCalls;
 import io.grpc.stub.StreamObserver;
 import java.util.concurrent.CompletableFuture;
-import java.util.concurrent.CompletionException;
+import java.util.function.BiConsumer;
 import java.util.function.Function;
-import org.jspecify.annotations.Nullable;
 
 /** A gRPC service as a table: each method with the function that answers it. */
 final class UnaryMethods {
@@ -20,13 +22,28 @@ final class UnaryMethods {
 
     /** @param answer must not block; a failure becomes the status that {@link AdminErrors} gives it */
     <Q, A> UnaryMethods add(MethodDescriptor<Q, A> method, Function<Q, CompletableFuture<A>> answer) {
-        service.addMethod(method, ServerCalls.asyncUnaryCall((request, out) -> send(answer.apply(request), out)));
+        service.addMethod(
+                method,
+                ServerCalls.asyncUnaryCall((request, out) ->
+                        send(CompletableFuture.completedFuture(request).thenCompose(answer), out)));
+        return this;
+    }
+
+    /** Adds a method that answers its one request with a stream. {@code start} may throw a status instead. */
+    <Q, A> UnaryMethods addStream(MethodDescriptor<Q, A> method, BiConsumer<Q, ServerCallStreamObserver<A>> start) {
+        service.addMethod(method, ServerCalls.asyncServerStreamingCall((request, out) -> {
+            try {
+                start.accept(request, (ServerCallStreamObserver<A>) out);
+            } catch (StatusRuntimeException e) {
+                out.onError(AdminErrors.errorOf(e));
+            }
+        }));
         return this;
     }
 
     /** @throws IllegalStateException if the descriptor names a method that was not added */
     ServerServiceDefinition build() {
-        return service.build();
+        return ServerInterceptors.intercept(service.build(), new Forwarding());
     }
 
     private static <A> void send(CompletableFuture<A> answer, StreamObserver<A> out) {
@@ -35,12 +52,8 @@ final class UnaryMethods {
                 out.onNext(value);
                 out.onCompleted();
             } else {
-                out.onError(AdminErrors.statusOf(unwrap(failure)).asRuntimeException());
+                out.onError(AdminErrors.errorOf(failure));
             }
         });
-    }
-
-    private static @Nullable Throwable unwrap(Throwable failure) {
-        return failure instanceof CompletionException ? failure.getCause() : failure;
     }
 }

@@ -49,6 +49,8 @@ final class DecisionOutcomes implements Proposals.Steps {
         mailbox.applied(decision, proposed.batch().tokenAfter(entry));
         parts.reader().directory().note(mailbox.group());
         applyTimers(mailbox, decision);
+        parts.timers().noteHeartbeats(proposed.replies());
+        parts.mailboxes().watchers().changed(mailbox.groupId());
         owned.changed(entry.term(), mailbox.groupId(), existed, mailbox.group().exists());
         decisionLog.applied(decision);
         release(entry.term(), proposed.replies());

@@ -111,8 +111,10 @@ final class DecisionRounds {
         if (mailbox.hasWaiting() && movesClaim(mailbox.memory(), decision.memory())) {
             parts.mailboxes().touch(mailbox);
         }
+        parts.mailboxes().watchers().decided(mailbox, decision);
         mailbox.remember(decision.memory());
         outcomes.applyTimers(mailbox, decision);
+        parts.timers().noteHeartbeats(replies);
         keepAlives.remember(mailbox, replies);
         settle(mailbox);
         if (replies.areUnread()) {

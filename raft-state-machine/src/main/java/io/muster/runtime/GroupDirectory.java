@@ -3,10 +3,11 @@ package io.muster.runtime;
 import io.muster.core.Group;
 import java.util.ArrayList;
 import java.util.List;
+import java.util.Map;
 import java.util.Optional;
 import java.util.SortedSet;
 import java.util.TreeSet;
-import java.util.concurrent.ConcurrentMap;
+import java.util.concurrent.ConcurrentNavigableMap;
 import java.util.concurrent.ConcurrentSkipListMap;
 import java.util.function.Consumer;
 import java.util.function.Function;
@@ -16,7 +17,7 @@ import java.util.function.Function;
  * without its help, and read from the store only what nobody has read yet (ADR 20).
  */
 final class GroupDirectory {
-    private final ConcurrentMap<String, Listing> listings = new ConcurrentSkipListMap<>();
+    private final ConcurrentNavigableMap<String, Listing> listings = new ConcurrentSkipListMap<>();
     private final AppliedGroups store;
     private final Function<String, Group> read;
     private volatile boolean scanned;
@@ -56,13 +57,21 @@ final class GroupDirectory {
         return ids;
     }
 
-    /** All groups by id. Slow while many are unread. */
-    List<GroupSummary> list() {
+    /** The selected groups by id. Slow while many of them are unread. */
+    List<GroupSummary> list(GroupSelection selection) {
         if (!scanned) {
             scan();
         }
         List<GroupSummary> summaries = new ArrayList<>();
-        listings.values().forEach(listing -> listing.summary().ifPresent(summaries::add));
+        for (Map.Entry<String, Listing> entry :
+                listings.tailMap(selection.lowestId()).entrySet()) {
+            if (summaries.size() == selection.limit() || !entry.getKey().startsWith(selection.idPrefix())) {
+                break;
+            }
+            if (selection.includesId(entry.getKey())) {
+                entry.getValue().summary().filter(selection::includes).ifPresent(summaries::add);
+            }
+        }
         return summaries;
     }
 

@@ -71,6 +71,10 @@ final class GroupMailbox {
         return groupId;
     }
 
+    ClaimStatus claimStatus() {
+        return countedClaim;
+    }
+
     boolean isLoaded() {
         return group != null;
     }

@@ -17,6 +17,7 @@ final class GroupMailboxes {
     private final Map<String, GroupMailbox> byGroup = new LinkedHashMap<>();
     private final Set<GroupMailbox> touched = new LinkedHashSet<>();
     private final ClaimTally claims = new ClaimTally();
+    private final GroupWatchers watchers = new GroupWatchers();
 
     /** The group's mailbox, a new one if it has none. */
     GroupMailbox of(String groupId) {
@@ -77,5 +78,10 @@ final class GroupMailboxes {
         byGroup.values().forEach(GroupMailbox::retire);
         byGroup.clear();
         touched.clear();
+    }
+
+    /** Watchers outlast mailboxes and leaderships. */
+    GroupWatchers watchers() {
+        return watchers;
     }
 }

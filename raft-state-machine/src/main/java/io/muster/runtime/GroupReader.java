@@ -117,13 +117,13 @@ final class GroupReader {
         });
     }
 
-    /** Gives a summary of every group to {@code then}, or calls {@code failed}, on some other thread. */
-    void summarize(Consumer<List<GroupSummary>> then, Consumer<RuntimeException> failed) {
+    /** Gives a summary of every selected group to {@code then}, or calls {@code failed}, on some other thread. */
+    void summarize(GroupSelection selection, Consumer<List<GroupSummary>> then, Consumer<RuntimeException> failed) {
         GroupDirectory current = directory;
         service.executeAside(() -> {
             List<GroupSummary> summaries;
             try {
-                summaries = current.list();
+                summaries = current.list(selection);
             } catch (RuntimeException e) {
                 LOG.atWarn().addKeyValue("shard", shard).setCause(e).log("the shard's groups cannot be listed");
                 failed.accept(e);

@@ -1,8 +1,12 @@
 package io.muster.runtime;
 
+import io.muster.core.Decision;
+import io.muster.core.MemberHeartbeat;
+import io.muster.core.Response;
 import io.muster.core.TimerChange;
 import io.muster.core.TimerKey;
 import java.util.List;
+import java.util.Map;
 import java.util.function.Predicate;
 
 /**
@@ -77,6 +81,24 @@ final class GroupTimers {
     ShardTimers.Armed sessionOf(String groupId, String memberId) {
         return timers.find(new TimerId(groupId, new TimerKey(TimerKey.Kind.SESSION, memberId)))
                 .orElseThrow();
+    }
+
+    /** Notes the heartbeats that a decision accepted, once its timers are applied. */
+    void noteHeartbeats(PendingReplies replies) {
+        for (Decision.Reply reply : replies.decision().replies()) {
+            PendingCommand pending = replies.commands().get(reply.arrival());
+            if (pending.command() instanceof MemberHeartbeat heartbeat
+                    && !(reply.response() instanceof Response.Refused)) {
+                String memberId = heartbeat.memberId().isEmpty() ? pending.freshId() : heartbeat.memberId();
+                timers.find(new TimerId(heartbeat.groupId(), new TimerKey(TimerKey.Kind.SESSION, memberId)))
+                        .ifPresent(session -> session.heard(pending.arrivedAtMillis()));
+            }
+        }
+    }
+
+    /** By member id, in milliseconds since 1970. */
+    Map<String, Long> lastHeartbeats(String groupId) {
+        return timers.lastHeartbeats(groupId, clock.wallMillis() - clock.monotonicMillis());
     }
 
     boolean isArmed(String groupId, TimerKey key) {

@@ -58,6 +58,7 @@ final class KeepAlives {
         if (now >= last.reply().reusableUntilMillis() || !last.session().restart(now)) {
             return false;
         }
+        last.session().heard(pending.arrivedAtMillis());
         unconfirmed.add(new Unconfirmed(pending, last.reply().response()));
         return true;
     }

@@ -4,6 +4,7 @@ import io.muster.core.Command;
 import io.muster.core.CoordinatorConfig;
 import io.muster.core.FeatureLevel;
 import io.muster.core.Group;
+import io.muster.core.GroupCommand;
 import io.muster.core.GroupEngine;
 import io.muster.core.GroupError;
 import io.muster.core.InternalCommand;
@@ -22,7 +23,7 @@ import org.slf4j.LoggerFactory;
  * all that was decided, and answers after it was applied. All state is confined to the shard's thread; the public methods may be
  * called from any thread.
  */
-public final class ShardLeader implements LeadershipListener {
+public final class ShardLeader implements LeadershipListener, GroupQueries {
     private static final String NOT_LEADER = "This node does not lead the group's shard.";
     private static final String NOT_BEGUN = "This node leads the group's shard and could not begin yet.";
     private static final Logger LOG = LoggerFactory.getLogger(ShardLeader.class);
@@ -97,9 +98,29 @@ public final class ShardLeader implements LeadershipListener {
 
     /** All groups of the shard by id; completes exceptionally if this node does not lead it, or cannot read its store. */
     public CompletableFuture<List<GroupSummary>> listGroups() {
+        return listGroups(GroupSelection.ALL);
+    }
+
+    @Override
+    public CompletableFuture<List<GroupSummary>> listGroups(GroupSelection selection) {
         CompletableFuture<List<GroupSummary>> answer = new CompletableFuture<>();
-        enqueue(() -> list(answer));
+        enqueue(() -> list(selection, answer));
         return answer;
+    }
+
+    @Override
+    public CompletableFuture<GroupObservation> observe(String groupId) {
+        return submit(new GroupCommand.Inspect(groupId))
+                .thenApplyAsync(
+                        inspection -> GroupObservation.of(
+                                groupId, begun ? inspection : PendingReplies.OUTCOME_UNKNOWN, parts),
+                        this::enqueue);
+    }
+
+    @Override
+    public Runnable watch(String groupId, Runnable changed) {
+        enqueue(() -> parts.mailboxes().watchers().add(groupId, changed));
+        return () -> enqueue(() -> parts.mailboxes().watchers().remove(groupId, changed));
     }
 
     /** How the claims of the shard's groups stand; empty if this node does not lead it. */
@@ -320,7 +341,7 @@ public final class ShardLeader implements LeadershipListener {
     // ---- lists
 
     /** A list is made and delivered in the background: it must not hold up the heartbeats. */
-    private void list(CompletableFuture<List<GroupSummary>> answer) {
+    private void list(GroupSelection selection, CompletableFuture<List<GroupSummary>> answer) {
         long askedTerm = term;
         if (askedTerm == 0) {
             answer.completeExceptionally(notLeading());
@@ -328,6 +349,7 @@ public final class ShardLeader implements LeadershipListener {
         }
         parts.reader()
                 .summarize(
+                        selection,
                         summaries -> enqueue(() -> answerList(answer, askedTerm, summaries)),
                         answer::completeExceptionally);
     }

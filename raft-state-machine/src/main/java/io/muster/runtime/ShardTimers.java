@@ -1,5 +1,6 @@
 package io.muster.runtime;
 
+import io.muster.core.LeaderMemory;
 import io.muster.core.TimerKey;
 import java.util.ArrayList;
 import java.util.Comparator;
@@ -9,6 +10,7 @@ import java.util.Map;
 import java.util.Optional;
 import java.util.PriorityQueue;
 import java.util.function.Predicate;
+import java.util.stream.Collectors;
 
 /**
  * The armed timers of a shard. Arming again to a later time costs no queue operation, since that is what every heartbeat does to
@@ -35,6 +37,9 @@ final class ShardTimers {
         private final long order;
         private long dueMillis;
         private boolean cancelled;
+
+        /** For a session: the member's last accepted heartbeat. A new leader arms sessions without one. */
+        private long heardMillis = LeaderMemory.NEVER;
         /** Its sort key in the queue; at or before {@link #dueMillis}. */
         private long queuedMillis;
 
@@ -50,6 +55,10 @@ final class ShardTimers {
         boolean restart(long nowMillis) {
             dueMillis = nowMillis + delayMillis;
             return !cancelled;
+        }
+
+        void heard(long atMillis) {
+            heardMillis = atMillis;
         }
 
         /** The first time after this one at which the timer needs a decision, unless it is restarted. */
@@ -103,16 +112,25 @@ final class ShardTimers {
             current.dueMillis = due;
             return;
         }
+        Armed timer = new Armed(id, epoch, delayMillis, ++lastOrder, due);
         if (current != null) {
             current.cancelled = true;
+            timer.heardMillis = current.heardMillis;
         }
-        Armed timer = new Armed(id, epoch, delayMillis, ++lastOrder, due);
         ofGroup.put(id.key(), timer);
         enqueue(timer, nowMillis);
     }
 
     Optional<Armed> find(TimerId id) {
         return Optional.ofNullable(armed.get(id.groupId())).map(ofGroup -> ofGroup.get(id.key()));
+    }
+
+    /** The last heartbeats of a group's members, by member id, each moved by {@code offsetMillis}. */
+    Map<String, Long> lastHeartbeats(String groupId, long offsetMillis) {
+        return armed.getOrDefault(groupId, Map.of()).values().stream()
+                .filter(timer -> timer.heardMillis != LeaderMemory.NEVER)
+                .collect(
+                        Collectors.toMap(timer -> timer.id.key().subject(), timer -> timer.heardMillis + offsetMillis));
     }
 
     void cancel(TimerId id) {

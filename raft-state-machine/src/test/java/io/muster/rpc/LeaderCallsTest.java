@@ -17,6 +17,7 @@ import io.muster.rpc.proto.AdminServiceGrpc;
 import io.muster.rpc.proto.AdminWire;
 import io.muster.runtime.ClaimCounts;
 import io.muster.runtime.ClusterIdentity;
+import io.muster.runtime.GroupQueries;
 import io.muster.session.ConnectedGateways;
 import io.muster.session.LocalShards;
 import io.muster.session.NodeIdentity;
@@ -140,6 +141,11 @@ final class LeaderCallsTest {
         @Override
         public CompletableFuture<Optional<ClaimCounts>> countClaims(int shard) {
             return CompletableFuture.completedFuture(Optional.empty());
+        }
+
+        @Override
+        public GroupQueries leader(int shard) {
+            throw new UnsupportedOperationException();
         }
 
         @Override

@@ -6,6 +6,7 @@ import io.muster.rpc.client.AdminPeers;
 import io.muster.rpc.proto.AdminWire;
 import io.muster.rpc.proto.Wire;
 import io.muster.runtime.ClaimCounts;
+import io.muster.runtime.GroupQueries;
 import io.muster.session.ConnectedGateways;
 import io.muster.session.OneShard;
 import java.util.List;
@@ -113,6 +114,11 @@ class NodeStatesTest {
         @Override
         public CompletableFuture<Optional<ClaimCounts>> countClaims(int shard) {
             return claims;
+        }
+
+        @Override
+        public GroupQueries leader(int shard) {
+            throw new UnsupportedOperationException();
         }
 
         @Override

@@ -68,10 +68,12 @@ final class ManyGroupsTest {
         duringRead.set(() -> directory.note(Group.absent("g0")));
 
         // When
-        assertThat(directory.list()).hasSize(GROUPS);
+        assertThat(directory.list(GroupSelection.ALL)).hasSize(GROUPS);
 
         // Then
-        assertThat(directory.list()).extracting(GroupSummary::groupId).doesNotContain("g0");
+        assertThat(directory.list(GroupSelection.ALL))
+                .extracting(GroupSummary::groupId)
+                .doesNotContain("g0");
     }
 
     @Test

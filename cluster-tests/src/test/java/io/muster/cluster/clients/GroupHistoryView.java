@@ -1,7 +1,7 @@
 package io.muster.cluster.clients;
 
 import io.muster.cluster.nodes.MusterNode;
-import io.muster.codec.proto.Values.HistoryEntry;
+import io.muster.rpc.proto.AdminWire.GroupHistoryEntry;
 import io.muster.rpc.proto.AdminWire.GroupRequest;
 import java.util.ArrayList;
 import java.util.List;
@@ -35,10 +35,10 @@ final class GroupHistoryView {
     News next() {
         List<String> causes = new ArrayList<>();
         Set<String> caughtUp = new TreeSet<>();
-        List<HistoryEntry> entries = asked.admin()
+        List<GroupHistoryEntry> entries = asked.admin()
                 .groupHistory(GroupRequest.newBuilder().setGroupId(group).build())
                 .getEntriesList();
-        for (HistoryEntry entry : entries) {
+        for (GroupHistoryEntry entry : entries) {
             if (entry.getSequence() > readTo) {
                 readTo = entry.getSequence();
                 String instance = instanceOf(entry);
@@ -53,7 +53,7 @@ final class GroupHistoryView {
         return new News(causes, caughtUp);
     }
 
-    private static String instanceOf(HistoryEntry entry) {
+    private static String instanceOf(GroupHistoryEntry entry) {
         Matcher matcher = INSTANCE.matcher(entry.getDetail());
         return matcher.matches() && !entry.getMemberId().isEmpty() ? matcher.group(1) : "";
     }

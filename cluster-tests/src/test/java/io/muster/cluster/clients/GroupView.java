@@ -1,10 +1,8 @@
 package io.muster.cluster.clients;
 
 import io.muster.cluster.nodes.MusterNode;
+import io.muster.rpc.proto.AdminWire.GroupDetails;
 import io.muster.rpc.proto.AdminWire.GroupRequest;
-import io.muster.rpc.proto.Wire.ConsumerDescription;
-import io.muster.rpc.proto.Wire.Inspection;
-import io.muster.rpc.proto.Wire.StreamsDescription;
 import java.util.Set;
 import java.util.stream.Collectors;
 
@@ -12,26 +10,13 @@ import java.util.stream.Collectors;
 public record GroupView(String state, int epoch, Set<String> memberIds) {
     /** The group as the node describes it. */
     public static GroupView of(MusterNode asked, String group) {
-        Inspection inspection = asked.admin()
-                .inspectGroup(GroupRequest.newBuilder().setGroupId(group).build());
-        return inspection.hasConsumer() ? of(inspection.getConsumer()) : of(inspection.getStreams());
-    }
-
-    private static GroupView of(ConsumerDescription group) {
+        GroupDetails details = asked.admin()
+                .describeGroup(GroupRequest.newBuilder().setGroupId(group).build());
         return new GroupView(
-                group.getState(),
-                group.getGroupEpoch(),
-                group.getMembersList().stream()
-                        .map(ConsumerDescription.Member::getMemberId)
-                        .collect(Collectors.toSet()));
-    }
-
-    private static GroupView of(StreamsDescription group) {
-        return new GroupView(
-                group.getState(),
-                group.getGroupEpoch(),
-                group.getMembersList().stream()
-                        .map(StreamsDescription.Member::getMemberId)
+                details.getState(),
+                details.getGroupEpoch(),
+                details.getMembersList().stream()
+                        .map(GroupDetails.Member::getMemberId)
                         .collect(Collectors.toSet()));
     }
 }

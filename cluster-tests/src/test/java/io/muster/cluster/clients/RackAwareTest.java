@@ -7,7 +7,7 @@ import io.muster.cluster.kafka.KafkaSetup;
 import io.muster.cluster.kafka.KafkaVersion;
 import io.muster.cluster.kafka.SharedKafka;
 import io.muster.cluster.nodes.MusterCluster;
-import io.muster.codec.proto.Values.HistoryEntry;
+import io.muster.rpc.proto.AdminWire.GroupHistoryEntry;
 import io.muster.rpc.proto.AdminWire.GroupRequest;
 import java.time.Duration;
 import java.util.HashSet;
@@ -73,17 +73,17 @@ class RackAwareTest {
             String secondId = second.groupMetadata().memberId();
             second.unsubscribe();
             awaitPartitions(List.of(first), List.of(Set.of(0, 1, 2, 3)));
-            List<HistoryEntry> history = muster.nodes()
+            List<GroupHistoryEntry> history = muster.nodes()
                     .get(0)
                     .admin()
                     .groupHistory(GroupRequest.newBuilder().setGroupId("racks").build())
                     .getEntriesList();
             assertThat(history)
-                    .extracting(HistoryEntry::getReason, HistoryEntry::getMemberId)
+                    .extracting(GroupHistoryEntry::getReason, GroupHistoryEntry::getMemberId)
                     .startsWith(tuple("JOINED", firstId), tuple("JOINED", secondId))
                     .endsWith(tuple("LEFT", secondId));
             assertThat(history)
-                    .extracting(HistoryEntry::getReason, HistoryEntry::getDetail)
+                    .extracting(GroupHistoryEntry::getReason, GroupHistoryEntry::getDetail)
                     .contains(tuple("TOPICS_CHANGED", TOPIC + " has replicas in other racks"));
         }
     }

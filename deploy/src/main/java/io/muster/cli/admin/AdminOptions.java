@@ -1,25 +1,21 @@
 package io.muster.cli.admin;
 
-import io.grpc.Grpc;
-import io.grpc.ManagedChannel;
-import io.grpc.ManagedChannelBuilder;
-import io.grpc.Status;
-import io.grpc.StatusRuntimeException;
 import io.muster.cli.config.ConfigException;
 import io.muster.cli.config.MusterConfig.Address;
 import io.muster.cli.config.SecretFile;
 import io.muster.cli.config.TlsDirectory;
-import io.muster.core.Limits;
-import io.muster.rpc.client.SecretProved;
-import io.muster.rpc.proto.AdminServiceGrpc;
 import io.muster.rpc.proto.AdminServiceGrpc.AdminServiceBlockingStub;
-import io.muster.rpc.transport.RpcCredentials;
 import io.muster.security.ClusterCredentials;
 import java.io.PrintWriter;
+import java.net.URI;
+import java.net.URISyntaxException;
 import java.nio.file.Path;
-import java.util.concurrent.TimeUnit;
-import java.util.concurrent.locks.LockSupport;
+import java.time.Duration;
+import java.util.Iterator;
+import java.util.List;
+import java.util.function.BiFunction;
 import java.util.function.Function;
+import java.util.function.ToIntFunction;
 import java.util.logging.Level;
 import java.util.logging.Logger;
 import org.jspecify.annotations.Nullable;
@@ -40,15 +36,16 @@ final class AdminOptions {
      */
     private static final Logger GRPC_LOG = Logger.getLogger("io.grpc");
 
-    private static final long PAUSE_NANOS = TimeUnit.MILLISECONDS.toNanos(200);
-
-    private final HandshakeWatch handshake = new HandshakeWatch();
-
     @Spec(Spec.Target.MIXEE)
     private CommandSpec spec;
 
-    @Option(names = "--admin", required = true, paramLabel = "HOST:PORT", description = "The rpc address of any node.")
-    private String admin;
+    @Option(
+            names = "--admin",
+            split = ",",
+            defaultValue = "${env:MUSTER_ADMIN}",
+            paramLabel = "HOST:PORT",
+            description = "The rpc addresses of any nodes; the first that answers is used. Default: MUSTER_ADMIN.")
+    private @Nullable List<String> admin;
 
     @Option(
             names = "--secret-file",
@@ -78,6 +75,13 @@ final class AdminOptions {
             description = "How long to wait for the answer. Default 20.")
     private int timeoutSeconds;
 
+    @Option(
+            names = "--connect-timeout",
+            defaultValue = "${env:MUSTER_CONNECT_TIMEOUT:-1}",
+            paramLabel = "SECONDS",
+            description = "How long to wait for a node's first sign of life. Default: MUSTER_CONNECT_TIMEOUT, or 1.")
+    private int connectTimeoutSeconds;
+
     /** How an answer is shown. */
     enum Format {
         table,
@@ -86,24 +90,29 @@ final class AdminOptions {
 
     /** Sends a change request once and prints the answer with {@code show}; returns the exit code. */
     int ask(Function<AdminServiceBlockingStub, Shown> show) {
-        return answer(show);
+        return run(nodes -> print(nodes.change(show)));
     }
 
     /** Sends a read-only request, retrying while there is no leader; returns the exit code. */
     int look(Function<AdminServiceBlockingStub, Shown> show) {
-        long deadline = System.nanoTime() + TimeUnit.SECONDS.toNanos(timeoutSeconds);
-        return answer(stub -> {
-            while (true) {
-                try {
-                    return show.apply(stub);
-                } catch (StatusRuntimeException e) {
-                    if (!isPassing(e.getStatus()) || System.nanoTime() + PAUSE_NANOS > deadline) {
-                        throw e;
-                    }
-                    LockSupport.parkNanos(PAUSE_NANOS);
-                }
-            }
+        return run(nodes -> print(nodes.read(show)));
+    }
+
+    /** Prints the updates of a stream until the process is stopped, the output is closed, or no node answers; returns the exit code. */
+    <T> int watch(
+            Function<AdminServiceBlockingStub, Iterator<T>> open, BiFunction<AdminServiceBlockingStub, T, Shown> show) {
+        WatchOutput output = new WatchOutput(spec.commandLine().getOut(), format);
+        return run(nodes -> {
+            nodes.follow(open, (stub, update) -> output.print(show.apply(stub, update)));
+            return 0;
         });
+    }
+
+    /** Prints a line to standard error, where it does not disturb JSON. */
+    void progress(String line) {
+        PrintWriter err = spec.commandLine().getErr();
+        err.println(line);
+        err.flush();
     }
 
     /** The exception for wrong usage: its message is printed before the usage, and the exit code is 2. */
@@ -111,44 +120,48 @@ final class AdminOptions {
         return new ParameterException(spec.commandLine(), complaint);
     }
 
-    private int answer(Function<AdminServiceBlockingStub, Shown> show) {
-        requireTimeout();
+    private int run(ToIntFunction<AdminNodes> command) {
         GRPC_LOG.setLevel(Level.OFF);
-        PrintWriter out = spec.commandLine().getOut();
-        PrintWriter err = spec.commandLine().getErr();
-        ManagedChannel channel = node(credentials())
-                .addTransportFilter(handshake)
-                .maxInboundMessageSize(Limits.DEFAULT.answerBytes())
-                .build();
+        AdminConnection.Settings settings = new AdminConnection.Settings(
+                credentials(),
+                seconds("--connect-timeout", connectTimeoutSeconds),
+                seconds("--timeout", timeoutSeconds));
         try {
-            Shown shown = show.apply(
-                    AdminServiceGrpc.newBlockingStub(channel).withDeadlineAfter(timeoutSeconds, TimeUnit.SECONDS));
-            out.println(format == Format.json ? shown.json() : shown.text());
-            out.flush();
-            return shown.exitCode();
-        } catch (StatusRuntimeException e) {
-            err.println("muster: " + complaint(e.getStatus()));
-            err.flush();
+            return command.applyAsInt(new AdminNodes(addresses(), settings));
+        } catch (AdminFailure e) {
+            progress("muster: " + e.getMessage());
             return FAILED;
-        } finally {
-            channel.shutdownNow();
         }
     }
 
-    private void requireTimeout() {
-        if (timeoutSeconds < 1) {
-            throw wrongUsage("--timeout must be 1 or more, but is " + timeoutSeconds);
-        }
+    private int print(Shown shown) {
+        PrintWriter out = spec.commandLine().getOut();
+        out.println(format == Format.json ? shown.json() : shown.text());
+        out.flush();
+        return shown.exitCode();
     }
 
-    private ManagedChannelBuilder<?> node(@Nullable ClusterCredentials credentials) {
+    private Duration seconds(String option, int value) {
+        if (value < 1) {
+            throw wrongUsage(option + " must be 1 or more, but is " + value);
+        }
+        return Duration.ofSeconds(value);
+    }
+
+    private List<Address> addresses() {
+        if (admin == null || admin.isEmpty()) {
+            throw wrongUsage("say which node to ask: --admin HOST:PORT or MUSTER_ADMIN");
+        }
+        return admin.stream().map(this::address).distinct().toList();
+    }
+
+    private Address address(String text) {
         try {
-            Address address = Address.parse("--admin", admin);
-            return Grpc.newChannelBuilderForAddress(
-                            address.host(), address.port(), RpcCredentials.ofClient(credentials))
-                    .intercept(new SecretProved(credentials));
-        } catch (ConfigException | IllegalArgumentException e) {
-            throw wrongUsage("--admin must be HOST:PORT of a node's rpc address, but is '" + admin + "'");
+            Address address = Address.parse("--admin", text.strip());
+            var unused = new URI(null, null, address.host(), address.port(), null, null, null);
+            return address;
+        } catch (ConfigException | URISyntaxException e) {
+            throw wrongUsage("--admin must be HOST:PORT of a node's rpc address, but is '" + text + "'");
         }
     }
 
@@ -166,35 +179,6 @@ final class AdminOptions {
         } catch (ConfigException e) {
             throw wrongUsage(String.valueOf(e.getMessage()));
         }
-    }
-
-    private boolean isPassing(Status status) {
-        return status.getCode() == Status.Code.UNAVAILABLE && !isUnreachable(status) && !handshake.hasFailed(status);
-    }
-
-    /** No node listens there, or there is no such host. */
-    private static boolean isUnreachable(Status status) {
-        String detail = String.valueOf(status.getDescription());
-        return detail.startsWith("io exception") || detail.startsWith("Unable to resolve host");
-    }
-
-    private String complaint(Status status) {
-        if (handshake.hasFailed(status)) {
-            return tlsDirectory == null
-                    ? admin + " closed the connection; if it uses TLS, give --tls-directory or MUSTER_TLS_DIRECTORY"
-                    : "no TLS connection to " + admin + ": " + HandshakeWatch.tlsReason(status);
-        }
-        String detail = status.getDescription() == null
-                ? status.getCode().name()
-                : status.getDescription().lines().findFirst().orElse("");
-        return switch (status.getCode()) {
-            case DEADLINE_EXCEEDED -> admin + " did not answer within " + timeoutSeconds + " s";
-            case UNAUTHENTICATED ->
-                admin + " wants the cluster's secret: --secret-file FILE or MUSTER_SECRET_FILE"
-                        + (status.getDescription() == null ? "" : " (" + detail + ")");
-            case UNAVAILABLE -> isUnreachable(status) ? admin + " cannot be reached" : detail;
-            default -> detail;
-        };
     }
 
     /** An answer in human-readable and machine-readable form. */

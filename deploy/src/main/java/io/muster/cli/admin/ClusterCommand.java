@@ -1,9 +1,11 @@
 package io.muster.cli.admin;
 
 import io.muster.cli.admin.AdminOptions.Shown;
+import io.muster.rpc.proto.AdminServiceGrpc.AdminServiceBlockingStub;
 import io.muster.rpc.proto.AdminWire;
 import java.util.ArrayList;
 import java.util.Comparator;
+import java.util.Iterator;
 import java.util.LinkedHashMap;
 import java.util.List;
 import java.util.Map;
@@ -21,6 +23,12 @@ public final class ClusterCommand {
 
     @Command(
             name = "status",
+            footer = {
+                "%nExamples:",
+                "  muster cluster status --admin muster1:7070,muster2:7070",
+                "  muster cluster status --watch"
+            },
+            exitCodeList = {"0:Healthy.", "1:No node could be asked.", "2:Wrong usage.", "3:Unhealthy."},
             description = "Every node and shard: roles, terms, log indices, claims. Exits with 3 if a node is down,"
                     + " a shard has no leader or upstream is away.")
     int status(
@@ -30,12 +38,25 @@ public final class ClusterCommand {
                             description =
                                     "Also a digest of each store, equal on nodes with equal content. Reads the stores"
                                             + " from end to end: give large ones time with --timeout.")
-                    boolean digest) {
-        return options.ask(stub -> show(stub.clusterStatus(
+                    boolean digest,
+            @Option(
+                            names = {"-w", "--watch"},
+                            description = WatchOutput.HELP)
+                    boolean watch) {
+        if (watch && digest) {
+            throw options.wrongUsage("--watch cannot be combined with --digest");
+        }
+        if (watch) {
+            return options.watch(ClusterCommand::updates, (stub, update) -> show(update.getStatus()));
+        }
+        return options.look(stub -> show(stub.clusterStatus(
                 AdminWire.ClusterStatusRequest.newBuilder().setDigests(digest).build())));
     }
 
-    @Command(name = "transfer", description = "Moves the leadership of a shard to another node.")
+    @Command(
+            name = "transfer",
+            footer = {"%nExample:", "  muster cluster transfer --shard 0 --to node2 --admin muster1:7070"},
+            description = "Moves the leadership of a shard to another node.")
     int transfer(
             @Mixin AdminOptions options,
             @Option(names = "--shard", defaultValue = "0", description = "Default 0.") int shard,
@@ -56,6 +77,7 @@ public final class ClusterCommand {
 
     @Command(
             name = "raise-level",
+            footer = {"%nExample:", "  muster cluster raise-level --admin muster1:7070"},
             description = "After every node was upgraded: lets the cluster write what only the new version reads."
                     + " There is no way back to an older version.")
     int raiseLevel(
@@ -71,7 +93,10 @@ public final class ClusterCommand {
         });
     }
 
-    @Command(name = "snapshot", description = "Takes a snapshot of the shards on the node that is asked.")
+    @Command(
+            name = "snapshot",
+            footer = {"%nExample:", "  muster cluster snapshot --admin muster1:7070"},
+            description = "Takes a snapshot of the shards on the node that is asked.")
     int snapshot(
             @Mixin AdminOptions options,
             @Option(names = "--shard", defaultValue = "-1", description = "Default: all.") int shard) {
@@ -88,6 +113,10 @@ public final class ClusterCommand {
             });
             return new Shown(table.toString(), Json.write(json));
         });
+    }
+
+    static Iterator<AdminWire.WatchClusterResponse> updates(AdminServiceBlockingStub stub) {
+        return stub.watchCluster(AdminWire.WatchClusterRequest.getDefaultInstance());
     }
 
     static Shown show(AdminWire.ClusterStatusResponse status) {

@@ -1,104 +1,112 @@
 package io.muster.cli.admin;
 
-import io.muster.core.GroupDescription;
-import io.muster.core.GroupDescription.DescribedConsumerMember;
-import io.muster.core.GroupDescription.DescribedStreamsMember;
-import io.muster.core.GroupInspection;
-import io.muster.core.HistoryEntry;
-import io.muster.core.Partitions;
-import io.muster.core.TaskAssignment;
+import io.muster.rpc.proto.AdminWire;
+import io.muster.rpc.proto.AdminWire.GroupDetails;
+import io.muster.rpc.proto.AdminWire.GroupHistoryEntry;
 import java.time.Instant;
 import java.util.LinkedHashMap;
 import java.util.List;
 import java.util.Map;
-import java.util.SortedMap;
 import java.util.TreeMap;
-import java.util.UUID;
 import org.jspecify.annotations.Nullable;
 
 /** Groups as maps and lists, for programs. */
 final class GroupJson {
     private GroupJson() {}
 
-    static Map<String, Object> describe(GroupInspection inspection) {
-        GroupDescription group = inspection.description();
+    static Map<String, Object> listing(AdminWire.GroupListing group) {
         Map<String, Object> json = new LinkedHashMap<>();
-        json.put("groupId", group.groupId());
-        json.put("type", GroupText.typeOf(group));
-        json.put("state", group.state().kafkaName());
-        json.put("groupEpoch", group.groupEpoch());
-        json.put("assignmentEpoch", group.assignmentEpoch());
-        json.put("claim", inspection.claim());
-        json.put("waiting", inspection.waiting());
+        json.put("groupId", group.getGroupId());
+        json.put("type", GroupText.type(group.getType()));
+        json.put("state", GroupText.state(group.getState()));
+        json.put("groupEpoch", group.getGroupEpoch());
+        json.put("members", group.getMembers());
+        return json;
+    }
+
+    static Map<String, Object> describe(GroupDetails group) {
+        Map<String, Object> json = new LinkedHashMap<>();
+        json.put("groupId", group.getGroupId());
+        json.put("type", GroupText.type(group.getType()));
+        json.put("state", GroupText.state(group.getState()));
+        json.put("groupEpoch", group.getGroupEpoch());
+        json.put("assignmentEpoch", group.getAssignmentEpoch());
+        json.put("assignor", group.getAssignor());
+        json.put("shard", group.getShard());
+        json.put("leader", group.getLeaderId());
+        json.put("claim", group.getClaim().getSummary());
+        json.put("claimState", group.getClaim().getState().name().replace("STATE_", ""));
+        json.put("claimDetail", group.getClaim().getDetail());
+        json.put("waiting", List.copyOf(group.getWaitingList()));
         json.put(
                 "members",
-                group.match(
-                        consumer -> consumer.members().stream()
-                                .map(member -> json(member, consumer.topicNames()))
-                                .toList(),
-                        streams ->
-                                streams.members().stream().map(GroupJson::json).toList()));
+                group.getMembersList().stream()
+                        .map(member -> json(member, group.getType()))
+                        .toList());
         return json;
     }
 
     /** Oldest first. */
-    static List<Map<String, Object>> history(List<HistoryEntry> entries) {
+    static List<Map<String, Object>> history(List<GroupHistoryEntry> entries) {
         return entries.stream().map(GroupJson::json).toList();
     }
 
-    private static Map<String, Object> json(HistoryEntry entry) {
+    private static Map<String, Object> json(GroupHistoryEntry entry) {
         Map<String, Object> json = new LinkedHashMap<>();
-        json.put("sequence", entry.sequence());
-        json.put("at", Instant.ofEpochMilli(entry.atMillis()).toString());
-        json.put("groupEpoch", entry.groupEpoch());
-        json.put("reason", entry.reason().name());
-        json.put("memberId", entry.memberId());
-        json.put("detail", entry.detail());
+        json.put("sequence", entry.getSequence());
+        json.put("at", Instant.ofEpochMilli(entry.getAtMillis()).toString());
+        json.put("groupEpoch", entry.getGroupEpoch());
+        json.put("reason", entry.getReason());
+        json.put("memberId", entry.getMemberId());
+        json.put("detail", entry.getDetail());
         return json;
     }
 
-    private static Map<String, @Nullable Object> json(
-            DescribedConsumerMember member, SortedMap<UUID, String> topicNames) {
+    private static Map<String, @Nullable Object> json(GroupDetails.Member member, AdminWire.GroupType type) {
         Map<String, @Nullable Object> json = new LinkedHashMap<>();
-        json.put("memberId", member.memberId());
-        json.put("instanceId", member.instanceId());
-        json.put("rackId", member.rackId());
-        json.put("clientId", member.client().clientId());
-        json.put("clientHost", member.client().clientHost());
-        json.put("memberEpoch", member.memberEpoch());
-        json.put("subscribedTopicNames", member.subscribedTopicNames());
-        json.put("subscribedTopicRegex", member.subscribedTopicRegex());
-        json.put("current", json(member.assignment(), topicNames));
-        json.put("target", json(member.targetAssignment(), topicNames));
+        json.put("memberId", member.getMemberId());
+        json.put("instanceId", member.hasInstanceId() ? member.getInstanceId() : null);
+        json.put("rackId", member.hasRackId() ? member.getRackId() : null);
+        json.put("clientId", member.getClientId());
+        json.put("clientHost", member.getClientHost());
+        json.put("memberEpoch", member.getMemberEpoch());
+        json.put(
+                "lastHeartbeat",
+                member.hasLastHeartbeatAtMillis()
+                        ? Instant.ofEpochMilli(member.getLastHeartbeatAtMillis())
+                                .toString()
+                        : null);
+        if (type == AdminWire.GroupType.GROUP_TYPE_STREAMS) {
+            json.put("processId", member.getProcessId());
+            json.put("topologyEpoch", member.getTopologyEpoch());
+            json.put("current", tasks(member.getCurrent()));
+            json.put("target", tasks(member.getTarget()));
+        } else {
+            json.put("subscribedTopicNames", List.copyOf(member.getSubscribedTopicNamesList()));
+            json.put("subscribedTopicRegex", member.getSubscribedTopicRegex());
+            json.put("current", partitions(member.getCurrent()));
+            json.put("target", partitions(member.getTarget()));
+        }
         return json;
     }
 
-    private static Map<String, @Nullable Object> json(DescribedStreamsMember member) {
-        Map<String, @Nullable Object> json = new LinkedHashMap<>();
-        json.put("memberId", member.memberId());
-        json.put("instanceId", member.instanceId());
-        json.put("rackId", member.rackId());
-        json.put("processId", member.processId());
-        json.put("clientId", member.client().clientId());
-        json.put("clientHost", member.client().clientHost());
-        json.put("memberEpoch", member.memberEpoch());
-        json.put("topologyEpoch", member.topologyEpoch());
-        json.put("current", json(member.assignment()));
-        json.put("target", json(member.targetAssignment()));
-        return json;
-    }
-
-    private static Map<String, Object> json(Partitions<UUID> partitions, SortedMap<UUID, String> topicNames) {
+    private static Map<String, Object> partitions(GroupDetails.Assignment assignment) {
         Map<String, Object> json = new TreeMap<>();
-        partitions.byKey().forEach((id, numbers) -> json.put(topicNames.getOrDefault(id, id.toString()), numbers));
+        assignment.getPartitionsList().forEach(topic -> json.put(topic.getTopic(), topic.getPartitionsList()));
         return json;
     }
 
-    private static Map<String, Object> json(TaskAssignment tasks) {
+    private static Map<String, Object> tasks(GroupDetails.Assignment assignment) {
         Map<String, Object> json = new LinkedHashMap<>();
-        json.put("active", tasks.active().byKey());
-        json.put("standby", tasks.standby().byKey());
-        json.put("warmup", tasks.warmup().byKey());
+        json.put("active", tasks(assignment.getActiveList()));
+        json.put("standby", tasks(assignment.getStandbyList()));
+        json.put("warmup", tasks(assignment.getWarmupList()));
+        return json;
+    }
+
+    private static Map<String, Object> tasks(List<GroupDetails.Tasks> tasks) {
+        Map<String, Object> json = new TreeMap<>();
+        tasks.forEach(some -> json.put(some.getSubtopologyId(), some.getPartitionsList()));
         return json;
     }
 }

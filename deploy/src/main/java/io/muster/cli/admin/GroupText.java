@@ -1,18 +1,14 @@
 package io.muster.cli.admin;
 
-import io.muster.core.GroupDescription;
-import io.muster.core.GroupInspection;
-import io.muster.core.GroupType;
-import io.muster.core.HistoryEntry;
-import io.muster.core.Partitions;
-import io.muster.core.TaskAssignment;
+import io.muster.core.GroupState;
+import io.muster.rpc.proto.AdminWire;
+import io.muster.rpc.proto.AdminWire.GroupDetails;
+import io.muster.rpc.proto.AdminWire.GroupHistoryEntry;
 import java.time.Instant;
 import java.util.ArrayList;
 import java.util.Collections;
 import java.util.List;
 import java.util.Locale;
-import java.util.SortedMap;
-import java.util.UUID;
 import java.util.stream.Stream;
 
 /** Groups as text and tables. */
@@ -21,66 +17,59 @@ final class GroupText {
 
     private GroupText() {}
 
-    static String describe(GroupInspection inspection) {
-        GroupDescription group = inspection.description();
-        StringBuilder text = new StringBuilder();
-        text.append("Group:            ")
-                .append(group.groupId())
-                .append(" (")
-                .append(typeOf(group))
-                .append(')')
-                .append(NL);
-        text.append("State:            ").append(group.state().kafkaName()).append(NL);
-        text.append("Group epoch:      ").append(group.groupEpoch()).append(NL);
-        text.append("Assignment epoch: ").append(group.assignmentEpoch()).append(NL);
-        text.append("Claim:            ").append(inspection.claim()).append(NL);
-        inspection
-                .waiting()
-                .forEach(each -> text.append("Waits for:        ").append(each).append(NL));
-        List<HistoryEntry> history = inspection.history();
-        if (!history.isEmpty()) {
-            text.append("Last rebalance:   ")
-                    .append(sentence(lastCause(history)))
-                    .append(NL);
+    static String describe(GroupDetails group) {
+        List<String> lines = new ArrayList<>();
+        lines.add("Group:            " + group.getGroupId() + " (" + type(group.getType()) + ")");
+        lines.add("State:            " + state(group.getState()));
+        lines.add("Group epoch:      " + group.getGroupEpoch());
+        lines.add("Assignment epoch: " + group.getAssignmentEpoch());
+        lines.add("Assignor:         " + group.getAssignor());
+        lines.add("Shard:            " + group.getShard() + ", led by " + group.getLeaderId());
+        lines.add("Claim:            " + group.getClaim().getSummary());
+        if (group.getClaim().getState() == GroupDetails.Claim.State.STATE_IN_TROUBLE) {
+            lines.add("                  " + group.getClaim().getDetail());
         }
-        return text.append(NL).append(members(group)).toString();
+        group.getWaitingList().forEach(each -> lines.add("Waits for:        " + each));
+        if (group.getHistoryCount() > 0) {
+            lines.add("Last rebalance:   " + sentence(lastCause(group.getHistoryList())));
+        }
+        return String.join(NL, lines) + NL + NL + members(group);
     }
 
     /** @param entries oldest first */
-    static String history(String groupId, List<HistoryEntry> entries) {
-        List<HistoryEntry> newestFirst = new ArrayList<>(entries);
+    static String history(String groupId, List<GroupHistoryEntry> entries) {
+        List<GroupHistoryEntry> newestFirst = new ArrayList<>(entries);
         Collections.reverse(newestFirst);
         Table table = new Table("TIME", "EPOCH", "REASON", "MEMBER", "DETAIL");
         newestFirst.forEach(entry -> table.row(
-                Instant.ofEpochMilli(entry.atMillis()),
-                entry.groupEpoch(),
+                Instant.ofEpochMilli(entry.getAtMillis()),
+                entry.getGroupEpoch(),
                 reason(entry),
-                orDash(entry.memberId()),
-                orDash(entry.detail())));
+                orDash(entry.getMemberId()),
+                orDash(entry.getDetail())));
         return "Group " + groupId + " " + end(newestFirst) + NL + NL + table;
     }
 
-    private static String end(List<HistoryEntry> newestFirst) {
+    private static String end(List<GroupHistoryEntry> newestFirst) {
         if (newestFirst.isEmpty()) {
             return "never rebalanced.";
         }
-        HistoryEntry last = newestFirst.get(0);
-        if (last.reason() == HistoryEntry.Reason.DELETED) {
-            String detail = last.detail().isEmpty() ? "" : ": " + last.detail();
-            return "was deleted at " + Instant.ofEpochMilli(last.atMillis()) + detail;
+        GroupHistoryEntry last = newestFirst.get(0);
+        if (isDeletion(last)) {
+            String detail = last.getDetail().isEmpty() ? "" : ": " + last.getDetail();
+            return "was deleted at " + Instant.ofEpochMilli(last.getAtMillis()) + detail;
         }
-        List<HistoryEntry> oldestFirst = new ArrayList<>(newestFirst);
+        List<GroupHistoryEntry> oldestFirst = new ArrayList<>(newestFirst);
         Collections.reverse(oldestFirst);
         return "last rebalanced " + sentence(lastCause(oldestFirst));
     }
 
     /** The entry that raised the last epoch. Later entries of the same epoch did not raise it. */
-    private static HistoryEntry lastCause(List<HistoryEntry> oldestFirst) {
-        HistoryEntry cause = oldestFirst.get(oldestFirst.size() - 1);
+    private static GroupHistoryEntry lastCause(List<GroupHistoryEntry> oldestFirst) {
+        GroupHistoryEntry cause = oldestFirst.get(oldestFirst.size() - 1);
         for (int at = oldestFirst.size() - 2; at >= 0; at--) {
-            HistoryEntry earlier = oldestFirst.get(at);
-            boolean isSame =
-                    earlier.groupEpoch() == cause.groupEpoch() && earlier.reason() != HistoryEntry.Reason.DELETED;
+            GroupHistoryEntry earlier = oldestFirst.get(at);
+            boolean isSame = earlier.getGroupEpoch() == cause.getGroupEpoch() && !isDeletion(earlier);
             if (!isSame) {
                 return cause;
             }
@@ -89,60 +78,65 @@ final class GroupText {
         return cause;
     }
 
-    private static String sentence(HistoryEntry entry) {
-        String member = entry.memberId().isEmpty() ? "" : " (member " + entry.memberId() + ")";
-        String detail = entry.detail().isEmpty() ? "" : ": " + entry.detail();
-        return "at " + Instant.ofEpochMilli(entry.atMillis()) + " to epoch " + entry.groupEpoch() + ", because: "
+    private static String sentence(GroupHistoryEntry entry) {
+        String member = entry.getMemberId().isEmpty() ? "" : " (member " + entry.getMemberId() + ")";
+        String detail = entry.getDetail().isEmpty() ? "" : ": " + entry.getDetail();
+        return "at " + Instant.ofEpochMilli(entry.getAtMillis()) + " to epoch " + entry.getGroupEpoch() + ", because: "
                 + reason(entry) + member + detail;
     }
 
-    private static String reason(HistoryEntry entry) {
-        return entry.reason().name().toLowerCase(Locale.ROOT).replace('_', ' ');
+    private static String reason(GroupHistoryEntry entry) {
+        return entry.getReason().toLowerCase(Locale.ROOT).replace('_', ' ');
     }
 
-    static String typeOf(GroupDescription group) {
-        return group.match(consumer -> GroupType.CONSUMER, streams -> GroupType.STREAMS)
-                .word();
+    private static boolean isDeletion(GroupHistoryEntry entry) {
+        return entry.getReason().equals("DELETED");
     }
 
-    private static String members(GroupDescription group) {
-        Table table = new Table("MEMBER", "INSTANCE", "CLIENT", "HOST", "EPOCH", "CURRENT", "TARGET");
-        Stream<Object[]> rows = group.match(
-                consumer -> consumer.members().stream()
-                        .map(member -> row(
-                                member,
-                                names(member.assignment(), consumer.topicNames()),
-                                names(member.targetAssignment(), consumer.topicNames()))),
-                streams -> streams.members().stream()
-                        .map(member -> row(member, tasks(member.assignment()), tasks(member.targetAssignment()))));
-        rows.forEach(table::row);
+    static String type(AdminWire.GroupType type) {
+        return type.name().replace("GROUP_TYPE_", "").toLowerCase(Locale.ROOT);
+    }
+
+    /** Kafka's spelling of a state that this version knows. */
+    static String state(String name) {
+        return Stream.of(GroupState.values())
+                .filter(state -> state.name().equals(name))
+                .map(GroupState::kafkaName)
+                .findAny()
+                .orElse(name);
+    }
+
+    private static String members(GroupDetails group) {
+        Table table = new Table("MEMBER", "INSTANCE", "CLIENT", "HOST", "EPOCH", "HEARTBEAT", "CURRENT", "TARGET");
+        for (GroupDetails.Member member : group.getMembersList()) {
+            long silentSeconds = (group.getObservedAtMillis() - member.getLastHeartbeatAtMillis()) / 1_000;
+            table.row(
+                    member.getMemberId(),
+                    orDash(member.getInstanceId()),
+                    orDash(member.getClientId()),
+                    member.getClientHost(),
+                    member.getMemberEpoch(),
+                    member.hasLastHeartbeatAtMillis() ? silentSeconds + " s ago" : "-",
+                    assignment(member.getCurrent()),
+                    assignment(member.getTarget()));
+        }
         return table.toString();
     }
 
-    private static Object[] row(GroupDescription.DescribedMember member, String current, String target) {
-        return new Object[] {
-            member.memberId(),
-            orDash(member.instanceId() == null ? "" : member.instanceId()),
-            orDash(member.client().clientId()),
-            member.client().clientHost(),
-            member.memberEpoch(),
-            orDash(current),
-            orDash(target)
-        };
+    private static String assignment(GroupDetails.Assignment assignment) {
+        List<String> parts = new ArrayList<>();
+        assignment.getPartitionsList().forEach(topic -> parts.add(topic.getTopic() + topic.getPartitionsList()));
+        parts.addAll(tasks(assignment.getActiveList(), ""));
+        parts.addAll(tasks(assignment.getStandbyList(), "(standby)"));
+        parts.addAll(tasks(assignment.getWarmupList(), "(warmup)"));
+        return orDash(String.join(" ", parts));
     }
 
-    private static String names(Partitions<UUID> partitions, SortedMap<UUID, String> topicNames) {
-        List<String> parts = new ArrayList<>();
-        partitions.byKey().forEach((id, numbers) -> parts.add(topicNames.getOrDefault(id, id.toString()) + numbers));
-        return String.join(" ", parts);
-    }
-
-    private static String tasks(TaskAssignment tasks) {
-        List<String> parts = new ArrayList<>();
-        tasks.active().forEach((subtopology, number) -> parts.add(subtopology + "_" + number));
-        tasks.standby().forEach((subtopology, number) -> parts.add(subtopology + "_" + number + "(standby)"));
-        tasks.warmup().forEach((subtopology, number) -> parts.add(subtopology + "_" + number + "(warmup)"));
-        return String.join(" ", parts);
+    private static List<String> tasks(List<GroupDetails.Tasks> tasks, String suffix) {
+        return tasks.stream()
+                .flatMap(some -> some.getPartitionsList().stream()
+                        .map(number -> some.getSubtopologyId() + "_" + number + suffix))
+                .toList();
     }
 
     private static String orDash(String text) {

@@ -1,52 +1,85 @@
 package io.muster.cli.admin;
 
 import io.muster.cli.admin.AdminOptions.Shown;
-import io.muster.core.GroupInspection;
-import io.muster.core.HistoryEntry;
-import io.muster.rpc.proto.AdminServiceGrpc.AdminServiceBlockingStub;
 import io.muster.rpc.proto.AdminWire;
-import io.muster.runtime.GroupSummary;
-import io.muster.wire.DescriptionCodec;
-import io.muster.wire.ListingCodec;
-import java.util.Comparator;
-import java.util.LinkedHashMap;
+import io.muster.rpc.proto.AdminWire.GroupDetails;
 import java.util.List;
 import java.util.Map;
+import java.util.function.Function;
 import picocli.CommandLine.Command;
 import picocli.CommandLine.Mixin;
+import picocli.CommandLine.Option;
 import picocli.CommandLine.Parameters;
 
 /** {@code muster groups}. */
 @Command(name = "groups", description = "Shows groups, and takes them away.")
 public final class GroupsCommand {
-    @Command(name = "list", description = "All groups that Muster owns.")
-    int list(@Mixin AdminOptions options) {
-        return options.look(stub -> show(stub.listGroups(AdminWire.ListGroupsRequest.getDefaultInstance())));
+    @Command(
+            name = "list",
+            footer = {
+                "%nExamples:",
+                "  muster groups list --admin muster1:7070,muster2:7070",
+                "  muster groups list --prefix billing- --state Assigning,Reconciling --watch"
+            },
+            exitCodeList = {"0:Done.", "1:Refused or failed.", "2:Wrong usage.", "3:The groups of a shard are missing."
+            },
+            description = "All groups that Muster owns.")
+    int list(
+            @Mixin AdminOptions options,
+            @Mixin GroupList list,
+            @Option(
+                            names = {"-w", "--watch"},
+                            description = WatchOutput.HELP)
+                    boolean watch) {
+        AdminWire.ListGroupsRequest request = list.request(options);
+        // Every change of a group moves its shard's applied index.
+        return watch
+                ? options.watch(ClusterCommand::updates, (stub, update) -> list.fetch(stub, request))
+                : options.look(stub -> list.fetch(stub, request));
     }
 
     @Command(
             name = "describe",
+            footer = {
+                "%nExamples:",
+                "  muster groups describe orders --admin muster1:7070",
+                "  muster groups describe orders --watch -o json"
+            },
             description =
                     "Members, epochs, current and target assignments side by side, the claim, what is waited for.")
-    int describe(@Mixin AdminOptions options, @Parameters(paramLabel = "GROUP") String groupId) {
-        return options.look(stub -> {
-            GroupInspection group = inspect(stub, groupId);
-            return new Shown(GroupText.describe(group), Json.write(GroupJson.describe(group)));
-        });
+    int describe(
+            @Mixin AdminOptions options,
+            @Parameters(paramLabel = "GROUP") String groupId,
+            @Option(
+                            names = {"-w", "--watch"},
+                            description = WatchOutput.HELP)
+                    boolean watch) {
+        return watch
+                ? watch(options, groupId, GroupsCommand::show)
+                : options.look(stub -> show(stub.describeGroup(request(groupId))));
     }
 
     @Command(
             name = "history",
+            footer = {"%nExample:", "  muster groups history orders --admin muster1:7070"},
             description = "Why and when the group rebalanced, the newest first; also of a group that is gone.")
-    int history(@Mixin AdminOptions options, @Parameters(paramLabel = "GROUP") String groupId) {
-        return options.look(stub -> {
-            List<HistoryEntry> entries =
-                    DescriptionCodec.decode(stub.groupHistory(request(groupId))).entries();
-            return new Shown(GroupText.history(groupId, entries), Json.write(GroupJson.history(entries)));
-        });
+    int history(
+            @Mixin AdminOptions options,
+            @Parameters(paramLabel = "GROUP") String groupId,
+            @Option(
+                            names = {"-w", "--watch"},
+                            description = WatchOutput.HELP)
+                    boolean watch) {
+        return watch
+                ? watch(options, groupId, group -> show(groupId, group.getHistoryList()))
+                : options.look(stub ->
+                        show(groupId, stub.groupHistory(request(groupId)).getEntriesList()));
     }
 
-    @Command(name = "delete", description = "Deletes an empty group from Muster. Its offsets stay on the brokers.")
+    @Command(
+            name = "delete",
+            footer = {"%nExample:", "  muster groups delete orders --admin muster1:7070"},
+            description = "Deletes an empty group from Muster. Its offsets stay on the brokers.")
     int delete(@Mixin AdminOptions options, @Parameters(paramLabel = "GROUP") String groupId) {
         return options.ask(stub -> {
             var unused = stub.deleteGroup(request(groupId));
@@ -54,16 +87,27 @@ public final class GroupsCommand {
         });
     }
 
-    @Command(name = "release", description = "Gives a group without members back to the brokers, offsets and all.")
-    int release(@Mixin AdminOptions options, @Parameters(paramLabel = "GROUP") String groupId) {
+    @Command(
+            name = "release",
+            footer = {
+                "%nExamples:",
+                "  muster groups release orders --admin muster1:7070",
+                "  muster groups release orders --wait --timeout 120"
+            },
+            description = "Gives a group without members back to the brokers, offsets and all.")
+    int release(
+            @Mixin AdminOptions options,
+            @Parameters(paramLabel = "GROUP") String groupId,
+            @Option(names = "--wait", description = "Waits for the members to leave, up to --timeout.") boolean wait) {
         return options.ask(stub -> {
-            var unused = stub.releaseGroup(request(groupId));
+            new GroupRelease(request(groupId), wait, options::progress).run(stub);
             return done("Group " + groupId + " is the brokers' again.", "released", groupId);
         });
     }
 
     @Command(
             name = "reset-topology",
+            footer = {"%nExample:", "  muster groups reset-topology orders --admin muster1:7070"},
             description =
                     "Lets the next member of a Streams group without members bring another topology. The offsets stay.")
     int resetTopology(@Mixin AdminOptions options, @Parameters(paramLabel = "GROUP") String groupId) {
@@ -81,35 +125,24 @@ public final class GroupsCommand {
         return new Shown(text, Json.write(Map.of(what, groupId)));
     }
 
-    private static GroupInspection inspect(AdminServiceBlockingStub stub, String groupId) {
-        return DescriptionCodec.decode(stub.inspectGroup(
-                AdminWire.GroupRequest.newBuilder().setGroupId(groupId).build()));
+    private static int watch(AdminOptions options, String groupId, Function<GroupDetails, Shown> show) {
+        return options.watch(
+                stub -> stub.watchGroup(request(groupId)), (stub, update) -> switch (update.getUpdateCase()) {
+                    case GROUP -> show.apply(update.getGroup());
+                    case ABSENT ->
+                        new Shown("Muster has no group " + groupId + ".", Json.write(Map.of("absent", true)));
+                    case UNAVAILABLE, UPDATE_NOT_SET ->
+                        new Shown(
+                                "The group cannot be read: " + update.getUnavailable(),
+                                Json.write(Map.of("unavailable", update.getUnavailable())));
+                });
     }
 
-    private static Shown show(AdminWire.ListGroupsResponse response) {
-        List<GroupSummary> groups = ListingCodec.decode(response.getGroupsList()).stream()
-                .sorted(Comparator.comparing(GroupSummary::groupId))
-                .toList();
-        Table table = new Table("GROUP", "TYPE", "STATE", "EPOCH", "MEMBERS");
-        groups.forEach(group -> table.row(
-                group.groupId(), group.type().word(), group.state().kafkaName(), group.groupEpoch(), group.members()));
-        String text = table.toString();
-        if (response.getMissingShardsCount() > 0) {
-            text += System.lineSeparator() + "Not shown: the groups of shard(s) " + response.getMissingShardsList()
-                    + ", which have no leader at the moment.";
-        }
-        Map<String, Object> json = new LinkedHashMap<>();
-        json.put(
-                "groups",
-                groups.stream()
-                        .map(group -> Map.of(
-                                "groupId", group.groupId(),
-                                "type", group.type().word(),
-                                "state", group.state().kafkaName(),
-                                "groupEpoch", group.groupEpoch(),
-                                "members", group.members()))
-                        .toList());
-        json.put("missingShards", response.getMissingShardsList());
-        return new Shown(text, Json.write(json));
+    private static Shown show(GroupDetails group) {
+        return new Shown(GroupText.describe(group), Json.write(GroupJson.describe(group)));
+    }
+
+    private static Shown show(String groupId, List<AdminWire.GroupHistoryEntry> entries) {
+        return new Shown(GroupText.history(groupId, entries), Json.write(GroupJson.history(entries)));
     }
 }

@@ -20,6 +20,10 @@ final class HandshakeWatch extends ClientTransportFilter {
         return attributes;
     }
 
+    boolean isCompleted() {
+        return completed;
+    }
+
     /** Whether a call failed because something accepted the connection, but did not complete a handshake. */
     boolean hasFailed(Status status) {
         return !completed

@@ -11,7 +11,10 @@ import picocli.CommandLine.Parameters;
 /** {@code muster members}. */
 @Command(name = "members", description = "Takes members out of groups.")
 public final class MembersCommand {
-    @Command(name = "remove", description = "Removes a member; a client that is alive joins again.")
+    @Command(
+            name = "remove",
+            footer = {"%nExample:", "  muster members remove orders --instance worker-3 --admin muster1:7070"},
+            description = "Removes a member; a client that is alive joins again.")
     int remove(
             @Mixin AdminOptions options,
             @Parameters(paramLabel = "GROUP") String groupId,

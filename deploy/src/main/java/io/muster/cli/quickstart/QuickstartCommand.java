@@ -22,6 +22,7 @@ import picocli.CommandLine.Spec;
 /** Everything on one machine: Kafka, three nodes with gateways, and a word-count application. */
 @Command(
         name = "quickstart",
+        footer = {"%nExamples:", "  muster quickstart", "  muster quickstart --no-demo --port 19092"},
         description = "Runs Apache Kafka, three Muster nodes and a word-count application on this machine.")
 public final class QuickstartCommand implements Callable<Integer> {
     private static final int ONCE_SENTENCES = 200;

@@ -2,6 +2,8 @@ package io.muster.cli.admin;
 
 import static org.assertj.core.api.Assertions.assertThat;
 
+import io.muster.core.Bytes;
+import io.muster.core.ClaimStatus;
 import io.muster.core.ClientInfo;
 import io.muster.core.GroupDescription;
 import io.muster.core.GroupDescription.DescribedConsumerMember;
@@ -10,6 +12,10 @@ import io.muster.core.GroupState;
 import io.muster.core.HistoryEntry;
 import io.muster.core.HistoryEntry.Reason;
 import io.muster.core.Partitions;
+import io.muster.core.TaskAssignment;
+import io.muster.rpc.proto.AdminWire;
+import io.muster.runtime.GroupObservation;
+import io.muster.wire.AdminGroupCodec;
 import java.util.List;
 import java.util.Map;
 import java.util.TreeMap;
@@ -42,18 +48,26 @@ class GroupTextTest {
 
     @Test
     void describe_showsCurrentAndTargetSideBySide() {
-        assertThat(GroupText.describe(group).lines())
+        assertThat(GroupText.describe(AdminGroupCodec.encode(
+                                        new GroupObservation(group, ClaimStatus.HELD, Map.of("m1", 7_000L), 9_500))
+                                .setShard(2)
+                                .setLeaderId("node3")
+                                .build())
+                        .lines())
                 .contains(
                         "State:            Reconciling",
-                        "Claim:            held as muster-1, generation 4",
+                        "Assignor:         uniform",
+                        "Shard:            2, led by node3",
+                        "Claim:            Muster holds the group on the brokers; nobody else can join it there.",
                         "Waits for:        t-1: a fence",
-                        "MEMBER  INSTANCE  CLIENT  HOST       EPOCH  CURRENT  TARGET",
-                        "m1      -         app     /10.0.0.1  2      t[0, 1]  t[0]");
+                        "MEMBER  INSTANCE  CLIENT  HOST       EPOCH  HEARTBEAT  CURRENT  TARGET",
+                        "m1      -         app     /10.0.0.1  2      2 s ago    t[0, 1]  t[0]");
     }
 
     @Test
     void history_answersWhyTheGroupLastRebalanced() {
-        assertThat(GroupText.history("orders", group.history()).lines())
+        assertThat(GroupText.history("orders", AdminGroupCodec.encode(group.history()))
+                        .lines())
                 .first()
                 .isEqualTo("Group orders last rebalanced at 1970-01-01T00:00:01Z to epoch 3, because: session expired"
                         + " (member m2): after 45 s");
@@ -66,7 +80,7 @@ class GroupTextTest {
                 new HistoryEntry(2, 1_000, 3, Reason.LEFT, "m2", "client app"),
                 new HistoryEntry(3, 2_000, 3, Reason.TASKS_ORPHANED, "", "tasks 0_1 wait"));
 
-        assertThat(GroupText.history("orders", entries).lines())
+        assertThat(GroupText.history("orders", AdminGroupCodec.encode(entries)).lines())
                 .first()
                 .isEqualTo("Group orders last rebalanced at 1970-01-01T00:00:01Z to epoch 3, because: left (member m2):"
                         + " client app");
@@ -76,8 +90,40 @@ class GroupTextTest {
     void history_ofADeletedGroup_saysSo() {
         HistoryEntry end = new HistoryEntry(2, 2_000, 4, HistoryEntry.Reason.DELETED, "", "given back to the brokers");
 
-        assertThat(GroupText.history("orders", List.of(end)).lines())
+        assertThat(GroupText.history("orders", AdminGroupCodec.encode(List.of(end)))
+                        .lines())
                 .first()
                 .isEqualTo("Group orders was deleted at 1970-01-01T00:00:02Z: given back to the brokers");
+    }
+
+    @Test
+    void describe_ofAStreamsGroup_showsTasksByRole_andWhatIsWrongWithTheClaim() {
+        GroupDescription.DescribedStreamsMember member = new GroupDescription.DescribedStreamsMember(
+                new GroupDescription.MemberIdentity("m1", "i1", null, 2, new ClientInfo("app", "/h")),
+                0,
+                "p1",
+                null,
+                new TreeMap<>(),
+                new GroupDescription.ReportedOffsets(List.of(), List.of()),
+                new TaskAssignment(Partitions.of("0", 0), Partitions.of("0", 1), Partitions.of("1", 2)),
+                TaskAssignment.EMPTY);
+        GroupInspection streams = new GroupInspection(
+                new GroupDescription.Streams(
+                        "app", GroupState.NOT_READY, 2, 2, "sticky", null, List.of(member), Bytes.EMPTY),
+                "lost: reset",
+                List.of(),
+                List.of());
+
+        AdminWire.GroupDetails details = AdminGroupCodec.encode(
+                        new GroupObservation(streams, ClaimStatus.IN_TROUBLE, Map.of(), 0))
+                .build();
+
+        assertThat(GroupText.describe(details))
+                .contains("app (streams)", "NotReady", "lost: reset", "0_0 0_1(standby) 1_2(warmup)  -");
+        assertThat(Json.write(GroupJson.describe(details)).replaceAll("[\\s\"]", ""))
+                .contains(
+                        "claimState:IN_TROUBLE",
+                        "lastHeartbeat:null,processId:p1",
+                        "current:{active:{0:[0]},standby:{0:[1]},warmup:{1:[2]}}");
     }
 }

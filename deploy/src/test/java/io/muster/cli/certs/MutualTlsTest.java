@@ -95,7 +95,13 @@ class MutualTlsTest {
         try (RpcServer node = rpcServer()) {
             assertThat(admitted("reader/tls", node))
                     .containsExactlyInAnyOrder(
-                            "ClusterStatus", "NodeStatus", "ListGroups", "InspectGroup", "GroupHistory");
+                            "ClusterStatus",
+                            "NodeStatus",
+                            "ListGroups",
+                            "DescribeGroup",
+                            "WatchGroup",
+                            "WatchCluster",
+                            "GroupHistory");
             assertThat(admitted("operator/tls", node)).containsExactlyElementsOf(admin);
             assertThat(admitted("gateway/tls", node)).containsExactly("Connect");
             assertThat(admitted("node/tls", node)).containsAll(admin).contains("Connect", "Greet", "Unlisted");

@@ -1,10 +1,15 @@
 package io.muster.rpc.client;
 
 import io.grpc.CallOptions;
+import io.grpc.Channel;
+import io.grpc.ClientInterceptors;
+import io.grpc.ConnectivityState;
 import io.grpc.Grpc;
 import io.grpc.ManagedChannel;
+import io.grpc.Metadata;
 import io.grpc.MethodDescriptor;
 import io.grpc.stub.ClientCalls;
+import io.grpc.stub.MetadataUtils;
 import io.grpc.stub.StreamObserver;
 import io.muster.core.Limits;
 import io.muster.rpc.transport.RpcCredentials;
@@ -48,9 +53,30 @@ public final class AdminPeers implements AutoCloseable {
     /** Asks a node; completes exceptionally with gRPC's status if it does not answer in time. */
     public <Q, A> CompletableFuture<A> ask(
             String nodeId, MethodDescriptor<Q, A> method, Q request, long timeoutMillis) {
+        return ask(new Route(nodeId, new Metadata()), method, request, timeoutMillis);
+    }
+
+    /** Asks a node with further headers. */
+    public <Q, A> CompletableFuture<A> ask(Route route, MethodDescriptor<Q, A> method, Q request, long timeoutMillis) {
+        PeerAnswer<A> answer = new PeerAnswer<>();
+        CallOptions options = CallOptions.DEFAULT.withDeadlineAfter(timeoutMillis, TimeUnit.MILLISECONDS);
+        try {
+            ClientCalls.asyncUnaryCall(channel(route).newCall(method, options), request, answer);
+        } catch (IllegalArgumentException e) {
+            answer.onError(e);
+        }
+        return answer.future;
+    }
+
+    /** The node to call, and the headers that the call carries. */
+    public record Route(String nodeId, Metadata headers) {}
+
+    /** @throws IllegalArgumentException if there is no such node */
+    public Channel channel(Route route) {
+        String nodeId = route.nodeId();
         Peer peer = peers.get(nodeId);
         if (peer == null) {
-            return CompletableFuture.failedFuture(new IllegalArgumentException("there is no node " + nodeId));
+            throw new IllegalArgumentException("there is no node " + nodeId);
         }
         ManagedChannel channel = channels.computeIfAbsent(
                 nodeId,
@@ -58,10 +84,11 @@ public final class AdminPeers implements AutoCloseable {
                         .intercept(new SecretProved(credentials))
                         .maxInboundMessageSize(Limits.DEFAULT.answerBytes())
                         .build());
-        PeerAnswer<A> answer = new PeerAnswer<>();
-        CallOptions options = CallOptions.DEFAULT.withDeadlineAfter(timeoutMillis, TimeUnit.MILLISECONDS);
-        ClientCalls.asyncUnaryCall(channel.newCall(method, options), request, answer);
-        return answer.future;
+        // gRPC would wait up to two minutes before it tries a node again that was down.
+        if (channel.getState(false) == ConnectivityState.TRANSIENT_FAILURE) {
+            channel.enterIdle();
+        }
+        return ClientInterceptors.intercept(channel, MetadataUtils.newAttachHeadersInterceptor(route.headers()));
     }
 
     @Override

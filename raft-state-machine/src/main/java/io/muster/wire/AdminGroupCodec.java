@@ -1,0 +1,174 @@
+package io.muster.wire;
+
+import io.muster.core.ClaimStatus;
+import io.muster.core.GroupDescription;
+import io.muster.core.GroupInspection;
+import io.muster.core.GroupType;
+import io.muster.core.HistoryEntry;
+import io.muster.core.Partitions;
+import io.muster.core.TaskAssignment;
+import io.muster.core.Topology;
+import io.muster.rpc.proto.AdminWire;
+import io.muster.rpc.proto.AdminWire.GroupDetails;
+import io.muster.runtime.GroupObservation;
+import io.muster.runtime.GroupSummary;
+import java.util.List;
+import java.util.Map;
+import java.util.Optional;
+import java.util.SortedSet;
+import java.util.TreeMap;
+import java.util.UUID;
+
+/** Translates groups into the messages of the admin API. */
+public final class AdminGroupCodec {
+    private AdminGroupCodec() {}
+
+    /** Encodes all but the shard and its leader. The observation must not be a refusal. */
+    public static GroupDetails.Builder encode(GroupObservation observation) {
+        GroupInspection inspection = (GroupInspection) observation.inspection();
+        GroupDescription group = inspection.description();
+        GroupDetails.Builder details = group.match(AdminGroupCodec::consumerGroup, AdminGroupCodec::streamsGroup);
+        for (GroupDetails.Member.Builder member : details.getMembersBuilderList()) {
+            Optional.ofNullable(observation.lastHeartbeatMillis().get(member.getMemberId()))
+                    .ifPresent(member::setLastHeartbeatAtMillis);
+        }
+        return details.setGroupId(group.groupId())
+                .setState(group.state().name())
+                .setGroupEpoch(group.groupEpoch())
+                .setAssignmentEpoch(group.assignmentEpoch())
+                .setObservedAtMillis(observation.atMillis())
+                .setClaim(claim(observation.claim()).setDetail(inspection.claim()))
+                .addAllWaiting(inspection.waiting())
+                .addAllHistory(encode(inspection.history()));
+    }
+
+    /** Encodes a history in its order. */
+    public static List<AdminWire.GroupHistoryEntry> encode(List<HistoryEntry> history) {
+        return history.stream().map(AdminGroupCodec::entry).toList();
+    }
+
+    /** Encodes a group of a list, without its shard. */
+    public static AdminWire.GroupListing encode(GroupSummary group) {
+        return AdminWire.GroupListing.newBuilder()
+                .setGroupId(group.groupId())
+                .setType(encode(group.type()))
+                .setState(group.state().name())
+                .setGroupEpoch(group.groupEpoch())
+                .setMembers(group.members())
+                .build();
+    }
+
+    /** Encodes a group's type. */
+    public static AdminWire.GroupType encode(GroupType type) {
+        return switch (type) {
+            case CONSUMER -> AdminWire.GroupType.GROUP_TYPE_CONSUMER;
+            case STREAMS -> AdminWire.GroupType.GROUP_TYPE_STREAMS;
+        };
+    }
+
+    /** Whether a listed group passes the request's filters. A node of feature level 4 ignores them, so its callers check. */
+    public static boolean passes(AdminWire.GroupListing group, AdminWire.ListGroupsRequest filters) {
+        return group.getGroupId().startsWith(filters.getIdPrefix())
+                && group.getGroupId().contains(filters.getIdContains())
+                && (filters.getTypesCount() == 0 || filters.getTypesList().contains(group.getType()))
+                && (filters.getStatesCount() == 0 || filters.getStatesList().contains(group.getState()));
+    }
+
+    private static AdminWire.GroupHistoryEntry entry(HistoryEntry entry) {
+        return AdminWire.GroupHistoryEntry.newBuilder()
+                .setSequence(entry.sequence())
+                .setAtMillis(entry.atMillis())
+                .setGroupEpoch(entry.groupEpoch())
+                .setReason(entry.reason().name())
+                .setMemberId(entry.memberId())
+                .setDetail(entry.detail())
+                .build();
+    }
+
+    private static GroupDetails.Claim.Builder claim(ClaimStatus status) {
+        GroupDetails.Claim.Builder claim = GroupDetails.Claim.newBuilder();
+        return switch (status) {
+            case NONE ->
+                claim.setState(GroupDetails.Claim.State.STATE_NONE)
+                        .setSummary("Muster does not hold the group on the brokers; their offset retention applies.");
+            case HELD ->
+                claim.setState(GroupDetails.Claim.State.STATE_HELD)
+                        .setSummary("Muster holds the group on the brokers; nobody else can join it there.");
+            case WAITING ->
+                claim.setState(GroupDetails.Claim.State.STATE_WAITING)
+                        .setSummary("Muster is taking the group on the brokers; commits wait for that.");
+            case IN_TROUBLE ->
+                claim.setState(GroupDetails.Claim.State.STATE_IN_TROUBLE)
+                        .setSummary("Muster cannot confirm its hold on the brokers; commits and moves may wait.");
+        };
+    }
+
+    private static GroupDetails.Builder consumerGroup(GroupDescription.Consumer group) {
+        GroupDetails.Builder details =
+                GroupDetails.newBuilder().setType(encode(GroupType.CONSUMER)).setAssignor(group.assignorName());
+        for (GroupDescription.DescribedConsumerMember member : group.members()) {
+            details.addMembers(member(member)
+                    .addAllSubscribedTopicNames(member.subscribedTopicNames())
+                    .setSubscribedTopicRegex(member.subscribedTopicRegex())
+                    .setCurrent(assignment(member.assignment(), group.topicNames()))
+                    .setTarget(assignment(member.targetAssignment(), group.topicNames())));
+        }
+        return details;
+    }
+
+    private static GroupDetails.Builder streamsGroup(GroupDescription.Streams group) {
+        GroupDetails.Builder details =
+                GroupDetails.newBuilder().setType(encode(GroupType.STREAMS)).setAssignor(group.assignorName());
+        for (GroupDescription.DescribedStreamsMember member : group.members()) {
+            details.addMembers(member(member)
+                    .setProcessId(member.processId())
+                    .setTopologyEpoch(member.topologyEpoch())
+                    .setCurrent(assignment(member.assignment()))
+                    .setTarget(assignment(member.targetAssignment())));
+        }
+        Topology topology = group.topology();
+        if (topology != null) {
+            for (Topology.Subtopology each : topology.subtopologies()) {
+                details.addSubtopologiesBuilder().setSubtopologyId(each.id()).addAllSourceTopics(each.allSources());
+            }
+        }
+        return details;
+    }
+
+    private static GroupDetails.Member.Builder member(GroupDescription.DescribedMember member) {
+        GroupDetails.Member.Builder message = GroupDetails.Member.newBuilder()
+                .setMemberId(member.memberId())
+                .setClientId(member.client().clientId())
+                .setClientHost(member.client().clientHost())
+                .setMemberEpoch(member.memberEpoch());
+        Optional.ofNullable(member.instanceId()).ifPresent(message::setInstanceId);
+        Optional.ofNullable(member.rackId()).ifPresent(message::setRackId);
+        return message;
+    }
+
+    private static GroupDetails.Assignment assignment(Partitions<UUID> partitions, Map<UUID, String> names) {
+        Map<String, SortedSet<Integer>> byName = new TreeMap<>();
+        partitions.byKey().forEach((id, numbers) -> byName.put(names.getOrDefault(id, id.toString()), numbers));
+        GroupDetails.Assignment.Builder assignment = GroupDetails.Assignment.newBuilder();
+        byName.forEach((topic, numbers) ->
+                assignment.addPartitionsBuilder().setTopic(topic).addAllPartitions(numbers));
+        return assignment.build();
+    }
+
+    private static GroupDetails.Assignment assignment(TaskAssignment tasks) {
+        return GroupDetails.Assignment.newBuilder()
+                .addAllActive(tasks(tasks.active()))
+                .addAllStandby(tasks(tasks.standby()))
+                .addAllWarmup(tasks(tasks.warmup()))
+                .build();
+    }
+
+    private static List<GroupDetails.Tasks> tasks(Partitions<String> tasks) {
+        return tasks.byKey().entrySet().stream()
+                .map(each -> GroupDetails.Tasks.newBuilder()
+                        .setSubtopologyId(each.getKey())
+                        .addAllPartitions(each.getValue())
+                        .build())
+                .toList();
+    }
+}

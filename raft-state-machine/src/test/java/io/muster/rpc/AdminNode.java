@@ -1,0 +1,173 @@
+package io.muster.rpc;
+
+import io.grpc.Grpc;
+import io.grpc.InsecureChannelCredentials;
+import io.grpc.ManagedChannel;
+import io.muster.core.ClaimStatus;
+import io.muster.core.GroupDescription;
+import io.muster.core.GroupError;
+import io.muster.core.GroupInspection;
+import io.muster.core.GroupState;
+import io.muster.core.GroupType;
+import io.muster.core.Response;
+import io.muster.rpc.client.AdminPeers;
+import io.muster.rpc.client.AdminPeers.Peer;
+import io.muster.rpc.proto.AdminServiceGrpc;
+import io.muster.rpc.proto.AdminServiceGrpc.AdminServiceBlockingStub;
+import io.muster.runtime.ClaimCounts;
+import io.muster.runtime.ClusterIdentity;
+import io.muster.runtime.GroupObservation;
+import io.muster.runtime.GroupQueries;
+import io.muster.runtime.GroupSelection;
+import io.muster.runtime.GroupSummary;
+import io.muster.runtime.ShardRouter;
+import io.muster.session.ConnectedGateways;
+import io.muster.session.NodeIdentity;
+import io.muster.session.OneShard;
+import io.muster.session.ShardLeadership;
+import java.io.IOException;
+import java.util.List;
+import java.util.Map;
+import java.util.Optional;
+import java.util.TreeMap;
+import java.util.concurrent.CompletableFuture;
+import java.util.concurrent.ConcurrentSkipListMap;
+import java.util.concurrent.CopyOnWriteArrayList;
+import java.util.concurrent.Executors;
+import java.util.concurrent.ScheduledExecutorService;
+import java.util.concurrent.TimeUnit;
+
+/** A real admin service over shards whose leader and groups the test sets. */
+final class AdminNode extends OneShard implements LocalNode, AutoCloseable {
+    private static final int SHARDS = 2;
+
+    final Map<String, Integer> epochs = new ConcurrentSkipListMap<>();
+    final List<Runnable> watchers = new CopyOnWriteArrayList<>();
+    final List<String> submitted = new CopyOnWriteArrayList<>();
+    volatile String leaderId;
+
+    private final String id;
+    private final ScheduledExecutorService timer = Executors.newSingleThreadScheduledExecutor();
+    private final AdminService service;
+    private final RpcServer server;
+    private final ManagedChannel channel;
+
+    AdminNode(String id, String leaderId, Peer... peers) throws IOException {
+        this.id = id;
+        this.leaderId = leaderId;
+        NodeIdentity identity =
+                new NodeIdentity(id, new ClusterIdentity("muster", "", SHARDS, List.of("a", "b")), () -> "", false);
+        this.service = new AdminService(
+                identity, this, this, new AdminPeers(List.of(peers), null), new ConnectedGateways(this, timer));
+        this.server = new RpcServer(0, List.of(service));
+        this.channel = Grpc.newChannelBuilderForAddress("127.0.0.1", server.port(), InsecureChannelCredentials.create())
+                .build();
+    }
+
+    Peer peer() {
+        return new Peer(id, "127.0.0.1", server.port());
+    }
+
+    AdminServiceBlockingStub stub() {
+        return AdminServiceGrpc.newBlockingStub(channel).withDeadlineAfter(120, TimeUnit.SECONDS);
+    }
+
+    void change(String groupId, int epoch) {
+        epochs.put(groupId, epoch);
+        watchers.forEach(Runnable::run);
+    }
+
+    @Override
+    public int count() {
+        return SHARDS;
+    }
+
+    @Override
+    public ShardLeadership leadership(int shard) {
+        String leader = leaderId;
+        return new ShardLeadership(shard, 1, leader, leader.equals(id));
+    }
+
+    @Override
+    public CompletableFuture<Response> raiseFeatureLevel(int shard, int level) {
+        submitted.add("shard " + shard + " to " + level);
+        return CompletableFuture.completedFuture(new Response.Done());
+    }
+
+    @Override
+    public GroupQueries leader(int shard) {
+        return new Queries(shard);
+    }
+
+    @Override
+    public List<ShardState> shardStates() {
+        return List.of(new ShardState(0, "FOLLOWER", leaderId, 1, new LogPositions(1, 1, -1), 1, 0));
+    }
+
+    @Override
+    public CompletableFuture<Optional<ClaimCounts>> countClaims(int shard) {
+        return CompletableFuture.completedFuture(Optional.empty());
+    }
+
+    @Override
+    public String storeDigest(int shard) {
+        return "";
+    }
+
+    @Override
+    public void transferLeadership(int shard, String toNodeId) {
+        throw new UnsupportedOperationException();
+    }
+
+    @Override
+    public long takeSnapshot(int shard) {
+        throw new UnsupportedOperationException();
+    }
+
+    @Override
+    public void close() {
+        channel.shutdownNow();
+        server.close();
+        service.close();
+        timer.shutdownNow();
+    }
+
+    private final class Queries implements GroupQueries {
+        private final int shard;
+
+        Queries(int shard) {
+            this.shard = shard;
+        }
+
+        /** Ignores the filters, as an older node does. */
+        @Override
+        public CompletableFuture<List<GroupSummary>> listGroups(GroupSelection selection) {
+            return CompletableFuture.completedFuture(epochs.keySet().stream()
+                    .filter(group ->
+                            new ShardRouter(SHARDS).shardOf(group) == shard && group.compareTo(selection.afterId()) > 0)
+                    .limit(selection.limit())
+                    .map(group -> new GroupSummary(group, GroupType.CONSUMER, GroupState.EMPTY, 1, 0))
+                    .toList());
+        }
+
+        @Override
+        public CompletableFuture<GroupObservation> observe(String groupId) {
+            Integer epoch = epochs.get(groupId);
+            Response inspection = epoch == null
+                    ? new Response.Refused(GroupError.GROUP_ID_NOT_FOUND, "Group " + groupId + " not found.")
+                    : new GroupInspection(
+                            new GroupDescription.Consumer(
+                                    groupId, GroupState.EMPTY, epoch, epoch, "uniform", List.of(), new TreeMap<>()),
+                            "none",
+                            List.of(),
+                            List.of());
+            return CompletableFuture.completedFuture(new GroupObservation(inspection, ClaimStatus.NONE, Map.of(), 0));
+        }
+
+        @Override
+        public Runnable watch(String groupId, Runnable changed) {
+            watchers.add(changed);
+            return () -> watchers.remove(changed);
+        }
+    }
+}
