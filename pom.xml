@@ -235,6 +235,8 @@
               <!-- A node on a busy build machine may stand still for longer than the commands' usual second. -->
               <MUSTER_CONNECT_TIMEOUT>20</MUSTER_CONNECT_TIMEOUT>
             </environmentVariables>
+            <!-- The optimizing compiler would take a core from the tests, for code that runs only briefly. -->
+            <argLine>-XX:TieredStopAtLevel=1 -XX:ReservedCodeCacheSize=240m -XX:+UseParallelGC -XX:MetaspaceSize=128m</argLine>
             <trimStackTrace>false</trimStackTrace>
             <redirectTestOutputToFile>true</redirectTestOutputToFile>
           </configuration>

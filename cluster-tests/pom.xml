@@ -26,8 +26,6 @@
         <groupId>org.apache.maven.plugins</groupId>
         <artifactId>maven-surefire-plugin</artifactId>
         <configuration>
-          <!-- The optimizing compiler would take a core from the brokers and nodes, for code that runs only briefly. -->
-          <argLine>-XX:TieredStopAtLevel=1 -XX:ReservedCodeCacheSize=240m</argLine>
           <groups>${tests.included}</groups>
           <excludedGroups>${tests.excluded}</excludedGroups>
         </configuration>

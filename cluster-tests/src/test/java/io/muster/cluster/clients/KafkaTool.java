@@ -36,6 +36,7 @@ enum KafkaTool {
                     log,
                     List.of(
                             "-Xmx128m",
+                            "-XX:+UseSerialGC",
                             "-XX:TieredStopAtLevel=1",
                             "-Dlogback.configurationFile=io/muster/cli/quickstart/logback-kafka.xml"),
                     System.getProperty("java.class.path"),

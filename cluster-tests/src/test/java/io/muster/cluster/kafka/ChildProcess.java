@@ -17,6 +17,9 @@ import org.awaitility.Awaitility;
 
 /** A JVM of its own that tests may pause, resume and kill; it never outlives the tests, paused or not. */
 public final class ChildProcess implements AutoCloseable {
+    static final String JAVA =
+            Path.of(System.getProperty("java.home"), "bin", "java").toString();
+
     private static final Set<Process> STARTED = ConcurrentHashMap.newKeySet();
     private static final Duration TERM_LIMIT = Duration.ofSeconds(30);
 
@@ -27,11 +30,13 @@ public final class ChildProcess implements AutoCloseable {
     private final String name;
     private final Path log;
     private final Process process;
+    private final ClassArchive archive;
 
-    private ChildProcess(String name, Path log, Process process) {
+    private ChildProcess(String name, Path log, Process process, ClassArchive archive) {
         this.name = name;
         this.log = log;
         this.process = process;
+        this.archive = archive;
     }
 
     /**
@@ -70,9 +75,13 @@ public final class ChildProcess implements AutoCloseable {
             String classPath,
             List<String> mainAndArgs) {
         List<String> command = new ArrayList<>(surroundings.launcher());
-        command.add(Path.of(System.getProperty("java.home"), "bin", "java").toString());
+        ClassArchive archive = ClassArchive.of(classPath, mainAndArgs.get(0));
+        command.add(JAVA);
+        command.add("-XX:MetaspaceSize=128m"); // no full collections while classes load
+
         command.addAll(jvmOptions);
-        command.addAll(List.of("-cp", classPath, TetheredMain.class.getName()));
+        command.addAll(archive.options(classListBeside(log)));
+        command.add(TetheredMain.class.getName());
         command.addAll(mainAndArgs);
         try {
             Files.createDirectories(log.toAbsolutePath().getParent());
@@ -82,10 +91,23 @@ public final class ChildProcess implements AutoCloseable {
             builder.environment().putAll(surroundings.environment());
             Process process = builder.start();
             STARTED.add(process);
-            return new ChildProcess(name, log, process);
+            return new ChildProcess(name, log, process, archive);
         } catch (IOException e) {
             throw new UncheckedIOException(e);
         }
+    }
+
+    /** Lets later processes of its kind start faster. The first call takes seconds, so it belongs to a test's set-up. */
+    public void shareClasses() {
+        try {
+            archive.write(classListBeside(log));
+        } catch (IOException e) {
+            throw new UncheckedIOException(e);
+        }
+    }
+
+    private static Path classListBeside(Path log) {
+        return log.resolveSibling(log.getFileName() + ".classes");
     }
 
     public long pid() {

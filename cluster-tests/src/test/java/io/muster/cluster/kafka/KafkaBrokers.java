@@ -71,6 +71,7 @@ public final class KafkaBrokers implements AutoCloseable {
             brokers.ids().forEach(brokers::launch);
             brokers.ids().forEach(brokers::awaitReady);
             brokers.awaitCluster();
+            brokers.process(0).shareClasses();
             return brokers;
         } catch (RuntimeException e) {
             brokers.close();

@@ -7,6 +7,7 @@ import java.net.ServerSocket;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.concurrent.ThreadLocalRandom;
+import java.util.stream.IntStream;
 
 /** Loopback ports that nobody listens on; another process may still take one before it is used. */
 public final class TestPorts {
@@ -14,27 +15,22 @@ public final class TestPorts {
     private static final int HIGHEST = 32_000;
     private static final int TRIES = 200;
 
+    /** Ports are given out in turn, so that no test gets the port of a process that another has killed for the moment. */
+    private static int next = ThreadLocalRandom.current().nextInt(LOWEST, HIGHEST);
+
     private TestPorts() {}
 
     /** Distinct ports. */
     public static List<Integer> find(int count) {
-        List<ServerSocket> held = new ArrayList<>();
-        try {
-            for (int i = 0; i < count; i++) {
-                held.add(listen(0));
-            }
-            return held.stream().map(ServerSocket::getLocalPort).toList();
-        } catch (IOException e) {
-            throw new UncheckedIOException(e);
-        } finally {
-            release(held);
-        }
+        int first = findRange(count);
+        return IntStream.range(first, first + count).boxed().toList();
     }
 
     /** The first of so many ports in a row, below those that the system gives to outgoing connections. */
-    public static int findRange(int count) {
+    public static synchronized int findRange(int count) {
         for (int i = 0; i < TRIES; i++) {
-            int first = ThreadLocalRandom.current().nextInt(LOWEST, HIGHEST - count);
+            int first = next + count > HIGHEST ? LOWEST : next;
+            next = first + count;
             if (isFree(first, count)) {
                 return first;
             }

@@ -76,6 +76,7 @@ public final class MusterCluster implements AutoCloseable {
         MusterCluster cluster = new MusterCluster(layout, upstream.count());
         try {
             cluster.launchAll();
+            cluster.nodes.get(0).shareClasses();
             return cluster;
         } catch (RuntimeException e) {
             cluster.close();

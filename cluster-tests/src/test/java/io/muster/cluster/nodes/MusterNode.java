@@ -125,6 +125,11 @@ public final class MusterNode implements AutoCloseable {
         }
     }
 
+    /** See {@link ChildProcess#shareClasses}. */
+    void shareClasses() {
+        process().shareClasses();
+    }
+
     /** SIGSTOP. */
     public void pause() {
         process().pause();

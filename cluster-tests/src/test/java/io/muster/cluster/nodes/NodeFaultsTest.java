@@ -227,6 +227,7 @@ class NodeFaultsTest {
                 String group = "nodes-filling-" + i;
                 Awaitility.await("a member in " + group)
                         .atMost(LIMIT)
+                        .pollDelay(Duration.ZERO)
                         .pollInterval(Duration.ofMillis(20))
                         .until(() -> heartbeat(gateway, group, rack) == Errors.NONE);
             }
