@@ -20,6 +20,7 @@ import org.apache.kafka.common.message.ProduceResponseData;
 import org.apache.kafka.common.protocol.ApiKeys;
 import org.apache.kafka.common.protocol.ApiMessage;
 import org.apache.kafka.common.protocol.MessageUtil;
+import org.apache.kafka.common.protocol.ObjectSerializationCache;
 import org.apache.kafka.common.record.internal.MemoryRecords;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.params.ParameterizedTest;
@@ -29,6 +30,7 @@ import org.junit.jupiter.params.provider.ValueSource;
 class LargeFramesTest {
     private static final short FETCH_VERSION = 17;
     private static final short PRODUCE_VERSION = 12;
+    private static final int LENGTH_AND_HEADER_BYTES = 9;
 
     @Test
     void produce_reachesTheBrokerUnchanged() throws Exception {
@@ -114,6 +116,30 @@ class LargeFramesTest {
 
             // Then
             assertThat(client.isClosed()).isTrue();
+        }
+    }
+
+    @Test
+    void drain_withinAResponse_sendsAllOfIt_andThenEndsTheConnection() throws Exception {
+        try (StandInBroker broker = new StandInBroker();
+                OpenGateway gateway = OpenGateway.before(broker, new NoGroups(), config -> config);
+                RawClient idle = new RawClient(gateway.port(0));
+                RawClient client = new RawClient(gateway.port(0))) {
+            // Given more than the sockets hold
+            FetchResponseData response = fetched(40);
+            broker.answers(ApiKeys.FETCH, request -> Optional.of(response));
+            client.send(ApiKeys.FETCH, FETCH_VERSION, 7, new FetchRequestData());
+            client.skip(LENGTH_AND_HEADER_BYTES);
+
+            // When
+            CompletableFuture<Void> drained =
+                    CompletableFuture.runAsync(() -> gateway.gateway().drain(Duration.ofMinutes(1)));
+            assertThat(idle.isClosed()).isTrue();
+
+            // Then
+            client.skip(response.size(new ObjectSerializationCache(), FETCH_VERSION));
+            assertThat(client.isClosed()).isTrue();
+            drained.join();
         }
     }
 
