@@ -9,6 +9,7 @@ import io.netty.handler.ssl.NotSslRecordException;
 import io.netty.handler.ssl.SslHandler;
 import io.netty.handler.ssl.SslHandshakeCompletionEvent;
 import io.netty.util.concurrent.DefaultThreadFactory;
+import java.time.Instant;
 import java.util.List;
 import java.util.Optional;
 import java.util.concurrent.Executors;
@@ -39,6 +40,7 @@ final class ClientTls implements AutoCloseable {
                 .flatMap(TlsConfig.ClientCertificates::credentialsDirectory)
                 .map(CertificateLogins::new);
         repeat(certificate::reload);
+        repeat(() -> certificate.remindOfExpiry(Instant.now()));
         logins.ifPresent(each -> repeat(each::reload));
     }
 

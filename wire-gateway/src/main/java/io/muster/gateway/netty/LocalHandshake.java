@@ -10,6 +10,7 @@ import io.netty.handler.ssl.util.InsecureTrustManagerFactory;
 import java.security.GeneralSecurityException;
 import java.security.cert.CertificateException;
 import java.security.cert.X509Certificate;
+import java.time.Instant;
 import javax.net.ssl.SSLContext;
 import javax.net.ssl.SSLEngine;
 import javax.net.ssl.SSLPeerUnverifiedException;
@@ -33,9 +34,10 @@ final class LocalHandshake {
      * Shakes hands in memory. The JDK loads a key with the wrong certificate without complaint, and that is what the files hold halfway
      * through a renewal.
      *
+     * @return when the certificate expires
      * @throws CertificateException if clients would reject the server whomever they trust
      */
-    static void verify(SslContext context) throws CertificateException {
+    static Instant verify(SslContext context) throws CertificateException {
         SSLEngine clientEngine = clientContext().createSSLEngine();
         clientEngine.setUseClientMode(true);
         SSLEngine serverEngine = context.newEngine(ByteBufAllocator.DEFAULT);
@@ -44,7 +46,9 @@ final class LocalHandshake {
             exchange(
                     new EmbeddedChannel(new SslHandler(clientEngine)),
                     new EmbeddedChannel(new SslHandler(serverEngine)));
-            ((X509Certificate) clientEngine.getSession().getPeerCertificates()[0]).checkValidity();
+            X509Certificate shown = (X509Certificate) clientEngine.getSession().getPeerCertificates()[0];
+            shown.checkValidity();
+            return shown.getNotAfter().toInstant();
         } catch (DecoderException | SSLPeerUnverifiedException e) {
             throw new CertificateException("the key is missing or does not match the certificate", e);
         } catch (CertificateException e) {

@@ -12,6 +12,8 @@ import java.nio.file.Files;
 import java.nio.file.Path;
 import java.security.GeneralSecurityException;
 import java.security.KeyStore;
+import java.time.Duration;
+import java.time.Instant;
 import java.util.HashMap;
 import java.util.Map;
 import java.util.Objects;
@@ -24,11 +26,14 @@ import org.slf4j.LoggerFactory;
 /** The TLS context of the last usable files. One thread reloads it; any thread may read it. */
 final class ServerCertificate {
     private static final Logger LOG = LoggerFactory.getLogger(ServerCertificate.class);
+    private static final Duration NOTICE = Duration.ofDays(14);
 
     private final TlsConfig config;
     private volatile SslContext context;
     private Map<Path, ByteBuffer> loaded;
     private String lastFailure = "";
+    private Instant expiry = Instant.MAX;
+    private Instant nextReminder = Instant.MIN;
 
     /** @throws IllegalArgumentException if the files are unusable */
     ServerCertificate(TlsConfig config) {
@@ -63,6 +68,16 @@ final class ServerCertificate {
         }
     }
 
+    /** Warns once a day, from two weeks before the certificate expires; returns whether it did. */
+    boolean remindOfExpiry(Instant now) {
+        if (now.isBefore(expiry.minus(NOTICE)) || now.isBefore(nextReminder)) {
+            return false;
+        }
+        nextReminder = now.plus(Duration.ofDays(1));
+        LOG.atWarn().addKeyValue("expiry", expiry).log("renew the certificate in gateway.tls; no restart is needed");
+        return true;
+    }
+
     private String describe(Exception failure) {
         return config.files() + " cannot be used: " + failure.getMessage();
     }
@@ -84,7 +99,7 @@ final class ServerCertificate {
                 .ifPresent(
                         clients -> builder.clientAuth(ClientAuth.REQUIRE).trustManager(open(files, clients.caFile())));
         SslContext built = builder.build();
-        LocalHandshake.verify(built);
+        expiry = LocalHandshake.verify(built);
         return built;
     }
 

@@ -9,6 +9,7 @@ import io.netty.buffer.Unpooled;
 import io.netty.channel.embedded.EmbeddedChannel;
 import io.netty.handler.ssl.SslContext;
 import io.netty.handler.ssl.SslHandler;
+import io.netty.pkitesting.X509Bundle;
 import java.io.IOException;
 import java.io.OutputStream;
 import java.net.InetAddress;
@@ -16,8 +17,10 @@ import java.net.Socket;
 import java.nio.file.Files;
 import java.nio.file.Path;
 import java.time.Duration;
+import java.time.Instant;
 import java.util.HexFormat;
 import java.util.Optional;
+import java.util.stream.Stream;
 import javax.net.ssl.SSLEngine;
 import javax.net.ssl.SSLSocket;
 import org.apache.kafka.common.message.ApiVersionsRequestData;
@@ -106,6 +109,18 @@ final class ClientTlsTest {
         tls.install(tls.issue("CN=repaired"));
         certificate.reload();
         assertThat(certificate.context()).isNotSameAs(old);
+    }
+
+    @Test
+    void expiry_isAnnouncedDaily_fromTwoWeeksBefore() throws Exception {
+        X509Bundle issued = tls.issue("CN=expiring");
+        tls.install(issued);
+        Instant expiry = issued.getCertificate().getNotAfter().toInstant();
+        ServerCertificate certificate = new ServerCertificate(tls.config());
+
+        assertThat(Stream.of(337, 336, 313, 312)
+                        .map(hours -> certificate.remindOfExpiry(expiry.minus(Duration.ofHours(hours)))))
+                .containsExactly(false, true, false, true);
     }
 
     @Test
