@@ -6,6 +6,7 @@ import io.muster.cli.admin.MembersCommand;
 import io.muster.cli.certs.CertsCommand;
 import io.muster.cli.quickstart.QuickstartCommand;
 import io.muster.cli.server.ServerCommand;
+import io.muster.version.MusterVersion;
 import picocli.CommandLine;
 import picocli.CommandLine.Command;
 import picocli.CommandLine.ScopeType;
@@ -15,7 +16,7 @@ import picocli.CommandLine.ScopeType;
         name = "muster",
         mixinStandardHelpOptions = true,
         scope = ScopeType.INHERIT, // every command has --help
-        version = "Muster 0.1.0-SNAPSHOT",
+        versionProvider = Main.VersionLine.class,
         synopsisSubcommandLabel = "COMMAND",
         description = "A replicated group coordinator for Apache Kafka.",
         exitCodeListHeading = "%nExit codes:%n",
@@ -31,6 +32,14 @@ import picocli.CommandLine.ScopeType;
         })
 public final class Main {
     private Main() {}
+
+    /** What {@code --version} prints. */
+    static final class VersionLine implements CommandLine.IVersionProvider {
+        @Override
+        public String[] getVersion() {
+            return new String[] {"Muster " + MusterVersion.current()};
+        }
+    }
 
     public static void main(String[] arguments) {
         System.exit(execute(arguments));
