@@ -15,6 +15,7 @@ import io.muster.rpc.proto.AdminServiceGrpc;
 import io.muster.rpc.proto.AdminWire;
 import io.muster.rpc.transport.DaemonThreads;
 import io.muster.rpc.transport.ErrorDetails;
+import io.muster.session.BrokerOffsets;
 import io.muster.session.ConnectedGateways;
 import io.muster.session.LocalShards;
 import io.muster.session.NodeIdentity;
@@ -44,6 +45,7 @@ public final class AdminService implements BindableService, AutoCloseable {
     private final GroupSources groups;
     private final GroupPages pages;
     private final Watches watches;
+    private volatile GroupLags lags = new GroupLags(Optional.empty());
 
     /** @param gateways those that are connected to this node */
     public AdminService(
@@ -57,6 +59,11 @@ public final class AdminService implements BindableService, AutoCloseable {
         this.groups = new GroupSources(self.nodeId(), shards, node, peers);
         this.pages = new GroupPages(shards.count(), node, leaders);
         this.watches = new Watches(groups, () -> clusterStatus(AdminWire.ClusterStatusRequest.getDefaultInstance()));
+    }
+
+    /** Lets this node answer GroupLag, which it otherwise refuses. */
+    public void readLagFrom(BrokerOffsets offsets) {
+        lags = new GroupLags(Optional.of(offsets));
     }
 
     @Override
@@ -201,6 +208,9 @@ public final class AdminService implements BindableService, AutoCloseable {
                 AdminServiceGrpc.getDescribeGroupMethod(),
                 AdminWire.GroupRequest::getGroupId,
                 request -> groups.describe(request.getGroupId(), threads));
+        methods.add(
+                AdminServiceGrpc.getGroupLagMethod(),
+                request -> describe(request).thenCompose(lags::of));
         addGroupMethod(
                 methods,
                 AdminServiceGrpc.getGroupHistoryMethod(),
@@ -230,6 +240,15 @@ public final class AdminService implements BindableService, AutoCloseable {
                         request.getGroupId(),
                         List.of(new MemberKey(request.getMemberId(), request.getInstanceId())),
                         true)));
+    }
+
+    /** The group from its leader, for calls that go on at this node. */
+    private CompletableFuture<AdminWire.GroupDetails> describe(AdminWire.GroupRequest request) {
+        return leaders.ask(
+                AdminServiceGrpc.getDescribeGroupMethod(),
+                groups.shardOf(required(request.getGroupId())),
+                request,
+                led -> groups.describe(led.getGroupId(), threads));
     }
 
     private <Q extends Message, A> void addGroupMethod(

@@ -32,6 +32,7 @@ final class RoleCheck implements ServerInterceptor {
             needs(AdminServiceGrpc.getNodeStatusMethod(), ClusterRole.READ),
             needs(AdminServiceGrpc.getListGroupsMethod(), ClusterRole.READ),
             needs(AdminServiceGrpc.getDescribeGroupMethod(), ClusterRole.READ),
+            needs(AdminServiceGrpc.getGroupLagMethod(), ClusterRole.READ),
             needs(AdminServiceGrpc.getWatchGroupMethod(), ClusterRole.READ),
             needs(AdminServiceGrpc.getWatchClusterMethod(), ClusterRole.READ),
             needs(AdminServiceGrpc.getGroupHistoryMethod(), ClusterRole.READ),

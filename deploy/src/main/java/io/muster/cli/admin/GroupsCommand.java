@@ -77,6 +77,30 @@ public final class GroupsCommand {
     }
 
     @Command(
+            name = "lag",
+            footer = {
+                "%nExamples:",
+                "  muster groups lag orders --admin muster1:7070",
+                "  muster groups lag orders --watch"
+            },
+            exitCodeList = {"0:Done.", "1:Refused or failed.", "2:Wrong usage.", "3:Some end offsets are missing."},
+            description = "Committed offset, end offset, lag and owner of each partition, read from the brokers.")
+    int lag(
+            @Mixin AdminOptions options,
+            @Parameters(paramLabel = "GROUP") String groupId,
+            @Option(
+                            names = {"-w", "--watch"},
+                            description = WatchOutput.HELP)
+                    boolean watch) {
+        // A commit does not change the group, but the stream repeats itself every few seconds.
+        return watch
+                ? options.watch(
+                        stub -> stub.watchGroup(request(groupId)),
+                        (stub, update) -> LagOutput.of(groupId, stub.groupLag(request(groupId))))
+                : options.look(stub -> LagOutput.of(groupId, stub.groupLag(request(groupId))));
+    }
+
+    @Command(
             name = "delete",
             footer = {"%nExample:", "  muster groups delete orders --admin muster1:7070"},
             description = "Deletes an empty group from Muster. Its offsets stay on the brokers.")

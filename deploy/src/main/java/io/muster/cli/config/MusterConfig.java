@@ -160,7 +160,7 @@ public record MusterConfig(
                 .orElseThrow(() -> new IllegalStateException("node " + node.id() + " is not in the list of nodes"));
     }
 
-    /** How this process reaches the brokers; only of a gateway. */
+    /** How this process reaches the brokers; only if it has bootstrap servers, as every gateway does. */
     public UpstreamConfig upstreamConfig() {
         BrokerWatchConfig watch = new BrokerWatchConfig(
                 BrokerWatchConfig.DEFAULT.period(),

@@ -4,6 +4,7 @@ import io.muster.cli.config.MusterConfig;
 import io.muster.cli.monitoring.Readiness;
 import io.muster.cli.monitoring.ShardMeters;
 import io.muster.gateway.metrics.Meters;
+import io.muster.gateway.upstream.GroupOffsetReader;
 import io.muster.node.ClusterMembership;
 import io.muster.node.LeaderSpread;
 import io.muster.node.MembershipConfig;
@@ -26,6 +27,7 @@ import java.io.IOException;
 import java.net.InetSocketAddress;
 import java.time.Duration;
 import java.util.List;
+import java.util.Optional;
 import java.util.Set;
 import java.util.stream.IntStream;
 import org.slf4j.Logger;
@@ -43,6 +45,7 @@ final class CoordinatorNode implements AutoCloseable {
     private final AdminService admin;
     private final RpcServer server;
     private final LocalCoordinator local;
+    private Optional<GroupOffsetReader> offsets = Optional.empty();
 
     private CoordinatorNode(ClusterMembership membership, Started started, NodeShards shards, AdminService admin) {
         this.membership = membership;
@@ -126,8 +129,9 @@ final class CoordinatorNode implements AutoCloseable {
         AdminService admin = new AdminService(identity, shards, shards, peers, shards.gateways());
         RpcServer server = started.server();
         server.add(new CoordinatorService(shards.gateways(), shards, identity, server.loop()));
-        server.add(admin);
         CoordinatorNode node = new CoordinatorNode(membership, started, shards, admin);
+        node.readLag(config);
+        server.add(admin);
         shards.listen();
         if (config.raft().spreadLeaders()) {
             node.spread.start(SPREAD_AFTER);
@@ -164,12 +168,20 @@ final class CoordinatorNode implements AutoCloseable {
                 skippedEntries);
     }
 
+    /** A coordinator without a gateway may have no brokers configured. */
+    private void readLag(MusterConfig config) {
+        if (!config.upstream().bootstrapServers().isEmpty()) {
+            offsets = Optional.of(new GroupOffsetReader(config.upstreamConfig()));
+            offsets.ifPresent(admin::readLagFrom);
+        }
+    }
+
     /** Publishes the metrics of all shards. */
     void measure(Meters meters) {
         ShardMeters.register(shards, raft, meters);
     }
 
-    /** A coordinator is ready while it knows a leader of every shard. It never talks to upstream. */
+    /** A coordinator is ready while it knows a leader of every shard. It does not need upstream. */
     void addChecks(Readiness readiness) {
         readiness.require("quorum", () -> IntStream.range(0, shards.count()).allMatch(shards::hasLeader));
     }
@@ -192,6 +204,7 @@ final class CoordinatorNode implements AutoCloseable {
         membership.close();
         server.close();
         admin.close();
+        offsets.ifPresent(GroupOffsetReader::close);
         shards.close();
         close(raft);
     }

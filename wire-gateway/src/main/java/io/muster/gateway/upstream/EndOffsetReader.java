@@ -9,6 +9,7 @@ import java.util.Map;
 import java.util.TreeMap;
 import java.util.concurrent.CompletableFuture;
 import java.util.concurrent.RejectedExecutionException;
+import java.util.function.Consumer;
 import org.apache.kafka.common.IsolationLevel;
 import org.apache.kafka.common.Node;
 import org.apache.kafka.common.message.ListOffsetsRequestData.ListOffsetsPartition;
@@ -41,10 +42,11 @@ public final class EndOffsetReader implements PartitionEnds, AutoCloseable {
         CompletableFuture<List<PartitionEnd>> answer = new CompletableFuture<>();
         long begin = System.nanoTime();
         try {
-            sessions.execute(session -> answer.complete(ends(session, partitions, begin)), failure -> {
-                LOG.atError().setCause(failure).log("ends of changelogs cannot be read");
-                answer.complete(List.of());
-            });
+            sessions.execute(
+                    session -> answer.complete(ends(session, partitions, begin, EndOffsetReader::warn)), failure -> {
+                        LOG.atError().setCause(failure).log("ends of changelogs cannot be read");
+                        answer.complete(List.of());
+                    });
         } catch (RejectedExecutionException e) {
             LOG.debug("the gateway is stopping", e);
             answer.complete(List.of());
@@ -52,34 +54,37 @@ public final class EndOffsetReader implements PartitionEnds, AutoCloseable {
         return answer;
     }
 
-    private static List<PartitionEnd> ends(BrokerSession session, Partitions<String> partitions, long begin) {
-        List<PartitionEnd> ends = new ArrayList<>();
-        try {
-            read(session, partitions, begin, ends);
-        } catch (UpstreamException e) {
-            LOG.atWarn().addKeyValue("reason", e.getMessage()).log("ends of changelogs cannot be read");
-        }
-        return ends;
+    private static void warn(String reason) {
+        LOG.atWarn().addKeyValue("reason", reason).log("ends of changelogs cannot be read");
     }
 
-    private static void read(BrokerSession session, Partitions<String> partitions, long begin, List<PartitionEnd> ends)
-            throws UpstreamException {
-        MetadataResponse metadata = metadata(session, partitions);
-        for (Map.Entry<Integer, List<ListOffsetsTopic>> asked :
-                byLeader(metadata, partitions).entrySet()) {
-            Node leader = metadata.brokersById().get(asked.getKey());
-            if (leader == null || System.nanoTime() - begin > PATIENCE_NANOS) {
-                continue;
-            }
-            try {
-                readInto(ends, session, leader, asked.getValue());
-            } catch (UpstreamException e) {
-                LOG.atWarn()
-                        .addKeyValue("leader", leader.id())
-                        .addKeyValue("reason", e.getMessage())
-                        .log("ends of changelogs cannot be read from one leader");
-            }
+    /**
+     * Asks the leaders in turn.
+     *
+     * @param begin when the caller began to wait, by {@link System#nanoTime}
+     * @param troubles gets the reason of each request that failed
+     */
+    static List<PartitionEnd> ends(
+            BrokerSession session, Partitions<String> partitions, long begin, Consumer<String> troubles) {
+        MetadataResponse metadata;
+        try {
+            metadata = metadata(session, partitions);
+        } catch (UpstreamException e) {
+            troubles.accept(String.valueOf(e.getMessage()));
+            return List.of();
         }
+        List<PartitionEnd> ends = new ArrayList<>();
+        byLeader(metadata, partitions).forEach((leaderId, asked) -> {
+            Node leader = metadata.brokersById().get(leaderId);
+            try {
+                if (leader != null && System.nanoTime() - begin <= PATIENCE_NANOS) {
+                    readInto(ends, session, leader, asked);
+                }
+            } catch (UpstreamException e) {
+                troubles.accept("broker " + leaderId + ": " + e.getMessage());
+            }
+        });
+        return ends;
     }
 
     private static void readInto(
