@@ -1,9 +1,5 @@
 package io.muster.cli.config;
 
-import com.fasterxml.jackson.core.JsonParser;
-import com.fasterxml.jackson.core.JsonProcessingException;
-import com.fasterxml.jackson.databind.JsonNode;
-import com.fasterxml.jackson.dataformat.yaml.YAMLMapper;
 import io.muster.cli.config.MusterConfig.Address;
 import io.muster.cli.config.MusterConfig.ConfiguredCluster;
 import io.muster.cli.config.MusterConfig.ConfiguredGateway;
@@ -16,15 +12,18 @@ import io.muster.gateway.netty.GatewayConfig.Advertise;
 import io.muster.gateway.upstream.JaasSyntax;
 import io.muster.gateway.upstream.UpstreamConfig.SharedRight;
 import io.muster.raft.RaftConfig;
-import java.io.IOException;
+import java.net.URI;
+import java.net.URISyntaxException;
 import java.nio.file.Files;
 import java.nio.file.Path;
 import java.time.Duration;
 import java.util.ArrayList;
 import java.util.EnumSet;
-import java.util.HashSet;
+import java.util.HashMap;
 import java.util.List;
+import java.util.Map;
 import java.util.Set;
+import java.util.regex.Pattern;
 
 /** Reads the configuration file and checks all of it. */
 public final class ConfigFile {
@@ -32,36 +31,27 @@ public final class ConfigFile {
     private static final long MEGABYTE = 1024 * 1024;
     private static final int MAX_MEGABYTES = 1024 * 1024;
     private static final int MAX_REQUEST_BYTES = Integer.MAX_VALUE / 2;
-    private static final String NAME_RULE = " may hold letters, digits, '.', '_' and '-' only, at most 64 of them";
+    private static final String NAME_RULE = "may hold letters, digits, '.', '_' and '-' only, at most 64 of them";
+    private static final Pattern BOOTSTRAP_SERVER = Pattern.compile("(\\w+://)?\\[?[\\w.:%-]+]?:\\d+");
 
     private ConfigFile() {}
 
-    /** @throws ConfigException if the file cannot be used, with one line that says why */
+    /** @throws ConfigException if the file cannot be used, with one line for each fault */
     public static MusterConfig read(Path file) throws ConfigException {
-        if (!Files.isReadable(file)) {
-            throw new ConfigException(file + " cannot be read");
-        }
-        try {
-            JsonNode tree = YAMLMapper.builder()
-                    .enable(JsonParser.Feature.STRICT_DUPLICATE_DETECTION)
-                    .build()
-                    .readTree(file.toFile());
-            return config(ConfigSection.root(tree));
-        } catch (JsonProcessingException e) {
-            String where =
-                    e.getLocation() == null ? "" : " (line " + e.getLocation().getLineNr() + ")";
-            throw new ConfigException(
-                    file + " is not valid YAML" + where + ": " + withoutQuotation(e.getOriginalMessage()));
-        } catch (IOException e) {
-            throw new ConfigException(file + " cannot be read: " + e.getMessage());
-        } catch (ConfigException e) {
-            throw new ConfigException(file + ": " + e.getMessage());
-        }
+        return read(new ConfigReading(YamlDocument.read(file)));
     }
 
-    /** The parser quotes the file, which may hold passwords. */
-    private static String withoutQuotation(String message) {
-        return message.replaceFirst("(?s)\\s*(['\"]|\\R).*", "");
+    static MusterConfig read(ConfigReading reading) throws ConfigException {
+        MusterConfig config;
+        try {
+            config = config(reading.root());
+        } catch (ConfigException | IllegalArgumentException e) {
+            reading.fault("", String.valueOf(e.getMessage()));
+            reading.requireNoFault();
+            throw e;
+        }
+        reading.requireNoFault();
+        return config;
     }
 
     private static MusterConfig config(ConfigSection root) throws ConfigException {
@@ -76,12 +66,19 @@ public final class ConfigFile {
                 raft(root.section("raft")),
                 MonitoringConfig.read(root.section("monitoring")));
         root.requireNothingElse();
-        if (node.has(Role.GATEWAY)) {
-            GatewayTlsSection.checkAgainstUpstream(config);
+        if (node.has(Role.GATEWAY)
+                && root.isValid(
+                        "upstream.bootstrapServers",
+                        "upstream.properties",
+                        "upstream.shareCertificate",
+                        "gateway.tls",
+                        "node.roles")) {
+            GatewayTlsSection.checkAgainstUpstream(root, config);
         }
         if (node.has(Role.COORDINATOR)
+                && root.isValid("node.id", "node.roles", "nodes")
                 && cluster.nodes().stream().noneMatch(each -> each.id().equals(node.id()))) {
-            throw new ConfigException("node.id is '" + node.id() + "', but the list of nodes has no such id");
+            root.refuse("node.id", "is '" + node.id() + "', but the list of nodes has no such id");
         }
         return config;
     }
@@ -106,7 +103,7 @@ public final class ConfigFile {
         return node;
     }
 
-    private static Set<Role> roles(ConfigSection node) throws ConfigException {
+    private static Set<Role> roles(ConfigSection node) {
         if (!node.has("roles")) {
             return EnumSet.allOf(Role.class);
         }
@@ -115,41 +112,48 @@ public final class ConfigFile {
             switch (name) {
                 case "coordinator" -> roles.add(Role.COORDINATOR);
                 case "gateway" -> roles.add(Role.GATEWAY);
-                default -> throw new ConfigException("node.roles may hold coordinator and gateway, not '" + name + "'");
+                default -> node.refuse("roles", "may hold coordinator and gateway, not '" + name + "'");
             }
         }
         return roles;
     }
 
-    private static Path directory(ConfigSection node) throws ConfigException {
-        Path directory = Path.of(node.string("dataDirectory"));
+    private static Path directory(ConfigSection node) {
+        Path directory = node.requiredPath("dataDirectory").orElse(Path.of(""));
         if (!Files.isDirectory(directory)) {
-            throw new ConfigException("node.dataDirectory: there is no directory " + directory);
-        }
-        if (!Files.isWritable(directory)) {
-            throw new ConfigException("node.dataDirectory: " + directory + " cannot be written");
+            node.fault("dataDirectory", "node.dataDirectory: there is no directory " + directory);
+        } else if (!Files.isWritable(directory)) {
+            node.fault("dataDirectory", "node.dataDirectory: " + directory + " cannot be written");
         }
         return directory.toAbsolutePath().normalize();
     }
 
-    private static List<ConfiguredNode> nodes(ConfigSection root) throws ConfigException {
+    private static List<ConfiguredNode> nodes(ConfigSection root) {
         List<ConfiguredNode> nodes = new ArrayList<>();
-        Set<String> seen = new HashSet<>();
+        Map<String, String> users = new HashMap<>();
         for (ConfigSection each : root.sections("nodes")) {
             ConfiguredNode node = new ConfiguredNode(name(each, "id"), address(each, "raft"), address(each, "rpc"));
             each.requireNothingElse();
-            if (!seen.add(node.id())) {
-                throw new ConfigException("nodes: two nodes have the id '" + node.id() + "'");
-            }
+            requireUnique(each, "id", node.id(), users);
+            requireUnique(each, "raft", node.raft().toString(), users);
+            requireUnique(each, "rpc", node.rpc().toString(), users);
             nodes.add(node);
         }
         return nodes;
     }
 
+    /** @param users from each value so far to the key that has it */
+    private static void requireUnique(ConfigSection section, String key, String value, Map<String, String> users) {
+        String other = section.isValid(key) ? users.putIfAbsent(value, section.at(key)) : null;
+        if (other != null) {
+            section.refuse(key, "is '" + value + "', and so is " + other);
+        }
+    }
+
     private static ConfiguredGateway gateway(ConfigSection section, ConfiguredCluster cluster) throws ConfigException {
         String listenHost = section.string("listenHost", "0.0.0.0");
-        String advertisedHost =
-                section.string("advertisedHost", listenHost.equals("0.0.0.0") ? "localhost" : listenHost);
+        String advertisedHost = section.optionalString("advertisedHost")
+                .orElse(listenHost.equals("0.0.0.0") ? "localhost" : listenHost);
         ConfiguredGateway gateway = new ConfiguredGateway(
                 listenHost,
                 section.integer("basePort", 19_092, 1, MAX_PORT),
@@ -168,13 +172,8 @@ public final class ConfigFile {
             throws ConfigException {
         boolean localOnly = Loopback.is(advertisedHost)
                 && Loopback.firstOther(cluster.nodes(), "").isPresent();
-        String value = section.string("advertise", localOnly ? "self" : "all");
-        return switch (value) {
-            case "all" -> Advertise.ALL;
-            case "self" -> Advertise.SELF;
-            default ->
-                throw new ConfigException(section.at("advertise") + " must be all or self, but is '" + value + "'");
-        };
+        String value = section.choice("advertise", "", List.of("all", "self")).orElse(localOnly ? "self" : "all");
+        return value.equals("all") ? Advertise.ALL : Advertise.SELF;
     }
 
     private static ConnectionLimits limits(ConfigSection section) throws ConfigException {
@@ -182,14 +181,17 @@ public final class ConfigFile {
         int requestBytes = section.integer("maxRequestBytes", usual.requestBytes(), 1024, MAX_REQUEST_BYTES);
         long requestMemory =
                 megabytes(section, "requestMemoryMegabytes", Math.max(usual.requestMemoryBytes(), requestBytes));
-        if (requestMemory < requestBytes) {
-            throw new ConfigException("gateway.requestMemoryMegabytes must hold gateway.maxRequestBytes");
+        if (requestMemory < requestBytes && section.isValid("maxRequestBytes")) {
+            section.refuse(
+                    "requestMemoryMegabytes",
+                    "must hold gateway.maxRequestBytes (" + requestBytes + " bytes), but is " + requestMemory / MEGABYTE
+                            + " megabytes");
         }
         return new ConnectionLimits(
                 requestBytes,
                 section.integer("maxGroupRequestBytes", usual.groupRequestBytes(), 1024, usual.groupRequestBytes()),
                 section.integer("maxRequestsInFlight", usual.inFlight(), 1, 10_000),
-                requestMemory,
+                Math.max(requestMemory, requestBytes),
                 megabytes(section, "replyMemoryMegabytes", usual.replyMemoryBytes()),
                 new ConnectionLimits.OpenConnections(
                         section.integer("maxConnections", usual.connections().total(), 1, Integer.MAX_VALUE),
@@ -207,7 +209,8 @@ public final class ConfigFile {
     }
 
     private static long megabytes(ConfigSection section, String key, long byDefault) throws ConfigException {
-        return section.has(key) ? MEGABYTE * section.integer(key, 0, 1, MAX_MEGABYTES) : byDefault;
+        int megabytes = section.integer(key, 0, 1, MAX_MEGABYTES);
+        return megabytes == 0 ? byDefault : MEGABYTE * megabytes;
     }
 
     private static Upstream upstream(ConfigSection section, Set<Role> roles) throws ConfigException {
@@ -221,15 +224,19 @@ public final class ConfigFile {
                 section.integer("claimConnections", 500, 1, 10_000));
         section.requireNothingElse();
         if (upstream.properties().containsKey("bootstrap.servers")) {
-            throw new ConfigException(
-                    "upstream.properties must not set bootstrap.servers: use upstream.bootstrapServers");
+            section.refuse("properties", "must not set bootstrap.servers: use upstream.bootstrapServers");
         }
         if (!JaasSyntax.isValid(upstream.properties())) {
-            throw new ConfigException("upstream.properties: sasl.jaas.config must be one allowed login module,"
-                    + " written as: CLASS required key=\"value\";");
+            section.fault(
+                    "properties.sasl.jaas.config",
+                    "upstream.properties: sasl.jaas.config must be one allowed login module,"
+                            + " written as: CLASS required key=\"value\";");
         }
         for (String server : upstream.bootstrapServers()) {
-            Address.parse("upstream.bootstrapServers", server);
+            if (!BOOTSTRAP_SERVER.matcher(server).matches()) {
+                section.refuse("bootstrapServers", "must hold one host:port per entry, but holds '" + server + "'");
+            }
+            var unused = section.attempt("bootstrapServers", () -> Address.parse("upstream.bootstrapServers", server));
         }
         return upstream;
     }
@@ -254,21 +261,37 @@ public final class ConfigFile {
                 section.flag("warmUp", true),
                 section.integer("snapshotThreshold", 100_000, 100, 100_000_000));
         section.requireNothingElse();
-        if (raft.electionTimeoutMaxMillis() <= raft.electionTimeoutMinMillis()) {
-            throw new ConfigException("raft.electionTimeoutMax must be above raft.electionTimeoutMin");
+        if (raft.electionTimeoutMaxMillis() <= raft.electionTimeoutMinMillis()
+                && section.isValid("electionTimeoutMin")) {
+            section.refuse(
+                    "electionTimeoutMax",
+                    "must be above raft.electionTimeoutMin (" + ConfigSection.written(raft.electionTimeoutMinMillis())
+                            + "), but is " + ConfigSection.written(raft.electionTimeoutMaxMillis()));
         }
         return raft;
     }
 
-    private static String name(ConfigSection section, String key) throws ConfigException {
+    private static String name(ConfigSection section, String key) {
         String name = section.string(key);
         if (!name.matches("[A-Za-z0-9._-]{1,64}")) {
-            throw new ConfigException(section.at(key) + NAME_RULE);
+            section.refuse(key, NAME_RULE);
+            return "unnamed";
         }
         return name;
     }
 
-    private static Address address(ConfigSection section, String key) throws ConfigException {
-        return Address.parse(section.at(key), section.string(key));
+    /** gRPC and Ratis take only host names that a URI may have. */
+    private static Address address(ConfigSection section, String key) {
+        String text = section.string(key);
+        Address address =
+                section.attempt(key, () -> Address.parse(section.at(key), text)).orElse(new Address("localhost", 1));
+        try {
+            var unused = new URI(null, null, address.host(), address.port(), null, null, null);
+        } catch (URISyntaxException e) {
+            section.refuse(
+                    key,
+                    "must have an IP address, or a host name of letters, digits, '.' and '-', but is '" + text + "'");
+        }
+        return address;
     }
 }

@@ -17,9 +17,12 @@ final class CoordinatorSection {
                 streams.integer("maxStandbyReplicas", 2, 0, 100),
                 streams.millis("taskOffsetInterval", "60s", "1s", "1h"),
                 streams.integer("acceptableRecoveryLag", 10_000, 0, Integer.MAX_VALUE));
-        if (onlyStreams.numStandbyReplicas() > onlyStreams.maxStandbyReplicas()) {
-            throw new ConfigException(streams.at("numStandbyReplicas") + " must be at most maxStandbyReplicas ("
-                    + onlyStreams.maxStandbyReplicas() + "), but is " + onlyStreams.numStandbyReplicas());
+        if (onlyStreams.numStandbyReplicas() > onlyStreams.maxStandbyReplicas()
+                && streams.isValid("maxStandbyReplicas")) {
+            streams.refuse(
+                    "numStandbyReplicas",
+                    "must be at most maxStandbyReplicas (" + onlyStreams.maxStandbyReplicas() + "), but is "
+                            + onlyStreams.numStandbyReplicas());
         }
         CoordinatorConfig config = new CoordinatorConfig(
                 clusterName,
@@ -51,22 +54,33 @@ final class CoordinatorSection {
                 section.integer("maxSize", kafka.maxSize(), 1, Integer.MAX_VALUE));
         section.requireNothingElse();
         requireWithin(
-                section.at("sessionTimeout"),
+                section,
+                "SessionTimeout",
                 defaults.sessionTimeoutMillis(),
-                defaults.minSessionTimeoutMillis(),
-                defaults.maxSessionTimeoutMillis());
+                new Bounds(defaults.minSessionTimeoutMillis(), defaults.maxSessionTimeoutMillis()));
         requireWithin(
-                section.at("heartbeatInterval"),
+                section,
+                "HeartbeatInterval",
                 defaults.heartbeatIntervalMillis(),
-                defaults.minHeartbeatIntervalMillis(),
-                defaults.maxHeartbeatIntervalMillis());
+                new Bounds(defaults.minHeartbeatIntervalMillis(), defaults.maxHeartbeatIntervalMillis()));
         return defaults;
     }
 
-    private static void requireWithin(String key, int value, int lowest, int highest) throws ConfigException {
-        if (value < lowest || value > highest) {
-            throw new ConfigException(key + " must be between its own minimum (" + lowest + " ms) and maximum ("
-                    + highest + " ms), but is " + value + " ms");
+    private record Bounds(int lowestMillis, int highestMillis) {}
+
+    /** @param name what the keys of the two bounds end with */
+    private static void requireWithin(ConfigSection section, String name, int millis, Bounds bounds) {
+        if (section.isValid("min" + name, "max" + name)
+                && (millis < bounds.lowestMillis() || millis > bounds.highestMillis())) {
+            section.refuse(
+                    Character.toLowerCase(name.charAt(0)) + name.substring(1),
+                    "must be between min%s (%s) and max%s (%s), but is %s"
+                            .formatted(
+                                    name,
+                                    ConfigSection.written(bounds.lowestMillis()),
+                                    name,
+                                    ConfigSection.written(bounds.highestMillis()),
+                                    ConfigSection.written(millis)));
         }
     }
 }

@@ -15,27 +15,30 @@ final class CredentialsSection {
     private CredentialsSection() {}
 
     /** Returns null if none are configured, which is allowed on loopback addresses only. */
-    static @Nullable ClusterCredentials read(ConfigSection cluster, OwnNode node, List<ConfiguredNode> nodes)
-            throws ConfigException {
+    static @Nullable ClusterCredentials read(ConfigSection cluster, OwnNode node, List<ConfiguredNode> nodes) {
+        Optional<Path> directory = cluster.path("tlsDirectory");
         boolean allowPlaintext = cluster.flag("allowPlaintext", false);
-        boolean hasSecret = cluster.has("secretFile");
-        if (cluster.has("tlsDirectory")) {
-            if (hasSecret || allowPlaintext) {
-                throw new ConfigException(
-                        "cluster.tlsDirectory cannot be combined with cluster.secretFile or cluster.allowPlaintext");
+        Optional<Path> secret = cluster.path("secretFile");
+        if (directory.isPresent()) {
+            if (secret.isPresent() || allowPlaintext) {
+                cluster.refuse("tlsDirectory", "cannot be combined with cluster.secretFile or cluster.allowPlaintext");
             }
-            return tls(Path.of(cluster.string("tlsDirectory")), node);
+            return cluster.attempt("tlsDirectory", () -> tls(directory.get(), node))
+                    .orElse(null);
         }
         Optional<String> open = Loopback.firstOther(nodes, node.listenHost());
-        if (open.isPresent() && !allowPlaintext) {
-            throw new ConfigException("cluster.tlsDirectory is missing: other machines can reach " + open.get()
-                    + ". Run muster certs, or set cluster.allowPlaintext and cluster.secretFile");
+        if (open.isPresent() && !allowPlaintext && cluster.isValid("allowPlaintext")) {
+            cluster.refuse(
+                    "tlsDirectory",
+                    "is missing: other machines can reach " + open.get()
+                            + ". Run muster certs, or set cluster.allowPlaintext and cluster.secretFile");
+        } else if (open.isPresent() && allowPlaintext && secret.isEmpty()) {
+            cluster.refuse(
+                    "secretFile",
+                    "is missing: nodes that other machines can reach, as at " + open.get() + ", need a secret");
         }
-        if (open.isPresent() && !hasSecret) {
-            throw new ConfigException("cluster.secretFile is missing: nodes that other machines can reach, as at "
-                    + open.get() + ", need a secret");
-        }
-        return hasSecret ? SecretFile.read("cluster.secretFile", Path.of(cluster.string("secretFile"))) : null;
+        return secret.flatMap(file -> cluster.attempt("secretFile", () -> SecretFile.read("cluster.secretFile", file)))
+                .orElse(null);
     }
 
     private static ClusterTls tls(Path directory, OwnNode node) throws ConfigException {

@@ -1,6 +1,7 @@
 package io.muster.cli.config;
 
 import java.net.InetSocketAddress;
+import java.util.List;
 import java.util.Optional;
 
 /**
@@ -13,10 +14,8 @@ public record MonitoringConfig(String listenHost, int port, boolean jsonLogs) {
     private static final int MAX_PORT = 65_535;
 
     static MonitoringConfig read(ConfigSection section) throws ConfigException {
-        String format = section.string("logFormat", "text");
-        if (!format.equals("text") && !format.equals("json")) {
-            throw new ConfigException(section.at("logFormat") + " must be text or json, but is '" + format + "'");
-        }
+        String format =
+                section.choice("logFormat", "text", List.of("text", "json")).orElseThrow();
         MonitoringConfig config = new MonitoringConfig(
                 section.string("listenHost", "127.0.0.1"),
                 section.integer("port", 0, 1, MAX_PORT),

@@ -76,11 +76,16 @@ final class GatewayNode implements AutoCloseable {
      *
      * @param own the coordinator of this process, if it has one
      * @param meters where to publish metrics, if anywhere
-     * @throws StartException if a port is taken
+     * @throws StartException if a port is taken, or Kafka's client refuses {@code upstream.properties}
      */
     static GatewayNode start(MusterConfig config, Optional<LocalCoordinator> own, Optional<Meters> meters)
             throws StartException {
-        GatewayNode node = new GatewayNode(config, own);
+        GatewayNode node;
+        try {
+            node = new GatewayNode(config, own);
+        } catch (IllegalArgumentException e) {
+            throw new StartException(String.valueOf(e.getMessage()), e);
+        }
         meters.ifPresent(node::measure);
         try {
             node.gateway.start().get(FIRST_LISTEN_SECONDS, TimeUnit.SECONDS);

@@ -25,7 +25,7 @@ public final class NodeMain {
     }
 
     /**
-     * Runs until SIGTERM; returns the exit code, 1 with one line of complaint if the node cannot start.
+     * Runs until SIGTERM; returns the exit code, 1 with one line per fault if the node cannot start.
      *
      * @param skippedEntries entries of the Raft logs that are passed over
      */
@@ -39,7 +39,10 @@ public final class NodeMain {
             server.start();
             server.awaitStop();
             return 0;
-        } catch (ConfigException | StartException e) {
+        } catch (ConfigException e) {
+            e.faults().forEach(fault -> err.println("muster: " + fault));
+            return 1;
+        } catch (StartException e) {
             err.println("muster: " + e.getMessage());
             return 1;
         }

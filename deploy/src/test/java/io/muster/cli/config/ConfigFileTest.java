@@ -75,7 +75,7 @@ class ConfigFileTest {
                 "id: node1, data       | id: node1, roles: [broker], data  | node.roles may hold coordinator and gateway, not 'broker'",
                 "DIRECTORY             | /no/such/directory                | node.dataDirectory: there is no directory",
                 "localhost:7071        | localhost                         | nodes[0].raft must be host:port",
-                "topicPollInterval: 2s | topicPollInterval: 2              | upstream.topicPollInterval must be a text",
+                "topicPollInterval: 2s | topicPollInterval: 2              | upstream.topicPollInterval must be a duration with a unit",
                 "topicPollInterval: 2s | topicPollInterval: soon           | upstream.topicPollInterval must be a duration",
                 "topicPollInterval: 2s | topicPollInterval: 1d             | upstream.topicPollInterval must be between 100ms and 10m",
                 "topicPollInterval: 2s | topicPollInterval: 2s, a: {b: [c] | is not valid YAML",

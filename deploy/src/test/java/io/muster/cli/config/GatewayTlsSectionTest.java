@@ -2,7 +2,6 @@ package io.muster.cli.config;
 
 import static org.assertj.core.api.Assertions.assertThatThrownBy;
 
-import com.fasterxml.jackson.dataformat.yaml.YAMLMapper;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.CsvSource;
 import org.junit.jupiter.params.provider.ValueSource;
@@ -20,10 +19,8 @@ class GatewayTlsSectionTest {
                 "{keyStoreFile: absent.p12}             | absent.p12 cannot be read",
                 "{certificateFile: pom.xml, keyFile: pom.xml} | cannot be used",
             })
-    void read_withAMistake_saysItInOneLine(String tls, String complaint) throws Exception {
-        ConfigSection gateway = ConfigSection.root(new YAMLMapper().readTree("tls: " + tls));
-
-        assertThatThrownBy(() -> GatewayTlsSection.read(gateway))
+    void read_withAMistake_saysItInOneLine(String tls, String complaint) {
+        assertThatThrownBy(() -> read("tls: " + tls))
                 .isInstanceOf(ConfigException.class)
                 .hasMessageContaining(complaint)
                 .message()
@@ -32,10 +29,13 @@ class GatewayTlsSectionTest {
 
     @ParameterizedTest
     @ValueSource(strings = {"{advertisedHost: 'b{id}.example.com'}", "{advertisedHost: 'b{id}', tls: {}}"})
-    void read_withNamesThatNoHandshakeCarries_isRefused(String yaml) throws Exception {
-        ConfigSection gateway = ConfigSection.root(new YAMLMapper().readTree(yaml));
+    void read_withNamesThatNoHandshakeCarries_isRefused(String yaml) {
+        assertThatThrownBy(() -> read(yaml)).hasMessageContaining("needs a domain, and gateway.tls");
+    }
 
-        assertThatThrownBy(() -> GatewayTlsSection.read(gateway))
-                .hasMessageContaining("needs a domain, and gateway.tls");
+    private static void read(String gateway) throws ConfigException {
+        ConfigReading reading = new ConfigReading(YamlDocument.parse("muster.yaml", gateway));
+        var unused = GatewayTlsSection.read(reading.root());
+        reading.requireNoFault();
     }
 }

@@ -45,6 +45,7 @@ final class BrokerSession implements AutoCloseable {
      * A network client of Muster's own principal, with one request at a time per connection.
      *
      * @param overrides client properties that replace the configured ones
+     * @throws IllegalArgumentException with one line, if Kafka's client refuses the properties
      */
     static NetworkClient newClient(
             UpstreamConfig config, Map<String, Object> overrides, Metrics metrics, HostResolver resolver) {
@@ -52,8 +53,26 @@ final class BrokerSession implements AutoCloseable {
         properties.put(AdminClientConfig.BOOTSTRAP_SERVERS_CONFIG, config.bootstrapServers());
         properties.putIfAbsent(AdminClientConfig.RECONNECT_BACKOFF_MAX_MS_CONFIG, 500L);
         properties.putAll(overrides);
+        try {
+            return newClient(new AdminClientConfig(properties), config, metrics, resolver);
+        } catch (KafkaException e) {
+            throw unusable(e);
+        }
+    }
+
+    /** Kafka wraps the reason several times. */
+    static IllegalArgumentException unusable(KafkaException failure) {
+        Throwable root = failure;
+        while (root.getCause() != null) {
+            root = root.getCause();
+        }
+        return new IllegalArgumentException("upstream.properties: " + root.getMessage(), failure);
+    }
+
+    private static NetworkClient newClient(
+            AdminClientConfig properties, UpstreamConfig config, Metrics metrics, HostResolver resolver) {
         return ClientUtils.createNetworkClient(
-                new AdminClientConfig(properties),
+                properties,
                 config.bootstrapServers(),
                 "muster",
                 metrics,

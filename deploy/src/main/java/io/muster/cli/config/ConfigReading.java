@@ -1,0 +1,74 @@
+package io.muster.cli.config;
+
+import java.util.ArrayList;
+import java.util.Collection;
+import java.util.Comparator;
+import java.util.LinkedHashMap;
+import java.util.List;
+import java.util.Map;
+import java.util.SortedMap;
+import java.util.TreeMap;
+
+/** What one pass over a configuration file has found: its faults, the keys that were read, and their values. */
+final class ConfigReading {
+    private final YamlDocument document;
+    private final List<Fault> faults = new ArrayList<>();
+    private final Map<String, ConfigKey> keys = new LinkedHashMap<>();
+    private final SortedMap<String, String> values = new TreeMap<>();
+
+    private record Fault(String path, int line, String message) {}
+
+    ConfigReading(YamlDocument document) {
+        this.document = document;
+    }
+
+    ConfigSection root() {
+        return new ConfigSection("", document.tree(), this);
+    }
+
+    /** Notes a fault, unless the key or its section already has one: the second would follow from the first. */
+    void fault(String path, String message) {
+        boolean follows = faults.stream().anyMatch(fault -> isWithin(path, fault.path()));
+        if (!follows) {
+            faults.add(new Fault(path, document.lineOf(path), message.replaceAll("[\\p{Cc}\\p{Zl}\\p{Zp}]", "?")));
+        }
+    }
+
+    /** Whether the key, the sections around it and the keys within it have no fault so far. */
+    boolean isValid(String path) {
+        return faults.stream().noneMatch(fault -> isWithin(path, fault.path()) || isWithin(fault.path(), path));
+    }
+
+    void read(ConfigKey key) {
+        keys.putIfAbsent(key.path(), key);
+    }
+
+    /** Notes the value in force. Equal values have equal texts, whatever their unit in the file. */
+    void value(String path, Object value) {
+        values.put(path, value.toString());
+    }
+
+    Collection<ConfigKey> keys() {
+        return keys.values();
+    }
+
+    /** The numbers, flags and durations in force, by path. It holds no free text, so no password either. */
+    SortedMap<String, String> values() {
+        return new TreeMap<>(values);
+    }
+
+    /** @throws ConfigException with all faults, each after the file's name and its line */
+    void requireNoFault() throws ConfigException {
+        if (!faults.isEmpty()) {
+            throw new ConfigException(faults.stream()
+                    .sorted(Comparator.comparingInt(Fault::line))
+                    .map(fault ->
+                            document.name() + (fault.line() > 0 ? ":" + fault.line() : "") + ": " + fault.message())
+                    .toList());
+        }
+    }
+
+    private static boolean isWithin(String path, String outer) {
+        return path.equals(outer) || path.startsWith(outer + ".") || path.startsWith(outer + "[");
+    }
+}
