@@ -122,3 +122,27 @@ groups:
         annotations:
           summary: "{{ $labels.instance }} uses over 80% of its file descriptors."
           description: "Each client connection needs two. Raise the limit of open files."
+
+      - alert: MusterDiskLow
+        expr: muster_disk_state{state="low"} == 1
+        for: 5m
+        labels: {severity: warning}
+        annotations:
+          summary: "The disk of {{ $labels.instance }} is low on room."
+          description: "Make room before the node refuses new groups (docs/disk.md)."
+
+      - alert: MusterDiskNearlyFull
+        expr: muster_disk_state{state="refusing_new_groups"} == 1
+        for: 1m
+        labels: {severity: critical}
+        annotations:
+          summary: "{{ $labels.instance }} refuses new groups, because its disk is nearly full."
+          description: "Make room now: the node stops at the next watermark (docs/disk.md)."
+
+      - alert: MusterDiskFillsUp
+        expr: predict_linear(muster_disk_free_bytes[1h], 4 * 3600) < 0 and muster_disk_free_bytes / muster_disk_size_bytes < 0.2
+        for: 15m
+        labels: {severity: warning}
+        annotations:
+          summary: "The disk of {{ $labels.instance }} will be full within four hours."
+          description: "muster cluster status shows how much of it is Muster's (docs/disk.md)."

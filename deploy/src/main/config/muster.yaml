@@ -222,6 +222,20 @@ raft:
   # Log entries after which a shard takes a snapshot. 100 to 100000000, default 100000.
   snapshotThreshold: 100000
 
+# The disk of node.dataDirectory; of no effect without the role coordinator. See docs/disk.md. The first three keys are free space. They must
+# descend, a default gives way to those that are set, and 0 turns one off.
+disk:
+  # Below this the node warns in its log, in cluster status and in its metrics. MB, 0 to 16777216. Default: 1024, at most a fifth of the disk.
+  # warnBelowMegabytes: 1024
+  # Below this the shards that the node leads refuse new groups. MB, 0 to 16777216. Default: 256, at most a tenth of the disk.
+  # refuseBelowMegabytes: 256
+  # Below this the node hands its shards over and exits with 70, and does not start. MB, 0 to 16777216. Default: 64, at most a twentieth of
+  # the disk.
+  # stopBelowMegabytes: 64
+  # The size at which a shard takes a snapshot and cuts its log down to half. MB, 32 to 16777216. Default: 256, or less so that all logs
+  # fit into a quarter of the disk.
+  # logMegabytes: 256
+
 # See docs/monitoring.md.
 monitoring:
   # The HTTP port of /metrics, /livez and /readyz. 1 to 65535. Default: none, and nothing is measured.

@@ -7,6 +7,10 @@ import io.muster.core.Response;
 import io.muster.core.claim.ClaimLogic;
 import io.muster.core.consumer.ConsumerGroupLogic;
 import io.muster.core.streams.StreamsGroupLogic;
+import io.muster.disk.DiskReading;
+import io.muster.disk.DiskState;
+import io.muster.disk.DiskWatch;
+import io.muster.disk.ShardSizes;
 import io.muster.raft.FatalHandler;
 import io.muster.raft.RatisNode;
 import io.muster.raft.ShardStatus;
@@ -37,6 +41,7 @@ import java.util.concurrent.ScheduledExecutorService;
 import java.util.concurrent.TimeUnit;
 import java.util.concurrent.atomic.AtomicReferenceArray;
 import java.util.concurrent.locks.LockSupport;
+import org.jspecify.annotations.Nullable;
 import org.slf4j.Logger;
 import org.slf4j.LoggerFactory;
 
@@ -65,6 +70,8 @@ public final class NodeShards implements LocalShards, LocalNode, AutoCloseable {
 
     /** The shard that is being handed over; gateways keep its requests for the successor. */
     private volatile int leaving = NO_SHARD;
+
+    private volatile @Nullable DiskWatch disk;
 
     /**
      * Nothing is led before {@link #listen}.
@@ -111,6 +118,33 @@ public final class NodeShards implements LocalShards, LocalNode, AutoCloseable {
         for (int shard = 0; shard < count(); shard++) {
             raft.listen(shard, new Leadership(shard));
         }
+    }
+
+    /**
+     * Starts the watch, acts on the disk's state from now on, and closes the watch with the shards.
+     *
+     * @param fatalHandler called when the disk is full, after the shards were handed over
+     */
+    public void follow(DiskWatch watch, FatalHandler fatalHandler) {
+        disk = watch;
+        raft.limitLogs(watch.reading().limits().logBytes());
+        watch.start(state -> {
+            leaders.forEach(leader -> leader.refuseNewGroups(state.isWorseThan(DiskState.LOW)));
+            if (state == DiskState.STOPPING) {
+                handOverAll();
+                fatalHandler.fatal(watch.stopReason(), null);
+            }
+        });
+    }
+
+    @Override
+    public Optional<DiskReading> disk() {
+        return Optional.ofNullable(disk).map(DiskWatch::reading);
+    }
+
+    @Override
+    public ShardSizes sizes(int shard) {
+        return raft.sizes(shard);
     }
 
     /** The gateways that are connected to this node. */
@@ -285,6 +319,7 @@ public final class NodeShards implements LocalShards, LocalNode, AutoCloseable {
 
     @Override
     public void close() {
+        Optional.ofNullable(disk).ifPresent(DiskWatch::close);
         threads.forEach(ShardThread::close);
         ticker.shutdownNow();
         aside.shutdownNow();

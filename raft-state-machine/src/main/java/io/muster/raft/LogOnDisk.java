@@ -44,6 +44,18 @@ final class LogOnDisk {
                 : OptionalLong.of(segments.get(0).first());
     }
 
+    /** The last entry of the oldest segments that must go to leave at most this much; -1 if none must. The newest segment always stays. */
+    long lastIndexBeyond(long keptBytes) {
+        long bytes = 0;
+        for (int i = segments.size() - 1; i > 0; i--) {
+            bytes += segments.get(i).path().toFile().length();
+            if (bytes + segments.get(i - 1).path().toFile().length() > keptBytes) {
+                return segments.get(i).first() - 1;
+            }
+        }
+        return -1;
+    }
+
     /** The last entry; empty if there is none. Reads a segment or two. */
     Optional<TermIndex> last() throws IOException {
         for (int i = segments.size() - 1; i >= 0; i--) {

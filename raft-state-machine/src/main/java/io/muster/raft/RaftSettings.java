@@ -9,9 +9,6 @@ import org.apache.ratis.server.RaftServerConfigKeys;
 
 /** Ratis's properties as Muster sets them. */
 final class RaftSettings {
-    /** Entries that stay at the end of the log though a snapshot has them: a follower that was away for a moment needs no snapshot. */
-    private static final long PRESERVED_ENTRIES = 10_000;
-
     /**
      * After a pause of this machine longer than this Ratis gives the server up; to the cluster a pause is the same as a cut network,
      * from which a node comes back after any time.
@@ -19,8 +16,6 @@ final class RaftSettings {
     private static final String LONGEST_PAUSE = "3650d";
 
     private static final String NO_SHARDS = "no-shards";
-
-    private static final long PURGE_GAP = 1_024;
 
     /** A node that starts waits no longer than this, or twice as long, for a leader. Pre-vote keeps it from deposing a live one. */
     private static final int FIRST_ELECTION_MILLIS = 400;
@@ -74,7 +69,6 @@ final class RaftSettings {
     }
 
     private static void setLog(RaftProperties properties, RaftConfig config) {
-        long preserved = Math.min(PRESERVED_ENTRIES, config.pace().snapshotThreshold() / 10);
         properties.set("raft.server.log.appender.wait-time.min", "1ms");
         properties.set("raft.server.log.log-metadata.enabled", "false");
         // After an error Ratis waits before it sends a follower more. It sends heartbeats every half election timeout
@@ -87,9 +81,10 @@ final class RaftSettings {
         // With it a follower of Ratis 3.3.0 acknowledges entries that it does not have: while it writes a batch, it
         // takes a longer one that begins with the same entry for the same, and says it has the end of that one too.
         properties.set("raft.server.log.append-entries.compose.enabled", "false");
-        properties.set("raft.server.log.purge.upto.snapshot.index", "true");
-        properties.set("raft.server.log.purge.preservation.log.num", Long.toString(preserved));
-        properties.set("raft.server.log.purge.gap", Long.toString(Math.max(1, Math.min(PURGE_GAP, preserved))));
+        // Ratis purges what all members have. LogTrimmer purges the rest, and decides how much stays.
+        properties.set("raft.server.log.purge.upto.snapshot.index", "false");
+        properties.set("raft.server.log.purge.preservation.log.num", "0");
+        properties.set("raft.server.log.purge.gap", "1");
         properties.set("raft.server.log.unsafe-flush.enabled", "false");
         properties.set("raft.server.log.segment.size.max", "16MB");
         properties.set("raft.server.log.preallocated.size", "1MB");

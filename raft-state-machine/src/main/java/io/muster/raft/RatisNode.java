@@ -1,5 +1,6 @@
 package io.muster.raft;
 
+import io.muster.disk.ShardSizes;
 import io.muster.runtime.AppliedGroups;
 import io.muster.runtime.ClusterIdentity;
 import io.muster.runtime.LeadershipListener;
@@ -16,6 +17,9 @@ import java.util.Optional;
 import java.util.TreeMap;
 import java.util.UUID;
 import java.util.concurrent.ConcurrentHashMap;
+import java.util.concurrent.Executors;
+import java.util.concurrent.ScheduledExecutorService;
+import java.util.concurrent.TimeUnit;
 import java.util.function.LongConsumer;
 import org.apache.ratis.conf.Parameters;
 import org.apache.ratis.protocol.ClientId;
@@ -44,6 +48,8 @@ public final class RatisNode implements AutoCloseable {
     /** Entries that a healthy follower may lack under load. */
     private static final long CAUGHT_UP_LAG = 100;
 
+    private static final long TRIM_PERIOD_MILLIS = 250;
+
     private final RaftConfig config;
     private final RaftTransport transport;
     private final ClientId clientId = ClientId.randomId();
@@ -55,6 +61,12 @@ public final class RatisNode implements AutoCloseable {
     private final LeaderComparison comparison;
     private final RaftServer server;
     private volatile String incarnation = "";
+    private final ScheduledExecutorService trimming = Executors.newSingleThreadScheduledExecutor(task -> {
+        Thread thread = new Thread(task, "raft-trim");
+        thread.setDaemon(true);
+        return thread;
+    });
+    private volatile long logLimitBytes = Long.MAX_VALUE;
     private final List<CatchUp> catchUps = new ArrayList<>();
     private final Map<Integer, LongConsumer> commitObservers = new ConcurrentHashMap<>();
     private final Map<RaftGroupId, FastFailover> failovers = new ConcurrentHashMap<>();
@@ -178,6 +190,23 @@ public final class RatisNode implements AutoCloseable {
                 new FastFailover(shard, division, new FastFailover.Shared(config, leaderStreams, joining));
         failovers.put(groupOf(shard).getGroupId(), failover);
         failover.start();
+        keepTrimmed(shard, division);
+    }
+
+    private void keepTrimmed(int shard, RaftServer.Division division) {
+        LogTrimmer trimmer = new LogTrimmer(
+                division, placeOf(groupOf(shard).getGroupId()), config.pace().snapshotThreshold(), () -> {
+                    if (machineOf(shard).store().flushAhead()) {
+                        takeSnapshot(shard);
+                    }
+                });
+        var unused = trimming.scheduleWithFixedDelay(
+                () -> trimmer.trim(logLimitBytes), TRIM_PERIOD_MILLIS, TRIM_PERIOD_MILLIS, TimeUnit.MILLISECONDS);
+    }
+
+    /** From now on each shard's log is shortened when its files exceed this size. */
+    public void limitLogs(long bytes) {
+        logLimitBytes = bytes;
     }
 
     /** What is here is opened before the port is, as nobody can talk to a shard that is not ready; what is not here is asked for. */
@@ -275,14 +304,9 @@ public final class RatisNode implements AutoCloseable {
         commitObservers.put(shard, observer);
     }
 
-    /** The size of the files of a shard's log. Lists a directory. */
-    public long logBytes(int shard) {
-        return FileTrees.bytesIn(placeOf(groupOf(shard).getGroupId()).log());
-    }
-
-    /** The size of the files of a shard's store. Lists a directory. */
-    public long storeBytes(int shard) {
-        return FileTrees.bytesIn(placeOf(groupOf(shard).getGroupId()).store());
+    /** The size of a shard's files. Lists some directories. */
+    public ShardSizes sizes(int shard) {
+        return ShardFiles.sizes(placeOf(groupOf(shard).getGroupId()));
     }
 
     public AppliedGroups appliedGroups(int shard) {
@@ -434,6 +458,7 @@ public final class RatisNode implements AutoCloseable {
 
     @Override
     public void close() throws IOException {
+        trimming.shutdownNow();
         failovers.values().forEach(FastFailover::close);
         catchUps.forEach(CatchUp::close);
         comparison.close();

@@ -26,6 +26,9 @@ final class SnapshotDirectory {
     /** Ratis writes a received file's digest beside it. */
     private static final String DIGEST = ".md5";
 
+    /** A description can stay referenced until a rare collection of the heap. If a deleted snapshot was being sent, Ratis sends the latest. */
+    private static final int MOST_KEPT = 6;
+
     private final Path directory;
     private final Path unfinished;
     /** Ratis keeps hold of a description for as long as it sends the files, and tells nobody when it has done so. */
@@ -84,11 +87,11 @@ final class SnapshotDirectory {
                 .toList();
     }
 
-    /** Deletes all but the newest {@code kept} snapshots and those that are being sent. */
+    /** Deletes all but the newest {@code kept} snapshots and those that are being sent, but keeps {@value #MOST_KEPT} at most. */
     void deleteAllBut(int kept) throws IOException {
         List<TermIndex> all = all();
         for (TermIndex old : all.subList(0, Math.max(0, all.size() - kept))) {
-            if (!isHeld(old)) {
+            if (!isHeld(old) || all.indexOf(old) < all.size() - MOST_KEPT) {
                 described.remove(old);
                 FileTrees.delete(pathOf(old));
             }

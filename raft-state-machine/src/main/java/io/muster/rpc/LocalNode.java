@@ -1,5 +1,7 @@
 package io.muster.rpc;
 
+import io.muster.disk.DiskReading;
+import io.muster.disk.ShardSizes;
 import io.muster.runtime.ClaimCounts;
 import io.muster.runtime.GroupQueries;
 import java.io.IOException;
@@ -11,6 +13,12 @@ import java.util.concurrent.CompletableFuture;
 public interface LocalNode {
     /** The shards as this node sees them, in order. */
     List<ShardState> shardStates();
+
+    /** The latest look at the disk; empty if it is not watched. Returns at once. */
+    Optional<DiskReading> disk();
+
+    /** The size of a shard's files. */
+    ShardSizes sizes(int shard);
 
     /** Answers for the shard's groups whenever this node leads it. Returns at once. */
     GroupQueries leader(int shard);

@@ -2,6 +2,7 @@ package io.muster.rpc;
 
 import io.grpc.Status;
 import io.muster.core.FeatureLevel;
+import io.muster.disk.ShardSizes;
 import io.muster.rpc.LocalNode.ShardState;
 import io.muster.rpc.client.AdminPeers;
 import io.muster.rpc.client.AdminPeers.Peer;
@@ -11,6 +12,7 @@ import io.muster.rpc.transport.DaemonThreads;
 import io.muster.runtime.ClaimCounts;
 import io.muster.session.ConnectedGateways;
 import io.muster.session.NodeIdentity;
+import io.muster.wire.DiskCodec;
 import java.util.List;
 import java.util.Optional;
 import java.util.concurrent.CompletableFuture;
@@ -142,18 +144,19 @@ final class NodeStates implements AutoCloseable {
     }
 
     private AdminWire.NodeState state() {
-        return AdminWire.NodeState.newBuilder()
-                .setNodeId(self.nodeId())
+        AdminWire.NodeState.Builder state = AdminWire.NodeState.newBuilder();
+        node.disk().map(DiskCodec::encode).ifPresent(state::setDisk);
+        return state.setNodeId(self.nodeId())
                 .setReachable(true)
                 .setGateways(gateways.count())
                 .addAllGatewayTroubles(gateways.troubles())
                 .setSupportedFeatureLevel(FeatureLevel.SUPPORTED)
-                .addAllShards(
-                        node.shardStates().stream().map(NodeStates::encode).toList())
+                .addAllShards(node.shardStates().stream().map(this::encode).toList())
                 .build();
     }
 
-    private static AdminWire.ShardState encode(ShardState state) {
+    private AdminWire.ShardState encode(ShardState state) {
+        ShardSizes sizes = node.sizes(state.shard());
         return AdminWire.ShardState.newBuilder()
                 .setShard(state.shard())
                 .setRole(state.role())
@@ -164,6 +167,9 @@ final class NodeStates implements AutoCloseable {
                 .setSnapshotIndex(state.log().snapshotIndex())
                 .setLeaderChanges(state.leaderChanges())
                 .setFeatureLevel(state.featureLevel())
+                .setLogBytes(sizes.logBytes())
+                .setSnapshotBytes(sizes.snapshotBytes())
+                .setStoreBytes(sizes.storeBytes())
                 .build();
     }
 

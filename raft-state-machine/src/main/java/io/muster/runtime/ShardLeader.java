@@ -37,6 +37,7 @@ public final class ShardLeader implements LeadershipListener, GroupQueries {
     private final Proposals proposals;
     private final ShardChanges changes;
     private final DecisionRounds decisions;
+    private final NewGroupGate newGroups;
 
     /** Raft term of this leadership, 0 while this node does not lead. */
     private long term;
@@ -47,6 +48,7 @@ public final class ShardLeader implements LeadershipListener, GroupQueries {
         this.shard = shard;
         this.config = config;
         this.ports = ports;
+        this.newGroups = new NewGroupGate(ports.groups());
         this.parts = ShardParts.of(shard, engine, ports, this::decideAll);
         this.owned = new OwnedGroupsAnnouncer(shard, ports.announcements());
         this.rounds = new LeaderRounds(
@@ -78,6 +80,11 @@ public final class ShardLeader implements LeadershipListener, GroupQueries {
     private static boolean needsName(Command command) {
         return command instanceof MemberHeartbeat heartbeat
                 && heartbeat.memberId().isEmpty();
+    }
+
+    /** While this is set, a join that would create a group gets COORDINATOR_NOT_AVAILABLE. */
+    public void refuseNewGroups(boolean refusing) {
+        newGroups.setClosed(refusing);
     }
 
     /** A gateway's report about the topics; the caller has dropped reports of older leases. */
@@ -214,6 +221,9 @@ public final class ShardLeader implements LeadershipListener, GroupQueries {
     private void receive(PendingCommand pending) {
         if (term == 0) {
             pending.refuse(GroupError.NOT_COORDINATOR, NOT_LEADER);
+            return;
+        }
+        if (newGroups.refuses(pending, parts.mailboxes())) {
             return;
         }
         GroupMailbox mailbox = parts.mailboxes().of(pending.command().groupId());

@@ -272,13 +272,16 @@ final class NodesInProcess implements AutoCloseable {
 
     /** Writes until the guard says that it is applied. */
     void write(int groupEpoch) {
+        write(epoch(groupEpoch));
+    }
+
+    void write(GroupRecord record) {
         await().atMost(PATIENCE).until(() -> {
             String leader = leader();
             long term = terms.get(leader).get();
             sequence = term == sequenceTerm ? sequence + 1 : 1;
             sequenceTerm = term;
-            LogEntry entry =
-                    new LogEntry(term, sequence, List.of(new RecordBatch("g", token(), List.of(epoch(groupEpoch)))));
+            LogEntry entry = new LogEntry(term, sequence, List.of(new RecordBatch("g", token(), List.of(record))));
             ProposalOutcome outcome = nodes.get(leader).log(0).propose(entry).join();
             return outcome.equals(new Judged(List.of(Verdict.APPLIED)));
         });

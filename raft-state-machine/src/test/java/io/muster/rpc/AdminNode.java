@@ -10,6 +10,8 @@ import io.muster.core.GroupInspection;
 import io.muster.core.GroupState;
 import io.muster.core.GroupType;
 import io.muster.core.Response;
+import io.muster.disk.DiskReading;
+import io.muster.disk.ShardSizes;
 import io.muster.rpc.client.AdminPeers;
 import io.muster.rpc.client.AdminPeers.Peer;
 import io.muster.rpc.proto.AdminServiceGrpc;
@@ -107,6 +109,16 @@ final class AdminNode extends OneShard implements LocalNode, AutoCloseable {
     @Override
     public CompletableFuture<Optional<ClaimCounts>> countClaims(int shard) {
         return CompletableFuture.completedFuture(Optional.empty());
+    }
+
+    @Override
+    public Optional<DiskReading> disk() {
+        return Optional.empty();
+    }
+
+    @Override
+    public ShardSizes sizes(int shard) {
+        return new ShardSizes(0, 0, 0);
     }
 
     @Override

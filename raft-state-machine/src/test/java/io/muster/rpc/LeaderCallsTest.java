@@ -10,6 +10,8 @@ import io.grpc.Status;
 import io.grpc.StatusRuntimeException;
 import io.muster.core.Command;
 import io.muster.core.Response;
+import io.muster.disk.DiskReading;
+import io.muster.disk.ShardSizes;
 import io.muster.rpc.client.AdminPeers;
 import io.muster.rpc.client.AdminPeers.Peer;
 import io.muster.rpc.client.SecretProved;
@@ -146,6 +148,16 @@ final class LeaderCallsTest {
         @Override
         public GroupQueries leader(int shard) {
             throw new UnsupportedOperationException();
+        }
+
+        @Override
+        public Optional<DiskReading> disk() {
+            return Optional.empty();
+        }
+
+        @Override
+        public ShardSizes sizes(int shard) {
+            return new ShardSizes(0, 0, 0);
         }
 
         @Override

@@ -2,6 +2,8 @@ package io.muster.rpc;
 
 import static org.assertj.core.api.Assertions.assertThat;
 
+import io.muster.disk.DiskReading;
+import io.muster.disk.ShardSizes;
 import io.muster.rpc.client.AdminPeers;
 import io.muster.rpc.proto.AdminWire;
 import io.muster.rpc.proto.Wire;
@@ -119,6 +121,16 @@ class NodeStatesTest {
         @Override
         public GroupQueries leader(int shard) {
             throw new UnsupportedOperationException();
+        }
+
+        @Override
+        public Optional<DiskReading> disk() {
+            return Optional.empty();
+        }
+
+        @Override
+        public ShardSizes sizes(int shard) {
+            return new ShardSizes(0, 0, 0);
         }
 
         @Override

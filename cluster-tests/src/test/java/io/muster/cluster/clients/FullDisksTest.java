@@ -45,6 +45,9 @@ class FullDisksTest {
     private static final int JOINS = 20;
     private static final Duration ANSWER = Duration.ofSeconds(5);
 
+    /** A disk can fill between two looks at it. Without watermarks the nodes meet that case every time. */
+    private static final String NO_WATERMARKS = "disk: {warnBelowMegabytes: 0}";
+
     private final List<SmallDisk> disks = new ArrayList<>();
 
     @TempDir
@@ -66,7 +69,7 @@ class FullDisksTest {
         List<NodeHost> hosts =
                 disks.stream().map(disk -> NodeHost.LOCAL.on(disk.directory())).toList();
         try (KafkaBrokers brokers = KafkaBrokers.start(KafkaSetup.withoutModernGroups(KafkaVersion.V4_4));
-                MusterCluster muster = MusterCluster.start(brokers, "", hosts);
+                MusterCluster muster = MusterCluster.start(brokers, NO_WATERMARKS, hosts);
                 CountedConfig config = new CountedConfig(muster.bootstrap());
                 Workload workload = Workload.start(brokers, muster, Workload.Names.of("full"), stateDir)) {
             Workload.Groups before = workload.groups();

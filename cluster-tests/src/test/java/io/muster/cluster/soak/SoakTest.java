@@ -41,6 +41,9 @@ class SoakTest {
             coordinator:
               consumer:
                 minSessionTimeout: 6s
+            disk:
+              # A full disk refuses new groups, and then fails a write.
+              stopBelowMegabytes: 0
             """;
 
     @TempDir

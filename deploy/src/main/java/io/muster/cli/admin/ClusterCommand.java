@@ -29,8 +29,9 @@ public final class ClusterCommand {
                 "  muster cluster status --watch"
             },
             exitCodeList = {"0:Healthy.", "1:No node could be asked.", "2:Wrong usage.", "3:Unhealthy."},
-            description = "Every node and shard: roles, terms, log indices, claims. Exits with 3 if a node is down,"
-                    + " a shard has no leader or upstream is away.")
+            description =
+                    "Every node and shard: roles, terms, log indices, disks, claims. Exits with 3 if a node is down,"
+                            + " a shard has no leader, a disk is nearly full or upstream is away.")
     int status(
             @Mixin AdminOptions options,
             @Option(
@@ -145,8 +146,9 @@ public final class ClusterCommand {
             nodes.add(json(node, shards));
         }
         ClusterHealth health = ClusterHealth.of(status);
-        String text = "Cluster " + status.getClusterName() + ", " + status.getShards() + " shard(s)"
-                + System.lineSeparator() + table + claims(status) + troubles(status) + health.text();
+        String text =
+                "Cluster " + status.getClusterName() + ", " + status.getShards() + " shard(s)" + System.lineSeparator()
+                        + table + DiskText.table(status) + claims(status) + troubles(status) + health.text();
         Map<String, Object> json = new LinkedHashMap<>();
         json.put("clusterName", status.getClusterName());
         json.put("shards", status.getShards());
@@ -193,6 +195,9 @@ public final class ClusterCommand {
         json.put("gateways", node.getGateways());
         json.put("gatewayTroubles", List.copyOf(node.getGatewayTroublesList()));
         json.put("supportedFeatureLevel", node.getSupportedFeatureLevel());
+        if (node.hasDisk()) {
+            json.put("disk", DiskText.json(node.getDisk()));
+        }
         json.put("shards", shards);
         return json;
     }
@@ -211,6 +216,9 @@ public final class ClusterCommand {
         }
         json.put("featureLevel", shard.getFeatureLevel());
         json.put("leaderChanges", shard.getLeaderChanges());
+        json.put("logBytes", shard.getLogBytes());
+        json.put("snapshotBytes", shard.getSnapshotBytes());
+        json.put("storeBytes", shard.getStoreBytes());
         if (shard.hasClaims()) {
             json.put("claimsHeld", shard.getClaims().getHeld());
             json.put("claimsWaiting", shard.getClaims().getWaiting());

@@ -17,7 +17,11 @@ import java.util.stream.IntStream;
  * @param gatewaysWithoutUpstream how many gateways say that no broker answers them
  */
 record ClusterHealth(
-        List<String> nodesDown, List<Integer> shardsWithoutLeader, int gateways, int gatewaysWithoutUpstream) {
+        List<String> nodesDown,
+        List<Integer> shardsWithoutLeader,
+        int gateways,
+        int gatewaysWithoutUpstream,
+        List<String> diskProblems) {
     /** 1 means that the node could not be asked, and 2 is wrong usage. */
     static final int UNHEALTHY_EXIT = 3;
 
@@ -43,7 +47,8 @@ record ClusterHealth(
                         .boxed()
                         .toList(),
                 nodes.stream().mapToInt(AdminWire.NodeState::getGateways).reduce(away, Math::max),
-                away);
+                away,
+                DiskText.problems(nodes));
     }
 
     int exitCode() {
@@ -74,6 +79,7 @@ record ClusterHealth(
         List<String> problems = new ArrayList<>();
         nodesDown.forEach(node -> problems.add("node " + node + " is down"));
         shardsWithoutLeader.forEach(shard -> problems.add("shard " + shard + " has no leader"));
+        problems.addAll(diskProblems);
         if (gateways == 0) {
             problems.add("no gateway is connected");
         }

@@ -64,7 +64,8 @@ public final class ConfigFile {
                 upstream(root.section("upstream"), node.roles()),
                 CoordinatorSection.read(root.section("coordinator"), cluster.name()),
                 raft(root.section("raft")),
-                MonitoringConfig.read(root.section("monitoring")));
+                MonitoringConfig.read(root.section("monitoring")),
+                DiskSection.read(root.section("disk"), node.dataDirectory(), cluster.shards()));
         root.requireNothingElse();
         if (node.has(Role.GATEWAY)
                 && root.isValid(

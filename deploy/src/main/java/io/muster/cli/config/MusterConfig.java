@@ -1,6 +1,7 @@
 package io.muster.cli.config;
 
 import io.muster.core.CoordinatorConfig;
+import io.muster.disk.DiskLimits;
 import io.muster.gateway.netty.ConnectionLimits;
 import io.muster.gateway.netty.GatewayConfig.Advertise;
 import io.muster.gateway.netty.TlsConfig;
@@ -27,7 +28,8 @@ public record MusterConfig(
         Upstream upstream,
         CoordinatorConfig coordinator,
         RaftConfig.Pace raft,
-        MonitoringConfig monitoring) {
+        MonitoringConfig monitoring,
+        DiskLimits disk) {
     /**
      * What all processes of the cluster have to agree on.
      *

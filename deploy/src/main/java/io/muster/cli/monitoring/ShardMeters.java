@@ -5,6 +5,8 @@ import io.muster.core.ClaimStatus;
 import io.muster.core.GroupState;
 import io.muster.core.GroupType;
 import io.muster.core.HistoryEntry;
+import io.muster.disk.DiskReading;
+import io.muster.disk.DiskState;
 import io.muster.gateway.metrics.Meters;
 import io.muster.node.NodeShards;
 import io.muster.raft.RatisNode;
@@ -40,11 +42,32 @@ public final class ShardMeters {
     /** Registers the meters of all of a node's shards. The warm-up's scratch shard is none of them. */
     public static void register(NodeShards shards, RatisNode raft, Meters meters) {
         meters.gauge("muster.coordinator.gateways", "Gateways connected to this node", shards.gateways()::count);
+        if (shards.disk().isPresent()) {
+            registerDisk(() -> shards.disk().orElseThrow(), meters);
+        }
         for (int shard = 0; shard < shards.count(); shard++) {
             ShardMeters one = new ShardMeters(shard, shards, meters);
             one.registerDecisions(shards.leader(shard).counters());
             one.registerGroups();
             one.registerRaft(raft);
+        }
+    }
+
+    private static void registerDisk(Supplier<DiskReading> disk, Meters meters) {
+        meters.gauge(
+                "muster.disk.free.bytes",
+                "Free space on the data directory's disk",
+                () -> disk.get().freeBytes());
+        meters.gauge(
+                "muster.disk.size.bytes",
+                "Size of the data directory's disk",
+                () -> disk.get().totalBytes());
+        for (DiskState state : DiskState.values()) {
+            meters.with("state", state)
+                    .flag(
+                            "muster.disk.state",
+                            "Whether the disk is in this state",
+                            () -> disk.get().state() == state);
         }
     }
 
@@ -112,8 +135,18 @@ public final class ShardMeters {
                 "muster.raft.snapshot.index",
                 "The last entry in a snapshot",
                 () -> status.get().snapshotIndex());
-        meters.gauge("muster.raft.log.size.bytes", "Size of the log's files", () -> raft.logBytes(shard));
-        meters.gauge("muster.store.size.bytes", "Size of the store's files", () -> raft.storeBytes(shard));
+        meters.gauge(
+                "muster.raft.log.size.bytes",
+                "Size of the log's files",
+                () -> raft.sizes(shard).logBytes());
+        meters.gauge(
+                "muster.store.size.bytes",
+                "Size of the store's files",
+                () -> raft.sizes(shard).storeBytes());
+        meters.gauge(
+                "muster.raft.snapshot.size.bytes",
+                "Size of the snapshots' files that the store does not share",
+                () -> raft.sizes(shard).snapshotBytes());
         Timer commits =
                 meters.histogram("muster.raft.commit.duration", "Time from a proposal until the leader has applied it");
         raft.observeCommits(shard, nanos -> commits.record(nanos, TimeUnit.NANOSECONDS));

@@ -3,6 +3,8 @@ package io.muster.cli.server;
 import io.muster.cli.config.MusterConfig;
 import io.muster.cli.monitoring.Readiness;
 import io.muster.cli.monitoring.ShardMeters;
+import io.muster.disk.DiskState;
+import io.muster.disk.DiskWatch;
 import io.muster.gateway.metrics.Meters;
 import io.muster.gateway.upstream.GroupOffsetReader;
 import io.muster.node.ClusterMembership;
@@ -69,6 +71,7 @@ final class CoordinatorNode implements AutoCloseable {
         MusterConfig.ConfiguredNode self = config.self();
         Ports.requireFree("nodes[" + self.id() + "].raft", config.bound(self.raft()));
         Ports.requireFree("nodes[" + self.id() + "].rpc", config.bound(self.rpc()));
+        DiskWatch disk = measureDisk(config);
         ClusterMembership membership = ClusterMembership.check(new MembershipConfig(
                 config.node().id(),
                 config.node().dataDirectory(),
@@ -80,7 +83,7 @@ final class CoordinatorNode implements AutoCloseable {
             RatisNode raft = startRaft(config, skippedEntries, fatalHandler);
             try {
                 membership.adoptStoredIdentity(raft);
-                return serve(config, membership, new Started(raft, server), fatalHandler);
+                return serve(config, membership, new Started(raft, server, disk), fatalHandler);
             } catch (StartException | RuntimeException e) {
                 close(raft);
                 throw e;
@@ -88,6 +91,19 @@ final class CoordinatorNode implements AutoCloseable {
         } catch (StartException | RuntimeException e) {
             server.close();
             throw e;
+        }
+    }
+
+    private static DiskWatch measureDisk(MusterConfig config) throws StartException {
+        try {
+            DiskWatch disk = DiskWatch.of(config.node().dataDirectory(), config.disk());
+            if (disk.reading().state() == DiskState.STOPPING) {
+                throw new StartException(disk.stopReason(), null);
+            }
+            return disk;
+        } catch (IOException e) {
+            throw new StartException(
+                    "the free space of " + config.node().dataDirectory() + " is unknown: " + rootOf(e), e);
         }
     }
 
@@ -112,7 +128,7 @@ final class CoordinatorNode implements AutoCloseable {
         }
     }
 
-    private record Started(RatisNode raft, RpcServer server) {}
+    private record Started(RatisNode raft, RpcServer server, DiskWatch disk) {}
 
     private static CoordinatorNode serve(
             MusterConfig config, ClusterMembership membership, Started started, FatalHandler fatalHandler) {
@@ -132,6 +148,7 @@ final class CoordinatorNode implements AutoCloseable {
         CoordinatorNode node = new CoordinatorNode(membership, started, shards, admin);
         node.readLag(config);
         server.add(admin);
+        shards.follow(started.disk(), fatalHandler);
         shards.listen();
         if (config.raft().spreadLeaders()) {
             node.spread.start(SPREAD_AFTER);

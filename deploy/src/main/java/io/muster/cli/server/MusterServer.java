@@ -151,7 +151,7 @@ final class MusterServer {
     }
 
     /** No clean stop: what is in memory may be wrong, and what is on disk is consistent at any moment. */
-    private void fatal(String reason, Throwable cause) {
+    private void fatal(String reason, @Nullable Throwable cause) {
         if (dying.compareAndSet(false, true)) {
             LOG.atError().addKeyValue("reason", reason).setCause(cause).log("Muster cannot go on and exits");
             Runtime.getRuntime().halt(FATAL_EXIT);

@@ -1,0 +1,40 @@
+package io.muster.cli.config;
+
+import io.muster.disk.ByteSizes;
+import io.muster.disk.DiskLimits;
+import java.nio.file.Path;
+import java.util.OptionalLong;
+
+/** Reads the {@code disk} section. Its defaults depend on the size of the data directory's disk. */
+final class DiskSection {
+    private static final int MAX_MEGABYTES = 16 * 1024 * 1024;
+
+    private DiskSection() {}
+
+    /** A default gives way to the watermarks that are set, so that each key can be set alone. */
+    static DiskLimits read(ConfigSection section, Path dataDirectory, int shards) throws ConfigException {
+        DiskLimits usual = DiskLimits.defaults(dataDirectory.toFile().getTotalSpace(), shards);
+        OptionalLong warn = bytes(section, "warnBelowMegabytes", 0);
+        OptionalLong refuse = bytes(section, "refuseBelowMegabytes", 0);
+        OptionalLong stop = bytes(section, "stopBelowMegabytes", 0);
+        long logBytes =
+                bytes(section, "logMegabytes", DiskLimits.SMALLEST_LOG_BYTES).orElse(usual.logBytes());
+        section.requireNothingElse();
+        long refuseBytes = refuse.orElse(
+                Math.max(stop.orElse(0), Math.min(warn.orElse(Long.MAX_VALUE), usual.refuseBelowBytes())));
+        long warnBytes = warn.orElse(Math.max(refuseBytes, usual.warnBelowBytes()));
+        long stopBytes = stop.orElse(Math.min(refuseBytes, usual.stopBelowBytes()));
+        if (warnBytes < refuseBytes || refuseBytes < stopBytes) {
+            throw new ConfigException(
+                    "disk.warnBelowMegabytes must be at least disk.refuseBelowMegabytes, and that at least disk.stopBelowMegabytes");
+        }
+        return new DiskLimits(warnBytes, refuseBytes, stopBytes, logBytes);
+    }
+
+    private static OptionalLong bytes(ConfigSection section, String key, long lowestBytes) throws ConfigException {
+        int lowest = (int) (lowestBytes / ByteSizes.MEGABYTE);
+        return section.has(key)
+                ? OptionalLong.of(ByteSizes.MEGABYTE * section.integer(key, lowest, lowest, MAX_MEGABYTES))
+                : OptionalLong.empty();
+    }
+}

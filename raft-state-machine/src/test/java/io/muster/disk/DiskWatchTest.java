@@ -1,0 +1,67 @@
+package io.muster.disk;
+
+import static org.assertj.core.api.Assertions.assertThat;
+
+import java.io.IOException;
+import java.nio.file.Path;
+import java.util.ArrayList;
+import java.util.List;
+import java.util.stream.Stream;
+import org.junit.jupiter.api.Test;
+
+final class DiskWatchTest implements DiskWatch.Space {
+    private static final long MB = ByteSizes.MEGABYTE;
+
+    private long freeMegabytes = 2_000;
+    private boolean broken;
+
+    @Override
+    public long free() throws IOException {
+        if (broken) {
+            throw new IOException("made to fail");
+        }
+        return freeMegabytes * MB;
+    }
+
+    @Override
+    public long total() {
+        return 4_000_000 * MB;
+    }
+
+    @Test
+    void look_reportsEachChangeOnce_andEndsAStateOnlyWellAboveItsWatermark() throws IOException {
+        List<String> changes = new ArrayList<>();
+
+        try (DiskWatch watch = new DiskWatch(Path.of("/data"), DiskLimits.defaults(total(), 1), this)) {
+            for (long free : new long[] {1024, 1023, 1025, 1000, 255, 257, 1100, 1200, 63}) {
+                freeMegabytes = free;
+                watch.look(state -> changes.add(free + " " + state));
+            }
+            broken = true;
+            watch.look(state -> changes.add("broken"));
+
+            assertThat(watch.stopReason())
+                    .startsWith("the disk of /data has 63 MB free, which is below disk.stopBelowMegabytes (64 MB)");
+        }
+
+        assertThat(changes)
+                .containsExactly("1023 LOW", "255 REFUSING_NEW_GROUPS", "1100 LOW", "1200 OK", "63 STOPPING");
+    }
+
+    @Test
+    void defaults_ofASmallDisk_areSharesOfIt() {
+        assertThat(DiskLimits.defaults(1000 * MB, 2)).isEqualTo(new DiskLimits(200 * MB, 100 * MB, 50 * MB, 125 * MB));
+        assertThat(DiskLimits.defaults(100 * MB, 64).logBytes()).isEqualTo(DiskLimits.SMALLEST_LOG_BYTES);
+    }
+
+    @Test
+    void watermarksOfZero_areOff() {
+        assertThat(new DiskLimits(0, 0, 0, MB).stateAt(0)).isEqualTo(DiskState.OK);
+    }
+
+    @Test
+    void sizes_readWell() {
+        assertThat(Stream.of(0L, 1023L, 1536L, 64 * MB, 4_000_000 * MB).map(ByteSizes::text))
+                .containsExactly("0 B", "1023 B", "1.5 kB", "64 MB", "3.8 TB");
+    }
+}
