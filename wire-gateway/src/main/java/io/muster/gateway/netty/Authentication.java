@@ -65,6 +65,11 @@ final class Authentication {
         return exchange == Exchange.TOKENS && !isRequest(frame);
     }
 
+    /** Whether no exchange is under way, so that the next frame is a request. */
+    boolean isSettled() {
+        return exchange == Exchange.NONE;
+    }
+
     /**
      * A request arrives.
      *

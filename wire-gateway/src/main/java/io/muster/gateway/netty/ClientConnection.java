@@ -13,8 +13,10 @@ import io.muster.gateway.kafka.order.RequestOrder;
 import io.muster.gateway.kafka.permissions.Permissions;
 import io.muster.gateway.upstream.ClientCalls;
 import io.muster.gateway.upstream.ClientUpstreamConnection;
+import io.muster.gateway.upstream.LargeFrame;
 import io.muster.gateway.upstream.ReadGate;
 import io.muster.gateway.upstream.ScramLogin;
+import io.muster.gateway.upstream.UpstreamListener;
 import io.netty.buffer.ByteBuf;
 import io.netty.buffer.Unpooled;
 import io.netty.channel.Channel;
@@ -27,8 +29,10 @@ import java.time.Duration;
 import java.util.Optional;
 import java.util.concurrent.CompletableFuture;
 import java.util.concurrent.Executor;
+import java.util.function.Consumer;
 import java.util.function.Supplier;
 import org.apache.kafka.common.message.SaslAuthenticateResponseData;
+import org.apache.kafka.common.protocol.ApiKeys;
 import org.apache.kafka.common.protocol.ApiMessage;
 import org.slf4j.Logger;
 import org.slf4j.LoggerFactory;
@@ -80,7 +84,7 @@ final class ClientConnection extends ChannelInboundHandlerAdapter implements Cli
         this.upstream = new ClientUpstreamConnection(
                 services.upstream().wiring().on(channel.eventLoop()),
                 () -> services.upstream().addresses().upstreamOf(brokerId),
-                new UpstreamListener());
+                new UpstreamEvents());
         this.calls = new ClientCalls(
                 upstream, channel.eventLoop(), services.upstream().versions(), brokerId);
         this.offsets = services.offsets().of(calls, thread);
@@ -183,14 +187,54 @@ final class ClientConnection extends ChannelInboundHandlerAdapter implements Cli
 
     private void request(ByteBuf frame, long arrivedNanos) {
         try {
-            KafkaRequest request = KafkaRequest.parse(
-                    ClientFrames.toParse(frame),
-                    arrivedNanos + services.patience().request().toNanos());
+            KafkaRequest request = parse(frame, arrivedNanos);
             end.guard(request.api(), () -> arrived(frame, request));
         } catch (MalformedRequestException e) {
             end.malformed(e);
         } finally {
             frame.release();
+        }
+    }
+
+    private KafkaRequest parse(ByteBuf frame, long arrivedNanos) throws MalformedRequestException {
+        return KafkaRequest.parse(
+                ClientFrames.toParse(frame),
+                arrivedNanos + services.patience().request().toNanos());
+    }
+
+    @Override
+    public void userEventTriggered(ChannelHandlerContext from, Object event) {
+        if (event instanceof LargeFrame frame && mayStream()) {
+            try {
+                stream(frame, parse(frame.head(), thread.nanoTime()));
+            } catch (MalformedRequestException e) {
+                LOG.trace("a large request is collected and judged as a whole", e);
+            }
+        }
+    }
+
+    /** Half a request would hold up whatever an earlier one still has to send upstream. */
+    private boolean mayStream() {
+        return upstream.takesPieces()
+                && authentication.isSettled()
+                && handshakes.parked() == 0
+                && order.isEmpty()
+                && !answered.any();
+    }
+
+    private void stream(LargeFrame frame, KafkaRequest request) throws MalformedRequestException {
+        if (request.api() != ApiKeys.PRODUCE || !(dispatcher.route(request, this) instanceof Route.Pass pass)) {
+            return;
+        }
+        authentication.arrived(request.api());
+        RequestMemory memory = services.frames().requests();
+        int bytes = frame.bytesLeft();
+        if (memory.beginStream(bytes)) {
+            Consumer<ByteBuf> finish = piece -> {
+                passed.passLastPiece(piece, request, pass, orderer::next);
+                pressure.inFlight(orderer.inFlight());
+            };
+            frame.take(new StreamedRequest(channel, passed::passPiece, finish, () -> memory.endStream(bytes)));
         }
     }
 
@@ -318,7 +362,7 @@ final class ClientConnection extends ChannelInboundHandlerAdapter implements Cli
         pressure.inFlight(orderer.inFlight() + handshakes.parked());
     }
 
-    private final class UpstreamListener implements ClientUpstreamConnection.Listener {
+    private final class UpstreamEvents implements UpstreamListener {
         @Override
         public void waiting() {
             silence.waiting();

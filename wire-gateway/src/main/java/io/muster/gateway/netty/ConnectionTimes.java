@@ -1,5 +1,6 @@
 package io.muster.gateway.netty;
 
+import io.muster.gateway.upstream.LargeFrame;
 import io.muster.gateway.upstream.ReadGate;
 import io.netty.channel.ChannelDuplexHandler;
 import io.netty.channel.ChannelFutureListener;
@@ -78,6 +79,15 @@ final class ConnectionTimes extends ChannelDuplexHandler {
         first = false;
         activeNanos = nanoClock.getAsLong();
         context.fireChannelRead(frame);
+    }
+
+    /** A request that is passed on in pieces never arrives as a frame. */
+    @Override
+    public void userEventTriggered(ChannelHandlerContext context, Object event) {
+        if (event instanceof LargeFrame && !first) {
+            activeNanos = nanoClock.getAsLong();
+        }
+        context.fireUserEventTriggered(event);
     }
 
     @Override

@@ -20,6 +20,7 @@ import io.muster.gateway.upstream.ScramLogin;
 import io.muster.gateway.upstream.UpstreamConfig;
 import io.muster.gateway.upstream.UpstreamTls;
 import io.netty.channel.Channel;
+import io.netty.channel.ChannelOption;
 import io.netty.channel.group.ChannelGroup;
 import io.netty.channel.group.DefaultChannelGroup;
 import io.netty.channel.socket.SocketChannel;
@@ -237,6 +238,7 @@ public final class Gateway implements AutoCloseable {
         login.ifPresent(connection::logInBy);
         unfinished.add(connection);
         var unused = connection.finished().thenRun(() -> unfinished.remove(connection));
+        channel.config().setOption(ChannelOption.ALLOW_HALF_CLOSURE, true); // the decoder closes it
         KafkaFrameDecoder requests = services.frames().requestsOf(channel);
         ConnectionTimes times =
                 ConnectionTimes.of(config.limits(), requests, ReadGate.of(channel), connection::owesReplies);

@@ -6,6 +6,7 @@ import io.muster.gateway.upstream.ReadGate;
 import io.netty.buffer.ByteBuf;
 import io.netty.channel.ChannelDuplexHandler;
 import io.netty.channel.ChannelHandlerContext;
+import io.netty.channel.socket.ChannelInputShutdownEvent;
 import io.netty.handler.codec.CorruptedFrameException;
 import java.util.ArrayDeque;
 import java.util.Deque;
@@ -30,6 +31,7 @@ final class KafkaFrameDecoder extends ChannelDuplexHandler {
     private @Nullable LargeFrame large;
     private long halfSinceNanos;
     private boolean draining;
+    private boolean inputEnded;
     private boolean ended;
 
     KafkaFrameDecoder(FrameLimits limits, FrameMemory memory) {
@@ -39,7 +41,8 @@ final class KafkaFrameDecoder extends ChannelDuplexHandler {
 
     /** The age of the incomplete frame, excluding read pauses; 0 if there is none. */
     long halfFrameNanos(ReadGate gate) {
-        return half == null ? 0 : System.nanoTime() - gate.closedNanos() - halfSinceNanos;
+        boolean incomplete = half != null || (large != null && large.isPassing());
+        return incomplete ? System.nanoTime() - gate.closedNanos() - halfSinceNanos : 0;
     }
 
     @Override
@@ -60,6 +63,16 @@ final class KafkaFrameDecoder extends ChannelDuplexHandler {
         if (ReadGate.of(context.channel()).isOpen()) {
             context.read();
         }
+    }
+
+    /** A peer that stops sending while reading is paused leaves whole frames behind. They are passed on before the channel closes. */
+    @Override
+    public void userEventTriggered(ChannelHandlerContext context, Object event) {
+        if (event instanceof ChannelInputShutdownEvent) {
+            inputEnded = true;
+            drain(context);
+        }
+        context.fireUserEventTriggered(event);
     }
 
     @Override
@@ -91,6 +104,18 @@ final class KafkaFrameDecoder extends ChannelDuplexHandler {
             context.fireExceptionCaught(e);
         } finally {
             draining = false;
+        }
+        if (inputEnded && !ended) {
+            closeIfAllPassed(context);
+        }
+    }
+
+    private void closeIfAllPassed(ChannelHandlerContext context) {
+        int left = received.stream().mapToInt(ByteBuf::readableBytes).sum();
+        if (left == 0) {
+            var unused = context.close();
+        } else {
+            memory.collecting(left + (half == null || half instanceof TrackedBuf ? 0 : half.capacity()));
         }
     }
 
@@ -125,6 +150,7 @@ final class KafkaFrameDecoder extends ChannelDuplexHandler {
                 return true;
             }
             if (whole > FrameMemory.SMALL_BYTES && isTakenInPieces(context, new LargeFrame(next, whole))) {
+                halfSinceNanos = System.nanoTime() - gate.closedNanos();
                 return true;
             }
         }

@@ -28,6 +28,8 @@ final class PassedRequests {
     private boolean endsWithUpstream;
     /** Whether requests that get no response were forwarded. Only closing the connection can signal their loss. */
     private boolean passedUnanswered;
+    /** Whether upstream has the beginning of a request. Its rest cannot go on another connection. */
+    private boolean withinRequest;
 
     PassedRequests(
             ClientUpstreamConnection upstream,
@@ -58,9 +60,9 @@ final class PassedRequests {
      */
     CompletableFuture<?> pass(
             ByteBuf frame, KafkaRequest request, Route.Pass pass, Supplier<ResponseOrderer.Slot> slot) {
-        endsWithUpstream |= !pass.answered() || request.api() == ApiKeys.SASL_AUTHENTICATE;
+        endsWithUpstream |= request.api() == ApiKeys.SASL_AUTHENTICATE;
         if (!pass.answered()) {
-            metrics.finished(request, upstream.isClosed() ? Outcome.FAILED : Outcome.PASSED);
+            noteUnanswered(request);
             passUnanswered(frame);
             return CompletableFuture.completedFuture(null);
         }
@@ -74,8 +76,13 @@ final class PassedRequests {
         return reply.done;
     }
 
-    private void passUnanswered(ByteBuf frame) {
+    private void noteUnanswered(KafkaRequest request) {
+        endsWithUpstream = true;
         passedUnanswered = true;
+        metrics.finished(request, upstream.isClosed() ? Outcome.FAILED : Outcome.PASSED);
+    }
+
+    private void passUnanswered(ByteBuf frame) {
         boolean lost = upstream.isClosed();
         upstream.send(frame, Optional.empty());
         if (lost) {
@@ -83,16 +90,33 @@ final class PassedRequests {
         }
     }
 
+    /** Passes any piece of a request but its last, and releases it. */
+    void passPiece(ByteBuf piece) {
+        withinRequest = true;
+        upstream.sendPiece(piece);
+    }
+
+    /** Passes the last piece of a request that is no part of a SASL exchange; the arguments are as for {@link #pass}. */
+    void passLastPiece(ByteBuf piece, KafkaRequest request, Route.Pass pass, Supplier<ResponseOrderer.Slot> slot) {
+        withinRequest = false;
+        if (pass.answered()) {
+            upstream.sendLastPiece(piece, Optional.of(new PassedReply(request, pass, slot.get())));
+        } else {
+            noteUnanswered(request);
+            upstream.sendLastPiece(piece, Optional.empty());
+        }
+    }
+
     /** A connection to upstream ended, or could not be made. */
     void upstreamEnded() {
-        if (endsWithUpstream) {
+        if (endsWithUpstream || withinRequest) {
             end.close(CloseReason.UPSTREAM_CLOSED);
         }
     }
 
     /** There will be no connection to upstream any more. */
     void upstreamClosed() {
-        if (passedUnanswered) {
+        if (passedUnanswered || withinRequest) {
             end.close(CloseReason.UPSTREAM_CLOSED);
         }
     }

@@ -7,6 +7,7 @@ import java.util.HashSet;
 import java.util.Optional;
 import java.util.Set;
 import java.util.concurrent.TimeUnit;
+import java.util.concurrent.atomic.AtomicLong;
 import java.util.function.LongSupplier;
 import java.util.function.Predicate;
 import org.slf4j.Logger;
@@ -26,6 +27,7 @@ final class RequestMemory {
 
     private final MemoryBudget budget;
     private final Set<Requests> holders = new HashSet<>();
+    private final AtomicLong streamingBytes = new AtomicLong();
     /** The bytes still held by closing connections. */
     private long leavingBytes;
 
@@ -40,6 +42,24 @@ final class RequestMemory {
     /** The memory of one connection. */
     FrameMemory of(Channel channel) {
         return new Requests(channel);
+    }
+
+    /**
+     * Counts a request that streams to its broker, unless those under way are already as large as this memory. A broker allocates a whole
+     * request at its first bytes, so half requests must not reach it without bound.
+     *
+     * @return whether it may stream; if so, {@link #endStream} must follow
+     */
+    boolean beginStream(int frameBytes) {
+        if (streamingBytes.addAndGet(frameBytes) <= budget.limitBytes()) {
+            return true;
+        }
+        endStream(frameBytes);
+        return false;
+    }
+
+    void endStream(int frameBytes) {
+        streamingBytes.addAndGet(-frameBytes);
     }
 
     long usedBytes() {

@@ -77,7 +77,7 @@ public final class BrokerPulse {
     }
 
     /** Nothing is expected of the connection but the answer. */
-    private static final class Unheeding implements ClientUpstreamConnection.Listener {
+    private static final class Unheeding implements UpstreamListener {
         @Override
         public void writable(boolean writable) {}
 

@@ -15,6 +15,7 @@ import java.net.ConnectException;
 import java.util.ArrayDeque;
 import java.util.ArrayList;
 import java.util.List;
+import java.util.Objects;
 import java.util.Optional;
 import java.util.OptionalLong;
 import java.util.Queue;
@@ -47,32 +48,6 @@ public final class ClientUpstreamConnection {
         default void overdue() {}
     }
 
-    /** What happens to the connection as a whole. */
-    public interface Listener {
-        /** A request waits for an answer, or for a connection. */
-        default void waiting() {}
-
-        /** An attempt to connect has succeeded or failed. */
-        default void connected(ChannelFuture attempt) {}
-
-        /** Something came from upstream. */
-        default void heard() {}
-
-        /** Bytes that answer {@link #sendToken}, owned by the callee. */
-        default void token(ByteBuf frame) {
-            frame.release();
-        }
-
-        /** Whether upstream is writable. */
-        void writable(boolean writable);
-
-        /** A connection ended, or could not be made; the requests in flight were lost before. */
-        void ended();
-
-        /** It is closed for good; the requests in flight were lost before. */
-        void closed();
-    }
-
     private sealed interface State {
         /** Not needed yet, or lost. */
         record Idle() implements State {}
@@ -92,12 +67,16 @@ public final class ClientUpstreamConnection {
 
     private record InFlight(int correlationId, Reply reply, long sinceNanos) {}
 
+    /** A request of which some pieces are sent. Nothing else may be written before its last. */
+    private record Unfinished(State.Open open, int correlationId, long sinceNanos) {}
+
     private final BrokerConnector connector;
     private final Supplier<Optional<BrokerAddress>> address;
-    private final Listener listener;
+    private final UpstreamListener listener;
     private final List<Outgoing> held = new ArrayList<>();
     private final List<Outgoing> behindLogin = new ArrayList<>();
     private @Nullable ScramLogin login;
+    private @Nullable Unfinished unfinished;
     private State state = new State.Idle();
     private boolean reading = true;
     private boolean closing;
@@ -106,7 +85,7 @@ public final class ClientUpstreamConnection {
     private int nextCorrelationId;
 
     public ClientUpstreamConnection(
-            BrokerConnector connector, Supplier<Optional<BrokerAddress>> address, Listener listener) {
+            BrokerConnector connector, Supplier<Optional<BrokerAddress>> address, UpstreamListener listener) {
         this.connector = connector;
         this.address = address;
         this.listener = listener;
@@ -120,13 +99,48 @@ public final class ClientUpstreamConnection {
      */
     public void send(ByteBuf frame, Optional<Reply> reply) {
         Outgoing outgoing = new Outgoing(frame, reply, false, System.nanoTime());
-        if (inExchange) {
+        if (inExchange || unfinished != null) {
             held.add(outgoing);
         } else if (login != null && (!behindLogin.isEmpty() || state instanceof State.Idle || login.isDue())) {
             sendAfter(login, outgoing);
         } else {
             send(outgoing);
         }
+    }
+
+    /** Whether a request can be sent piece by piece now: the connection is open, and waits for no authentication. */
+    public boolean takesPieces() {
+        return state instanceof State.Open
+                && !inExchange
+                && (login == null || (behindLogin.isEmpty() && !login.isDue()));
+    }
+
+    /**
+     * Sends any piece of a request but its last. Other requests are held back until {@link #sendLastPiece}.
+     *
+     * @param piece released by the callee. The first includes the correlation id, and needs {@link #takesPieces}
+     */
+    public void sendPiece(ByteBuf piece) {
+        if (unfinished == null) {
+            unfinished = new Unfinished((State.Open) state, renumber(piece), System.nanoTime());
+            listener.waiting();
+        }
+        var unused = unfinished.open().channel().writeAndFlush(piece);
+    }
+
+    /** Ends the request that {@link #sendPiece} began; the arguments are as for {@link #send}. */
+    public void sendLastPiece(ByteBuf piece, Optional<Reply> reply) {
+        Unfinished request = Objects.requireNonNull(unfinished);
+        unfinished = null;
+        long now = System.nanoTime();
+        if (state != request.open()) {
+            lose(List.of(new Outgoing(piece, reply, false, now)), new IOException("upstream closed the connection"));
+        } else {
+            reply.ifPresent(each -> request.open().inFlight().add(new InFlight(request.correlationId(), each, now)));
+            var unused = request.open().channel().writeAndFlush(piece);
+            listener.waiting();
+        }
+        takeHeld().forEach(outgoing -> send(outgoing.frame(), outgoing.reply()));
     }
 
     /** Has the gateway authenticate instead of the client. Must precede the first request. */
@@ -185,9 +199,15 @@ public final class ClientUpstreamConnection {
     public void endExchange() {
         inExchange = false;
         tokens = false;
+        if (unfinished == null) {
+            takeHeld().forEach(this::send);
+        }
+    }
+
+    private List<Outgoing> takeHeld() {
         List<Outgoing> all = List.copyOf(held);
         held.clear();
-        all.forEach(this::send);
+        return all;
     }
 
     private void send(Outgoing outgoing) {
@@ -209,6 +229,9 @@ public final class ClientUpstreamConnection {
     public OptionalLong waitingSince() {
         if (state instanceof State.Open open && !open.inFlight().isEmpty()) {
             return OptionalLong.of(open.inFlight().element().sinceNanos());
+        }
+        if (unfinished != null && unfinished.open() == state) {
+            return OptionalLong.of(unfinished.sinceNanos());
         }
         return state instanceof State.Connecting connecting
                 ? OptionalLong.of(connecting.waiting().get(0).sinceNanos())
@@ -276,9 +299,7 @@ public final class ClientUpstreamConnection {
     private void breakOffExchange(IOException reason) {
         inExchange = false;
         tokens = false;
-        List<Outgoing> all = List.copyOf(held);
-        held.clear();
-        lose(all, reason);
+        lose(takeHeld(), reason);
     }
 
     private void connect(Outgoing first) {
@@ -347,12 +368,16 @@ public final class ClientUpstreamConnection {
     private void write(State.Open open, Outgoing outgoing) {
         ByteBuf frame = outgoing.frame();
         if (!outgoing.token()) {
-            int correlationId = nextCorrelationId++;
-            frame.setInt(frame.readerIndex() + KafkaFrames.REQUEST_CORRELATION_ID_AT, correlationId);
+            int correlationId = renumber(frame);
             outgoing.reply()
                     .ifPresent(reply -> open.inFlight().add(new InFlight(correlationId, reply, outgoing.sinceNanos())));
         }
         var unused = open.channel().write(frame);
+    }
+
+    private int renumber(ByteBuf request) {
+        request.setInt(request.readerIndex() + KafkaFrames.REQUEST_CORRELATION_ID_AT, nextCorrelationId);
+        return nextCorrelationId++;
     }
 
     private void received(Channel channel, ByteBuf frame) {

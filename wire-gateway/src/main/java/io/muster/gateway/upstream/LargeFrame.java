@@ -14,7 +14,7 @@ public final class LargeFrame {
     private int bytesLeft;
     private @Nullable Receiver receiver;
 
-    /** Takes the pieces of a frame, and owns them. There are at least two, and the first includes a response's correlation id. */
+    /** Takes the pieces of a frame, and owns them. There are at least two, and the first is the {@link #head}. */
     public interface Receiver {
         /** Takes any piece but the last. Nothing more is read until the result completes. */
         ChannelFuture next(ByteBuf piece);
@@ -30,11 +30,17 @@ public final class LargeFrame {
     }
 
     /** What has arrived so far; valid only during the event. */
-    ByteBuf head() {
+    public ByteBuf head() {
         return head;
     }
 
-    void take(Receiver taker) {
+    /** The bytes that are not passed on yet; during the event, the frame's size with its length. */
+    public int bytesLeft() {
+        return bytesLeft;
+    }
+
+    /** Takes the frame piece by piece; allowed only during the event. */
+    public void take(Receiver taker) {
         receiver = taker;
     }
 

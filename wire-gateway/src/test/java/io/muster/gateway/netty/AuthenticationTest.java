@@ -13,6 +13,7 @@ import io.muster.gateway.kafka.permissions.Permissions;
 import io.muster.gateway.upstream.BrokerConnector;
 import io.muster.gateway.upstream.ClientUpstreamConnection;
 import io.muster.gateway.upstream.HostNames;
+import io.muster.gateway.upstream.UpstreamListener;
 import io.netty.buffer.ByteBuf;
 import io.netty.buffer.Unpooled;
 import io.netty.channel.DefaultEventLoop;
@@ -173,7 +174,7 @@ class AuthenticationTest {
         }
     }
 
-    private static final class Unheeding implements ClientUpstreamConnection.Listener {
+    private static final class Unheeding implements UpstreamListener {
         @Override
         public void writable(boolean writable) {}
 

@@ -66,15 +66,18 @@ final class OpenGateway implements AutoCloseable {
                 .atMost(Duration.ofSeconds(20))
                 .pollDelay(Duration.ZERO)
                 .ignoreException(MeterNotFoundException.class)
-                .until(
-                        () -> metrics.get("muster.gateway." + name)
-                                .tags(labels)
-                                .meter()
-                                .measure()
-                                .iterator()
-                                .next()
-                                .getValue(),
-                        found -> found == value);
+                .until(() -> metric(name, labels), found -> found == value);
+    }
+
+    /** The value of a metric, named without {@code muster.gateway.}. */
+    double metric(String name, String... labels) {
+        return metrics.get("muster.gateway." + name)
+                .tags(labels)
+                .meter()
+                .measure()
+                .iterator()
+                .next()
+                .getValue();
     }
 
     Gateway gateway() {

@@ -34,6 +34,9 @@ public final class StandInBroker implements AutoCloseable {
     private final Map<Integer, Integer> ports = new ConcurrentHashMap<>();
     private final Map<ApiKeys, Answerer> answerers = new ConcurrentHashMap<>();
     final AtomicInteger requests = new AtomicInteger();
+    /** The size of the largest request whose first bytes have arrived. */
+    final AtomicInteger largestBegun = new AtomicInteger();
+
     private final AtomicInteger pulses = new AtomicInteger();
     private volatile int mostAnswerBytes = Integer.MAX_VALUE;
     private volatile CountDownLatch speech = new CountDownLatch(0);
@@ -150,7 +153,10 @@ public final class StandInBroker implements AutoCloseable {
             client.setTcpNoDelay(true);
             DataInputStream in = new DataInputStream(client.getInputStream());
             while (true) {
-                answer(client, KafkaRequest.parse(ByteBuffer.wrap(in.readNBytes(in.readInt()))));
+                byte[] request = new byte[in.readInt()];
+                largestBegun.accumulateAndGet(request.length, Math::max);
+                in.readFully(request);
+                answer(client, KafkaRequest.parse(ByteBuffer.wrap(request)));
             }
         } catch (IOException | MalformedRequestException e) {
             clients.remove(client);
