@@ -3,6 +3,7 @@ package io.muster.cli;
 import io.muster.cli.admin.ClusterCommand;
 import io.muster.cli.admin.GroupsCommand;
 import io.muster.cli.admin.MembersCommand;
+import io.muster.cli.admin.NodesCommand;
 import io.muster.cli.certs.CertsCommand;
 import io.muster.cli.quickstart.QuickstartCommand;
 import io.muster.cli.server.ServerCommand;
@@ -27,6 +28,7 @@ import picocli.CommandLine.ScopeType;
             CertsCommand.class,
             ServerCommand.class,
             ClusterCommand.class,
+            NodesCommand.class,
             GroupsCommand.class,
             MembersCommand.class
         })

@@ -22,6 +22,9 @@ final class Keys {
     /** The key of the shard's claim marks. */
     static final byte[] CLAIM_MARKS = {'s', 'm'};
 
+    /** The key of the directory of nodes. */
+    static final byte[] NODES = {'s', 'n'};
+
     private Keys() {}
 
     /** The prefix of one group; no group's prefix is a prefix of another's. */

@@ -7,6 +7,7 @@ import io.muster.codec.WrittenEntry.WrittenBatch;
 import io.muster.codec.proto.Records;
 import io.muster.core.FeatureLevel;
 import io.muster.runtime.LogEntry;
+import io.muster.runtime.NodeDirectory;
 import io.muster.runtime.RecordBatch;
 import io.muster.runtime.ShardChange;
 import io.muster.runtime.Token;
@@ -27,6 +28,10 @@ public final class LogEntryCodec {
                 .setClaimMark(change.claimMark());
         if (change.identity() != null) {
             message.setIdentity(ValueCodec.encode(change.identity()));
+        }
+        if (change.nodes().isStored()) {
+            message.setNodes(NodeDirectoryCodec.encode(change.nodes()))
+                    .setFeatureLevel(Math.max(message.getFeatureLevel(), FeatureLevel.NODE_DIRECTORY));
         }
         entry.batches().forEach(batch -> message.addBatches(encode(batch, entry.token())));
         return message.build().toByteArray();
@@ -146,7 +151,8 @@ public final class LogEntryCodec {
                 new ShardChange(
                         message.getRaisedLevel(),
                         message.getClaimMark(),
-                        message.hasIdentity() ? ValueCodec.decode(message.getIdentity()) : null));
+                        message.hasIdentity() ? ValueCodec.decode(message.getIdentity()) : null,
+                        message.hasNodes() ? NodeDirectoryCodec.decode(message.getNodes()) : NodeDirectory.NONE));
     }
 
     private static WrittenBatch decode(Records.Batch message) {

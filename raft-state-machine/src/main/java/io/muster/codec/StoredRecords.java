@@ -9,6 +9,7 @@ import io.muster.core.FeatureLevel;
 import io.muster.core.HistoryEntry;
 import io.muster.runtime.AppliedGroups.StoredGroup;
 import io.muster.runtime.ClusterIdentity;
+import io.muster.runtime.NodeDirectory;
 import io.muster.runtime.Token;
 import io.muster.storage.ShardStore;
 import io.muster.storage.StoreBatch;
@@ -87,6 +88,16 @@ public final class StoredRecords {
                 throw new UnknownRecordException("not a cluster's identity: " + e.getMessage(), e);
             }
         });
+    }
+
+    /** Adds the directory of nodes. */
+    public static void setNodes(StoreBatch batch, NodeDirectory nodes) {
+        batch.put(Keys.NODES, NodeDirectoryCodec.encode(nodes).toByteArray());
+    }
+
+    /** The directory of nodes; {@link NodeDirectory#NONE} if the nodes were never changed. */
+    public static NodeDirectory nodes(ShardStore store) {
+        return store.get(Keys.NODES).map(NodeDirectoryCodec::decode).orElse(NodeDirectory.NONE);
     }
 
     /** Adds the mark of a new leadership. The oldest marks can be dropped: their remaining claims are recorded in their groups. */

@@ -23,8 +23,11 @@ public final class FeatureLevel {
     /** The level from which a silent member's session goes on through a change of leader. */
     public static final int SESSION_REMAINDERS = 4;
 
+    /** The level from which nodes can be added and removed. */
+    public static final int NODE_DIRECTORY = 5;
+
     /** The highest level that this version reads. */
-    public static final int SUPPORTED = SESSION_REMAINDERS;
+    public static final int SUPPORTED = 5;
 
     private FeatureLevel() {}
 

@@ -1,10 +1,14 @@
 package io.muster.node;
 
+import io.muster.raft.NodesFile;
+import io.muster.raft.RaftMember;
 import io.muster.raft.RatisNode;
 import io.muster.rpc.client.AdminPeers.Peer;
 import io.muster.rpc.client.PeerGreetings;
 import io.muster.rpc.transport.DaemonThreads;
 import io.muster.runtime.ClusterIdentity;
+import io.muster.runtime.KnownNodes;
+import io.muster.runtime.NodeDirectory;
 import io.muster.security.ClusterCredentials;
 import io.muster.security.ClusterTls;
 import io.muster.session.NodeIdentity;
@@ -39,16 +43,42 @@ public final class ClusterMembership implements AutoCloseable {
             Executors.newSingleThreadScheduledExecutor(DaemonThreads.named("identity"));
     private volatile @Nullable RatisNode raft;
 
-    private ClusterMembership(MembershipConfig config, IdentityFile file, boolean empty) {
+    private ClusterMembership(MembershipConfig config, IdentityFile file, boolean empty, NodeDirectory nodes) {
         this.config = config;
         this.file = file;
-        this.identity = new NodeIdentity(config.nodeId(), config.cluster(), this::incarnation, empty);
+        this.identity = new NodeIdentity(
+                config.nodeId(),
+                config.cluster(),
+                this::incarnation,
+                empty,
+                new KnownNodes(nodes, this::incarnation, this::save));
     }
 
     /** @throws StartException if the data directory belongs to another node or cluster */
     public static ClusterMembership check(MembershipConfig config) throws StartException {
         boolean empty = IdentityFile.isEmpty(config.dataDirectory());
-        return new ClusterMembership(config, IdentityFile.check(config), empty);
+        NodeDirectory nodes = savedNodes(config);
+        return new ClusterMembership(config, IdentityFile.check(config, nodes), empty, nodes);
+    }
+
+    private static NodeDirectory savedNodes(MembershipConfig config) throws StartException {
+        try {
+            return new NodesFile(config.dataDirectory()).read().orElse(RaftMember.directoryOf(config.members()));
+        } catch (IOException e) {
+            throw new StartException("the directory of nodes cannot be read: " + e.getMessage(), e);
+        }
+    }
+
+    private void save(NodeDirectory nodes) {
+        new NodesFile(config.dataDirectory()).write(nodes);
+        LOG.atInfo()
+                .addKeyValue("version", nodes.version())
+                .addKeyValue(
+                        "nodes",
+                        nodes.nodes().stream()
+                                .map(node -> node.memberId() + "=" + node.state())
+                                .toList())
+                .log("the cluster's nodes have changed");
     }
 
     /** The identity that this node presents to other nodes and to gateways. */
@@ -80,7 +110,9 @@ public final class ClusterMembership implements AutoCloseable {
             }
             if (incarnation().isEmpty()) {
                 throw new StartException(
-                        "node " + stranger.nodeId() + " is of another cluster: " + stranger.reason(), null);
+                        "node " + stranger.nodeId() + " is of another cluster: " + stranger.reason()
+                                + ". A new node of a running cluster needs 'muster nodes add' first",
+                        null);
             }
             LOG.atError()
                     .addKeyValue("peerId", stranger.nodeId())
@@ -112,7 +144,8 @@ public final class ClusterMembership implements AutoCloseable {
     /** Only shard 0 stores the cluster's incarnation, so the incarnations of other shards are not compared. */
     private ClusterIdentity expected(ClusterIdentity stored, RatisNode started) {
         boolean first = stored.incarnation().equals(started.incarnation());
-        return first ? config.cluster().of(file.cluster().incarnation()) : config.cluster();
+        ClusterIdentity configured = config.cluster().under(identity.nodes().current());
+        return first ? configured.of(file.cluster().incarnation()) : configured;
     }
 
     private String incarnation() {

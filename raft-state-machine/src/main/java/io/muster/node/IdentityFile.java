@@ -4,6 +4,7 @@ import com.fasterxml.jackson.core.JsonProcessingException;
 import com.fasterxml.jackson.databind.ObjectMapper;
 import com.fasterxml.jackson.databind.SerializationFeature;
 import io.muster.runtime.ClusterIdentity;
+import io.muster.runtime.NodeDirectory;
 import java.io.IOException;
 import java.nio.channels.FileChannel;
 import java.nio.file.Files;
@@ -24,7 +25,7 @@ final class IdentityFile {
     private static final ObjectMapper MAPPER = new ObjectMapper().enable(SerializationFeature.INDENT_OUTPUT);
 
     private final Path directory;
-    private Content content;
+    private volatile Content content;
 
     private IdentityFile(Path directory, Content content) {
         this.directory = directory;
@@ -60,6 +61,11 @@ final class IdentityFile {
      * @throws StartException if the directory belongs to another node, or its cluster was founded with something else
      */
     static IdentityFile check(MembershipConfig config) throws StartException {
+        return check(config, NodeDirectory.NONE);
+    }
+
+    /** Like {@link #check(MembershipConfig)}, but the listed nodes may differ once the directory of nodes is stored. */
+    static IdentityFile check(MembershipConfig config, NodeDirectory nodes) throws StartException {
         Path file = config.dataDirectory().resolve(NAME);
         try {
             if (!Files.exists(file)) {
@@ -68,11 +74,12 @@ final class IdentityFile {
                 return written;
             }
             Content stored = MAPPER.readValue(file.toFile(), Content.class);
-            Optional<String> difference = difference(stored, Content.of(config, ""));
+            Optional<String> difference = difference(stored, Content.of(config, ""), nodes);
             if (difference.isPresent()) {
                 throw new StartException(
                         "the data in " + config.dataDirectory() + " was made by another configuration: there, "
-                                + difference.get() + ". Neither can be changed; see the README",
+                                + difference.get()
+                                + ". Restore the file; nodes and addresses are changed with 'muster nodes'",
                         null);
             }
             return new IdentityFile(config.dataDirectory(), stored);
@@ -86,12 +93,13 @@ final class IdentityFile {
         }
     }
 
-    private static Optional<String> difference(Content stored, Content configured) {
+    private static Optional<String> difference(Content stored, Content configured, NodeDirectory nodes) {
         if (!stored.nodeId().equals(configured.nodeId())) {
             return Optional.of("node.id is " + stored.nodeId() + " and not " + configured.nodeId());
         }
-        Optional<String> cluster = stored.cluster().differenceTo(configured.cluster());
-        if (cluster.isPresent()) {
+        Optional<String> cluster =
+                stored.cluster().differenceTo(configured.cluster().under(nodes));
+        if (cluster.isPresent() || nodes.isStored()) {
             return cluster;
         }
         return stored.raftAddresses().entrySet().stream()

@@ -22,6 +22,7 @@ import io.muster.runtime.ClusterIdentity;
 import io.muster.runtime.GroupSummary;
 import io.muster.runtime.IdSource;
 import io.muster.runtime.LeadershipListener;
+import io.muster.runtime.NodeDirectory;
 import io.muster.runtime.ShardLeader;
 import io.muster.runtime.ShardPorts;
 import io.muster.runtime.ShardRouter;
@@ -55,7 +56,7 @@ public final class NodeShards implements LocalShards, LocalNode, AutoCloseable {
 
     private final String nodeId;
     private final boolean takeOverClaims;
-    private final boolean alone;
+
     private final RatisNode raft;
     private final ShardRouter router;
     private final ConnectedGateways gateways;
@@ -81,7 +82,7 @@ public final class NodeShards implements LocalShards, LocalNode, AutoCloseable {
     public NodeShards(NodeConfig config, RatisNode raft, FatalHandler fatalHandler) {
         this.nodeId = config.nodeId();
         this.takeOverClaims = config.takeOverClaims();
-        this.alone = config.cluster().nodeIds().size() == 1;
+
         this.raft = raft;
         int shards = config.cluster().shards();
         this.router = new ShardRouter(shards);
@@ -278,7 +279,7 @@ public final class NodeShards implements LocalShards, LocalNode, AutoCloseable {
 
     /** Transfers every shard that this node leads, so that the other nodes need not detect its stop. Failures are only logged. */
     public void handOverAll() {
-        if (alone) {
+        if (raft.isAlone()) {
             return;
         }
         for (int shard : led()) {
@@ -310,6 +311,11 @@ public final class NodeShards implements LocalShards, LocalNode, AutoCloseable {
     private void resume(int shard) {
         gateways.announce(shard);
         var unused = timer.schedule(() -> gateways.announce(shard), ANNOUNCE_AGAIN_MILLIS, TimeUnit.MILLISECONDS);
+    }
+
+    @Override
+    public CompletableFuture<Boolean> proposeNodes(NodeDirectory next) {
+        return raft.changes().propose(next);
     }
 
     @Override

@@ -5,6 +5,7 @@ import io.muster.codec.UnknownRecordException;
 import io.muster.codec.WrittenEntry;
 import io.muster.codec.WrittenEntry.WrittenBatch;
 import io.muster.core.FeatureLevel;
+import io.muster.runtime.NodeDirectory;
 import io.muster.runtime.ProposalOutcome.Verdict;
 import io.muster.runtime.ShardChange;
 import io.muster.runtime.Token;
@@ -61,8 +62,18 @@ public final class EntryApplier {
             judgeAll(entry, changes, verdicts);
             StoredRecords.setLastEntry(changes, entry.token());
         }
+        changeNodes(entry, changes);
         store.apply(changes, at);
         return verdicts;
+    }
+
+    /** A directory's version is its own guard: of two successors of one version, the first in the log counts. */
+    private void changeNodes(WrittenEntry entry, StoreBatch changes) {
+        NodeDirectory nodes = entry.change().nodes();
+        if (nodes.isStored() && nodes.version() > StoredRecords.nodes(store).version()) {
+            requireSupported(entry.featureLevel());
+            StoredRecords.setNodes(changes, nodes);
+        }
     }
 
     /** The feature level never falls and the identity is set once; other changes are ignored. */

@@ -1,5 +1,7 @@
 package io.muster.raft;
 
+import io.muster.runtime.KnownNodes;
+import io.muster.runtime.NodeDirectory;
 import java.io.IOException;
 import java.net.ConnectException;
 import java.net.Socket;
@@ -33,20 +35,20 @@ final class FastFailover implements AutoCloseable {
     private final RaftServer.Division division;
     private final RaftGroupId group;
     private final Shared node;
-    private final Succession succession;
+
     private final ElectionCalls calls;
     private final Semaphore dropped = new Semaphore(0);
     private volatile boolean closed;
 
     /** What the shards of a node have in common. */
-    record Shared(RaftConfig config, LeaderStreams streams, Joining others) {}
+    record Shared(RaftConfig config, LeaderStreams streams, Joining others, KnownNodes nodes) {}
 
     FastFailover(int shard, RaftServer.Division division, Shared node) {
         this.shard = shard;
         this.division = division;
         this.group = division.getMemberId().getGroupId();
         this.node = node;
-        this.succession = Succession.of(shard, node.config().cluster().members());
+
         this.calls = new ElectionCalls(division);
     }
 
@@ -83,9 +85,12 @@ final class FastFailover implements AutoCloseable {
 
     /** Only a refusal counts. A timeout, a missing route or an unknown name says nothing about the process. */
     private boolean refusesConnections(RaftPeerId leader) {
+        Optional<NodeDirectory.Node> listed = node.nodes().current().member(leader.toString());
+        if (listed.isEmpty()) {
+            return false;
+        }
         try (Socket socket = new Socket()) {
-            socket.connect(
-                    NetUtils.createSocketAddr(node.config().cluster().addressOf(leader.toString())), CONNECT_MILLIS);
+            socket.connect(NetUtils.createSocketAddr(listed.get().raftAddress()), CONNECT_MILLIS);
             return false;
         } catch (IOException e) {
             return e instanceof ConnectException;
@@ -123,13 +128,15 @@ final class FastFailover implements AutoCloseable {
     private void standIfChosen(long term) throws IOException {
         RaftPeerId leader = division.getInfo().getLeaderId();
         MemberView own = view();
-        if (leader == null || !own.leaderDead()) {
+        if (leader == null || !own.leaderDead() || !hasPlainVote()) {
             return;
         }
-        String selfId = node.config().self().id();
+        String selfId = division.getId().toString();
         Map<String, MemberView> views = new TreeMap<>(otherFollowers(leader));
         views.put(selfId, own);
-        boolean chosen = succession.candidate(term, views).equals(Optional.of(selfId));
+        boolean chosen = Succession.of(shard, ShardVoters.of(division))
+                .candidate(term, views)
+                .equals(Optional.of(selfId));
         if (chosen && suspects(term) && calls.stand(leader, own.lastEntry())) {
             LOG.atInfo()
                     .addKeyValue("shard", shard)
@@ -140,10 +147,16 @@ final class FastFailover implements AutoCloseable {
         }
     }
 
+    /** Whether this node votes, and one majority decides. */
+    private boolean hasPlainVote() {
+        return !ShardVoters.isJoint(division)
+                && ShardVoters.of(division).contains(division.getId().toString());
+    }
+
     /** Followers do not talk to each other otherwise, so an election would begin by connecting and loading classes. */
     private void rehearse() throws IOException {
         RaftPeerId leader = division.getInfo().getLeaderId();
-        if (leader != null && division.getInfo().isFollower()) {
+        if (leader != null && division.getInfo().isFollower() && hasPlainVote()) {
             for (String id : otherFollowers(leader).keySet()) {
                 calls.rehearse(RaftPeerId.valueOf(id));
             }
@@ -151,9 +164,9 @@ final class FastFailover implements AutoCloseable {
     }
 
     private Map<String, MemberView> otherFollowers(RaftPeerId leader) {
-        List<String> ids = succession.memberIds().stream()
+        List<String> ids = ShardVoters.of(division).stream()
                 .filter(id -> !id.equals(leader.toString())
-                        && !id.equals(node.config().self().id()))
+                        && !id.equals(division.getId().toString()))
                 .toList();
         return node.others().views(ids, group.getUuid());
     }

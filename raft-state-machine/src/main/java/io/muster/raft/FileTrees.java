@@ -6,6 +6,7 @@ import java.io.UncheckedIOException;
 import java.nio.channels.FileChannel;
 import java.nio.file.Files;
 import java.nio.file.Path;
+import java.nio.file.StandardCopyOption;
 import java.nio.file.StandardOpenOption;
 import java.util.Comparator;
 import java.util.List;
@@ -49,6 +50,15 @@ final class FileTrees {
         if (parent != null) {
             forceOne(parent);
         }
+    }
+
+    /** Writes a file durably: a crash leaves the old content or the new one. */
+    static void replace(Path file, byte[] content) throws IOException {
+        Path unfinished = file.resolveSibling(file.getFileName() + ".tmp");
+        Files.write(unfinished, content);
+        forceOne(unfinished);
+        Files.move(unfinished, file, StandardCopyOption.ATOMIC_MOVE);
+        force(file);
     }
 
     private static List<Path> deepestFirst(Path tree) throws IOException {

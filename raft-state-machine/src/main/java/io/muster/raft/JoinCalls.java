@@ -16,6 +16,7 @@ final class JoinCalls {
     static final MethodDescriptor<byte[], byte[]> END = method("End");
     static final MethodDescriptor<byte[], byte[]> COMPARE = method("Compare");
     static final MethodDescriptor<byte[], byte[]> VIEW = method("View");
+    static final MethodDescriptor<byte[], byte[]> NODES = method("Nodes");
 
     private JoinCalls() {}
 

@@ -1,6 +1,8 @@
 package io.muster.raft;
 
 import com.google.protobuf.MessageLite;
+import io.muster.codec.NodeDirectoryCodec;
+import io.muster.raft.proto.JoinWire;
 import io.muster.raft.proto.JoinWire.CompareReply;
 import io.muster.raft.proto.JoinWire.CompareRequest;
 import io.muster.raft.proto.JoinWire.CopiedFile;
@@ -34,6 +36,7 @@ final class JoinPeer implements AutoCloseable {
     private static final Logger LOG = LoggerFactory.getLogger(JoinPeer.class);
     private static final long STANDING_MILLIS = 1_000;
     private static final long VIEW_MILLIS = 300;
+    private static final long NODES_MILLIS = 2_000;
     private static final long COPY_MILLIS = 60_000;
 
     private final String selfId;
@@ -55,7 +58,18 @@ final class JoinPeer implements AutoCloseable {
                         .setAsker(selfId)
                         .build(),
                 STANDING_MILLIS));
-        return new Standing(kind(reply), reply.getTerm(), reply.getLastIndex());
+        return new Standing(
+                kind(reply), reply.getTerm(), reply.getLastIndex(), NodeDirectoryCodec.decode(reply.getNodes()));
+    }
+
+    /** What it knows of the cluster's nodes; within two seconds, because this may be the first call of a process. */
+    NodesView nodes(UUID firstGroup) throws IOException {
+        channel.resetConnectBackoff();
+        JoinWire.NodesRequest request = JoinWire.NodesRequest.newBuilder()
+                .setGroup(firstGroup.toString())
+                .build();
+        JoinWire.NodesReply reply = JoinWire.NodesReply.parseFrom(call(JoinCalls.NODES, request, NODES_MILLIS));
+        return new NodesView(NodeDirectoryCodec.decode(reply.getNodes()), reply.getSettledVersionsMap());
     }
 
     /**
@@ -121,6 +135,9 @@ final class JoinPeer implements AutoCloseable {
                     copy.getCopyId(),
                     file,
                     snapshot.resolve(Path.of(file.getName()).getFileName()));
+        }
+        if (!copy.getConfiguration().isEmpty()) {
+            place.prepareVoters(copy.getConfiguration().toByteArray());
         }
         end(copy.getCopyId());
         return Optional.of(index);

@@ -3,6 +3,8 @@ package io.muster.raft;
 import com.google.protobuf.ByteString;
 import com.google.protobuf.InvalidProtocolBufferException;
 import com.google.protobuf.MessageLite;
+import io.muster.codec.NodeDirectoryCodec;
+import io.muster.raft.proto.JoinWire;
 import io.muster.raft.proto.JoinWire.CompareReply;
 import io.muster.raft.proto.JoinWire.CompareRequest;
 import io.muster.raft.proto.JoinWire.CopiedFile;
@@ -54,6 +56,16 @@ final class JoinService {
         /** @throws IOException if the shard is not open yet */
         MemberView view(UUID group) throws IOException;
 
+        /** @throws IOException if this is not the Raft group of this cluster's shard 0 */
+        NodesView nodes(UUID group) throws IOException;
+
+        /**
+         * Ratis's log entry with the shard's voters at an applied index.
+         *
+         * @throws IOException if they have changed since
+         */
+        byte[] configuration(UUID group, AppliedIndex at) throws IOException;
+
         /** A member asked, so it is up now. */
         void asked(String id);
     }
@@ -82,6 +94,7 @@ final class JoinService {
         add(service, JoinCalls.END, this::end);
         add(service, JoinCalls.COMPARE, this::compare);
         add(service, JoinCalls.VIEW, this::view);
+        add(service, JoinCalls.NODES, this::nodes);
         return service.build();
     }
 
@@ -103,11 +116,25 @@ final class JoinService {
         StandingRequest request = StandingRequest.parseFrom(bytes);
         Standing standing = shards.standing(uuid(request.getGroup()));
         shards.asked(request.getAsker());
-        return StandingReply.newBuilder()
+        StandingReply.Builder reply = StandingReply.newBuilder()
                 .setKind(kind(standing))
                 .setTerm(standing.term())
-                .setLastIndex(standing.lastIndex())
-                .build();
+                .setLastIndex(standing.lastIndex());
+        if (standing.nodes().isStored()) {
+            reply.setNodes(NodeDirectoryCodec.encode(standing.nodes()));
+        }
+        return reply.build();
+    }
+
+    private JoinWire.NodesReply nodes(byte[] bytes) throws IOException {
+        NodesView view =
+                shards.nodes(uuid(JoinWire.NodesRequest.parseFrom(bytes).getGroup()));
+        JoinWire.NodesReply.Builder reply =
+                JoinWire.NodesReply.newBuilder().putAllSettledVersions(view.settledVersions());
+        if (view.directory().isStored()) {
+            reply.setNodes(NodeDirectoryCodec.encode(view.directory()));
+        }
+        return reply.build();
     }
 
     private static StandingReply.Kind kind(Standing standing) {
@@ -129,6 +156,7 @@ final class JoinService {
         CopyReply.Builder reply = CopyReply.newBuilder();
         if (at.isPresent()) {
             reply.setCopyId(id).setTerm(at.get().term()).setIndex(at.get().index());
+            reply.setConfiguration(ByteString.copyFrom(shards.configuration(uuid(request.getGroup()), at.get())));
             for (Path file : FileTrees.list(copies.resolve(id))) {
                 reply.addFiles(CopiedFile.newBuilder()
                         .setName(file.getFileName().toString())

@@ -4,6 +4,7 @@ import io.muster.raft.JoinDecision.Copy;
 import io.muster.raft.JoinDecision.Found;
 import io.muster.raft.JoinDecision.GoOn;
 import io.muster.raft.JoinDecision.Wait;
+import io.muster.runtime.NodeDirectory;
 import java.io.IOException;
 import java.nio.file.FileSystemException;
 import java.util.List;
@@ -11,13 +12,11 @@ import java.util.Map;
 import java.util.Optional;
 import java.util.Set;
 import java.util.TreeMap;
-import java.util.TreeSet;
 import java.util.UUID;
-import java.util.concurrent.CompletableFuture;
-import java.util.concurrent.ConcurrentSkipListMap;
-import java.util.concurrent.Executor;
 import java.util.concurrent.Semaphore;
 import java.util.concurrent.TimeUnit;
+import java.util.function.BiFunction;
+import java.util.stream.Collectors;
 import org.apache.ratis.server.protocol.TermIndex;
 import org.slf4j.Logger;
 import org.slf4j.LoggerFactory;
@@ -26,43 +25,38 @@ import org.slf4j.LoggerFactory;
  * Initializes a missing shard: with an empty log if no member has one, otherwise with a copy of the leader's state. Also finds a safe
  * term for a node that has lost its term and vote.
  */
-final class Joining implements AutoCloseable {
+final class Joining {
     private static final Logger LOG = LoggerFactory.getLogger(Joining.class);
 
     /** A peer that starts later wakes this node by calling it. Polling covers peers that were up but had no answer. */
     private static final long PERIOD_MILLIS = 200;
 
-    private static final Executor THREADS = task -> {
-        Thread thread = new Thread(task, "raft-join");
-        thread.setDaemon(true);
-        thread.start();
-    };
-
-    private final Map<String, JoinPeer> others = new TreeMap<>();
+    private final String selfId;
+    private final RaftPeers peers;
     /** Has a permit when another member may have something new to say. */
     private final Semaphore news = new Semaphore(0);
 
     private volatile Set<String> silent = Set.of();
     private String lastReason = "";
 
-    /** @param members all members */
-    Joining(String selfId, List<RaftMember> members, RaftTransport transport) {
-        for (RaftMember member : members) {
-            if (!member.id().equals(selfId)) {
-                others.put(member.id(), new JoinPeer(selfId, member.address(), transport));
-            }
-        }
+    /** The directory no longer lists the member that this node has started as. */
+    static final class NotListedException extends IOException {}
+
+    /** @param selfId this node's member id */
+    Joining(String selfId, RaftPeers peers) {
+        this.selfId = selfId;
+        this.peers = peers;
     }
 
     /** A member asked: if it did not answer before, it will now. */
     void asked(String id) {
-        if (silent.contains(id)) {
+        if (silent.stream().map(NodeDirectory::nodeIdOf).anyMatch(id::equals)) {
             news.release();
         }
     }
 
     boolean isAlone() {
-        return others.isEmpty();
+        return peers.nodes().current().nodes().size() == 1;
     }
 
     /**
@@ -72,7 +66,7 @@ final class Joining implements AutoCloseable {
      */
     void join(int shard, ShardPlace place) throws IOException {
         while (true) {
-            JoinDecision decision = JoinDecision.of(others.keySet(), ask(place.group()));
+            JoinDecision decision = decide(place.group(), JoinDecision::of);
             if (decision instanceof Found found) {
                 place.noSnapshot();
                 place.join(found.term());
@@ -99,7 +93,8 @@ final class Joining implements AutoCloseable {
      */
     void findTerm(int shard, ShardPlace place, long lastTerm) throws IOException {
         while (true) {
-            JoinDecision decision = JoinDecision.ofLostVote(lastTerm, others.keySet(), ask(place.group()));
+            JoinDecision decision =
+                    decide(place.group(), (others, answers) -> JoinDecision.ofLostVote(lastTerm, others, answers));
             if (decision instanceof GoOn goOn) {
                 place.goOnIn(goOn.term());
                 LOG.atWarn()
@@ -124,7 +119,7 @@ final class Joining implements AutoCloseable {
      * @throws IOException if it does not answer within a second
      */
     Agreement compare(String leaderId, UUID group, TermIndex applied, long currentTerm) throws IOException {
-        return peer(leaderId).compare(group, applied, currentTerm);
+        return peers.peer(leaderId).compare(group, applied, currentTerm);
     }
 
     /** Asks these members, one after the other, what they see of a shard's leader. Those that do not answer are left out. */
@@ -132,7 +127,7 @@ final class Joining implements AutoCloseable {
         Map<String, MemberView> views = new TreeMap<>();
         for (String id : ids) {
             try {
-                views.put(id, peer(id).view(group));
+                views.put(id, peers.peer(id).view(group));
             } catch (IOException e) {
                 LOG.debug("{} does not say what it sees of the leader", id, e);
             }
@@ -140,33 +135,25 @@ final class Joining implements AutoCloseable {
         return views;
     }
 
-    private JoinPeer peer(String id) {
-        JoinPeer peer = others.get(id);
-        if (peer == null) {
-            throw new IllegalStateException("no peer " + id);
+    /** Asks every node of the newest directory that any of them knows, the joining and the leaving ones too. */
+    private JoinDecision decide(UUID group, BiFunction<Set<String>, Map<String, Standing>, JoinDecision> rule)
+            throws NotListedException {
+        NodeDirectory asked = peers.nodes().current();
+        NodeDirectory.Node self = asked.member(selfId).orElseThrow(NotListedException::new);
+        Set<String> others = peers.othersIn(asked);
+        Map<String, Standing> answers = peers.askAll(others, peer -> peer.standing(group));
+        silent = others.stream().filter(id -> !answers.containsKey(id)).collect(Collectors.toSet());
+        answers.values().forEach(answer -> peers.nodes().offer(answer.nodes()));
+        if (answers.values().stream().anyMatch(answer -> answer.nodes().version() > asked.version())) {
+            return new Wait("the cluster's nodes have changed");
         }
-        return peer;
-    }
-
-    private Map<String, Standing> ask(UUID group) {
-        Map<String, Standing> answers = new ConcurrentSkipListMap<>();
-        CompletableFuture.allOf(others.entrySet().stream()
-                        .map(other -> CompletableFuture.runAsync(
-                                () -> ask(other.getKey(), other.getValue(), group, answers), THREADS))
-                        .toArray(CompletableFuture<?>[]::new))
-                .join();
-        Set<String> missing = new TreeSet<>(others.keySet());
-        missing.removeAll(answers.keySet());
-        silent = missing;
-        return answers;
-    }
-
-    private static void ask(String id, JoinPeer peer, UUID group, Map<String, Standing> answers) {
-        try {
-            answers.put(id, peer.standing(group));
-        } catch (IOException e) {
-            LOG.debug("{} does not say where it stands", id, e);
+        JoinDecision decision = rule.apply(others, answers);
+        if (decision instanceof Copy && self.state() == NodeDirectory.State.LEAVING) {
+            return new Wait("this node is being removed");
         }
+        return decision instanceof Found && asked.isStored()
+                ? new Wait("no node holds the shard, although the cluster has had it")
+                : decision;
     }
 
     private boolean copied(int shard, ShardPlace place, Copy decision) throws IOException {
@@ -185,7 +172,7 @@ final class Joining implements AutoCloseable {
 
     private Optional<TermIndex> copy(ShardPlace place, Copy decision) throws IOException {
         try {
-            return peer(decision.leaderId()).copy(decision.atLeast(), place);
+            return peers.peer(decision.leaderId()).copy(decision.atLeast(), place);
         } catch (FileSystemException e) {
             throw e;
         } catch (IOException e) {
@@ -217,10 +204,5 @@ final class Joining implements AutoCloseable {
             Thread.currentThread().interrupt();
             throw new IOException("interrupted while the node waited to join", e);
         }
-    }
-
-    @Override
-    public void close() {
-        others.values().forEach(JoinPeer::close);
     }
 }

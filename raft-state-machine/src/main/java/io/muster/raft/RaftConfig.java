@@ -22,19 +22,18 @@ public record RaftConfig(Cluster cluster, Self self, Pace pace, Set<SkippedEntry
      * @param name names the Raft groups: nodes of another name do not talk to each other
      * @param shards number of shards
      * @param credentials what proves a node to the others; null if everybody who reaches the port may speak to the Raft server
-     * @param members all members
+     * @param members as this node's file lists them; a stored directory of nodes overrides all but this node's own
      */
     public record Cluster(String name, int shards, @Nullable ClusterCredentials credentials, List<RaftMember> members) {
         public Cluster {
             members = List.copyOf(members);
         }
 
-        String addressOf(String id) {
+        RaftMember member(String id) {
             return members.stream()
                     .filter(member -> member.id().equals(id))
                     .findFirst()
-                    .orElseThrow(() -> new IllegalArgumentException("node " + id + " is not a member"))
-                    .address();
+                    .orElseThrow(() -> new IllegalArgumentException("node " + id + " is not a member"));
         }
     }
 

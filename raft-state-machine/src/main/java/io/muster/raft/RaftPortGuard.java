@@ -56,7 +56,10 @@ final class RaftPortGuard implements ServerInterceptor {
         if (!SERVICES.contains(service)) {
             return refuse(call, Status.PERMISSION_DENIED, "for " + service);
         }
-        Optional<String> mismatch = mismatch(headers);
+        // The directory of nodes is how a node finds out that it no longer belongs here.
+        boolean asksForNodes =
+                call.getMethodDescriptor().getFullMethodName().equals(JoinCalls.NODES.getFullMethodName());
+        Optional<String> mismatch = asksForNodes ? Optional.empty() : mismatch(headers);
         return mismatch.isPresent()
                 ? refuse(call, Status.FAILED_PRECONDITION.withDescription(mismatch.get()), mismatch.get())
                 : next.startCall(call, headers);

@@ -3,7 +3,9 @@ package io.muster.raft;
 import io.muster.disk.ShardSizes;
 import io.muster.runtime.AppliedGroups;
 import io.muster.runtime.ClusterIdentity;
+import io.muster.runtime.KnownNodes;
 import io.muster.runtime.LeadershipListener;
+import io.muster.runtime.NodeDirectory;
 import io.muster.runtime.ReplicatedLog;
 import io.muster.storage.AppliedIndex;
 import io.muster.storage.RocksShardStore;
@@ -13,6 +15,7 @@ import java.nio.file.Path;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.Map;
+import java.util.Objects;
 import java.util.Optional;
 import java.util.TreeMap;
 import java.util.UUID;
@@ -36,6 +39,7 @@ import org.apache.ratis.server.DivisionInfo;
 import org.apache.ratis.server.RaftServer;
 import org.apache.ratis.server.protocol.TermIndex;
 import org.apache.ratis.statemachine.SnapshotInfo;
+import org.jspecify.annotations.Nullable;
 import org.slf4j.Logger;
 import org.slf4j.LoggerFactory;
 
@@ -51,16 +55,19 @@ public final class RatisNode implements AutoCloseable {
     private static final long TRIM_PERIOD_MILLIS = 250;
 
     private final RaftConfig config;
-    private final RaftTransport transport;
+    private final String memberId;
+    private final RaftPeers peers;
+    private final KnownNodes nodes;
     private final ClientId clientId = ClientId.randomId();
     private final Map<RaftGroupId, ShardStateMachine> machines = new ConcurrentHashMap<>();
-    private final Map<Integer, RaftGroup> groups = new TreeMap<>();
+    private final Map<Integer, RaftGroupId> groups = new TreeMap<>();
     private final StoreFactory stores;
     private final Joining joining;
     private final ShardRecovery recovery;
     private final LeaderComparison comparison;
     private final RaftServer server;
     private volatile String incarnation = "";
+    private volatile @Nullable NodeChanges changes;
     private final ScheduledExecutorService trimming = Executors.newSingleThreadScheduledExecutor(task -> {
         Thread thread = new Thread(task, "raft-trim");
         thread.setDaemon(true);
@@ -73,19 +80,16 @@ public final class RatisNode implements AutoCloseable {
     private final LeaderStreams leaderStreams = new LeaderStreams(
             group -> Optional.ofNullable(failovers.get(group)).ifPresent(FastFailover::streamDropped));
 
-    private RatisNode(RaftConfig config, StoreFactory stores, FatalHandler fatalHandler) throws IOException {
+    private RatisNode(RaftConfig config, RaftPeers peers, StoreFactory stores, FatalHandler fatalHandler)
+            throws IOException {
         this.config = config;
-        this.transport = new RaftTransport(config.cluster().credentials());
-        List<RaftPeer> peers = config.cluster().members().stream()
-                .map(member -> RaftPeer.newBuilder()
-                        .setId(member.id())
-                        .setAddress(member.address())
-                        .build())
-                .toList();
+        this.peers = peers;
+        this.nodes = peers.nodes();
+        this.memberId = new OwnMember(config, peers).find();
         for (int shard = 0; shard < config.cluster().shards(); shard++) {
-            groups.put(shard, RaftGroup.valueOf(groupId(config.cluster().name(), shard), peers));
+            groups.put(shard, groupId(config.cluster().name(), shard));
         }
-        String address = config.cluster().addressOf(config.self().id());
+        String address = config.cluster().member(config.self().id()).address();
         int colon = address.lastIndexOf(':');
         String host = config.self().listenHost().isEmpty()
                 ? address.substring(0, colon)
@@ -94,21 +98,20 @@ public final class RatisNode implements AutoCloseable {
         JoinService joins =
                 new JoinService(new OwnShards(), config.self().directory().resolve("copies"));
         this.server = RaftServer.newBuilder()
-                .setServerId(RaftPeerId.valueOf(config.self().id()))
+                .setServerId(RaftPeerId.valueOf(memberId))
                 .setProperties(RaftSettings.of(config, host, Integer.parseInt(address.substring(colon + 1))))
                 .setParameters(parameters(joins))
                 .setStateMachineRegistry(groupId -> machine(groupId, fatalHandler))
                 .build();
         RaftSettings.setStorage(
                 server.getProperties(), ShardPlace.raftOf(config.self().directory()));
-        // After the server, which registers the headers that these calls carry.
-        this.joining = new Joining(config.self().id(), config.cluster().members(), transport);
+        this.joining = new Joining(memberId, peers);
         this.recovery = new ShardRecovery(stores, joining);
         this.comparison = new LeaderComparison(joining, fatalHandler);
     }
 
     /** The Raft group of a shard: the same on all nodes of a cluster, and another for each cluster name. */
-    private static RaftGroupId groupId(String clusterName, int shard) {
+    static RaftGroupId groupId(String clusterName, int shard) {
         return RaftGroupId.valueOf(
                 UUID.nameUUIDFromBytes(("muster/" + clusterName + "/" + shard).getBytes(StandardCharsets.UTF_8)));
     }
@@ -117,15 +120,23 @@ public final class RatisNode implements AutoCloseable {
         return machines.computeIfAbsent(groupId, id -> {
             ShardStateMachine machine =
                     new ShardStateMachine(placeOf(groupId).store(), stores, admission(groupId), fatalHandler);
-            machine.observeLeaders((leaderId, term) ->
-                    LOG.info("node {} leads shard {} in term {}", leaderId, shardOf(groupId), term));
+            machine.observeLeaders((leaderId, term) -> LOG.info(
+                    "node {} leads shard {} in term {}", NodeDirectory.nodeIdOf(leaderId), shardOf(groupId), term));
+            machine.observeNodes(nodes::offer, this::isLeaving);
             return machine;
         });
     }
 
+    private boolean isLeaving() {
+        return nodes.current()
+                .member(memberId)
+                .filter(self -> self.state() != NodeDirectory.State.LEAVING)
+                .isEmpty();
+    }
+
     private int shardOf(RaftGroupId groupId) {
         return groups.entrySet().stream()
-                .filter(entry -> entry.getValue().getGroupId().equals(groupId))
+                .filter(entry -> entry.getValue().equals(groupId))
                 .mapToInt(Map.Entry::getKey)
                 .findFirst()
                 .orElseThrow(() -> new IllegalStateException("no shard is kept in Raft group " + groupId));
@@ -136,10 +147,17 @@ public final class RatisNode implements AutoCloseable {
     }
 
     private Parameters parameters(JoinService joins) {
-        RaftCallHeaders.register(config.cluster().members(), config.cluster().credentials(), this::incarnation);
+        peers.present(this::presentedIncarnation);
         RaftPortGuard guard =
-                new RaftPortGuard(config.cluster().credentials(), config.self().id(), this::incarnation);
-        return new RaftServices(List.of(leaderStreams, guard), List.of(joins.definition())).parameters(transport);
+                new RaftPortGuard(config.cluster().credentials(), config.self().id(), this::presentedIncarnation);
+        return new RaftServices(
+                        List.of(leaderStreams, new MemberGuard(memberId, nodes), guard), List.of(joins.definition()))
+                .parameters(peers.transport());
+    }
+
+    /** After a crash the store may be empty until a leader has been elected, but the data directory knows its cluster. */
+    private String presentedIncarnation() {
+        return incarnation().isEmpty() ? nodes.incarnation() : incarnation();
     }
 
     /** What the cluster was founded with, by the store of a shard; empty if it does not know, or is being replaced. */
@@ -149,7 +167,7 @@ public final class RatisNode implements AutoCloseable {
 
     /** The incarnation of the cluster that this node belongs to; empty while it does not know any. */
     public String incarnation() {
-        ShardStateMachine first = machines.get(groupOf(0).getGroupId());
+        ShardStateMachine first = machines.get(groupOf(0));
         if (incarnation.isEmpty() && first != null) {
             incarnation = first.identity().map(ClusterIdentity::incarnation).orElse("");
         }
@@ -165,37 +183,75 @@ public final class RatisNode implements AutoCloseable {
      * answered, and the node has what it needs to take part: as long as it takes.
      *
      * @throws IOException if a directory or the port cannot be had; the message says which
+     * @throws NotAMemberException if the cluster has removed this node, or lists it at other addresses
      */
+    public static RatisNode start(RaftConfig config, KnownNodes nodes, FatalHandler fatalHandler) throws IOException {
+        return start(config, nodes, RocksShardStore::open, fatalHandler);
+    }
+
+    /** Starts a node that keeps the directory of nodes by itself. */
     public static RatisNode start(RaftConfig config, FatalHandler fatalHandler) throws IOException {
         return start(config, RocksShardStore::open, fatalHandler);
     }
 
     static RatisNode start(RaftConfig config, StoreFactory stores, FatalHandler fatalHandler) throws IOException {
-        RatisNode node = new RatisNode(config, stores, fatalHandler);
+        NodesFile file = new NodesFile(config.self().directory());
+        NodeDirectory first =
+                file.read().orElse(RaftMember.directoryOf(config.cluster().members()));
+        return start(config, new KnownNodes(first, () -> "", file::write), stores, fatalHandler);
+    }
+
+    private static RatisNode start(RaftConfig config, KnownNodes nodes, StoreFactory stores, FatalHandler fatalHandler)
+            throws IOException {
+        while (true) {
+            RatisNode node = create(config, new RaftPeers(config, nodes), stores, fatalHandler);
+            try {
+                node.open();
+                node.groups.keySet().forEach(node::watch);
+                return node;
+            } catch (Joining.NotListedException e) {
+                node.close(); // a Ratis server cannot change its id
+            } catch (IOException | RuntimeException e) {
+                node.close();
+                throw e;
+            }
+        }
+    }
+
+    private static RatisNode create(RaftConfig config, RaftPeers peers, StoreFactory stores, FatalHandler fatalHandler)
+            throws IOException {
         try {
-            node.open();
-            node.groups.keySet().forEach(node::watch);
-            return node;
+            return new RatisNode(config, peers, stores, fatalHandler);
         } catch (IOException | RuntimeException e) {
-            node.close();
+            peers.close();
             throw e;
         }
     }
 
+    /** Adds and removes nodes, once it is started. */
+    public NodeChanges changes() {
+        return Objects.requireNonNull(changes, "the node is not open");
+    }
+
+    /** Whether no other node could lead. */
+    public boolean isAlone() {
+        return otherVoters(0).isEmpty();
+    }
+
     private void watch(int shard) {
         RaftServer.Division division = division(shard);
-        catchUps.add(CatchUp.of(division, transport));
-        comparison.watch(shard, division, placeOf(groupOf(shard).getGroupId()));
+        catchUps.add(CatchUp.of(division, peers.transport()));
+        comparison.watch(shard, division, placeOf(groupOf(shard)));
         FastFailover failover =
-                new FastFailover(shard, division, new FastFailover.Shared(config, leaderStreams, joining));
-        failovers.put(groupOf(shard).getGroupId(), failover);
+                new FastFailover(shard, division, new FastFailover.Shared(config, leaderStreams, joining, nodes));
+        failovers.put(groupOf(shard), failover);
         failover.start();
         keepTrimmed(shard, division);
     }
 
     private void keepTrimmed(int shard, RaftServer.Division division) {
-        LogTrimmer trimmer = new LogTrimmer(
-                division, placeOf(groupOf(shard).getGroupId()), config.pace().snapshotThreshold(), () -> {
+        LogTrimmer trimmer =
+                new LogTrimmer(division, placeOf(groupOf(shard)), config.pace().snapshotThreshold(), () -> {
                     if (machineOf(shard).store().flushAhead()) {
                         takeSnapshot(shard);
                     }
@@ -213,7 +269,7 @@ public final class RatisNode implements AutoCloseable {
     private void open() throws IOException {
         List<Integer> incomplete = new ArrayList<>();
         for (int shard : groups.keySet()) {
-            if (recovery.isWhole(shard, placeOf(groupOf(shard).getGroupId()))) {
+            if (recovery.isWhole(shard, placeOf(groupOf(shard)))) {
                 add(shard);
             } else {
                 incomplete.add(shard);
@@ -221,15 +277,30 @@ public final class RatisNode implements AutoCloseable {
         }
         server.start();
         for (int shard : incomplete) {
-            recovery.complete(shard, placeOf(groupOf(shard).getGroupId()));
+            recovery.complete(shard, placeOf(groupOf(shard)));
             add(shard);
         }
+        changes = new NodeChanges(
+                memberId,
+                peers,
+                groups.keySet().stream()
+                        .map(shard -> new ShardVoters(division(shard), machineOf(shard), clientId))
+                        .toList());
     }
 
+    /** The voters given here count only until the shard has a configuration of its own. */
     private void add(int shard) throws IOException {
+        List<RaftPeer> voters = nodes.current().nodes().stream()
+                .filter(node -> node.state() != NodeDirectory.State.JOINING)
+                .map(ShardVoters::peerOf)
+                .toList();
         require(
                 server.groupManagement(GroupManagementRequest.newAdd(
-                        clientId, server.getId(), CallId.getAndIncrement(), groupOf(shard), false)),
+                        clientId,
+                        server.getId(),
+                        CallId.getAndIncrement(),
+                        RaftGroup.valueOf(groupOf(shard), voters),
+                        false)),
                 "shard " + shard + " cannot be opened");
     }
 
@@ -237,6 +308,25 @@ public final class RatisNode implements AutoCloseable {
     private final class OwnShards implements JoinService.Shards {
         @Override
         public Standing standing(UUID uuid) throws IOException {
+            Standing own = ownStanding(uuid);
+            return new Standing(own.kind(), own.term(), own.lastIndex(), nodes.current());
+        }
+
+        @Override
+        public NodesView nodes(UUID uuid) throws IOException {
+            if (!uuid.equals(groupOf(0).getUuid())) {
+                throw new IOException("this node belongs to a cluster of another name");
+            }
+            NodeChanges open = changes;
+            return open == null ? new NodesView(nodes.current(), Map.of()) : open.view();
+        }
+
+        @Override
+        public byte[] configuration(UUID uuid, AppliedIndex at) throws IOException {
+            return ShardVoters.entryAt(server.getDivision(RaftGroupId.valueOf(uuid)), at);
+        }
+
+        private Standing ownStanding(UUID uuid) throws IOException {
             RaftGroupId groupId = RaftGroupId.valueOf(uuid);
             if (!machines.containsKey(groupId)) {
                 return recovery.standing(placeOf(groupId));
@@ -306,7 +396,7 @@ public final class RatisNode implements AutoCloseable {
 
     /** The size of a shard's files. Lists some directories. */
     public ShardSizes sizes(int shard) {
-        return ShardFiles.sizes(placeOf(groupOf(shard).getGroupId()));
+        return ShardFiles.sizes(placeOf(groupOf(shard)));
     }
 
     public AppliedGroups appliedGroups(int shard) {
@@ -320,8 +410,10 @@ public final class RatisNode implements AutoCloseable {
         RaftPeerId leader = info.getLeaderId();
         return new ShardStatus(
                 shard,
-                info.getCurrentRole().name(),
-                leader == null ? "" : leader.toString(),
+                info.isLeader() || division.getRaftConf().getPeer(division.getId()) != null
+                        ? info.getCurrentRole().name()
+                        : "LISTENER",
+                leader == null ? "" : NodeDirectory.nodeIdOf(leader.toString()),
                 info.getCurrentTerm(),
                 info.getLastAppliedIndex(),
                 division.getRaftLog().getLastCommittedIndex(),
@@ -341,23 +433,41 @@ public final class RatisNode implements AutoCloseable {
      * @throws IOException if it did not move within 5 s
      */
     public void transferLeadership(int shard, String toId) throws IOException {
-        List<String> candidates = new ArrayList<>();
-        config.cluster().members().stream()
-                .map(RaftMember::id)
-                .filter(id -> !id.equals(config.self().id()))
-                .forEach(candidates::add);
-        String target = toId.isEmpty() ? bestFollower(shard, candidates) : toId;
+        String target = toId.isEmpty() ? bestFollower(shard, otherVoters(shard)) : votingMember(toId);
         RaftClientReply reply = server.transferLeadership(new TransferLeadershipRequest(
                 clientId,
                 server.getId(),
-                groupOf(shard).getGroupId(),
+                groupOf(shard),
                 CallId.getAndIncrement(),
                 RaftPeerId.valueOf(target),
                 TRANSFER_TIMEOUT_MILLIS));
         // Ratis may complain about a leadership that moved while it was asked: what counts is who leads now.
-        if (!target.equals(status(shard).leaderId())) {
+        if (!NodeDirectory.nodeIdOf(target).equals(status(shard).leaderId())) {
             require(reply, "leadership of shard " + shard + " cannot be moved to " + target);
         }
+    }
+
+    private String votingMember(String nodeId) throws IOException {
+        return nodes.current()
+                .staying(nodeId)
+                .filter(node -> node.state() == NodeDirectory.State.VOTING)
+                .orElseThrow(() -> new IOException("node " + nodeId + " is not a voting node"))
+                .memberId();
+    }
+
+    /** Joining and leaving nodes are not asked to lead. */
+    private Succession succession(int shard) {
+        return Succession.of(
+                shard,
+                nodes.current().in(NodeDirectory.State.VOTING).stream()
+                        .map(NodeDirectory.Node::memberId)
+                        .toList());
+    }
+
+    private List<String> otherVoters(int shard) {
+        return succession(shard).memberIds().stream()
+                .filter(id -> !id.equals(memberId))
+                .toList();
     }
 
     /** The follower whose log is the longest: it takes over without having to catch up. */
@@ -384,12 +494,7 @@ public final class RatisNode implements AutoCloseable {
         machine.demandSnapshot(true);
         try {
             RaftClientReply reply = server.snapshotManagement(SnapshotManagementRequest.newCreate(
-                    clientId,
-                    server.getId(),
-                    groupOf(shard).getGroupId(),
-                    CallId.getAndIncrement(),
-                    SNAPSHOT_TIMEOUT_MILLIS,
-                    1));
+                    clientId, server.getId(), groupOf(shard), CallId.getAndIncrement(), SNAPSHOT_TIMEOUT_MILLIS, 1));
             require(reply, "no snapshot of shard " + shard);
             return reply.getLogIndex();
         } finally {
@@ -399,7 +504,7 @@ public final class RatisNode implements AutoCloseable {
 
     /** The member that leads a shard when leaders are spread evenly. */
     public String preferredLeader(int shard) {
-        return Succession.of(shard, config.cluster().members()).memberIds().get(0);
+        return NodeDirectory.nodeIdOf(succession(shard).memberIds().get(0));
     }
 
     /**
@@ -408,22 +513,22 @@ public final class RatisNode implements AutoCloseable {
      * @param wantedId the only follower to consider, or empty for any
      */
     public Optional<String> readySuccessor(int shard, String wantedId) {
-        return Succession.of(shard, config.cluster().members()).memberIds().stream()
-                .filter(id -> !id.equals(config.self().id()) && (wantedId.isEmpty() || id.equals(wantedId)))
+        return otherVoters(shard).stream()
+                .filter(id -> wantedId.isEmpty() || NodeDirectory.nodeIdOf(id).equals(wantedId))
                 .filter(id -> hasCaughtUp(shard, id))
+                .map(NodeDirectory::nodeIdOf)
                 .findFirst();
     }
 
     private boolean hasCaughtUp(int shard, String id) {
         ShardStatus own = status(shard);
-        MemberView view = joining.views(List.of(id), groupOf(shard).getGroupId().getUuid())
-                .get(id);
+        MemberView view = joining.views(List.of(id), groupOf(shard).getUuid()).get(id);
         return view != null
                 && view.lastEntry().getTerm() == own.term()
                 && view.lastEntry().getIndex() >= own.commitIndex() - CAUGHT_UP_LAG;
     }
 
-    private static void require(RaftClientReply reply, String complaint) throws IOException {
+    static void require(RaftClientReply reply, String complaint) throws IOException {
         if (!reply.isSuccess()) {
             String reason =
                     String.valueOf(reply.getException()).lines().findFirst().orElse("no reason given");
@@ -431,8 +536,8 @@ public final class RatisNode implements AutoCloseable {
         }
     }
 
-    private RaftGroup groupOf(int shard) {
-        RaftGroup group = groups.get(shard);
+    private RaftGroupId groupOf(int shard) {
+        RaftGroupId group = groups.get(shard);
         if (group == null) {
             throw new IllegalArgumentException("there is no shard " + shard + "; the cluster has "
                     + config.cluster().shards());
@@ -441,7 +546,7 @@ public final class RatisNode implements AutoCloseable {
     }
 
     private ShardStateMachine machineOf(int shard) {
-        ShardStateMachine machine = machines.get(groupOf(shard).getGroupId());
+        ShardStateMachine machine = machines.get(groupOf(shard));
         if (machine == null) {
             throw new IllegalStateException("shard " + shard + " is not started");
         }
@@ -450,7 +555,7 @@ public final class RatisNode implements AutoCloseable {
 
     RaftServer.Division division(int shard) {
         try {
-            return server.getDivision(groupOf(shard).getGroupId());
+            return server.getDivision(groupOf(shard));
         } catch (IOException e) {
             throw new IllegalStateException("shard " + shard + " is not started", e);
         }
@@ -462,7 +567,8 @@ public final class RatisNode implements AutoCloseable {
         failovers.values().forEach(FastFailover::close);
         catchUps.forEach(CatchUp::close);
         comparison.close();
-        joining.close();
+        Optional.ofNullable(changes).ifPresent(NodeChanges::close);
+        peers.close();
         machines.values().forEach(ShardStateMachine::expectClose);
         server.close();
     }

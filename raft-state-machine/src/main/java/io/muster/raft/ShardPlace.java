@@ -16,6 +16,9 @@ final class ShardPlace {
     /** Ratis's metadata file and its keys. */
     private static final String METADATA = "raft-meta";
 
+    /** Ratis's file with the last applied configuration entry. */
+    private static final String CONFIGURATION = "raft-meta.conf";
+
     /** Marks a shard of which a leader has other entries. */
     private static final String CONTRADICTING = "contradicts-the-leader";
 
@@ -127,6 +130,11 @@ final class ShardPlace {
         FileTrees.delete(joining);
         Path snapshot = new SnapshotDirectory(joining.resolve("sm")).pathOf(index);
         return Files.createDirectories(snapshot);
+    }
+
+    /** Gives the snapshot that {@link #newSnapshot} began its voters, as Ratis's log entry. */
+    void prepareVoters(byte[] configuration) throws IOException {
+        Files.write(Files.createDirectories(joining.resolve("current")).resolve(CONFIGURATION), configuration);
     }
 
     /** Forgets what {@link #newSnapshot} began. */

@@ -2,8 +2,10 @@ package io.muster.raft;
 
 import io.muster.codec.LogEntryCodec;
 import io.muster.codec.StoredRecords;
+import io.muster.codec.WrittenEntry;
 import io.muster.runtime.ClusterIdentity;
 import io.muster.runtime.LeadershipListener;
+import io.muster.runtime.NodeDirectory;
 import io.muster.runtime.ProposalOutcome.Verdict;
 import io.muster.storage.AppliedIndex;
 import io.muster.storage.ShardStore;
@@ -16,6 +18,8 @@ import java.util.Optional;
 import java.util.concurrent.CompletableFuture;
 import java.util.concurrent.atomic.AtomicLong;
 import java.util.concurrent.locks.ReentrantLock;
+import java.util.function.BooleanSupplier;
+import java.util.function.Consumer;
 import org.apache.ratis.proto.RaftProtos.LogEntryProto;
 import org.apache.ratis.proto.RaftProtos.RoleInfoProto;
 import org.apache.ratis.protocol.Message;
@@ -68,6 +72,10 @@ final class ShardStateMachine extends BaseStateMachine {
     private final AtomicLong leaderChanges = new AtomicLong();
     private volatile LeaderObserver leaders = (leaderId, term) -> {};
 
+    private volatile NodeDirectory nodes = NodeDirectory.NONE;
+    private volatile Consumer<NodeDirectory> nodesObserver = directory -> {};
+    private volatile BooleanSupplier leaving = () -> false;
+
     ShardStateMachine(Path liveDirectory, StoreFactory stores, EntryAdmission admission, FatalHandler fatalHandler) {
         this.admission = admission;
         this.live = new StoreDirectory(liveDirectory);
@@ -108,6 +116,26 @@ final class ShardStateMachine extends BaseStateMachine {
     /** Reports each leader of the shard from now on. */
     void observeLeaders(LeaderObserver observer) {
         leaders = observer;
+    }
+
+    /** The directory of nodes that this shard has applied. */
+    NodeDirectory nodes() {
+        return nodes;
+    }
+
+    /**
+     * Reports each directory of nodes that the store gets from now on.
+     *
+     * @param isLeaving whether this node is being removed; Ratis closes its division then, which is no failure
+     */
+    void observeNodes(Consumer<NodeDirectory> observer, BooleanSupplier isLeaving) {
+        nodesObserver = observer;
+        leaving = isLeaving;
+    }
+
+    private void readNodes() {
+        nodes = StoredRecords.nodes(store());
+        nodesObserver.accept(nodes);
     }
 
     // ---- life
@@ -153,6 +181,7 @@ final class ShardStateMachine extends BaseStateMachine {
             throw e;
         }
         store = opened;
+        readNodes();
         if (applied.index() >= 0) {
             setLastAppliedTermIndex(TermIndex.valueOf(applied.term(), applied.index()));
         }
@@ -210,7 +239,7 @@ final class ShardStateMachine extends BaseStateMachine {
     /** Ratis closes a division on any error of its own and lets the process live; a node that is half dead must stop. */
     @Override
     public void close() {
-        if (!closing && !failed) {
+        if (!closing && !failed && !leaving.getAsBoolean()) {
             fatal("the Raft division " + getGroupId() + " closed", new IllegalStateException("division closed"));
         }
         closing = true;
@@ -262,10 +291,12 @@ final class ShardStateMachine extends BaseStateMachine {
             if (admission.isSkipped(at.term(), at.index())) {
                 return skipOnPurpose(current, at);
             }
-            List<Verdict> verdicts = current.apply(
-                    at,
-                    LogEntryCodec.decode(
-                            entry.getStateMachineLogEntry().getLogData().toByteArray()));
+            WrittenEntry written = LogEntryCodec.decode(
+                    entry.getStateMachineLogEntry().getLogData().toByteArray());
+            List<Verdict> verdicts = current.apply(at, written);
+            if (written.change().nodes().isStored()) {
+                readNodes();
+            }
             updateLastAppliedTermIndex(entry.getTerm(), entry.getIndex());
             return CompletableFuture.completedFuture(Message.valueOf(VerdictCodec.encode(verdicts)));
         } catch (RuntimeException | Error e) {
@@ -381,7 +412,7 @@ final class ShardStateMachine extends BaseStateMachine {
 
     @Override
     public void notifyServerShutdown(RoleInfoProto roleInfo, boolean allServer) {
-        if (!closing && !allServer) {
+        if (!closing && !allServer && !leaving.getAsBoolean()) {
             fatal("the Raft server of " + getGroupId() + " stopped", new IllegalStateException("division closed"));
         }
     }

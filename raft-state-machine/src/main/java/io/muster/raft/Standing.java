@@ -1,12 +1,19 @@
 package io.muster.raft;
 
+import io.muster.runtime.NodeDirectory;
+
 /**
  * The state that a member of a shard's Raft group reports about itself.
  *
  * @param term its current one; of one that has lost it, the last that its log knows
  * @param lastIndex of its log or snapshot, -1 if it has neither
+ * @param nodes the newest directory that it knows
  */
-record Standing(Kind kind, long term, long lastIndex) {
+record Standing(Kind kind, long term, long lastIndex, NodeDirectory nodes) {
+    Standing(Kind kind, long term, long lastIndex) {
+        this(kind, term, lastIndex, NodeDirectory.NONE);
+    }
+
     /** What a member has of the shard. */
     enum Kind {
         /** It never had the shard. */

@@ -1,11 +1,13 @@
 package io.muster.raft;
 
 import java.util.ArrayList;
+import java.util.Collection;
 import java.util.Collections;
 import java.util.Comparator;
 import java.util.List;
 import java.util.Map;
 import java.util.Optional;
+import java.util.TreeSet;
 
 /**
  * The order in which members are preferred as a shard's leader. Every node computes the same order.
@@ -14,9 +16,8 @@ import java.util.Optional;
  */
 record Succession(List<String> memberIds) {
     /** Each shard starts at another member, so that leaders spread. */
-    static Succession of(int shard, List<RaftMember> members) {
-        List<String> ids =
-                new ArrayList<>(members.stream().map(RaftMember::id).sorted().toList());
+    static Succession of(int shard, Collection<String> memberIds) {
+        List<String> ids = new ArrayList<>(new TreeSet<>(memberIds));
         Collections.rotate(ids, -shard);
         return new Succession(List.copyOf(ids));
     }

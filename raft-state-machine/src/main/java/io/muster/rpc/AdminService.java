@@ -70,6 +70,7 @@ public final class AdminService implements BindableService, AutoCloseable {
     public ServerServiceDefinition bindService() {
         UnaryMethods methods = new UnaryMethods(AdminServiceGrpc.getServiceDescriptor());
         addClusterMethods(methods);
+        new NodeCalls(self, node, states, leaders).addTo(methods);
         addGroupMethods(methods);
         return methods.build();
     }

@@ -9,6 +9,7 @@ import io.muster.core.Limits;
 import io.muster.core.Response;
 import io.muster.rpc.proto.Wire;
 import io.muster.rpc.transport.SendQueue;
+import io.muster.runtime.NodeDirectory;
 import io.muster.runtime.TopicReport;
 import io.muster.session.ConnectedGateway;
 import io.muster.session.ConnectedGateways;
@@ -29,6 +30,7 @@ import java.util.List;
 import java.util.Optional;
 import java.util.Set;
 import java.util.concurrent.Executor;
+import java.util.function.Consumer;
 import org.jspecify.annotations.Nullable;
 import org.slf4j.Logger;
 import org.slf4j.LoggerFactory;
@@ -59,6 +61,7 @@ final class GatewayStream implements StreamObserver<Wire.GatewayFrame>, Connecte
     private final NodeIdentity node;
     private final SendQueue<Answered> answered;
     private final SendQueue<OwnedChange> newGroups;
+    private final Consumer<NodeDirectory> nodesFollower = this::nodesChanged;
     private String gatewayId = "";
     private volatile @Nullable CoordinatorSession session;
     private boolean closed;
@@ -203,6 +206,7 @@ final class GatewayStream implements StreamObserver<Wire.GatewayFrame>, Connecte
                 return;
             }
             closed = true;
+            node.nodes().unfollow(nodesFollower);
             if (status != null && status.isOk()) {
                 out.onCompleted();
             } else if (status != null) {
@@ -263,13 +267,21 @@ final class GatewayStream implements StreamObserver<Wire.GatewayFrame>, Connecte
     /** A stream that ended meanwhile leaves no session behind. */
     private void open() {
         CoordinatorSession opened = CoordinatorSession.open(this, gateways, shards);
+        node.nodes().follow(nodesFollower);
         boolean ended;
         synchronized (this) {
             session = opened;
             ended = closed;
         }
         if (ended) {
+            node.nodes().unfollow(nodesFollower);
             opened.close();
+        }
+    }
+
+    private void nodesChanged(NodeDirectory nodes) {
+        if (nodes.isStored()) {
+            send(Wire.NodeFrame.newBuilder().setNodes(NodeFrames.encode(nodes)).build());
         }
     }
 

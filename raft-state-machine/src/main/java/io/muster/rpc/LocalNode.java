@@ -4,6 +4,7 @@ import io.muster.disk.DiskReading;
 import io.muster.disk.ShardSizes;
 import io.muster.runtime.ClaimCounts;
 import io.muster.runtime.GroupQueries;
+import io.muster.runtime.NodeDirectory;
 import java.io.IOException;
 import java.util.List;
 import java.util.Optional;
@@ -47,6 +48,9 @@ public interface LocalNode {
      * @throws IOException if it could not be taken
      */
     long takeSnapshot(int shard) throws IOException;
+
+    /** Proposes the directory's next version if this node leads shard 0; completes with whether it is known to be stored. Returns at once. */
+    CompletableFuture<Boolean> proposeNodes(NodeDirectory next);
 
     /**
      * A shard on one node.

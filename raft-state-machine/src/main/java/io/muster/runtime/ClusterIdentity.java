@@ -10,7 +10,7 @@ import java.util.Optional;
  * @param incarnation a random id that distinguishes clusters with the same name; shard 0's is the cluster's. Empty in a configured
  *     identity
  * @param shards number of shards, 1 or more
- * @param nodeIds the ids of all nodes, sorted
+ * @param nodeIds the ids of the founding nodes, sorted; empty where the {@link NodeDirectory} has replaced them
  */
 public record ClusterIdentity(String clusterName, String incarnation, int shards, List<String> nodeIds) {
     public ClusterIdentity {
@@ -22,9 +22,14 @@ public record ClusterIdentity(String clusterName, String incarnation, int shards
         return new ClusterIdentity(clusterName, next, shards, nodeIds);
     }
 
+    /** The same, but without node ids once the directory is stored: the files of a changed cluster need not agree. */
+    public ClusterIdentity under(NodeDirectory nodes) {
+        return nodes.isStored() ? new ClusterIdentity(clusterName, incarnation, shards, List.of()) : this;
+    }
+
     /**
-     * Describes how another identity differs, as the end of a sentence; empty if it does not. Incarnations are compared only if both
-     * are known.
+     * Describes how another identity differs, as the end of a sentence; empty if it does not. Incarnations and node ids are compared
+     * only if both are known.
      */
     public Optional<String> differenceTo(ClusterIdentity other) {
         if (!clusterName.equals(other.clusterName)) {
@@ -33,7 +38,7 @@ public record ClusterIdentity(String clusterName, String incarnation, int shards
         if (shards != other.shards) {
             return difference("cluster.shards", shards, other.shards);
         }
-        if (!nodeIds.equals(other.nodeIds)) {
+        if (!nodeIds.isEmpty() && !other.nodeIds.isEmpty() && !nodeIds.equals(other.nodeIds)) {
             return difference("the ids under nodes", nodeIds, other.nodeIds);
         }
         boolean known = !incarnation.isEmpty() && !other.incarnation.isEmpty();

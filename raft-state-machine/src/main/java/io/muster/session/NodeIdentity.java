@@ -1,6 +1,8 @@
 package io.muster.session;
 
 import io.muster.runtime.ClusterIdentity;
+import io.muster.runtime.KnownNodes;
+import io.muster.runtime.NodeDirectory;
 import java.util.function.Supplier;
 
 /**
@@ -9,8 +11,15 @@ import java.util.function.Supplier;
  * @param configured what the configuration says of the cluster; without an incarnation
  * @param incarnation the incarnation that this node knows of; gives an empty text until it knows any
  * @param empty whether the node's data directory held nothing when it started
+ * @param nodes the cluster's nodes
  */
-public record NodeIdentity(String nodeId, ClusterIdentity configured, Supplier<String> incarnation, boolean empty) {
+public record NodeIdentity(
+        String nodeId, ClusterIdentity configured, Supplier<String> incarnation, boolean empty, KnownNodes nodes) {
+    /** A node that knows no directory of nodes. */
+    public NodeIdentity(String nodeId, ClusterIdentity configured, Supplier<String> incarnation, boolean empty) {
+        this(nodeId, configured, incarnation, empty, KnownNodes.of(NodeDirectory.NONE));
+    }
+
     /** The name of the cluster. */
     public String clusterName() {
         return configured.clusterName();
@@ -18,6 +27,6 @@ public record NodeIdentity(String nodeId, ClusterIdentity configured, Supplier<S
 
     /** What this node knows of the cluster by now. */
     public ClusterIdentity cluster() {
-        return configured.of(incarnation.get());
+        return configured.of(incarnation.get()).under(nodes.current());
     }
 }

@@ -1,7 +1,11 @@
 package io.muster.wire;
 
+import io.muster.codec.NodeDirectoryCodec;
+import io.muster.codec.UnknownRecordException;
 import io.muster.codec.ValueCodec;
+import io.muster.codec.proto.Values;
 import io.muster.rpc.proto.Wire;
+import io.muster.runtime.NodeDirectory;
 import io.muster.session.ConnectedGateway.LeasedWatch;
 import io.muster.session.ConnectedGateway.OwnedChange;
 import io.muster.session.ConnectedGateway.RequestedClaim;
@@ -14,6 +18,19 @@ import java.util.TreeSet;
 /** Translates the messages from a node to a gateway. */
 public final class NodeFrames {
     private NodeFrames() {}
+
+    public static Values.NodeDirectory encode(NodeDirectory nodes) {
+        return NodeDirectoryCodec.encode(nodes);
+    }
+
+    /** The cluster's nodes. */
+    public static NodeDirectory decode(Values.NodeDirectory message) {
+        try {
+            return NodeDirectoryCodec.decode(message);
+        } catch (UnknownRecordException e) {
+            throw new InvalidFrameException(String.valueOf(e.getMessage()));
+        }
+    }
 
     public static Wire.Leadership encode(ShardLeadership leadership) {
         return Wire.Leadership.newBuilder()

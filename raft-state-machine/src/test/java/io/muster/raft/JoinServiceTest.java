@@ -2,12 +2,14 @@ package io.muster.raft;
 
 import static org.assertj.core.api.Assertions.assertThat;
 
+import io.muster.runtime.NodeDirectory;
 import io.muster.storage.AppliedIndex;
 import java.io.IOException;
 import java.net.InetAddress;
 import java.net.InetSocketAddress;
 import java.nio.file.Files;
 import java.nio.file.Path;
+import java.util.Map;
 import java.util.Optional;
 import java.util.UUID;
 import org.apache.ratis.protocol.RaftGroupId;
@@ -65,6 +67,16 @@ final class JoinServiceTest {
                     @Override
                     public MemberView view(UUID group) throws IOException {
                         throw new IOException("not open");
+                    }
+
+                    @Override
+                    public NodesView nodes(UUID group) {
+                        return new NodesView(NodeDirectory.NONE, Map.of());
+                    }
+
+                    @Override
+                    public byte[] configuration(UUID group, AppliedIndex at) {
+                        return new byte[0];
                     }
 
                     @Override

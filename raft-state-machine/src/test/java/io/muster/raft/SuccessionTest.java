@@ -4,14 +4,11 @@ import static org.assertj.core.api.Assertions.assertThat;
 
 import java.util.List;
 import java.util.Map;
-import java.util.stream.Stream;
 import org.apache.ratis.server.protocol.TermIndex;
 import org.junit.jupiter.api.Test;
 
 final class SuccessionTest {
-    private static final List<RaftMember> FIVE = Stream.of("e", "d", "c", "b", "a")
-            .map(id -> new RaftMember(id, id + ":1"))
-            .toList();
+    private static final List<String> FIVE = List.of("e", "d", "c", "b", "a");
     private static final MemberView DEAD = new MemberView(7, true, TermIndex.valueOf(7, 10));
 
     private final Succession succession = Succession.of(0, FIVE);

@@ -22,6 +22,7 @@ import io.muster.runtime.GroupObservation;
 import io.muster.runtime.GroupQueries;
 import io.muster.runtime.GroupSelection;
 import io.muster.runtime.GroupSummary;
+import io.muster.runtime.NodeDirectory;
 import io.muster.runtime.ShardRouter;
 import io.muster.session.ConnectedGateways;
 import io.muster.session.NodeIdentity;
@@ -129,6 +130,11 @@ final class AdminNode extends OneShard implements LocalNode, AutoCloseable {
     @Override
     public void transferLeadership(int shard, String toNodeId) {
         throw new UnsupportedOperationException();
+    }
+
+    @Override
+    public CompletableFuture<Boolean> proposeNodes(NodeDirectory next) {
+        return CompletableFuture.completedFuture(false);
     }
 
     @Override

@@ -20,6 +20,7 @@ import io.muster.rpc.proto.AdminWire;
 import io.muster.runtime.ClaimCounts;
 import io.muster.runtime.ClusterIdentity;
 import io.muster.runtime.GroupQueries;
+import io.muster.runtime.NodeDirectory;
 import io.muster.session.ConnectedGateways;
 import io.muster.session.LocalShards;
 import io.muster.session.NodeIdentity;
@@ -168,6 +169,11 @@ final class LeaderCallsTest {
         @Override
         public void transferLeadership(int shard, String toNodeId) {
             throw new UnsupportedOperationException();
+        }
+
+        @Override
+        public CompletableFuture<Boolean> proposeNodes(NodeDirectory next) {
+            return CompletableFuture.completedFuture(false);
         }
 
         @Override

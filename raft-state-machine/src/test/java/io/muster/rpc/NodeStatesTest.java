@@ -9,6 +9,7 @@ import io.muster.rpc.proto.AdminWire;
 import io.muster.rpc.proto.Wire;
 import io.muster.runtime.ClaimCounts;
 import io.muster.runtime.GroupQueries;
+import io.muster.runtime.NodeDirectory;
 import io.muster.session.ConnectedGateways;
 import io.muster.session.OneShard;
 import java.util.List;
@@ -146,6 +147,11 @@ class NodeStatesTest {
         @Override
         public void transferLeadership(int shard, String toNodeId) {
             throw new UnsupportedOperationException();
+        }
+
+        @Override
+        public CompletableFuture<Boolean> proposeNodes(NodeDirectory next) {
+            return CompletableFuture.completedFuture(false);
         }
 
         @Override

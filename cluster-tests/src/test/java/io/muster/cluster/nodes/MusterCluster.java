@@ -7,7 +7,9 @@ import io.muster.rpc.proto.AdminWire.NodeStatusRequest;
 import io.muster.rpc.proto.AdminWire.ShardState;
 import io.muster.rpc.proto.AdminWire.TransferLeadershipRequest;
 import java.time.Duration;
+import java.util.ArrayList;
 import java.util.List;
+import java.util.concurrent.CopyOnWriteArrayList;
 import java.util.function.IntUnaryOperator;
 import java.util.stream.Collectors;
 import java.util.stream.IntStream;
@@ -21,13 +23,16 @@ public final class MusterCluster implements AutoCloseable {
     private static final Duration EQUAL_LIMIT = Duration.ofSeconds(60);
 
     private final int brokers;
+    private final MusterLayout layout;
     private final List<MusterNode> nodes;
+    private final List<MusterNode> apart = new ArrayList<>();
 
     private MusterCluster(MusterLayout layout, int brokers) {
         this.brokers = brokers;
+        this.layout = layout;
         this.nodes = layout.places().stream()
                 .map(place -> new MusterNode(layout, place))
-                .toList();
+                .collect(Collectors.toCollection(CopyOnWriteArrayList::new));
     }
 
     /**
@@ -54,6 +59,15 @@ public final class MusterCluster implements AutoCloseable {
         return start(
                 MusterLayout.of(NODES, upstream, "", IntUnaryOperator.identity())
                         .withShards(shards),
+                upstream);
+    }
+
+    /** Starts three nodes with several shards and mutual TLS. */
+    public static MusterCluster startShardedWithTls(KafkaBrokers upstream, int shards) {
+        return start(
+                MusterLayout.of(NODES, upstream, "", IntUnaryOperator.identity())
+                        .withShards(shards)
+                        .withTls(),
                 upstream);
     }
 
@@ -86,6 +100,29 @@ public final class MusterCluster implements AutoCloseable {
 
     public List<MusterNode> nodes() {
         return nodes;
+    }
+
+    /** Prepares a node on new ports, with an empty directory and a file that names one peer. It counts among {@link #nodes} at once. */
+    public MusterNode newNode(String id, MusterNode peer) {
+        MusterLayout own = layout.forNewcomer(id, peer.id(), brokers);
+        MusterNode node = new MusterNode(own, own.places().get(1));
+        nodes.add(node);
+        return node;
+    }
+
+    /** Prepares a process without a coordinator, whose file names one node. */
+    public MusterNode newGateway(String id, MusterNode peer) {
+        MusterNode gateway = newNode(id, peer);
+        gateway.editConfig(text -> text.replaceFirst("  - \\{id: " + id + ",.*\\R", "")
+                .replace("\nnode:\n", "\nnode:\n  roles: [gateway]\n"));
+        forget(gateway);
+        return gateway;
+    }
+
+    /** Takes a node out of {@link #nodes}. It is still closed with the cluster. */
+    public void forget(MusterNode node) {
+        nodes.remove(node);
+        apart.add(node);
     }
 
     /** {@code host:port} of every gateway's first port, separated by commas: what a client takes for its brokers. */
@@ -151,6 +188,7 @@ public final class MusterCluster implements AutoCloseable {
     @Override
     public void close() {
         nodes.forEach(MusterNode::close);
+        apart.forEach(MusterNode::close);
     }
 
     /** What a node's store holds, as far as it has applied. */

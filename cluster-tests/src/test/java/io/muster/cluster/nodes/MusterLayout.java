@@ -124,6 +124,39 @@ record MusterLayout(
         return new MusterLayout(places, upstream, extra, rpcProxies, advertise, shards, true);
     }
 
+    /** The places in a further process's file: a founder, and then itself. Its certificate is added to the cluster's. */
+    MusterLayout forNewcomer(String id, String founderId, int brokers) {
+        Place founder = places.stream()
+                .filter(place -> place.id().equals(founderId))
+                .findFirst()
+                .orElseThrow();
+        List<Integer> ports = TestPorts.find(2);
+        Place own = new Place(
+                id,
+                NodeHost.LOCAL,
+                ports.get(0),
+                ports.get(1),
+                TestPorts.findRange(brokers),
+                founder.directory().resolve(id + "-at-" + ports.get(0)));
+        if (tls
+                && !Files.exists(tlsDirectory(id))
+                && Main.execute(
+                                "certs",
+                                "--out=" + tlsDirectory(""),
+                                "--ca=" + tlsDirectory("ca"),
+                                "--days=7",
+                                "--node=" + id + "=" + own.host().address())
+                        != 0) {
+            throw new IllegalStateException("no certificate for " + id);
+        }
+        return new MusterLayout(List.of(founder, own), upstream, extra, rpcProxies, advertise, shards, tls);
+    }
+
+    /** The option with which admin commands act as an operator. */
+    String operatorOption() {
+        return tls ? "--tls-directory=" + tlsDirectory("operator") : "--secret-file=" + secretFile();
+    }
+
     Path tlsDirectory(String holder) {
         return places.get(0).directory().resolve("certs").resolve(holder);
     }

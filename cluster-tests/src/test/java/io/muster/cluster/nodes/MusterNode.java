@@ -15,6 +15,7 @@ import java.nio.file.Path;
 import java.time.Duration;
 import java.util.List;
 import java.util.concurrent.TimeUnit;
+import java.util.function.UnaryOperator;
 import org.jspecify.annotations.Nullable;
 
 /** One {@code muster server} process, which can be paused, killed, wiped and started again. */
@@ -26,6 +27,7 @@ public final class MusterNode implements AutoCloseable {
     private final MusterLayout.Place place;
     private final ManagedChannel channel;
     private @Nullable ChildProcess process;
+    private UnaryOperator<String> configEdit = UnaryOperator.identity();
 
     MusterNode(MusterLayout layout, MusterLayout.Place place) {
         this.layout = layout;
@@ -51,7 +53,7 @@ public final class MusterNode implements AutoCloseable {
     }
 
     /** {@code host:port} of its Raft server. */
-    String raftAddress() {
+    public String raftAddress() {
         return place.raft();
     }
 
@@ -72,12 +74,27 @@ public final class MusterNode implements AutoCloseable {
                 .withDeadlineAfter(ANSWER_SECONDS, TimeUnit.SECONDS);
     }
 
+    /** Changes the file that each later launch writes. */
+    public void editConfig(UnaryOperator<String> edit) {
+        configEdit = edit;
+    }
+
+    /** Its configuration file, once it has been launched. */
+    public Path configFile() {
+        return place.config();
+    }
+
+    /** The options with which an admin command asks this node as an operator. */
+    public List<String> adminOptions() {
+        return List.of("--admin=" + adminAddress(), layout.operatorOption());
+    }
+
     /** Starts the process with whatever its directory holds; {@link #awaitReady()} waits for it. */
     public void launch() {
         try {
             Files.createDirectories(place.data());
             layout.writeSecret();
-            Files.writeString(place.config(), layout.config(place));
+            Files.writeString(place.config(), configEdit.apply(layout.config(place)));
         } catch (IOException e) {
             throw new UncheckedIOException(e);
         }

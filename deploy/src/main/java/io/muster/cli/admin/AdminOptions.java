@@ -18,6 +18,7 @@ import java.util.function.Function;
 import java.util.function.ToIntFunction;
 import java.util.logging.Level;
 import java.util.logging.Logger;
+import java.util.stream.Stream;
 import org.jspecify.annotations.Nullable;
 import picocli.CommandLine.Model.CommandSpec;
 import picocli.CommandLine.Option;
@@ -96,6 +97,22 @@ final class AdminOptions {
     /** Sends a read-only request, retrying while there is no leader; returns the exit code. */
     int look(Function<AdminServiceBlockingStub, Shown> show) {
         return run(nodes -> print(nodes.read(show)));
+    }
+
+    /**
+     * Sends a change request once, and then repeats {@code outcome} until it no longer fails with UNAVAILABLE; returns the exit code.
+     *
+     * @param change returns further addresses to ask, for a change that ends the node that was asked
+     */
+    int askAndAwait(
+            Function<AdminServiceBlockingStub, List<String>> change,
+            Function<AdminServiceBlockingStub, Shown> outcome) {
+        return run(nodes -> {
+            List<String> further = nodes.change(change);
+            admin = Stream.concat(addresses().stream().map(Address::toString), further.stream())
+                    .toList();
+            return look(outcome);
+        });
     }
 
     /** Prints the updates of a stream until the process is stopped, the output is closed, or no node answers; returns the exit code. */

@@ -14,6 +14,8 @@ import io.muster.node.NodeConfig;
 import io.muster.node.NodeShards;
 import io.muster.node.StartException;
 import io.muster.raft.FatalHandler;
+import io.muster.raft.NodeChanges;
+import io.muster.raft.NotAMemberException;
 import io.muster.raft.RaftConfig;
 import io.muster.raft.RaftMember;
 import io.muster.raft.RatisNode;
@@ -79,8 +81,10 @@ final class CoordinatorNode implements AutoCloseable {
                 members(config)));
         RpcServer server = listen(config, membership);
         try {
-            membership.meetPeers(peers(config), config.cluster().credentials());
-            RatisNode raft = startRaft(config, skippedEntries, fatalHandler);
+            membership.meetPeers(
+                    AdminPeers.of(membership.identity().nodes().current()),
+                    config.cluster().credentials());
+            RatisNode raft = startRaft(raftConfig(config, skippedEntries), membership, fatalHandler);
             try {
                 membership.adoptStoredIdentity(raft);
                 return serve(config, membership, new Started(raft, server, disk), fatalHandler);
@@ -118,13 +122,15 @@ final class CoordinatorNode implements AutoCloseable {
         }
     }
 
-    private static RatisNode startRaft(MusterConfig config, Set<SkippedEntry> skippedEntries, FatalHandler fatalHandler)
+    private static RatisNode startRaft(RaftConfig config, ClusterMembership membership, FatalHandler fatalHandler)
             throws StartException {
         try {
-            return RatisNode.start(raftConfig(config, skippedEntries), fatalHandler);
+            return RatisNode.start(config, membership.identity().nodes(), fatalHandler);
+        } catch (NotAMemberException e) {
+            throw new StartException(String.valueOf(e.getMessage()), e);
         } catch (IOException | RuntimeException e) {
             throw new StartException(
-                    "the Raft log in " + config.node().dataDirectory() + " cannot be opened: " + rootOf(e), e);
+                    "the Raft log in " + config.self().directory() + " cannot be opened: " + rootOf(e), e);
         }
     }
 
@@ -141,7 +147,8 @@ final class CoordinatorNode implements AutoCloseable {
                 started.raft(),
                 fatalHandler);
         NodeIdentity identity = membership.identity();
-        AdminPeers peers = new AdminPeers(peers(config), config.cluster().credentials());
+        AdminPeers peers = new AdminPeers(List.of(), config.cluster().credentials());
+        identity.nodes().follow(directory -> peers.follow(AdminPeers.of(directory)));
         AdminService admin = new AdminService(identity, shards, shards, peers, shards.gateways());
         RpcServer server = started.server();
         server.add(new CoordinatorService(shards.gateways(), shards, identity, server.loop()));
@@ -157,16 +164,10 @@ final class CoordinatorNode implements AutoCloseable {
         return node;
     }
 
-    private static List<AdminPeers.Peer> peers(MusterConfig config) {
-        return config.cluster().nodes().stream()
-                .map(node -> new AdminPeers.Peer(
-                        node.id(), node.rpc().host(), node.rpc().port()))
-                .toList();
-    }
-
     private static List<RaftMember> members(MusterConfig config) {
         return config.cluster().nodes().stream()
-                .map(node -> new RaftMember(node.id(), node.raft().toString()))
+                .map(node -> new RaftMember(
+                        node.id(), node.raft().toString(), node.rpc().toString()))
                 .toList();
     }
 
@@ -191,6 +192,31 @@ final class CoordinatorNode implements AutoCloseable {
             offsets = Optional.of(new GroupOffsetReader(config.upstreamConfig()));
             offsets.ifPresent(admin::readLagFrom);
         }
+    }
+
+    /**
+     * Takes part in changes of the cluster's nodes from now on.
+     *
+     * @param stop stops the process in good order, once this node has been removed
+     */
+    void followNodes(Runnable stop, FatalHandler fatalHandler) {
+        raft.changes().start(new NodeChanges.Host() {
+            @Override
+            public void handOver(int shard) throws IOException {
+                shards.transferLeadership(shard, "");
+            }
+
+            @Override
+            public void removed(String reason) {
+                LOG.atWarn().addKeyValue("reason", reason).log("this node is no longer a member, and stops");
+                stop.run();
+            }
+
+            @Override
+            public void superseded(String reason) {
+                fatalHandler.fatal(reason, null);
+            }
+        });
     }
 
     /** Publishes the metrics of all shards. */

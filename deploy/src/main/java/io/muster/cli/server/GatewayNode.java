@@ -13,8 +13,14 @@ import io.muster.gateway.upstream.UpstreamClaimExecutor;
 import io.muster.gateway.upstream.UpstreamConfig;
 import io.muster.node.RandomIds;
 import io.muster.node.StartException;
+import io.muster.raft.NodesFile;
+import io.muster.runtime.NodeDirectory;
 import io.muster.session.LocalCoordinator;
+import java.io.IOException;
+import java.io.UncheckedIOException;
 import java.time.Duration;
+import java.util.ArrayList;
+import java.util.List;
 import java.util.Optional;
 import java.util.concurrent.ExecutionException;
 import java.util.concurrent.TimeUnit;
@@ -45,16 +51,16 @@ final class GatewayNode implements AutoCloseable {
                 new CoordinatorClientConfig(
                         config.cluster().identity(),
                         config.node().id() + "-" + new RandomIds().freshId(),
-                        config.cluster().nodes().stream()
-                                .map(node -> new NodeAddress(
-                                        node.id(), node.rpc().host(), node.rpc().port()))
-                                .toList(),
+                        knownNodes(config, own),
                         FAILOVER_PATIENCE,
                         answerPatience(config),
                         config.cluster().credentials()),
                 own,
                 claims,
                 topics);
+        if (own.isEmpty()) {
+            coordinator.nodes().follow(nodes -> save(config, nodes));
+        }
         this.gateway = new Gateway(
                 GatewayConfig.of(
                                 config.gateway().listenHost(),
@@ -103,6 +109,34 @@ final class GatewayNode implements AutoCloseable {
             throw new StartException("interrupted while starting", e);
         }
         return node;
+    }
+
+    /** A gateway without a coordinator also tries the nodes that it knew last, because those in its file may all be gone. */
+    private static List<NodeAddress> knownNodes(MusterConfig config, Optional<LocalCoordinator> own) {
+        if (own.isPresent()) {
+            return NodeAddress.of(own.get().node().nodes().current());
+        }
+        List<NodeAddress> nodes = new ArrayList<>();
+        config.cluster()
+                .nodes()
+                .forEach(node -> nodes.add(
+                        new NodeAddress(node.id(), node.rpc().host(), node.rpc().port())));
+        try {
+            new NodesFile(config.node().dataDirectory()).read().ifPresent(saved -> nodes.addAll(NodeAddress.of(saved)));
+        } catch (IOException e) {
+            LOG.warn("the nodes that this gateway knew last cannot be read; it tries those in its file", e);
+        }
+        return nodes;
+    }
+
+    private static void save(MusterConfig config, NodeDirectory nodes) {
+        try {
+            if (nodes.isStored()) {
+                new NodesFile(config.node().dataDirectory()).write(nodes);
+            }
+        } catch (UncheckedIOException e) {
+            LOG.warn("the cluster's nodes cannot be saved for the next start", e);
+        }
     }
 
     /** An error would only make the client ask a busy leader again. A dead or hung one is noticed by its stream, or by its successor. */

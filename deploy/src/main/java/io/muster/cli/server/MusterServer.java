@@ -55,6 +55,9 @@ final class MusterServer {
             throw e;
         }
         running = true;
+        if (coordinator != null) {
+            coordinator.followNodes(this::stop, this::fatal);
+        }
         Runtime.getRuntime().addShutdownHook(new Thread(this::stop, "muster-stop"));
         LOG.atInfo()
                 .addKeyValue("clusterName", config.cluster().name())

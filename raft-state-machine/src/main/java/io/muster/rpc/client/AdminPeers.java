@@ -13,8 +13,10 @@ import io.grpc.stub.MetadataUtils;
 import io.grpc.stub.StreamObserver;
 import io.muster.core.Limits;
 import io.muster.rpc.transport.RpcCredentials;
+import io.muster.runtime.NodeDirectory;
 import io.muster.security.ClusterCredentials;
 import java.util.List;
+import java.util.Optional;
 import java.util.SortedMap;
 import java.util.TreeMap;
 import java.util.concurrent.CompletableFuture;
@@ -26,13 +28,32 @@ import org.jspecify.annotations.Nullable;
 /** The admin services of all nodes, this one's included; connects when first asked. */
 public final class AdminPeers implements AutoCloseable {
     private final @Nullable ClusterCredentials credentials;
-    private final SortedMap<String, Peer> peers = new TreeMap<>();
-    private final ConcurrentMap<String, ManagedChannel> channels = new ConcurrentHashMap<>();
+    private volatile SortedMap<String, Peer> peers = new TreeMap<>();
+    private final ConcurrentMap<Peer, ManagedChannel> channels = new ConcurrentHashMap<>();
 
     /** @param credentials what proves this node to the others; null if the cluster has none */
     public AdminPeers(List<Peer> peers, @Nullable ClusterCredentials credentials) {
         this.credentials = credentials;
-        peers.forEach(peer -> this.peers.put(peer.nodeId(), peer));
+        follow(peers);
+    }
+
+    /** The nodes of a directory that can be called. */
+    public static List<Peer> of(NodeDirectory directory) {
+        return directory.callable().stream()
+                .map(node -> new Peer(node.id(), node.rpcHost(), node.rpcPort()))
+                .toList();
+    }
+
+    /** Calls these nodes from now on. Calls to others that are under way may finish. */
+    public void follow(List<Peer> next) {
+        SortedMap<String, Peer> byId = new TreeMap<>();
+        next.forEach(peer -> byId.put(peer.nodeId(), peer));
+        peers = byId;
+        for (Peer peer : List.copyOf(channels.keySet())) {
+            if (!next.contains(peer)) {
+                Optional.ofNullable(channels.remove(peer)).ifPresent(ManagedChannel::shutdown);
+            }
+        }
     }
 
     /** A node's id and where its services listen. */
@@ -79,8 +100,9 @@ public final class AdminPeers implements AutoCloseable {
             throw new IllegalArgumentException("there is no node " + nodeId);
         }
         ManagedChannel channel = channels.computeIfAbsent(
-                nodeId,
-                id -> Grpc.newChannelBuilderForAddress(peer.host(), peer.port(), RpcCredentials.ofClient(credentials))
+                peer,
+                unconnected -> Grpc.newChannelBuilderForAddress(
+                                peer.host(), peer.port(), RpcCredentials.ofClient(credentials))
                         .intercept(new SecretProved(credentials))
                         .maxInboundMessageSize(Limits.DEFAULT.answerBytes())
                         .build());

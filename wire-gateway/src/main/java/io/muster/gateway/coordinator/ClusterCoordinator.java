@@ -9,6 +9,8 @@ import io.muster.gateway.coordinator.PendingRequest.Question;
 import io.muster.rpc.transport.DaemonThreads;
 import io.muster.rpc.transport.RpcLoop;
 import io.muster.runtime.GroupSummary;
+import io.muster.runtime.KnownNodes;
+import io.muster.runtime.NodeDirectory;
 import io.muster.session.ConnectedGateway.LeasedWatch;
 import io.muster.session.ConnectedGateway.OwnedChange;
 import io.muster.session.ConnectedGateway.RequestedClaim;
@@ -23,6 +25,7 @@ import java.util.Optional;
 import java.util.Set;
 import java.util.concurrent.CompletableFuture;
 import java.util.concurrent.Executors;
+import java.util.concurrent.RejectedExecutionException;
 import java.util.concurrent.ScheduledExecutorService;
 import java.util.concurrent.TimeUnit;
 import java.util.concurrent.atomic.AtomicLong;
@@ -48,7 +51,8 @@ public final class ClusterCoordinator implements Coordinator, AutoCloseable {
     private final ScheduledExecutorService timer =
             Executors.newSingleThreadScheduledExecutor(DaemonThreads.named("coordinator-timer"));
     private final Optional<LocalSession> local;
-    private final List<NodeLink> links;
+    private final NodeLinks links;
+    private final KnownNodes nodes;
     private volatile List<String> troubles = List.of();
 
     /**
@@ -68,13 +72,14 @@ public final class ClusterCoordinator implements Coordinator, AutoCloseable {
                 config.cluster(),
                 () -> own.map(node -> node.node().cluster().incarnation()).orElse(""));
         this.local = own.map(node -> new LocalSession(config.gatewayId(), node, events));
-        this.links = config.nodes().stream()
-                .filter(node ->
-                        own.isEmpty() || !node.nodeId().equals(own.get().node().nodeId()))
-                .map(node -> new NodeLink(node, config, cluster, events, new NodeLink.Threads(timer, loop)))
-                .toList();
+        this.nodes = new KnownNodes(NodeDirectory.NONE, cluster::incarnation, unsaved -> {});
+        this.links = new NodeLinks(
+                own.map(node -> node.node().nodeId()).orElse(""),
+                node -> new NodeLink(node, config, cluster, events, new NodeLink.Threads(timer, loop)));
         local.ifPresent(LocalSession::open);
-        links.forEach(NodeLink::open);
+        links.follow(config.nodes());
+        nodes.follow(this::relink);
+        own.ifPresent(node -> node.node().nodes().follow(nodes::offer));
         every(TICK_MILLIS, () -> routing.expire(System.nanoTime()));
         every(NUDGE_MILLIS, () -> links.forEach(NodeLink::nudge));
         every(GatewayPresence.INTERVAL.toMillis(), presences::announce);
@@ -187,8 +192,23 @@ public final class ClusterCoordinator implements Coordinator, AutoCloseable {
         timer.shutdownNow();
         routing.close();
         local.ifPresent(LocalSession::close);
-        links.forEach(NodeLink::close);
+        links.close();
         loop.close();
+    }
+
+    /** The newest directory of nodes that any node has told this gateway. */
+    public KnownNodes nodes() {
+        return nodes;
+    }
+
+    private void relink(NodeDirectory directory) {
+        try {
+            if (directory.isStored()) {
+                timer.execute(() -> links.follow(CoordinatorClientConfig.NodeAddress.of(directory)));
+            }
+        } catch (RejectedExecutionException e) {
+            LOG.debug("the gateway is closed", e);
+        }
     }
 
     /** 0 if no leader is known. */
@@ -297,6 +317,11 @@ public final class ClusterCoordinator implements Coordinator, AutoCloseable {
         @Override
         public void liveGateways(NodeSession session, List<GatewayPresence> gateways) {
             presences.answered(session, gateways);
+        }
+
+        @Override
+        public void nodes(NodeDirectory directory) {
+            nodes.offer(directory);
         }
 
         @Override

@@ -1,6 +1,7 @@
 package io.muster.gateway.coordinator;
 
 import io.muster.runtime.ClusterIdentity;
+import io.muster.runtime.NodeDirectory;
 import io.muster.security.ClusterCredentials;
 import java.time.Duration;
 import java.util.List;
@@ -11,6 +12,7 @@ import org.jspecify.annotations.Nullable;
  *
  * @param cluster as this gateway is configured; without an incarnation
  * @param gatewayId unique over the life of this process
+ * @param nodes where to find the cluster; its own directory of nodes takes over once it has one
  * @param failoverPatience how long a command waits for its shard to have a leader, before it is answered without
  * @param answerPatience how long a sent command waits for its answer
  * @param credentials what proves the gateway to the nodes; null if the cluster has none
@@ -30,5 +32,12 @@ public record CoordinatorClientConfig(
     }
 
     /** Where a node serves gateways. */
-    public record NodeAddress(String nodeId, String host, int port) {}
+    public record NodeAddress(String nodeId, String host, int port) {
+        /** The nodes of a directory that can be called. */
+        public static List<NodeAddress> of(NodeDirectory directory) {
+            return directory.callable().stream()
+                    .map(node -> new NodeAddress(node.id(), node.rpcHost(), node.rpcPort()))
+                    .toList();
+        }
+    }
 }

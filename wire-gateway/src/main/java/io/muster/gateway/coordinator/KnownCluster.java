@@ -25,6 +25,11 @@ final class KnownCluster {
         return ValueCodec.encode(known());
     }
 
+    /** Empty until a node has told one. */
+    synchronized String incarnation() {
+        return known().incarnation();
+    }
+
     private ClusterIdentity known() {
         if (cluster.incarnation().isEmpty()) {
             cluster = cluster.of(ownIncarnation.get());

@@ -96,7 +96,7 @@ final class NodeLink implements NodeStream.Life, AutoCloseable {
             last = stream;
         }
         if (last != null) {
-            last.cancel(null);
+            last.refuse(Status.CANCELLED);
         }
         channel.shutdownNow();
         try {

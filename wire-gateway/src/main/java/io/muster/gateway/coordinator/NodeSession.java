@@ -1,6 +1,7 @@
 package io.muster.gateway.coordinator;
 
 import io.muster.core.ClaimOutcome;
+import io.muster.runtime.NodeDirectory;
 import io.muster.runtime.TopicReport;
 import io.muster.session.ConnectedGateway.LeasedWatch;
 import io.muster.session.ConnectedGateway.OwnedChange;
@@ -62,6 +63,9 @@ interface NodeSession {
         void look(NodeSession session, TopicLook look);
 
         void liveGateways(NodeSession session, List<GatewayPresence> gateways);
+
+        /** The node knows this directory of nodes. */
+        void nodes(NodeDirectory directory);
 
         /** The session is ready again, see {@link #isReady}. */
         void ready(NodeSession session);

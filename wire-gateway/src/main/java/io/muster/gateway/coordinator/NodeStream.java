@@ -9,6 +9,7 @@ import io.muster.core.Limits;
 import io.muster.core.Response;
 import io.muster.rpc.proto.Wire;
 import io.muster.rpc.transport.SendQueue;
+import io.muster.runtime.NodeDirectory;
 import io.muster.runtime.TopicReport;
 import io.muster.session.ConnectedGateway.LeasedWatch;
 import io.muster.session.ConnectedGateway.RequestedClaim;
@@ -243,6 +244,10 @@ final class NodeStream implements NodeSession, ClientResponseObserver<Wire.Gatew
             case TOPIC_LOOK -> {
                 TopicLook look = NodeFrames.decode(frame.getTopicLook());
                 news.execute(() -> events.look(this, look));
+            }
+            case NODES -> {
+                NodeDirectory directory = NodeFrames.decode(frame.getNodes());
+                news.execute(() -> events.nodes(directory));
             }
             case LIVE_GATEWAYS -> {
                 List<GatewayPresence> live = PresenceCodec.decode(frame.getLiveGateways());

@@ -1,0 +1,66 @@
+package io.muster.cluster.clients;
+
+import static org.assertj.core.api.Assertions.assertThat;
+
+import io.muster.cluster.kafka.KafkaSetup;
+import io.muster.cluster.kafka.KafkaVersion;
+import io.muster.cluster.kafka.SharedKafka;
+import io.muster.cluster.nodes.MusterCluster;
+import io.muster.cluster.nodes.MusterNode;
+import java.nio.file.Path;
+import java.util.List;
+import org.junit.jupiter.api.Tag;
+import org.junit.jupiter.api.Test;
+import org.junit.jupiter.api.extension.RegisterExtension;
+import org.junit.jupiter.api.io.TempDir;
+
+/** A cluster with three shards and mutual TLS grows and shrinks under load, until only one founder is left in it. */
+@Tag("soak")
+class ThreeToFiveAndBackTest {
+    @RegisterExtension
+    static final SharedKafka KAFKA = new SharedKafka(KafkaSetup.withoutModernGroups(KafkaVersion.V4_4));
+
+    @TempDir
+    private Path stateDir;
+
+    @Test
+    void threeToFiveAndBack_fencesNobody_andCostsNoError() throws Exception {
+        try (MusterCluster muster = MusterCluster.startShardedWithTls(KAFKA.brokers(), 3);
+                Workload work = Workload.start(KAFKA.brokers(), muster, Workload.Names.of("grown"), stateDir)) {
+            // Given
+            NodeOperator operator = new NodeOperator(muster);
+            List<MusterNode> founders = List.copyOf(muster.nodes());
+            MusterNode staying = founders.get(2);
+            Workload.Groups before = work.groups();
+            try (ErrorProbe probe =
+                    new ErrorProbe(List.of(staying), work.names().input(), 0)) {
+                probe.awaitCommit();
+
+                // When
+                for (String id : List.of("node4", "node5")) {
+                    work.write(100);
+                    operator.start(operator.announce(id, staying));
+                }
+                assertThat(operator.awaitFinished(staying)).hasLineCount(6).doesNotContain(" no ");
+                for (MusterNode founder : founders.subList(0, 2)) {
+                    work.write(100);
+                    operator.remove(founder, founder);
+                }
+                probe.awaitCommit();
+
+                // Then
+                assertThat(probe.errors()).isEmpty();
+            }
+            work.write(100);
+            work.awaitProcessed();
+            work.assertNobodyNoticed(before);
+
+            staying.kill();
+            muster.forget(staying);
+            muster.awaitLeader(muster.nodes());
+            work.write(100);
+            work.awaitProcessed();
+            work.assertNobodyNoticed(before);
+        }
+    }
+}

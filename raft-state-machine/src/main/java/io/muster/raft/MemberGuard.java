@@ -1,0 +1,86 @@
+package io.muster.raft;
+
+import io.muster.runtime.KnownNodes;
+import io.muster.runtime.NodeDirectory;
+import java.util.Optional;
+import org.apache.ratis.proto.RaftProtos.AppendEntriesRequestProto;
+import org.apache.ratis.proto.RaftProtos.InstallSnapshotRequestProto;
+import org.apache.ratis.proto.RaftProtos.RaftRpcRequestProto;
+import org.apache.ratis.proto.RaftProtos.RequestVoteRequestProto;
+import org.apache.ratis.proto.RaftProtos.StartLeaderElectionRequestProto;
+import org.apache.ratis.thirdparty.io.grpc.ForwardingServerCallListener.SimpleForwardingServerCallListener;
+import org.apache.ratis.thirdparty.io.grpc.Metadata;
+import org.apache.ratis.thirdparty.io.grpc.ServerCall;
+import org.apache.ratis.thirdparty.io.grpc.ServerCallHandler;
+import org.apache.ratis.thirdparty.io.grpc.ServerInterceptor;
+import org.apache.ratis.thirdparty.io.grpc.Status;
+
+/**
+ * Refuses Raft's messages from removed members, and those meant for another member with this node's id. Ratis checks neither, and a
+ * replacement at its predecessor's address would otherwise vote and acknowledge for both.
+ */
+final class MemberGuard implements ServerInterceptor {
+    private final String selfId;
+    private final KnownNodes nodes;
+
+    /** @param selfId this node's member id */
+    MemberGuard(String selfId, KnownNodes nodes) {
+        this.selfId = selfId;
+        this.nodes = nodes;
+    }
+
+    @Override
+    public <Q, A> ServerCall.Listener<Q> interceptCall(
+            ServerCall<Q, A> call, Metadata headers, ServerCallHandler<Q, A> next) {
+        return new SimpleForwardingServerCallListener<>(next.startCall(call, headers)) {
+            private boolean refused;
+
+            @Override
+            public void onMessage(Q message) {
+                if (refused) {
+                    return;
+                }
+                Optional<String> refusal = headerOf(message).flatMap(MemberGuard.this::refusal);
+                if (refusal.isEmpty()) {
+                    super.onMessage(message);
+                    return;
+                }
+                refused = true;
+                call.close(Status.FAILED_PRECONDITION.withDescription(refusal.get()), new Metadata());
+            }
+
+            @Override
+            public void onHalfClose() {
+                if (!refused) {
+                    super.onHalfClose();
+                }
+            }
+        };
+    }
+
+    private Optional<String> refusal(RaftRpcRequestProto header) {
+        String from = header.getRequestorId().toStringUtf8();
+        String to = header.getReplyId().toStringUtf8();
+        if (nodes.current().hasRemoved(from)) {
+            return Optional.of("member " + from + " was removed from the cluster");
+        }
+        return !to.equals(selfId) && NodeDirectory.nodeIdOf(to).equals(NodeDirectory.nodeIdOf(selfId))
+                ? Optional.of("this is member " + selfId + ", not " + to)
+                : Optional.empty();
+    }
+
+    private static Optional<RaftRpcRequestProto> headerOf(Object message) {
+        if (message instanceof AppendEntriesRequestProto request) {
+            return Optional.of(request.getServerRequest());
+        }
+        if (message instanceof RequestVoteRequestProto request) {
+            return Optional.of(request.getServerRequest());
+        }
+        if (message instanceof InstallSnapshotRequestProto request) {
+            return Optional.of(request.getServerRequest());
+        }
+        return message instanceof StartLeaderElectionRequestProto request
+                ? Optional.of(request.getServerRequest())
+                : Optional.empty();
+    }
+}
