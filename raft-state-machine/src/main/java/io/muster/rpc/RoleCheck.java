@@ -56,6 +56,10 @@ final class RoleCheck implements ServerInterceptor {
         this.tls = tls;
     }
 
+    static ClusterRole neededFor(String fullMethodName) {
+        return NEEDED.getOrDefault(fullMethodName, ClusterRole.NODE);
+    }
+
     @Override
     public <Q, A> ServerCall.Listener<Q> interceptCall(
             ServerCall<Q, A> call, Metadata headers, ServerCallHandler<Q, A> next) {
@@ -66,7 +70,7 @@ final class RoleCheck implements ServerInterceptor {
             return refuse(call, address, "the certificate is not valid for any role of this cluster");
         }
         MethodDescriptor<Q, A> method = call.getMethodDescriptor();
-        ClusterRole needed = NEEDED.getOrDefault(method.getFullMethodName(), ClusterRole.NODE);
+        ClusterRole needed = neededFor(method.getFullMethodName());
         if (!caller.role().includes(needed)) {
             return refuse(
                     call,

@@ -12,6 +12,7 @@ import java.io.IOException;
 import java.io.PrintWriter;
 import java.io.StringWriter;
 import java.nio.file.Files;
+import java.nio.file.Path;
 import java.time.Duration;
 import java.util.ArrayList;
 import java.util.List;
@@ -25,6 +26,7 @@ import org.junit.jupiter.api.BeforeAll;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.TestInstance;
 import org.junit.jupiter.api.extension.RegisterExtension;
+import org.junit.jupiter.api.io.TempDir;
 import picocli.CommandLine;
 
 /** Three node processes with certificates from {@code muster certs}, and the admin commands of both roles. */
@@ -89,6 +91,23 @@ class SecureClusterTest {
     }
 
     @Test
+    void javaExample_waitsForAGroup() throws Exception {
+        MusterNode follower = muster.follower();
+        join("secure-java", follower);
+
+        assertThat(examples(follower).java("AwaitGroup.java", "secure-java", "STABLE"))
+                .contains("secure-java is STABLE at epoch");
+    }
+
+    @Test
+    void pythonExample_listsGroups(@TempDir Path scratch) throws Exception {
+        MusterNode follower = muster.follower();
+        join("secure-python", follower);
+
+        assertThat(examples(follower).python("list_groups.py", scratch)).containsPattern("secure-python [A-Z]+ \\d");
+    }
+
+    @Test
     void logsAndJson_holdNoSecret() throws IOException {
         for (MusterNode node : muster.nodes()) {
             String key = Files.readAllLines(layout.tlsDirectory(node.id()).resolve(TlsDirectory.KEY))
@@ -104,6 +123,12 @@ class SecureClusterTest {
     @Test
     void certificateThatExpiresSoon_isLogged() {
         assertThat(muster.nodes().get(0).said()).contains("renew the certificate");
+    }
+
+    /** Other tests kill nodes, so this waits until the node answers for the whole cluster. */
+    private ClientExamples examples(MusterNode node) {
+        awaitOutput("reader", node, "groups list", "secure-");
+        return new ClientExamples(node.adminAddress(), layout.tlsDirectory("reader"));
     }
 
     private void awaitOutput(String holder, MusterNode node, String command, String expected) {
