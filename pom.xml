@@ -7,6 +7,9 @@
   <packaging>pom</packaging>
   <name>Muster</name>
   <description>A replicated group coordinator for Apache Kafka</description>
+  <licenses>
+    <license><name>Apache-2.0</name></license>
+  </licenses>
 
   <modules>
     <module>storage</module>
@@ -19,6 +22,7 @@
   <properties>
     <project.build.sourceEncoding>UTF-8</project.build.sourceEncoding>
     <maven.compiler.release>17</maven.compiler.release>
+    <!-- The time of every entry in every archive, so that builds are reproducible. deploy/release.sh sets it. -->
     <project.build.outputTimestamp>2026-01-01T00:00:00Z</project.build.outputTimestamp>
 
     <grpc.version>1.83.1</grpc.version>
@@ -44,6 +48,8 @@
     <archunit.version>1.5.0</archunit.version>
     <jqwik.version>1.9.3</jqwik.version>
     <jmh.version>1.37</jmh.version>
+    <commonmark.version>0.33.0</commonmark.version>
+    <fabric8.version>7.9.0</fabric8.version>
   </properties>
 
   <dependencyManagement>

@@ -22,6 +22,12 @@
     <dependency><groupId>org.apache.kafka</groupId><artifactId>kafka-tools</artifactId></dependency>
     <dependency><groupId>org.apache.kafka</groupId><artifactId>kafka-streams</artifactId></dependency>
     <dependency><groupId>ch.qos.logback</groupId><artifactId>logback-classic</artifactId></dependency>
+    <!-- For the checks of the docs and of the Helm chart. -->
+    <dependency><groupId>org.commonmark</groupId><artifactId>commonmark-ext-gfm-tables</artifactId><version>${commonmark.version}</version><scope>test</scope></dependency>
+    <dependency><groupId>org.commonmark</groupId><artifactId>commonmark-ext-heading-anchor</artifactId><version>${commonmark.version}</version><scope>test</scope></dependency>
+    <dependency><groupId>io.fabric8</groupId><artifactId>kubernetes-model-apps</artifactId><version>${fabric8.version}</version><scope>test</scope></dependency>
+    <dependency><groupId>io.fabric8</groupId><artifactId>kubernetes-model-policy</artifactId><version>${fabric8.version}</version><scope>test</scope></dependency>
+    <dependency><groupId>io.fabric8</groupId><artifactId>openshift-model-monitoring</artifactId><version>${fabric8.version}</version><scope>test</scope></dependency>
   </dependencies>
   <build>
     <plugins>
@@ -29,10 +35,6 @@
         <groupId>org.apache.maven.plugins</groupId>
         <artifactId>maven-assembly-plugin</artifactId>
         <configuration>
-          <descriptors>
-            <descriptor>src/main/assembly/distribution.xml</descriptor>
-          </descriptors>
-          <finalName>muster-${project.version}</finalName>
           <appendAssemblyId>false</appendAssemblyId>
           <tarLongFileMode>posix</tarLongFileMode>
         </configuration>
@@ -43,9 +45,176 @@
             <goals>
               <goal>single</goal>
             </goals>
+            <configuration>
+              <descriptors>
+                <descriptor>src/main/assembly/distribution.xml</descriptor>
+              </descriptors>
+              <finalName>muster-${project.version}</finalName>
+            </configuration>
           </execution>
         </executions>
       </plugin>
     </plugins>
   </build>
+
+  <profiles>
+    <!-- The Debian package, the Helm chart and the SBOM, in target/packages, and their tests. -DskipPackages leaves them out. -->
+    <profile>
+      <id>packages</id>
+      <activation>
+        <property><name>!skipPackages</name></property>
+      </activation>
+      <properties>
+        <distribution>${project.build.directory}/muster-${project.version}/muster-${project.version}</distribution>
+        <packages>${project.build.directory}/packages</packages>
+      </properties>
+      <build>
+        <plugins>
+          <!-- The assembly only adds files, so the packages would keep the jars of an earlier build. -->
+          <plugin>
+            <groupId>org.apache.maven.plugins</groupId>
+            <artifactId>maven-clean-plugin</artifactId>
+            <executions>
+              <execution>
+                <id>old-distribution</id>
+                <phase>prepare-package</phase>
+                <goals><goal>clean</goal></goals>
+                <configuration>
+                  <excludeDefaultDirectories>true</excludeDefaultDirectories>
+                  <filesets>
+                    <fileset>
+                      <directory>${distribution}</directory>
+                      <includes><include>lib*/*</include><include>docs/**</include></includes>
+                    </fileset>
+                  </filesets>
+                </configuration>
+              </execution>
+            </executions>
+          </plugin>
+          <plugin>
+            <groupId>org.apache.maven.plugins</groupId>
+            <artifactId>maven-assembly-plugin</artifactId>
+            <executions>
+              <execution>
+                <id>chart</id>
+                <phase>package</phase>
+                <goals><goal>single</goal></goals>
+                <configuration>
+                  <descriptors>
+                    <descriptor>src/main/assembly/chart.xml</descriptor>
+                  </descriptors>
+                  <outputDirectory>${packages}</outputDirectory>
+                  <finalName>muster-chart-${project.version}</finalName>
+                  <attach>false</attach>
+                </configuration>
+              </execution>
+            </executions>
+          </plugin>
+          <plugin>
+            <groupId>org.vafer</groupId>
+            <artifactId>jdeb</artifactId>
+            <version>1.15</version>
+            <executions>
+              <execution>
+                <phase>package</phase>
+                <goals><goal>jdeb</goal></goals>
+                <configuration>
+                  <controlDir>${basedir}/debian/control</controlDir>
+                  <deb>${packages}/muster_${project.version}_all.deb</deb>
+                  <changesEnabled>false</changesEnabled>
+                  <!-- Nearly all of it is jars, which are compressed already. -->
+                  <compression>none</compression>
+                  <attach>false</attach>
+                  <dataSet>
+                    <data>
+                      <type>directory</type><src>${distribution}</src><includes>bin/*</includes>
+                      <mapper><type>perm</type><prefix>/usr/share/muster</prefix><filemode>755</filemode></mapper>
+                    </data>
+                    <data>
+                      <type>directory</type><src>${distribution}</src><includes>lib/*,lib-quickstart/bc*,api/*,monitoring/*</includes>
+                      <mapper><type>perm</type><prefix>/usr/share/muster</prefix><filemode>644</filemode></mapper>
+                    </data>
+                    <data>
+                      <type>directory</type><src>${distribution}</src><includes>*.md,docs/**,examples/*</includes>
+                      <mapper><type>perm</type><prefix>/usr/share/doc/muster</prefix><filemode>644</filemode></mapper>
+                    </data>
+                    <data>
+                      <type>file</type><src>${basedir}/../LICENSE</src><dst>/usr/share/doc/muster/copyright</dst>
+                      <mapper><type>perm</type><filemode>644</filemode></mapper>
+                    </data>
+                    <data>
+                      <type>file</type><src>${basedir}/debian/muster</src><dst>/usr/bin/muster</dst>
+                      <mapper><type>perm</type><filemode>755</filemode></mapper>
+                    </data>
+                    <data>
+                      <type>file</type><src>${basedir}/debian/muster.service</src><dst>/lib/systemd/system/muster.service</dst>
+                      <mapper><type>perm</type><filemode>644</filemode></mapper>
+                    </data>
+                    <data>
+                      <type>file</type><src>${basedir}/debian/bash-completion</src><dst>/usr/share/bash-completion/completions/muster</dst>
+                      <mapper><type>perm</type><filemode>644</filemode></mapper>
+                    </data>
+                    <data>
+                      <type>file</type><src>${basedir}/src/main/config/muster.yaml</src><dst>/etc/muster/muster.yaml</dst><conffile>true</conffile>
+                      <mapper><type>perm</type><filemode>644</filemode></mapper>
+                    </data>
+                    <data>
+                      <type>file</type><src>${basedir}/debian/default</src><dst>/etc/default/muster</dst><conffile>true</conffile>
+                      <mapper><type>perm</type><filemode>644</filemode></mapper>
+                    </data>
+                    <data>
+                      <type>file</type><src>${basedir}/debian/logrotate</src><dst>/etc/logrotate.d/muster</dst><conffile>true</conffile>
+                      <mapper><type>perm</type><filemode>644</filemode></mapper>
+                    </data>
+                  </dataSet>
+                </configuration>
+              </execution>
+            </executions>
+          </plugin>
+          <plugin>
+            <groupId>org.codehaus.mojo</groupId>
+            <artifactId>exec-maven-plugin</artifactId>
+            <version>3.6.4</version>
+            <executions>
+              <execution>
+                <id>sbom</id>
+                <phase>package</phase>
+                <goals><goal>exec</goal></goals>
+                <configuration>
+                  <executable>${java.home}/bin/java</executable>
+                  <arguments>
+                    <argument>-XX:TieredStopAtLevel=1</argument>
+                    <argument>-classpath</argument>
+                    <classpath/>
+                    <argument>src/build/java/Sbom.java</argument>
+                    <argument>${settings.localRepository}</argument>
+                    <argument>${project.version}</argument>
+                    <argument>${distribution}</argument>
+                    <argument>${packages}/muster-${project.version}.cdx.json</argument>
+                  </arguments>
+                </configuration>
+              </execution>
+            </executions>
+          </plugin>
+          <plugin>
+            <groupId>org.apache.maven.plugins</groupId>
+            <artifactId>maven-failsafe-plugin</artifactId>
+            <version>3.5.4</version>
+            <configuration>
+              <argLine>-XX:TieredStopAtLevel=1 -XX:+UseParallelGC</argLine>
+              <trimStackTrace>false</trimStackTrace>
+            </configuration>
+            <executions>
+              <execution>
+                <goals>
+                  <goal>integration-test</goal>
+                  <goal>verify</goal>
+                </goals>
+              </execution>
+            </executions>
+          </plugin>
+        </plugins>
+      </build>
+    </profile>
+  </profiles>
 </project>

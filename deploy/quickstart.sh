@@ -8,8 +8,8 @@ stamp=$root/deploy/target/distribution.stamp
 sources=("$root/pom.xml" "$root"/{storage,raft-state-machine,wire-gateway,deploy}/{pom.xml,src/main})
 if [ ! -f "$stamp" ] || [ -n "$(find "${sources[@]}" -newer "$stamp" -print -quit)" ]; then
   echo "Building Muster (the first time this fetches its dependencies) ..."
-  (cd "$root" && mvn -B -q -pl deploy -am -DskipTests package)
+  (cd "$root" && mvn -B -q -pl deploy -am -Dmaven.test.skip -DskipPackages package)
   touch "$stamp"
 fi
-dist=$(find "$root/deploy/target" -maxdepth 2 -type d -name 'muster-*' -path '*/muster-*/muster-*' -print -quit)
-exec "$dist/bin/muster" quickstart "$@"
+name=muster-$(awk -F '[<>]' '/<version>/ { print $3; exit }' "$root/pom.xml")
+exec "$root/deploy/target/$name/$name/bin/muster" quickstart "$@"

@@ -17,6 +17,22 @@
       <outputDirectory>config</outputDirectory>
     </fileSet>
     <fileSet>
+      <directory>.</directory>
+      <outputDirectory>.</outputDirectory>
+      <includes>
+        <include>container/*</include>
+        <include>examples/*</include>
+        <include>monitoring/*</include>
+      </includes>
+    </fileSet>
+    <fileSet>
+      <directory>../raft-state-machine/src/main/proto</directory>
+      <outputDirectory>api</outputDirectory>
+      <includes>
+        <include>admin.proto</include>
+      </includes>
+    </fileSet>
+    <fileSet>
       <directory>..</directory>
       <outputDirectory>.</outputDirectory>
       <includes>

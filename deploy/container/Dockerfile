@@ -1,0 +1,22 @@
+# Build in the unpacked distribution: docker build -f container/Dockerfile -t muster .
+ARG BASE=eclipse-temurin:17-jre
+FROM ${BASE}
+
+RUN groupadd --gid 10001 muster \
+    && useradd --uid 10001 --gid muster --home-dir /var/lib/muster --no-create-home --shell /usr/sbin/nologin muster \
+    && install -d -o muster -g muster -m 0700 /var/lib/muster /etc/muster/tls
+
+COPY LICENSE /opt/muster/
+COPY bin /opt/muster/bin
+COPY lib /opt/muster/lib
+# Bouncy Castle, for muster certs. The quickstart's broker stays out.
+COPY lib-quickstart/bc*.jar /opt/muster/lib-quickstart/
+
+# A container would lose its archives of classes, so none are written.
+ENV PATH=/opt/muster/bin:$PATH MUSTER_CACHE=""
+USER 10001:10001
+VOLUME /var/lib/muster
+# rpc, raft and monitoring. The gateway listens on gateway.basePort plus each broker's id.
+EXPOSE 7070 7071 9190
+ENTRYPOINT ["muster"]
+CMD ["server", "--config", "/etc/muster/muster.yaml"]

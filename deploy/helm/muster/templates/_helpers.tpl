@@ -1,0 +1,34 @@
+{{/* It always contains "muster": Prometheus names the job after the service, and the alerts look for that word. */}}
+{{- define "muster.name" -}}
+{{- if contains "muster" (trunc 52 .Release.Name) -}}
+{{ trunc 52 .Release.Name | trimSuffix "-" }}
+{{- else -}}
+{{ trunc 45 .Release.Name | trimSuffix "-" }}-muster
+{{- end -}}
+{{- end }}
+
+{{/* The service's host name. A pod's is POD.<this>. */}}
+{{- define "muster.domain" -}}
+{{ include "muster.name" . }}.{{ .Release.Namespace }}.svc.{{ .Values.clusterDomain }}
+{{- end }}
+
+{{- define "muster.image" -}}
+{{ .Values.image.repository }}:{{ .Values.image.tag | default .Chart.AppVersion }}
+{{- end }}
+
+{{- define "muster.selector" -}}
+app.kubernetes.io/name: muster
+app.kubernetes.io/instance: {{ .Release.Name | quote }}
+{{- end }}
+
+{{- define "muster.labels" -}}
+{{ include "muster.selector" . }}
+app.kubernetes.io/version: {{ .Chart.AppVersion | quote }}
+app.kubernetes.io/managed-by: {{ .Release.Service }}
+{{- end }}
+
+{{- define "muster.containerSecurity" -}}
+allowPrivilegeEscalation: false
+readOnlyRootFilesystem: true
+capabilities: {drop: [ALL]}
+{{- end }}

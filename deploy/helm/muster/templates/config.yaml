@@ -1,0 +1,28 @@
+{{- $name := include "muster.name" . }}
+{{- $domain := include "muster.domain" . }}
+{{- if not (dig "upstream" "bootstrapServers" list .Values.config) }}
+{{- fail "set config.upstream.bootstrapServers to host:port of some brokers" }}
+{{- end }}
+{{- $nodes := list }}
+{{- range until (int .Values.replicas) }}
+{{- $pod := printf "%s-%d" $name . }}
+{{- $nodes = append $nodes (dict "id" $pod "raft" (printf "%s.%s:7071" $pod $domain) "rpc" (printf "%s.%s:7070" $pod $domain)) }}
+{{- end -}}
+# One muster.yaml per pod. It is a secret because upstream.properties may hold passwords.
+apiVersion: v1
+kind: Secret
+metadata:
+  name: {{ $name }}-config
+  namespace: {{ .Release.Namespace | quote }}
+  labels: {{- include "muster.labels" . | nindent 4 }}
+stringData:
+  {{- range $nodes }}
+  {{- $host := dig "gateway" "advertisedHost" (printf "{pod}.%s" $domain) $.Values.config | replace "{pod}" .id }}
+  {{- $fixed := dict
+        "cluster" (dict "name" (dig "cluster" "name" $.Release.Name $.Values.config) "tlsDirectory" "/etc/muster/tls")
+        "node" (dict "id" .id "dataDirectory" "/var/lib/muster/data" "listenHost" "0.0.0.0")
+        "nodes" $nodes
+        "gateway" (dict "advertisedHost" $host)
+        "monitoring" (dict "port" 9190 "listenHost" "0.0.0.0") }}
+  {{ .id }}.yaml: | {{- mergeOverwrite (deepCopy $.Values.config) $fixed | toYaml | nindent 4 }}
+  {{- end }}

@@ -1,0 +1,139 @@
+{{- $name := include "muster.name" . -}}
+apiVersion: apps/v1
+kind: StatefulSet
+metadata:
+  name: {{ $name }}
+  namespace: {{ .Release.Namespace | quote }}
+  labels: {{- include "muster.labels" . | nindent 4 }}
+spec:
+  serviceName: {{ $name }}
+  replicas: {{ .Values.replicas }}
+  # The first start needs all nodes, and no node is ready without a majority. Updates still roll one by one.
+  podManagementPolicy: Parallel
+  # Time for a restarted node to catch up before the next one stops.
+  minReadySeconds: 10
+  selector:
+    matchLabels: {{- include "muster.selector" . | nindent 6 }}
+  template:
+    metadata:
+      labels: {{- merge (include "muster.labels" . | fromYaml) .Values.podLabels | toYaml | nindent 8 }}
+      {{- $checksum := dict "checksum/config" (toYaml .Values.config | sha256sum) }}
+      annotations: {{- merge $checksum .Values.podAnnotations | toYaml | nindent 8 }}
+    spec:
+      automountServiceAccountToken: false
+      enableServiceLinks: false
+      terminationGracePeriodSeconds: {{ .Values.terminationGracePeriodSeconds }}
+      securityContext:
+        runAsNonRoot: true
+        runAsUser: 10001
+        runAsGroup: 10001
+        fsGroup: 10001
+        fsGroupChangePolicy: OnRootMismatch
+        seccompProfile: {type: RuntimeDefault}
+      {{- with .Values.image.pullSecrets }}
+      imagePullSecrets:
+        {{- range . }}
+        - name: {{ quote . }}
+        {{- end }}
+      {{- end }}
+      affinity:
+        {{- if .Values.affinity }}
+        {{- toYaml .Values.affinity | nindent 8 }}
+        {{- else }}
+        podAntiAffinity:
+          requiredDuringSchedulingIgnoredDuringExecution:
+            - topologyKey: kubernetes.io/hostname
+              labelSelector:
+                matchLabels: {{- include "muster.selector" . | nindent 18 }}
+        {{- end }}
+      nodeSelector: {{- toYaml .Values.nodeSelector | nindent 8 }}
+      tolerations: {{- toYaml .Values.tolerations | nindent 8 }}
+      topologySpreadConstraints: {{- toYaml .Values.topologySpreadConstraints | nindent 8 }}
+      initContainers:
+        # Kubernetes lets the pod's group read a secret, and Muster refuses such a key. The data gets a directory of its own, because a
+        # volume's root may hold lost+found.
+        - name: prepare
+          image: {{ include "muster.image" . | quote }}
+          imagePullPolicy: {{ .Values.image.pullPolicy }}
+          command: [sh, -ec]
+          args:
+            - |
+              install -m 0600 /etc/muster/tls-secret/* /etc/muster/tls
+              mkdir -p /var/lib/muster/data
+          resources: {{- toYaml .Values.resources | nindent 12 }}
+          securityContext: {{- include "muster.containerSecurity" . | nindent 12 }}
+          volumeMounts:
+            - {name: tls-secret, mountPath: /etc/muster/tls-secret, readOnly: true}
+            - {name: tls, mountPath: /etc/muster/tls}
+            - {name: data, mountPath: /var/lib/muster}
+      containers:
+        - name: muster
+          image: {{ include "muster.image" . | quote }}
+          imagePullPolicy: {{ .Values.image.pullPolicy }}
+          args: [server, --config, "/etc/muster/config/$(POD_NAME).yaml"]
+          env:
+            - name: POD_NAME
+              valueFrom: {fieldRef: {fieldPath: metadata.name}}
+            - name: MUSTER_HEAP
+              value: {{ .Values.heap | quote }}
+            # A restarted pod has a new address. Java and gRPC would each keep the old one for 30 s.
+            - name: MUSTER_JVM_OPTIONS
+              value: {{ printf "-Dsun.net.inetaddr.ttl=1 -Dnetworkaddress.cache.ttl=1 %s" .Values.jvmOptions | trim | quote }}
+            # For the admin commands in kubectl exec.
+            - name: MUSTER_ADMIN
+              value: "$(POD_NAME).{{ include "muster.domain" . }}:7070"
+            - name: MUSTER_TLS_DIRECTORY
+              value: /etc/muster/tls
+          ports:
+            - {name: rpc, containerPort: 7070}
+            - {name: raft, containerPort: 7071}
+            - {name: monitoring, containerPort: 9190}
+          startupProbe:
+            httpGet: {path: /livez, port: monitoring}
+            periodSeconds: 2
+            failureThreshold: 60
+          livenessProbe:
+            httpGet: {path: /livez, port: monitoring}
+            periodSeconds: 10
+            timeoutSeconds: 5
+            failureThreshold: 6
+          readinessProbe:
+            httpGet: {path: /readyz, port: monitoring}
+            periodSeconds: 5
+            timeoutSeconds: 3
+            failureThreshold: 3
+          resources: {{- toYaml .Values.resources | nindent 12 }}
+          securityContext: {{- include "muster.containerSecurity" . | nindent 12 }}
+          volumeMounts:
+            - {name: config, mountPath: /etc/muster/config, readOnly: true}
+            - {name: tls, mountPath: /etc/muster/tls, readOnly: true}
+            - {name: data, mountPath: /var/lib/muster}
+            - {name: tmp, mountPath: /tmp}
+            {{- with .Values.extraVolumeMounts }}
+            {{- toYaml . | nindent 12 }}
+            {{- end }}
+      volumes:
+        - name: config
+          secret: {secretName: {{ $name }}-config}
+        - name: tls-secret
+          secret:
+            secretName: {{ required "set tlsSecret to a secret with the files of muster certs" .Values.tlsSecret | quote }}
+        - name: tls
+          emptyDir: {medium: Memory}
+        # RocksDB and Netty unpack native libraries there.
+        - name: tmp
+          emptyDir: {}
+        {{- with .Values.extraVolumes }}
+        {{- toYaml . | nindent 8 }}
+        {{- end }}
+  volumeClaimTemplates:
+    - metadata:
+        name: data
+      spec:
+        accessModes: [ReadWriteOnce]
+        {{- with .Values.storage.className }}
+        storageClassName: {{ quote . }}
+        {{- end }}
+        resources:
+          requests:
+            storage: {{ .Values.storage.size | quote }}

@@ -1,0 +1,60 @@
+# The number of nodes: 3 or 5, or 1 for a trial. Changing it alone does not change the members of a running cluster (docs/install.md).
+replicas: 3
+
+image:
+  # Where you pushed the image of container/Dockerfile.
+  repository: muster
+  # Default: the chart's version.
+  tag: ""
+  pullPolicy: IfNotPresent
+  pullSecrets: []
+
+# A secret with ca.crt, tls.crt and tls.key. The certificate needs the role node and the host *.NAME.NAMESPACE.svc.CLUSTER_DOMAIN, where
+# NAME is that of the service. Required.
+tlsSecret: ""
+clusterDomain: cluster.local
+
+# Any keys of muster.yaml. The chart sets node, nodes, cluster.tlsDirectory, monitoring.port and monitoring.listenHost itself.
+# cluster.name defaults to the release's name, and gateway.advertisedHost to the pod's host name; {pod} in it stands for the pod's name.
+config:
+  upstream:
+    # Required.
+    bootstrapServers: []
+  monitoring:
+    logFormat: json
+
+# Keep the memory limit well above the heap: RocksDB and the network buffers are outside it (docs/sizing.md).
+heap: 1g
+jvmOptions: ""
+resources:
+  requests: {cpu: "1", memory: 2Gi}
+  limits: {memory: 2Gi}
+
+storage:
+  size: 10Gi
+  # Default: the cluster's default class.
+  className: ""
+
+# Raise it together with gateway.drainTimeout.
+terminationGracePeriodSeconds: 90
+
+# Default: no two nodes share a machine.
+affinity: {}
+nodeSelector: {}
+tolerations: []
+topologySpreadConstraints: []
+podAnnotations: {}
+podLabels: {}
+
+# For files that config names, such as those of gateway.tls.
+extraVolumes: []
+extraVolumeMounts: []
+
+# Both need the Prometheus operator. Its selectors may ask for labels.
+serviceMonitor:
+  enabled: false
+  interval: 15s
+  labels: {}
+prometheusRule:
+  enabled: false
+  labels: {}

@@ -1,0 +1,30 @@
+<assembly xmlns="http://maven.apache.org/ASSEMBLY/2.2.0" xmlns:xsi="http://www.w3.org/2001/XMLSchema-instance" xsi:schemaLocation="http://maven.apache.org/ASSEMBLY/2.2.0 http://maven.apache.org/xsd/assembly-2.2.0.xsd">
+  <!-- The archive that helm package would make, so that the build needs no Helm. -->
+  <id>chart</id>
+  <formats>
+    <format>tgz</format>
+  </formats>
+  <baseDirectory>muster</baseDirectory>
+  <fileSets>
+    <fileSet>
+      <directory>helm/muster</directory>
+      <outputDirectory>.</outputDirectory>
+      <fileMode>0644</fileMode>
+      <directoryMode>0755</directoryMode>
+      <excludes>
+        <exclude>Chart.yaml</exclude>
+      </excludes>
+    </fileSet>
+  </fileSets>
+  <files>
+    <file>
+      <source>helm/muster/Chart.yaml</source>
+      <fileMode>0644</fileMode>
+      <filtered>true</filtered>
+    </file>
+    <file>
+      <source>monitoring/alerts.yaml</source>
+      <fileMode>0644</fileMode>
+    </file>
+  </files>
+</assembly>

@@ -1,0 +1,157 @@
+package io.muster.packaging;
+
+import static org.assertj.core.api.Assertions.assertThat;
+import static org.awaitility.Awaitility.await;
+
+import java.nio.file.Path;
+import java.time.Duration;
+import org.junit.jupiter.api.AfterEach;
+import org.junit.jupiter.api.BeforeEach;
+import org.junit.jupiter.api.Test;
+import org.junit.jupiter.api.io.TempDir;
+
+/** The life of the Debian package with the real dpkg, by the steps of docs/install.md, on a machine without a running systemd. */
+class DebianPackageIT {
+    private static final Duration LIMIT = Duration.ofMinutes(3);
+    private static final String DEB = "/mnt/" + Built.DEB.getFileName();
+    private static final String LOG = "/var/log/muster/muster.log";
+    private static final String PID = "$(cat /var/lib/muster/muster.pid)";
+
+    private Sandbox machine;
+
+    @BeforeEach
+    void openMachine(@TempDir Path scratch) throws Exception {
+        assertThat(Built.DEB).exists();
+        machine = Sandbox.open(scratch, Built.DEB.getParent());
+        String suitable = """
+            dpkg-query -W -f '${db:Status-Status} ${Provides}\\n' | grep -q '^installed .*java17-runtime-headless'
+            for program in adduser logrotate setpriv systemd-analyze; do command -v $program; done
+            test ! -e /etc/muster -a ! -e /var/lib/muster
+            """;
+        Programs.skipUnless(
+                machine.attempt(suitable).exit() == 0,
+                "the Debian package needs a Debian with its own Java 17, logrotate and systemd's tools, and without Muster");
+    }
+
+    @AfterEach
+    void closeMachine() throws Exception {
+        if (machine != null) {
+            machine.close();
+        }
+    }
+
+    @Test
+    void node_isInstalled_started_upgraded_andRemoved() throws Exception {
+        installOlderVersion();
+        assertUnitIsValidAndHardened();
+        configure();
+        start();
+        rotateLog();
+        upgrade();
+        remove();
+        purge();
+    }
+
+    /** The older version is this one with another number, and another name for one jar. */
+    private void installOlderVersion() throws Exception {
+        machine.run("""
+            dpkg-deb --raw-extract %s /tmp/old
+            sed -i 's/^Version: .*/Version: 0.0.1/' /tmp/old/DEBIAN/control
+            mv /tmp/old/usr/share/muster/lib/storage-*.jar /tmp/old/usr/share/muster/lib/storage-0.0.1.jar
+            dpkg-deb -Znone --build /tmp/old /tmp/old.deb
+            """.formatted(DEB));
+
+        assertThat(dpkg("--install /tmp/old.deb")).contains("Edit /etc/muster/muster.yaml");
+
+        assertThat(machine.run("stat -c '%U:%G %a' /etc/muster /var/lib/muster /var/log/muster /usr/bin/muster")
+                        .lines())
+                .containsExactly("root:muster 750", "muster:muster 700", "root:adm 750", "root:root 755");
+        assertThat(machine.run("getent passwd muster")).endsWith("nologin");
+        machine.attempt("muster quickstart").assertFailed(1, "has no Kafka broker");
+    }
+
+    private void assertUnitIsValidAndHardened() throws Exception {
+        String unit = " /lib/systemd/system/muster.service";
+        assertThat(machine.run("systemd-analyze verify --man=no" + unit)).doesNotContain("muster.service");
+        // The threshold is an exposure of 2.0 on a scale to 10.
+        machine.run("systemd-analyze security --offline=true --threshold=20" + unit);
+    }
+
+    /** The example configuration becomes that of a single node. Its brokers are away. */
+    private void configure() throws Exception {
+        machine.run("""
+            echo '127.0.0.1 muster1 kafka1 kafka2' >>/etc/hosts
+            sed -i '/- {id: node[23],/d; s/warmUp: true/warmUp: false/' /etc/muster/muster.yaml
+            echo MUSTER_HEAP=200m >>/etc/default/muster
+            echo MUSTER_JVM_OPTIONS=-XX:TieredStopAtLevel=1 >>/etc/default/muster
+            echo MUSTER_CACHE= >>/etc/default/muster
+            muster certs --out /tmp/certs --node node1=muster1 --operator alice
+            install -o muster -g muster -m 0600 /tmp/certs/node1/* /etc/muster/tls
+            """);
+    }
+
+    private void start() throws Exception {
+        machine.run("""
+            setsid --fork setpriv --reuid muster --regid muster --init-groups \\
+                muster server --config /etc/muster/muster.yaml >>/var/log/muster/muster.log 2>&1
+            """);
+        String ask = "exec 3<>/dev/tcp/127.0.0.1/9190; printf 'GET /readyz HTTP/1.0\\r\\n\\r\\n' >&3; cat <&3";
+        await().atMost(LIMIT)
+                .pollInterval(Duration.ofMillis(300))
+                .untilAsserted(() -> assertThat(machine.attempt(ask).output())
+                        .as(machine.run("cat " + LOG))
+                        .contains("[+]quorum ok", "[+]running ok"));
+        assertThat(machine.run("stat -c %U /proc/" + PID + "; tr '\\0' ' ' </proc/" + PID + "/cmdline"))
+                .startsWith("muster")
+                .contains("-Xmx200m");
+    }
+
+    private void rotateLog() throws Exception {
+        machine.run("logrotate --force /etc/logrotate.d/muster");
+
+        assertThat(machine.run("zcat " + LOG + ".1.gz")).contains("node1");
+    }
+
+    private void upgrade() throws Exception {
+        String edited = machine.run("cat /etc/muster/muster.yaml /etc/default/muster");
+
+        assertThat(dpkg("--install " + DEB)).contains("still runs the old version");
+        machine.run("start-stop-daemon --stop --retry 90 --pidfile /var/lib/muster/muster.pid --user muster");
+        assertThat(machine.run("cat " + LOG))
+                .as("the log goes on after its rotation")
+                .contains("Muster has stopped");
+        start();
+
+        assertThat(machine.run("cat /etc/muster/muster.yaml /etc/default/muster"))
+                .isEqualTo(edited);
+        assertThat(machine.run("ls /usr/share/muster/lib")).doesNotContain("storage-0.0.1.jar");
+        assertThat(machine.run("dpkg-query -W -f '${Version}' muster"))
+                .isEqualTo(Built.VERSION.replace("-SNAPSHOT", "~snapshot"));
+        assertThat(machine.run("muster --version")).isEqualTo("Muster " + Built.VERSION);
+        assertThat(machine.attempt("muster cluster status --admin muster1:7070 --tls-directory /tmp/certs/alice"
+                                + " --connect-timeout 20")
+                        .output())
+                .contains("node1", "LEADER");
+    }
+
+    private void remove() throws Exception {
+        String pid = machine.run("echo " + PID);
+
+        dpkg("--remove muster");
+
+        machine.run("test ! -e /proc/" + pid);
+        machine.run("test ! -e /usr/bin/muster -a ! -e /usr/share/muster -a ! -e /var/cache/muster");
+        machine.run("test -s /etc/muster/muster.yaml");
+    }
+
+    private void purge() throws Exception {
+        assertThat(dpkg("--purge muster")).contains("/var/lib/muster is kept", "/etc/muster/tls is kept");
+
+        machine.run("test ! -e /etc/muster/muster.yaml -a ! -e /var/log/muster -a -s /etc/muster/tls/tls.key");
+        assertThat(machine.run("ls /var/lib/muster")).isNotEmpty();
+    }
+
+    private String dpkg(String arguments) throws Exception {
+        return machine.run("dpkg --no-triggers " + arguments);
+    }
+}

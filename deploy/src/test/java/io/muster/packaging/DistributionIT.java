@@ -1,0 +1,106 @@
+package io.muster.packaging;
+
+import static org.assertj.core.api.Assertions.assertThat;
+
+import com.fasterxml.jackson.databind.JsonNode;
+import com.fasterxml.jackson.databind.ObjectMapper;
+import com.fasterxml.jackson.dataformat.yaml.YAMLMapper;
+import io.muster.cli.config.MusterConfig;
+import java.io.IOException;
+import java.nio.file.DirectoryStream;
+import java.nio.file.Files;
+import java.nio.file.Path;
+import java.security.MessageDigest;
+import java.time.LocalDateTime;
+import java.util.ArrayList;
+import java.util.HashMap;
+import java.util.HexFormat;
+import java.util.List;
+import java.util.Map;
+import java.util.jar.JarFile;
+import java.util.zip.ZipEntry;
+import org.junit.jupiter.api.Test;
+import org.junit.jupiter.api.io.TempDir;
+
+/** The unpacked distribution: its SBOM, its jars, and the container's files as far as they can be checked without an engine. */
+class DistributionIT {
+    private static final Path CONTAINER = Built.DISTRIBUTION.resolve("container");
+
+    @Test
+    void sbom_listsEveryJar_withItsOriginLicenseAndHash() throws Exception {
+        JsonNode sbom = new ObjectMapper().readTree(Built.SBOM.toFile());
+        Map<String, JsonNode> byPurl = new HashMap<>();
+        sbom.get("components")
+                .forEach(component -> byPurl.put(component.get("purl").asText(), component));
+        Path raft = files("lib/ratis-server-[0-9]*.jar").get(0);
+        String version = Matches.of("ratis-server-(.*)\\.jar", raft.toString()).get(0);
+        byte[] hash = MessageDigest.getInstance("SHA-256").digest(Files.readAllBytes(raft));
+
+        assertThat(sbom.at("/metadata/component/version").asText()).isEqualTo(Built.VERSION);
+        assertThat(byPurl)
+                .hasSize(files("lib/*").size() + files("lib-quickstart/*").size());
+        assertThat(byPurl.keySet())
+                .contains("pkg:maven/io.muster/storage@" + Built.VERSION)
+                .anyMatch(purl ->
+                        purl.matches("pkg:maven/io.netty/netty-transport-native-epoll@.*\\?classifier=linux-x86_64"));
+        JsonNode ratis = byPurl.get("pkg:maven/org.apache.ratis/ratis-server@" + version);
+        assertThat(ratis.at("/hashes/0/content").asText())
+                .isEqualTo(HexFormat.of().formatHex(hash));
+        assertThat(ratis.at("/licenses/0/license/name").asText()).contains("Apache");
+    }
+
+    @Test
+    void ownJars_holdNeitherTheTimeNorTheUserOfTheBuild() throws IOException {
+        String fixed = Matches.of("outputTimestamp>(.+)Z<", Files.readString(Path.of("../pom.xml")))
+                .get(0);
+        for (String module : List.of("storage", "raft-state-machine", "wire-gateway", "deploy")) {
+            try (JarFile jar = new JarFile(
+                    files("lib/" + module + "-" + Built.VERSION + ".jar").get(0).toFile())) {
+                assertThat(jar.stream().map(ZipEntry::getTimeLocal).distinct())
+                        .containsExactly(LocalDateTime.parse(fixed));
+                assertThat(jar.getManifest().getMainAttributes().getValue("Built-By"))
+                        .isNull();
+            }
+        }
+    }
+
+    @Test
+    void dockerfile_copiesOnlyWhatExists() throws IOException {
+        List<String> sources = Matches.of("(?m)^COPY (\\S+)", Files.readString(CONTAINER.resolve("Dockerfile")));
+
+        assertThat(sources)
+                .contains("bin", "lib")
+                .allSatisfy(source -> assertThat(files(source)).isNotEmpty());
+    }
+
+    @Test
+    void composeNodes_areConfiguredForTheirHostsAndPublishedPorts(@TempDir Path scratch) throws Exception {
+        JsonNode services = new YAMLMapper()
+                .readTree(CONTAINER.resolve("compose.yaml").toFile())
+                .get("services");
+        int brokerId = services.at("/kafka/environment/KAFKA_NODE_ID").asInt();
+
+        for (String host : List.of("muster1", "muster2", "muster3")) {
+            String file = services.get(host).at("/volumes/0").asText().split(":")[0];
+            MusterConfig config = NodeFiles.parse(Files.readString(CONTAINER.resolve(file)), scratch);
+            String id = config.node().id();
+            int port = config.gateway().basePort() + brokerId;
+
+            assertThat(config.cluster().nodes())
+                    .anyMatch(node -> node.id().equals(id) && node.raft().host().equals(host));
+            assertThat(services.at("/certs/command/0").asText()).contains("--node " + id + "=" + host);
+            assertThat(services.get(host).at("/ports/0").asText()).endsWith(port + ":" + port);
+        }
+    }
+
+    /** @param glob a path in the distribution, with wildcards in its last part */
+    private static List<Path> files(String glob) throws IOException {
+        Path pattern = Built.DISTRIBUTION.resolve(glob);
+        List<Path> files = new ArrayList<>();
+        try (DirectoryStream<Path> found = Files.newDirectoryStream(
+                pattern.getParent(), pattern.getFileName().toString())) {
+            found.forEach(files::add);
+        }
+        return files;
+    }
+}

@@ -1,0 +1,136 @@
+package io.muster.packaging;
+
+import static org.assertj.core.api.Assertions.assertThat;
+import static org.assertj.core.api.Assertions.assertThatThrownBy;
+
+import com.fasterxml.jackson.annotation.JsonAnySetter;
+import com.fasterxml.jackson.databind.JsonNode;
+import com.fasterxml.jackson.databind.MapperFeature;
+import com.fasterxml.jackson.databind.introspect.Annotated;
+import com.fasterxml.jackson.databind.introspect.JacksonAnnotationIntrospector;
+import com.fasterxml.jackson.dataformat.yaml.YAMLMapper;
+import io.fabric8.kubernetes.api.model.Container;
+import io.fabric8.kubernetes.api.model.HasMetadata;
+import io.fabric8.kubernetes.api.model.PodTemplateSpec;
+import io.fabric8.kubernetes.api.model.Secret;
+import io.fabric8.kubernetes.api.model.Service;
+import io.fabric8.kubernetes.api.model.apps.StatefulSet;
+import io.fabric8.kubernetes.api.model.policy.v1.PodDisruptionBudget;
+import io.fabric8.openshift.api.model.monitoring.v1.PrometheusRule;
+import io.fabric8.openshift.api.model.monitoring.v1.ServiceMonitor;
+import io.muster.cli.CommandRun;
+import io.muster.cli.config.MusterConfig;
+import java.io.IOException;
+import java.nio.file.Path;
+import java.util.List;
+import java.util.Map;
+import java.util.stream.Stream;
+import org.junit.jupiter.api.Test;
+import org.junit.jupiter.api.io.TempDir;
+
+/** Helm renders the packaged chart. Fabric8's classes, generated from Kubernetes' schemas, and Muster's parser read the result. */
+class HelmChartIT {
+    private static final String LEAST = "tlsSecret=tls,config.upstream.bootstrapServers={kafka:9092}";
+    private static final String MOST = "src/test/resources/packaging/helm-values.yaml";
+    private static final YAMLMapper STRICT = YAMLMapper.builder()
+            .annotationIntrospector(new NoUnknownFields())
+            .disable(MapperFeature.ALLOW_COERCION_OF_SCALARS)
+            .build();
+
+    @TempDir
+    Path scratch;
+
+    @Test
+    void leastValues_giveThreeNodesThatFindEachOther() throws Exception {
+        List<JsonNode> chart = render("prod", "--set", LEAST);
+
+        assertThat(chart).hasSize(4);
+        StatefulSet set = read(chart, StatefulSet.class);
+        PodTemplateSpec pod = set.getSpec().getTemplate();
+        Service service = read(chart, Service.class);
+        assertThat(set.getSpec().getServiceName())
+                .isEqualTo(service.getMetadata().getName());
+        assertThat(service.getSpec().getPublishNotReadyAddresses()).isTrue();
+        assertThat(pod.getMetadata().getLabels())
+                .containsAllEntriesOf(service.getSpec().getSelector())
+                .containsAllEntriesOf(set.getSpec().getSelector().getMatchLabels())
+                .containsAllEntriesOf(read(chart, PodDisruptionBudget.class)
+                        .getSpec()
+                        .getSelector()
+                        .getMatchLabels());
+        Container container = pod.getSpec().getContainers().get(0);
+        assertThat(container.getImage()).isEqualTo("muster:" + Built.VERSION);
+        CommandRun.commandLine().parseArgs(container.getArgs().toArray(String[]::new));
+
+        Map<String, String> files = read(chart, Secret.class).getStringData();
+        assertThat(files).containsOnlyKeys("prod-muster-0.yaml", "prod-muster-1.yaml", "prod-muster-2.yaml");
+        MusterConfig config = NodeFiles.parse(files.get("prod-muster-1.yaml"), scratch);
+        String host = "prod-muster-1.prod-muster.kafka.svc.cluster.local";
+        assertThat(config.cluster().name()).isEqualTo("prod");
+        assertThat(config.node().id()).isEqualTo("prod-muster-1");
+        assertThat(config.cluster().nodes().get(1).raft().host()).isEqualTo(host);
+        assertThat(config.gateway().advertisedHost()).isEqualTo(host);
+        assertThat(config.monitoring().address().orElseThrow().getPort()).isEqualTo(9190);
+    }
+
+    @Test
+    void allValues_reachTheirPlaces() throws Exception {
+        Programs.run("helm", "lint", "--strict", Built.CHART, "--values", MOST).assertSucceeded();
+        List<JsonNode> chart = render("muster", "--values", MOST);
+
+        assertThat(read(chart, StatefulSet.class).getSpec().getReplicas()).isEqualTo(5);
+        assertThat(read(chart, Service.class).getMetadata().getLabels())
+                .containsAllEntriesOf(read(chart, ServiceMonitor.class)
+                        .getSpec()
+                        .getSelector()
+                        .getMatchLabels());
+        assertThat(read(chart, PrometheusRule.class).getSpec().getGroups()).isNotEmpty();
+        MusterConfig config =
+                NodeFiles.parse(read(chart, Secret.class).getStringData().get("muster-4.yaml"), scratch);
+        assertThat(config.cluster().name()).isEqualTo("orders");
+        assertThat(config.cluster().nodes()).hasSize(5);
+        assertThat(config.gateway().advertisedHost()).isEqualTo("muster-4.example.com");
+        assertThat(config.gateway().limits().requestBytes()).isEqualTo(10_485_760);
+    }
+
+    @Test
+    void missingOrMisspelledValue_isRefused() throws Exception {
+        helm("muster", "--set", "tlsSecret=tls").assertFailed(1, "set config.upstream.bootstrapServers");
+        helm("muster", "--set", LEAST + ",tlsSecret=").assertFailed(1, "set tlsSecret");
+        helm("muster", "--set", LEAST + ",replicaCount=5").assertFailed(1, "replicaCount");
+    }
+
+    @Test
+    void fieldThatKubernetesLacks_isNoticed() {
+        assertThatThrownBy(() -> STRICT.readValue("spec: {template: {spec: {contaners: []}}}", StatefulSet.class))
+                .hasMessageContaining("contaners");
+    }
+
+    private static CommandRun helm(String release, String option, String values) throws Exception {
+        return Programs.run("helm", "template", release, Built.CHART, "--namespace", "kafka", option, values);
+    }
+
+    private static List<JsonNode> render(String release, String option, String values) throws Exception {
+        CommandRun run = helm(release, option, values);
+        run.assertSucceeded();
+        // Helm may warn about the developer's kubeconfig first.
+        String documents = run.output().substring(run.output().indexOf("---"));
+        return STRICT.readerFor(JsonNode.class).<JsonNode>readValues(documents).readAll();
+    }
+
+    private static <T extends HasMetadata> T read(List<JsonNode> chart, Class<T> kind) throws IOException {
+        Stream<JsonNode> matches =
+                chart.stream().filter(node -> node.path("kind").asText().equals(kind.getSimpleName()));
+        T resource = STRICT.treeToValue(matches.findFirst().orElseThrow(), kind);
+        assertThat(resource.getApiVersion()).isEqualTo(HasMetadata.getApiVersion(kind));
+        return resource;
+    }
+
+    /** Fabric8 collects unknown fields through {@link JsonAnySetter}. Without that, Jackson refuses them. */
+    private static final class NoUnknownFields extends JacksonAnnotationIntrospector {
+        @Override
+        public Boolean hasAnySetter(Annotated member) {
+            return false;
+        }
+    }
+}

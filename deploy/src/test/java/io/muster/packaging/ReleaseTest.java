@@ -1,0 +1,108 @@
+package io.muster.packaging;
+
+import static org.assertj.core.api.Assertions.assertThat;
+
+import io.muster.cli.CommandRun;
+import java.io.IOException;
+import java.lang.module.ModuleDescriptor.Version;
+import java.nio.file.Files;
+import java.nio.file.Path;
+import java.util.Comparator;
+import java.util.List;
+import org.junit.jupiter.api.Test;
+import org.junit.jupiter.api.io.TempDir;
+
+/** {@code deploy/release.sh} in a repository with the real poms and changelog. A script stands in for the long build. */
+class ReleaseTest {
+    private static final String DESCRIPTOR = "raft-state-machine/src/test/resources/admin-api/released.binpb";
+    private static final String MVN = """
+        #!/bin/sh
+        [ -z "$FAIL" ] || exit 1
+        mkdir -p deploy/target/packages raft-state-machine/target
+        touch "deploy/target/muster-$(awk -F '[<>]' '/<version>/ { print $3; exit }' pom.xml).tar.gz"
+        echo renewed >raft-state-machine/target/admin-api.binpb
+        """;
+
+    @TempDir
+    Path repository;
+
+    @Test
+    void version_followsTheChangelog() throws IOException {
+        assertVersionFollowsChangelog(Path.of(".."));
+    }
+
+    @Test
+    void release_isTagged_andWorkGoesOnWithTheNextSnapshot() throws Exception {
+        createRepository();
+
+        shell("deploy/release.sh 90.1.0").assertSucceeded();
+
+        assertThat(shell("git status --porcelain").output()).isEmpty();
+        assertThat(Built.versionInPom(repository.resolve("deploy/pom.xml"))).isEqualTo("90.1.1-SNAPSHOT");
+        assertVersionFollowsChangelog(repository);
+        assertThat(repository.resolve("deploy/target/packages/SHA256SUMS"))
+                .content()
+                .contains("muster-90.1.0.tar.gz");
+        shell("deploy/release.sh 90.0.9").assertFailed(1, "not above the last release, 90.1.0");
+        shell("deploy/release.sh 90.1.0").assertFailed(1, "exists");
+        shell("deploy/release.sh 90.2.0").assertFailed(1, "nothing under Unreleased");
+
+        shell("git checkout -q v90.1.0").assertSucceeded();
+        assertThat(Matches.of("<version>(90.*)<", shell("cat pom.xml */pom.xml").output()))
+                .hasSize(6)
+                .containsOnly("90.1.0");
+        assertVersionFollowsChangelog(repository);
+        assertThat(repository.resolve(DESCRIPTOR)).hasContent("renewed");
+    }
+
+    @Test
+    void release_thatIsRefusedOrFails_changesNothing() throws Exception {
+        createRepository();
+
+        shell("deploy/release.sh v90").assertFailed(1, "usage");
+        shell("FAIL=yes deploy/release.sh 90.1.0").assertFailed(1, "the files are as they were");
+
+        assertThat(shell("git status --porcelain; git tag").output()).isEmpty();
+        shell("echo mine >>CHANGELOG.md; deploy/release.sh 90.1.0").assertFailed(1, "commit or remove your changes");
+        assertThat(repository.resolve("CHANGELOG.md")).content().endsWith("mine\n");
+    }
+
+    /** The pom has the newest release's version, or a snapshot above it. */
+    private static void assertVersionFollowsChangelog(Path root) throws IOException {
+        List<String> headings = Matches.of("(?m)^## (.*)", Files.readString(root.resolve("CHANGELOG.md")));
+        assertThat(headings.get(0)).isEqualTo("Unreleased");
+        List<Version> releases = headings.stream()
+                .skip(1)
+                .map(heading -> Version.parse(heading.replaceFirst(" - \\d{4}-\\d\\d-\\d\\d$", "")))
+                .toList();
+        assertThat(releases).doesNotHaveDuplicates().isSortedAccordingTo(Comparator.reverseOrder());
+
+        String version = Built.versionInPom(root.resolve("pom.xml"));
+        if (version.endsWith("-SNAPSHOT")) {
+            assertThat(releases).allMatch(release -> release.compareTo(Version.parse(version)) < 0);
+        } else {
+            assertThat(releases).startsWith(Version.parse(version));
+        }
+    }
+
+    private void createRepository() throws Exception {
+        Files.writeString(Files.createDirectory(repository.resolve("target")).resolve("mvn"), MVN);
+        shell("""
+                (cd "$OLDPWD/.." && tar c .gitignore CHANGELOG.md pom.xml */pom.xml deploy/release.sh %s) | tar x
+                awk '{ print } /^## Unreleased/ { print "- A change." }' CHANGELOG.md >target/log
+                mv target/log CHANGELOG.md
+                chmod +x target/mvn
+                git init -q
+                git config user.name Tester
+                git config user.email tester@example.com
+                git add -A
+                git commit -qm Begin
+                """.formatted(DESCRIPTOR)).assertSucceeded();
+    }
+
+    /** The developer's own settings of git stay out, and so does the repository of a hook that runs the build. */
+    private CommandRun shell(String script) throws Exception {
+        String path = "PATH=" + repository.resolve("target") + ":" + System.getenv("PATH");
+        return Programs.run("env", "-i", path, "bash", "-ec", "cd \"$0\"\n" + script, repository);
+    }
+}
