@@ -8,6 +8,8 @@
   </appender>
   <logger name="org.apache.ratis" level="WARN"/>
   <logger name="org.apache.kafka" level="WARN"/>
+  <!-- It warns of every connection that fails, several times a second. The gateway logs an outage once. -->
+  <logger name="org.apache.kafka.clients.NetworkClient" level="${muster.loglevel.brokers:-OFF}"/>
   <logger name="io.grpc" level="WARN"/>
   <logger name="io.netty" level="WARN"/>
   <logger name="io.muster.gateway.netty.ConnectionLog" level="${muster.loglevel.connections:-INHERITED}"/>

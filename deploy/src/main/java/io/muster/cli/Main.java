@@ -1,6 +1,8 @@
 package io.muster.cli;
 
+import io.muster.cli.admin.CheckConfigCommand;
 import io.muster.cli.admin.ClusterCommand;
+import io.muster.cli.admin.DoctorCommand;
 import io.muster.cli.admin.GroupsCommand;
 import io.muster.cli.admin.MembersCommand;
 import io.muster.cli.admin.NodesCommand;
@@ -26,7 +28,9 @@ import picocli.CommandLine.ScopeType;
             CompletionCommand.class,
             QuickstartCommand.class,
             CertsCommand.class,
+            CheckConfigCommand.class,
             ServerCommand.class,
+            DoctorCommand.class,
             ClusterCommand.class,
             NodesCommand.class,
             GroupsCommand.class,

@@ -1,7 +1,7 @@
 package io.muster.raft;
 
+import io.muster.codec.NewerLevelException;
 import io.muster.codec.StoredRecords;
-import io.muster.codec.UnknownRecordException;
 import io.muster.codec.WrittenEntry;
 import io.muster.codec.WrittenEntry.WrittenBatch;
 import io.muster.core.FeatureLevel;
@@ -25,7 +25,7 @@ public final class EntryApplier {
     private final ShardStore store;
     private final int supported;
 
-    /** @throws UnknownRecordException if the store is of a feature level that this version does not know */
+    /** @throws NewerLevelException if the store is of a feature level that this version does not know */
     public EntryApplier(ShardStore store) {
         this(store, FeatureLevel.SUPPORTED);
     }
@@ -38,8 +38,7 @@ public final class EntryApplier {
 
     private void requireSupported(int level) {
         if (level > supported) {
-            throw new UnknownRecordException(
-                    "the cluster is of feature level " + level + ", and this version knows none above " + supported);
+            throw new NewerLevelException(level, supported);
         }
     }
 
@@ -48,10 +47,11 @@ public final class EntryApplier {
      *
      * @param at term and index of the entry in the Raft log
      * @return the verdict on each batch, in order
-     * @throws UnknownRecordException if it is of a feature level that this version does not know
+     * @throws NewerLevelException if it is of a feature level that this version does not know
      */
     public List<Verdict> apply(AppliedIndex at, WrittenEntry entry) {
         boolean stale = entry.evalTerm() != at.term() || entry.token().compareTo(StoredRecords.lastEntry(store)) <= 0;
+        boolean raises = !stale && raisesLevel(entry.change());
         StoreBatch changes = new StoreBatch();
         List<Verdict> verdicts = new ArrayList<>();
         if (stale) {
@@ -64,6 +64,11 @@ public final class EntryApplier {
         }
         changeNodes(entry, changes);
         store.apply(changes, at);
+        if (raises) {
+            // An older version must find the level in the store, even after kill -9.
+            // In the log it would only meet an entry that it cannot apply.
+            var unused = store.flushAhead();
+        }
         return verdicts;
     }
 
@@ -74,6 +79,13 @@ public final class EntryApplier {
             requireSupported(entry.featureLevel());
             StoredRecords.setNodes(changes, nodes);
         }
+    }
+
+    /** The level that a shard is founded with is no raise. */
+    private boolean raisesLevel(ShardChange change) {
+        return change.featureLevel() > 0
+                && change.featureLevel() > StoredRecords.featureLevel(store)
+                && !StoredRecords.lastEntry(store).equals(Token.NONE);
     }
 
     /** The feature level never falls and the identity is set once; other changes are ignored. */

@@ -1,5 +1,8 @@
 package io.muster.raft;
 
+import io.muster.codec.NewerLevelException;
+import io.muster.codec.StoredRecords;
+import io.muster.core.FeatureLevel;
 import io.muster.storage.AppliedIndex;
 import io.muster.storage.ShardStore;
 import java.io.IOException;
@@ -43,7 +46,12 @@ final class StoreCheck {
         this.stores = stores;
     }
 
-    /** @throws io.muster.storage.StoreException if the store cannot be opened */
+    /**
+     * Changes nothing but the names of a half-replaced store.
+     *
+     * @throws io.muster.storage.StoreException if the store cannot be opened
+     * @throws NewerLevelException if it needs a newer version
+     */
     Finding find() throws IOException {
         if (place.isContradicting()) {
             return lost("the leader had other entries in place of committed ones");
@@ -106,6 +114,10 @@ final class StoreCheck {
             return AppliedIndex.NONE;
         }
         try (ShardStore store = stores.open(place.store())) {
+            int level = StoredRecords.featureLevel(store);
+            if (level > FeatureLevel.SUPPORTED) {
+                throw new NewerLevelException(level, FeatureLevel.SUPPORTED);
+            }
             return store.appliedIndex();
         }
     }

@@ -41,6 +41,7 @@ public final class AdminService implements BindableService, AutoCloseable {
     private final ExecutorService slowThreads = Executors.newFixedThreadPool(2, DaemonThreads.named("admin-slow"));
 
     private final NodeStates states;
+    private final DoctorCalls doctor;
     private final LeaderCalls leaders;
     private final GroupSources groups;
     private final GroupPages pages;
@@ -55,6 +56,7 @@ public final class AdminService implements BindableService, AutoCloseable {
         this.node = node;
         this.peers = peers;
         this.states = new NodeStates(self, node, peers, gateways, threads);
+        this.doctor = new DoctorCalls(peers, gateways);
         this.leaders = new LeaderCalls(self, shards, peers);
         this.groups = new GroupSources(self.nodeId(), shards, node, peers);
         this.pages = new GroupPages(shards.count(), node, leaders);
@@ -64,6 +66,11 @@ public final class AdminService implements BindableService, AutoCloseable {
     /** Lets this node answer GroupLag, which it otherwise refuses. */
     public void readLagFrom(BrokerOffsets offsets) {
         lags = new GroupLags(Optional.of(offsets));
+    }
+
+    /** Tells the service what {@code muster doctor} may learn of this process. Call it before the service is served. */
+    public void describe(NodeEnvironment environment) {
+        doctor.describe(environment);
     }
 
     @Override
@@ -87,6 +94,7 @@ public final class AdminService implements BindableService, AutoCloseable {
     // ---- cluster
 
     private void addClusterMethods(UnaryMethods methods) {
+        doctor.addTo(methods, () -> clusterStatus(AdminWire.ClusterStatusRequest.getDefaultInstance()));
         methods.add(AdminServiceGrpc.getClusterStatusMethod(), this::clusterStatus)
                 .add(AdminServiceGrpc.getNodeStatusMethod(), request -> states.ofThis(request.getDigests()))
                 .add(AdminServiceGrpc.getTransferLeadershipMethod(), this::transferLeadership)

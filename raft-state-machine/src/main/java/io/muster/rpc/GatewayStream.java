@@ -4,6 +4,8 @@ import io.grpc.Status;
 import io.grpc.stub.ServerCallStreamObserver;
 import io.grpc.stub.StreamObserver;
 import io.muster.codec.ValueCodec;
+import io.muster.core.ClaimOutcome;
+import io.muster.core.Command;
 import io.muster.core.GroupError;
 import io.muster.core.Limits;
 import io.muster.core.Response;
@@ -11,6 +13,7 @@ import io.muster.rpc.proto.Wire;
 import io.muster.rpc.transport.SendQueue;
 import io.muster.runtime.NodeDirectory;
 import io.muster.runtime.TopicReport;
+import io.muster.security.RefusalLog;
 import io.muster.session.ConnectedGateway;
 import io.muster.session.ConnectedGateways;
 import io.muster.session.CoordinatorAnswer;
@@ -62,7 +65,9 @@ final class GatewayStream implements StreamObserver<Wire.GatewayFrame>, Connecte
     private final SendQueue<Answered> answered;
     private final SendQueue<OwnedChange> newGroups;
     private final Consumer<NodeDirectory> nodesFollower = this::nodesChanged;
+    private final RefusalLog unknown = new RefusalLog("a message of a newer gateway is refused; finish the upgrade");
     private String gatewayId = "";
+    private volatile String version = "";
     private volatile @Nullable CoordinatorSession session;
     private boolean closed;
     private int unanswered;
@@ -92,6 +97,11 @@ final class GatewayStream implements StreamObserver<Wire.GatewayFrame>, Connecte
     @Override
     public String gatewayId() {
         return gatewayId;
+    }
+
+    @Override
+    public String version() {
+        return version;
     }
 
     @Override
@@ -232,7 +242,7 @@ final class GatewayStream implements StreamObserver<Wire.GatewayFrame>, Connecte
             case REQUESTS -> frame.getRequests().getRequestsList().forEach(request -> request(opened, request));
             case CLAIM_REPORT -> {
                 Wire.ClaimReport report = frame.getClaimReport();
-                opened.claimReported(report.getOperationId(), ClaimCodec.decode(report.getOutcome()));
+                opened.claimReported(report.getOperationId(), outcomeOf(report));
             }
             case TOPIC_REPORT -> topicsReported(opened, frame.getTopicReport());
             case TOPICS_TOUCHED -> {
@@ -241,7 +251,7 @@ final class GatewayStream implements StreamObserver<Wire.GatewayFrame>, Connecte
             }
             case TROUBLES -> opened.troubles(frame.getTroubles().getTroublesList());
             case PRESENCE -> opened.presence(PresenceCodec.decode(frame.getPresence()));
-            case HELLO, FRAME_NOT_SET -> throw new InvalidFrameException("unknown frame");
+            case HELLO, FRAME_NOT_SET -> unknown.add(gatewayId, "unknown kind of frame");
         }
     }
 
@@ -255,6 +265,7 @@ final class GatewayStream implements StreamObserver<Wire.GatewayFrame>, Connecte
             throw new InvalidFrameException("a second hello, or one without a gateway id");
         }
         gatewayId = hello.getGatewayId();
+        version = hello.getVersion();
         send(Wire.NodeFrame.newBuilder()
                 .setWelcome(Wire.Welcome.newBuilder()
                         .setCluster(ValueCodec.encode(node.cluster()))
@@ -301,9 +312,40 @@ final class GatewayStream implements StreamObserver<Wire.GatewayFrame>, Connecte
             unanswered++;
         }
         switch (request.getAskedCase()) {
-            case COMMAND -> opened.submit(CommandCodec.decode(request.getCommand()), answer -> reply(number, answer));
+            case COMMAND -> submit(opened, request);
             case LIST_SHARD -> opened.listGroups(request.getListShard(), answer -> reply(number, answer));
-            case ASKED_NOT_SET -> throw new InvalidFrameException("unknown request");
+            case ASKED_NOT_SET -> refuseUnknown(number, "unknown request");
+        }
+    }
+
+    private void submit(CoordinatorSession opened, Wire.Request request) {
+        long number = request.getCorrelationId();
+        Command command;
+        try {
+            command = CommandCodec.decode(request.getCommand());
+        } catch (InvalidFrameException e) {
+            refuseUnknown(number, String.valueOf(e.getMessage()));
+            return;
+        }
+        opened.submit(command, answer -> reply(number, answer));
+    }
+
+    /** The error is retriable, because this node will be upgraded too. All other clients of the gateway keep the stream. */
+    private void refuseUnknown(long correlationId, String what) {
+        unknown.add(gatewayId, what);
+        String message = "Node " + node.nodeId() + " is older than the gateway: " + what + ".";
+        reply(
+                correlationId,
+                new CoordinatorAnswer.Decided(new Response.Refused(GroupError.COORDINATOR_NOT_AVAILABLE, message)));
+    }
+
+    /** An outcome that this version does not know may have been any. */
+    private ClaimOutcome outcomeOf(Wire.ClaimReport report) {
+        try {
+            return ClaimCodec.decode(report.getOutcome());
+        } catch (InvalidFrameException e) {
+            unknown.add(gatewayId, String.valueOf(e.getMessage()));
+            return new ClaimOutcome.Unavailable("the node is older than the gateway: " + e.getMessage());
         }
     }
 

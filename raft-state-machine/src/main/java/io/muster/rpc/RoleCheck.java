@@ -30,6 +30,8 @@ final class RoleCheck implements ServerInterceptor {
             needs(HealthGrpc.getWatchMethod(), ClusterRole.READ),
             needs(AdminServiceGrpc.getClusterStatusMethod(), ClusterRole.READ),
             needs(AdminServiceGrpc.getNodeStatusMethod(), ClusterRole.READ),
+            needs(AdminServiceGrpc.getDiagnoseMethod(), ClusterRole.READ),
+            needs(AdminServiceGrpc.getNodeFactsMethod(), ClusterRole.READ),
             needs(AdminServiceGrpc.getListGroupsMethod(), ClusterRole.READ),
             needs(AdminServiceGrpc.getDescribeGroupMethod(), ClusterRole.READ),
             needs(AdminServiceGrpc.getGroupLagMethod(), ClusterRole.READ),

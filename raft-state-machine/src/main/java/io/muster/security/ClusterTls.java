@@ -7,6 +7,7 @@ import java.security.PrivateKey;
 import java.security.cert.CertificateException;
 import java.security.cert.X509Certificate;
 import java.time.Instant;
+import java.util.Collections;
 import java.util.List;
 import java.util.Optional;
 import java.util.stream.Stream;
@@ -26,6 +27,7 @@ public final class ClusterTls implements ClusterCredentials {
 
     private final X509Certificate certificate;
     private final ClusterRole role;
+    private final Instant authorityExpiry;
     private final KeyManager keys;
     private final ClusterTrust trust;
 
@@ -37,6 +39,9 @@ public final class ClusterTls implements ClusterCredentials {
                 .orElseThrow(() -> new CertificateException("its subject must name one role, such as OU=muster-node"));
         X509ExtendedTrustManager signedByAuthority = trustIn(authorities);
         signedByAuthority.checkClientTrusted(chain, own.key().getAlgorithm());
+        this.authorityExpiry = Collections.max(authorities.stream()
+                .map(authority -> authority.getNotAfter().toInstant())
+                .toList());
         this.keys = keysOf(own.key(), chain);
         this.trust = new ClusterTrust(signedByAuthority, role.includes(ClusterRole.GATEWAY));
     }
@@ -72,6 +77,11 @@ public final class ClusterTls implements ClusterCredentials {
     /** When this process's certificate expires. */
     public Instant expiry() {
         return certificate.getNotAfter().toInstant();
+    }
+
+    /** When the last of the trusted authorities expires. */
+    public Instant authorityExpiry() {
+        return authorityExpiry;
     }
 
     public KeyManager keyManager() {

@@ -2,6 +2,7 @@ package io.muster.session;
 
 import io.muster.core.ClaimMarks;
 import io.muster.core.ClaimOperation;
+import io.muster.version.MusterVersion;
 import java.util.List;
 import java.util.Set;
 
@@ -12,6 +13,11 @@ import java.util.Set;
 public interface ConnectedGateway {
     /** Unique over the life of the gateway's process. */
     String gatewayId();
+
+    /** The version of Muster that the gateway runs; empty if it is too old to say. A gateway in this process has this one's. */
+    default String version() {
+        return MusterVersion.current();
+    }
 
     /** Whether the gateway can take more messages without queueing. */
     boolean isReady();

@@ -8,6 +8,7 @@ import java.util.List;
 import java.util.Map;
 import java.util.Set;
 import java.util.SortedSet;
+import java.util.TreeMap;
 import java.util.concurrent.ConcurrentHashMap;
 import java.util.concurrent.CopyOnWriteArrayList;
 import java.util.concurrent.ScheduledExecutorService;
@@ -112,6 +113,13 @@ public final class ConnectedGateways implements ShardAnnouncements {
                         .map(trouble -> gateway.gatewayId() + ": " + trouble))
                 .sorted()
                 .toList();
+    }
+
+    /** From the id of each connected gateway to its {@linkplain ConnectedGateway#version version}. */
+    public Map<String, String> versions() {
+        Map<String, String> versions = new TreeMap<>();
+        connected.forEach(gateway -> versions.put(gateway.gatewayId(), gateway.version()));
+        return versions;
     }
 
     /** How many gateways are connected now. */

@@ -59,7 +59,13 @@ class StoppedBrokerTest {
             workload.assertNobodyNoticed(before);
             monitored.awaitUpstream(node, true);
             monitored.awaitPositive(METRICS_OF_THE_WORKLOAD);
-            assertThat(node.said()).contains("\"message\":\"Muster is ready\"");
+            assertThat(node.said())
+                    .containsOnlyOnce("\"message\":\"Muster is ready\"")
+                    .contains("\"quorum\":\"led by node1\"", "\"upstream\":\"1 broker(s)\"", ":" + node.gatewayPort())
+                    .containsSubsequence("upstream cannot be reached", "upstream is back");
+            assertThat(node.checkConfig().output())
+                    .contains("is valid.", "with brokers [0].")
+                    .doesNotContain("Warning");
         }
     }
 }

@@ -71,6 +71,15 @@ public final class MusterCluster implements AutoCloseable {
                 upstream);
     }
 
+    /** Starts three nodes of an older release, with several shards. */
+    public static MusterCluster startSharded(KafkaBrokers upstream, int shards, PreviousRelease release) {
+        MusterLayout layout = MusterLayout.of(NODES, upstream, "", IntUnaryOperator.identity())
+                .withShards(shards);
+        MusterCluster cluster = new MusterCluster(layout, upstream.count());
+        cluster.nodes.forEach(node -> node.install(release));
+        return start(cluster);
+    }
+
     /** Starts a cluster of a single node, for what does not depend on their number. */
     public static MusterCluster startOne(KafkaBrokers upstream) {
         return startOne(upstream, "");
@@ -87,7 +96,10 @@ public final class MusterCluster implements AutoCloseable {
     }
 
     static MusterCluster start(MusterLayout layout, KafkaBrokers upstream) {
-        MusterCluster cluster = new MusterCluster(layout, upstream.count());
+        return start(new MusterCluster(layout, upstream.count()));
+    }
+
+    private static MusterCluster start(MusterCluster cluster) {
         try {
             cluster.launchAll();
             cluster.nodes.get(0).shareClasses();

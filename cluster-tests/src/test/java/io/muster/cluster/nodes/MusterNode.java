@@ -13,6 +13,7 @@ import java.io.UncheckedIOException;
 import java.nio.file.Files;
 import java.nio.file.Path;
 import java.time.Duration;
+import java.util.ArrayList;
 import java.util.List;
 import java.util.concurrent.TimeUnit;
 import java.util.function.UnaryOperator;
@@ -28,6 +29,7 @@ public final class MusterNode implements AutoCloseable {
     private final ManagedChannel channel;
     private @Nullable ChildProcess process;
     private UnaryOperator<String> configEdit = UnaryOperator.identity();
+    private @Nullable PreviousRelease release;
 
     MusterNode(MusterLayout layout, MusterLayout.Place place) {
         this.layout = layout;
@@ -89,6 +91,29 @@ public final class MusterNode implements AutoCloseable {
         return List.of("--admin=" + adminAddress(), layout.operatorOption());
     }
 
+    /** Runs an admin command at this node; the words are separated by blanks. */
+    public AdminRun run(String command) {
+        List<String> arguments = new ArrayList<>(List.of(command.split(" ")));
+        arguments.addAll(adminOptions());
+        arguments.add("--connect-timeout=" + ANSWER_SECONDS);
+        return AdminRun.of(arguments);
+    }
+
+    /** Runs {@code muster check-config} on the file that it was launched with. */
+    public AdminRun checkConfig() {
+        return AdminRun.of(List.of("check-config", place.config().toString()));
+    }
+
+    /** From its next launch on, it runs this release. */
+    public void install(PreviousRelease previous) {
+        release = previous;
+    }
+
+    /** From its next launch on, it runs the code under test, as it does by default. */
+    public void installThisBuild() {
+        release = null;
+    }
+
     /** Starts the process with whatever its directory holds; {@link #awaitReady()} waits for it. */
     public void launch() {
         try {
@@ -103,7 +128,7 @@ public final class MusterNode implements AutoCloseable {
                 id(),
                 place.log(),
                 List.of("-Xmx512m", "-XX:+UseSerialGC", "-XX:TieredStopAtLevel=1"),
-                System.getProperty("java.class.path"),
+                release == null ? System.getProperty("java.class.path") : release.classPath(),
                 List.of(
                         "io.muster.cli.Main",
                         "server",
@@ -111,9 +136,9 @@ public final class MusterNode implements AutoCloseable {
                         place.config().toString()));
     }
 
-    /** Waits until the node says that it is ready. */
+    /** Waits until the node takes connections. It may still lack a quorum or a broker, which many tests take away. */
     public void awaitReady() {
-        process().awaitLine("Muster is ready", START_LIMIT);
+        process().awaitLine(release == null ? "Muster has started" : "Muster is ready", START_LIMIT);
     }
 
     /** The resident memory of its process, in bytes. Needs Linux. */

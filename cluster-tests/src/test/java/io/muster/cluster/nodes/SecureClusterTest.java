@@ -74,6 +74,14 @@ class SecureClusterTest {
     }
 
     @Test
+    void doctor_ofAReader_reachesAllNodes_andWarnsOfCertificatesThatExpireWithinDays() {
+        awaitOutput("reader", muster.follower(), "doctor", "the shared settings are equal on all nodes");
+
+        assertThat(run("reader", muster.follower(), "doctor"))
+                .contains("the cluster certificate of node1 expires", "the cluster certificate of node3 expires");
+    }
+
+    @Test
     void callsThatAFollowerForwards_needTheirRole() {
         MusterNode follower = muster.follower();
         join("secure-roles", follower);

@@ -7,6 +7,7 @@ import io.muster.cli.config.MusterConfig.ConfiguredNode;
 import io.muster.cli.config.MusterConfig.OwnNode;
 import io.muster.cli.config.MusterConfig.Role;
 import io.muster.cli.config.MusterConfig.Upstream;
+import io.muster.core.CoordinatorConfig;
 import io.muster.gateway.netty.ConnectionLimits;
 import io.muster.gateway.netty.GatewayConfig.Advertise;
 import io.muster.gateway.upstream.JaasSyntax;
@@ -57,13 +58,15 @@ public final class ConfigFile {
     private static MusterConfig config(ConfigSection root) throws ConfigException {
         OwnNode node = node(root.section("node"));
         ConfiguredCluster cluster = cluster(root, node);
+        CoordinatorConfig coordinator = CoordinatorSection.read(root.section("coordinator"), cluster.name());
+        RaftConfig.Pace raft = raft(root.section("raft"));
         MusterConfig config = new MusterConfig(
-                cluster,
+                cluster.sharing(root.valuesUnder("cluster", "coordinator", "raft")),
                 node,
                 gateway(root.section("gateway"), cluster),
                 upstream(root.section("upstream"), node.roles()),
-                CoordinatorSection.read(root.section("coordinator"), cluster.name()),
-                raft(root.section("raft")),
+                coordinator,
+                raft,
                 MonitoringConfig.read(root.section("monitoring")),
                 DiskSection.read(root.section("disk"), node.dataDirectory(), cluster.shards()));
         root.requireNothingElse();
@@ -92,7 +95,8 @@ public final class ConfigFile {
                 section.integer("shards", 1, 1, 64),
                 section.flag("takeOverClaims", false),
                 CredentialsSection.read(section, node, nodes),
-                nodes);
+                nodes,
+                Map.of());
         section.requireNothingElse();
         return cluster;
     }
@@ -284,8 +288,9 @@ public final class ConfigFile {
     /** gRPC and Ratis take only host names that a URI may have. */
     private static Address address(ConfigSection section, String key) {
         String text = section.string(key);
+        Address standIn = new Address("localhost", 1);
         Address address =
-                section.attempt(key, () -> Address.parse(section.at(key), text)).orElse(new Address("localhost", 1));
+                section.attempt(key, () -> Address.parse(section.at(key), text)).orElse(standIn);
         try {
             var unused = new URI(null, null, address.host(), address.port(), null, null, null);
         } catch (URISyntaxException e) {
@@ -293,6 +298,6 @@ public final class ConfigFile {
                     key,
                     "must have an IP address, or a host name of letters, digits, '.' and '-', but is '" + text + "'");
         }
-        return address;
+        return section.isValid(key) ? address : standIn;
     }
 }

@@ -6,14 +6,17 @@ import java.util.Comparator;
 import java.util.LinkedHashMap;
 import java.util.List;
 import java.util.Map;
+import java.util.Set;
 import java.util.SortedMap;
 import java.util.TreeMap;
+import java.util.TreeSet;
 
 /** What one pass over a configuration file has found: its faults, the keys that were read, and their values. */
 final class ConfigReading {
     private final YamlDocument document;
     private final List<Fault> faults = new ArrayList<>();
     private final Map<String, ConfigKey> keys = new LinkedHashMap<>();
+    private final Set<String> asked = new TreeSet<>();
     private final SortedMap<String, String> values = new TreeMap<>();
 
     private record Fault(String path, int line, String message) {}
@@ -39,6 +42,15 @@ final class ConfigReading {
         return faults.stream().noneMatch(fault -> isWithin(path, fault.path()) || isWithin(fault.path(), path));
     }
 
+    void asked(String path) {
+        asked.add(path);
+    }
+
+    /** The keys and sections that the parser has looked for. */
+    Set<String> asked() {
+        return Set.copyOf(asked);
+    }
+
     void read(ConfigKey key) {
         keys.putIfAbsent(key.path(), key);
     }
@@ -53,8 +65,10 @@ final class ConfigReading {
     }
 
     /** The numbers, flags and durations in force, by path. It holds no free text, so no password either. */
-    SortedMap<String, String> values() {
-        return new TreeMap<>(values);
+    Map<String, String> valuesWithin(String section) {
+        Map<String, String> within = new TreeMap<>(values);
+        within.keySet().removeIf(path -> !isWithin(path, section));
+        return within;
     }
 
     /** @throws ConfigException with all faults, each after the file's name and its line */

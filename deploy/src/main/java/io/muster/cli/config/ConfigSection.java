@@ -145,7 +145,7 @@ final class ConfigSection {
         return path(key);
     }
 
-    /** @param byDefault outside the range if there is no fixed default */
+    /** @param byDefault below the range if there is no fixed default */
     int integer(String key, int byDefault, int lowest, int highest) {
         declare(key, lowest + " to " + highest, byDefault < lowest ? "" : Integer.toString(byDefault));
         JsonNode value = find(key);
@@ -237,6 +237,13 @@ final class ConfigSection {
         return Stream.of(keys).map(this::at).allMatch(reading::isValid);
     }
 
+    /** The numbers, flags and durations in force in these sections, which were read before; by path. */
+    Map<String, String> valuesUnder(String... sections) {
+        Map<String, String> values = new TreeMap<>();
+        Stream.of(sections).forEach(section -> values.putAll(reading.valuesWithin(at(section))));
+        return values;
+    }
+
     String at(String key) {
         return path.isEmpty() ? key : path + "." + key;
     }
@@ -260,6 +267,7 @@ final class ConfigSection {
 
     private @Nullable JsonNode find(String key) {
         asked.add(key);
+        reading.asked(at(key));
         JsonNode value = node.get(key);
         return value == null || value.isNull() ? null : value;
     }

@@ -12,7 +12,7 @@ final class DiskSection {
     private DiskSection() {}
 
     /** A default gives way to the watermarks that are set, so that each key can be set alone. */
-    static DiskLimits read(ConfigSection section, Path dataDirectory, int shards) throws ConfigException {
+    static DiskLimits read(ConfigSection section, Path dataDirectory, int shards) {
         DiskLimits usual = DiskLimits.defaults(dataDirectory.toFile().getTotalSpace(), shards);
         OptionalLong warn = bytes(section, "warnBelowMegabytes", 0);
         OptionalLong refuse = bytes(section, "refuseBelowMegabytes", 0);
@@ -25,16 +25,17 @@ final class DiskSection {
         long warnBytes = warn.orElse(Math.max(refuseBytes, usual.warnBelowBytes()));
         long stopBytes = stop.orElse(Math.min(refuseBytes, usual.stopBelowBytes()));
         if (warnBytes < refuseBytes || refuseBytes < stopBytes) {
-            throw new ConfigException(
-                    "disk.warnBelowMegabytes must be at least disk.refuseBelowMegabytes, and that at least disk.stopBelowMegabytes");
+            section.refuse(
+                    "warnBelowMegabytes",
+                    "must be at least disk.refuseBelowMegabytes, and that at least disk.stopBelowMegabytes");
+            return usual;
         }
         return new DiskLimits(warnBytes, refuseBytes, stopBytes, logBytes);
     }
 
-    private static OptionalLong bytes(ConfigSection section, String key, long lowestBytes) throws ConfigException {
+    private static OptionalLong bytes(ConfigSection section, String key, long lowestBytes) {
         int lowest = (int) (lowestBytes / ByteSizes.MEGABYTE);
-        return section.has(key)
-                ? OptionalLong.of(ByteSizes.MEGABYTE * section.integer(key, lowest, lowest, MAX_MEGABYTES))
-                : OptionalLong.empty();
+        int megabytes = section.integer(key, -1, lowest, MAX_MEGABYTES);
+        return megabytes < 0 ? OptionalLong.empty() : OptionalLong.of(ByteSizes.MEGABYTE * megabytes);
     }
 }

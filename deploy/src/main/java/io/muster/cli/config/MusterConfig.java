@@ -36,15 +36,22 @@ public record MusterConfig(
      * @param takeOverClaims whether claims of another cluster of the same name are taken away from it
      * @param credentials this process's certificate or the shared secret; null only if all addresses are loopback addresses
      * @param nodes all nodes of the cluster, this one included if it is a coordinator
+     * @param sharedSettings the keys that should be equal on all nodes, with the values in force; {@code muster doctor} compares them
      */
     public record ConfiguredCluster(
             String name,
             int shards,
             boolean takeOverClaims,
             @Nullable ClusterCredentials credentials,
-            List<ConfiguredNode> nodes) {
+            List<ConfiguredNode> nodes,
+            Map<String, String> sharedSettings) {
         public ConfiguredCluster {
             nodes = List.copyOf(nodes);
+            sharedSettings = Map.copyOf(sharedSettings);
+        }
+
+        ConfiguredCluster sharing(Map<String, String> settings) {
+            return new ConfiguredCluster(name, shards, takeOverClaims, credentials, nodes, settings);
         }
 
         /** The configured identity of the cluster, without an incarnation. */

@@ -1,6 +1,7 @@
 package io.muster.cli.monitoring;
 
 import java.util.List;
+import java.util.Map;
 import java.util.SortedMap;
 import java.util.TreeMap;
 import java.util.concurrent.CopyOnWriteArrayList;
@@ -15,6 +16,14 @@ public final class Readiness {
     /** Adds a check, which must not wait for the network. Checks with the same name must all pass. */
     public void require(String name, BooleanSupplier passes) {
         checks.add(new Check(name, passes));
+    }
+
+    /** Runs all checks and returns the names of those that fail, in order. */
+    public List<String> failing() {
+        return run().entrySet().stream()
+                .filter(check -> !check.getValue())
+                .map(Map.Entry::getKey)
+                .toList();
     }
 
     /** Runs all checks and returns their results by name. */

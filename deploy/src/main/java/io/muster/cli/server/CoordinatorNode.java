@@ -3,6 +3,7 @@ package io.muster.cli.server;
 import io.muster.cli.config.MusterConfig;
 import io.muster.cli.monitoring.Readiness;
 import io.muster.cli.monitoring.ShardMeters;
+import io.muster.codec.NewerLevelException;
 import io.muster.disk.DiskState;
 import io.muster.disk.DiskWatch;
 import io.muster.gateway.metrics.Meters;
@@ -22,17 +23,24 @@ import io.muster.raft.RatisNode;
 import io.muster.raft.SkippedEntry;
 import io.muster.rpc.AdminService;
 import io.muster.rpc.CoordinatorService;
+import io.muster.rpc.NodeEnvironment;
 import io.muster.rpc.PeerService;
 import io.muster.rpc.RpcServer;
 import io.muster.rpc.client.AdminPeers;
+import io.muster.rpc.proto.AdminWire.NodeFactsResponse.Certificate;
+import io.muster.security.ClusterTls;
 import io.muster.session.LocalCoordinator;
 import io.muster.session.NodeIdentity;
 import java.io.IOException;
 import java.net.InetSocketAddress;
 import java.time.Duration;
+import java.time.Instant;
+import java.util.EnumMap;
 import java.util.List;
+import java.util.Map;
 import java.util.Optional;
 import java.util.Set;
+import java.util.function.Supplier;
 import java.util.stream.IntStream;
 import org.slf4j.Logger;
 import org.slf4j.LoggerFactory;
@@ -129,6 +137,10 @@ final class CoordinatorNode implements AutoCloseable {
         } catch (NotAMemberException e) {
             throw new StartException(String.valueOf(e.getMessage()), e);
         } catch (IOException | RuntimeException e) {
+            Optional<NewerLevelException> newer = NewerLevelException.in(e);
+            if (newer.isPresent()) {
+                throw new StartException(String.valueOf(newer.get().getMessage()), e);
+            }
             throw new StartException(
                     "the Raft log in " + config.self().directory() + " cannot be opened: " + rootOf(e), e);
         }
@@ -150,6 +162,7 @@ final class CoordinatorNode implements AutoCloseable {
         AdminPeers peers = new AdminPeers(List.of(), config.cluster().credentials());
         identity.nodes().follow(directory -> peers.follow(AdminPeers.of(directory)));
         AdminService admin = new AdminService(identity, shards, shards, peers, shards.gateways());
+        admin.describe(environment(config, Optional::empty));
         RpcServer server = started.server();
         server.add(new CoordinatorService(shards.gateways(), shards, identity, server.loop()));
         CoordinatorNode node = new CoordinatorNode(membership, started, shards, admin);
@@ -227,6 +240,32 @@ final class CoordinatorNode implements AutoCloseable {
     /** A coordinator is ready while it knows a leader of every shard. It does not need upstream. */
     void addChecks(Readiness readiness) {
         readiness.require("quorum", () -> IntStream.range(0, shards.count()).allMatch(shards::hasLeader));
+    }
+
+    /** Includes the certificate of this process's gateway in what {@code muster doctor} checks. */
+    void describeWith(MusterConfig config, GatewayNode gateway) {
+        admin.describe(environment(config, gateway::certificateExpiry));
+    }
+
+    private static NodeEnvironment environment(MusterConfig config, Supplier<Optional<Instant>> gatewayExpiry) {
+        return new NodeEnvironment(config.cluster().sharedSettings(), () -> {
+            Map<Certificate.Kind, Instant> expiries = new EnumMap<>(Certificate.Kind.class);
+            if (config.cluster().credentials() instanceof ClusterTls tls) {
+                expiries.put(Certificate.Kind.KIND_NODE, tls.expiry());
+                expiries.put(Certificate.Kind.KIND_AUTHORITY, tls.authorityExpiry());
+            }
+            gatewayExpiry.get().ifPresent(expiry -> expiries.put(Certificate.Kind.KIND_GATEWAY, expiry));
+            return expiries;
+        });
+    }
+
+    /** The leaders of the shards in order, as this node knows them. */
+    String quorum() {
+        List<String> leaders = IntStream.range(0, shards.count())
+                .mapToObj(shard ->
+                        shards.hasLeader(shard) ? shards.leadership(shard).leaderId() : "nobody")
+                .toList();
+        return "led by " + String.join(",", leaders);
     }
 
     /** For the gateway of this process. */

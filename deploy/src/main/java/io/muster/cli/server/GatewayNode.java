@@ -5,6 +5,7 @@ import io.muster.cli.monitoring.Readiness;
 import io.muster.gateway.coordinator.ClusterCoordinator;
 import io.muster.gateway.coordinator.CoordinatorClientConfig;
 import io.muster.gateway.coordinator.CoordinatorClientConfig.NodeAddress;
+import io.muster.gateway.kafka.AddressScheme;
 import io.muster.gateway.metrics.Meters;
 import io.muster.gateway.netty.Gateway;
 import io.muster.gateway.netty.GatewayConfig;
@@ -19,12 +20,17 @@ import io.muster.session.LocalCoordinator;
 import java.io.IOException;
 import java.io.UncheckedIOException;
 import java.time.Duration;
+import java.time.Instant;
 import java.util.ArrayList;
+import java.util.LinkedHashMap;
 import java.util.List;
+import java.util.Map;
 import java.util.Optional;
+import java.util.SortedSet;
 import java.util.concurrent.ExecutionException;
 import java.util.concurrent.TimeUnit;
 import java.util.concurrent.TimeoutException;
+import java.util.stream.Collectors;
 import org.slf4j.Logger;
 import org.slf4j.LoggerFactory;
 
@@ -100,9 +106,7 @@ final class GatewayNode implements AutoCloseable {
             Throwable cause = e.getCause() == null ? e : e.getCause();
             throw new StartException("gateway: " + cause.getMessage(), cause);
         } catch (TimeoutException e) {
-            LOG.atWarn()
-                    .addKeyValue("bootstrapServers", config.upstream().bootstrapServers())
-                    .log("no upstream broker can be reached; the gateway opens its ports as soon as one can");
+            LOG.info("the gateway opens its ports as soon as a broker answers");
         } catch (InterruptedException e) {
             Thread.currentThread().interrupt();
             node.close();
@@ -158,6 +162,26 @@ final class GatewayNode implements AutoCloseable {
         readiness.require("listening", gateway::isListening);
         readiness.require("upstream", gateway::isUpstreamReachable);
         readiness.require("quorum", coordinator::hasAllLeaders);
+    }
+
+    /** See {@link Gateway#certificateExpiry}. */
+    Optional<Instant> certificateExpiry() {
+        return gateway.certificateExpiry();
+    }
+
+    /** The gateway's part of the summary line. */
+    Map<String, String> summary(MusterConfig.ConfiguredGateway configured) {
+        SortedSet<Integer> brokers = gateway.brokerIds();
+        AddressScheme scheme = new AddressScheme(configured.advertisedHost(), configured.basePort());
+        String ports = brokers.stream()
+                .map(id -> Integer.toString(configured.basePort() + (scheme.sharesPort() ? 0 : id)))
+                .distinct()
+                .collect(Collectors.joining(","));
+        Map<String, String> summary = new LinkedHashMap<>();
+        summary.put("quorum", coordinator.hasAllLeaders() ? "every shard has a leader" : "a leader is missing");
+        summary.put("upstream", gateway.isUpstreamReachable() ? brokers.size() + " broker(s)" : "not reached");
+        summary.put("gateway", ports.isEmpty() ? "no port yet" : configured.advertisedHost() + ":" + ports);
+        return summary;
     }
 
     /** See {@link Gateway#withdraw}. */

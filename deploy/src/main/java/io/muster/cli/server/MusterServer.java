@@ -4,6 +4,7 @@ import io.muster.cli.config.MusterConfig;
 import io.muster.cli.config.MusterConfig.Role;
 import io.muster.cli.monitoring.MonitoringServer;
 import io.muster.cli.monitoring.Readiness;
+import io.muster.codec.NewerLevelException;
 import io.muster.gateway.metrics.Meters;
 import io.muster.node.StartException;
 import io.muster.node.WarmUp;
@@ -11,6 +12,8 @@ import io.muster.raft.SkippedEntry;
 import io.muster.rpc.transport.DaemonThreads;
 import io.muster.security.ClusterTls;
 import java.net.InetSocketAddress;
+import java.util.LinkedHashMap;
+import java.util.Map;
 import java.util.Optional;
 import java.util.Set;
 import java.util.concurrent.CountDownLatch;
@@ -31,6 +34,7 @@ final class MusterServer {
     private final Readiness readiness = new Readiness();
     private volatile boolean running;
     private @Nullable MonitoringServer monitoring;
+    private @Nullable StartSummary summary;
     private @Nullable PidFile pidFile;
     private @Nullable CoordinatorNode coordinator;
     private @Nullable GatewayNode gateway;
@@ -41,7 +45,7 @@ final class MusterServer {
         this.skippedEntries = Set.copyOf(skippedEntries);
     }
 
-    /** Starts all roles; returns when clients and gateways can connect. */
+    /** Starts all roles; returns when their ports are open, which may be before there is a quorum or a broker. */
     void start() throws StartException {
         checkSkippedEntries();
         if (config.cluster().credentials() instanceof ClusterTls tls) {
@@ -59,15 +63,30 @@ final class MusterServer {
             coordinator.followNodes(this::stop, this::fatal);
         }
         Runtime.getRuntime().addShutdownHook(new Thread(this::stop, "muster-stop"));
-        LOG.atInfo()
-                .addKeyValue("clusterName", config.cluster().name())
-                .addKeyValue("nodeId", config.node().id())
-                .addKeyValue("roles", config.node().roles())
-                .log("Muster is ready");
+        logStart();
         if (config.raft().warmUp() && config.cluster().nodes().size() > 1) {
             Optional<GatewayNode> started = Optional.ofNullable(gateway);
             DaemonThreads.named("warm-up").newThread(() -> warmUp(started)).start();
         }
+    }
+
+    private synchronized void logStart() {
+        Optional<CoordinatorNode> ownCoordinator = Optional.ofNullable(coordinator);
+        Optional<GatewayNode> ownGateway = Optional.ofNullable(gateway);
+        summary = new StartSummary(config, readiness, () -> {
+            Map<String, String> details = new LinkedHashMap<>();
+            ownGateway.ifPresent(node -> details.putAll(node.summary(config.gateway())));
+            ownCoordinator.ifPresent(node -> {
+                details.put("quorum", node.quorum());
+                details.put("raft", config.self().raft().toString());
+                details.put("rpc", config.self().rpc().toString());
+            });
+            config.monitoring()
+                    .address()
+                    .ifPresent(address -> details.put("monitoring", address.getHostString() + ":" + address.getPort()));
+            return details;
+        });
+        summary.start();
     }
 
     /** Comes first, because a node that waits for its peers is alive. */
@@ -90,6 +109,9 @@ final class MusterServer {
         if (config.node().has(Role.GATEWAY)) {
             gateway = GatewayNode.start(config, Optional.ofNullable(coordinator).map(CoordinatorNode::local), meters);
             gateway.addChecks(readiness);
+            if (coordinator != null) {
+                coordinator.describeWith(config, gateway);
+            }
         }
     }
 
@@ -126,6 +148,9 @@ final class MusterServer {
         if (dying.get()) {
             return;
         }
+        if (summary != null) {
+            summary.close();
+        }
         if (gateway != null) {
             gateway.withdraw();
         }
@@ -156,7 +181,12 @@ final class MusterServer {
     /** No clean stop: what is in memory may be wrong, and what is on disk is consistent at any moment. */
     private void fatal(String reason, @Nullable Throwable cause) {
         if (dying.compareAndSet(false, true)) {
-            LOG.atError().addKeyValue("reason", reason).setCause(cause).log("Muster cannot go on and exits");
+            // A downgrade is no defect: a stack trace would not help, and skipping the entry would do harm.
+            Optional<NewerLevelException> newer = NewerLevelException.in(cause);
+            LOG.atError()
+                    .addKeyValue("reason", newer.map(Throwable::getMessage).orElse(reason))
+                    .setCause(newer.isPresent() ? null : cause)
+                    .log("Muster cannot go on and exits");
             Runtime.getRuntime().halt(FATAL_EXIT);
         }
     }

@@ -35,6 +35,7 @@ public final class NodeMain {
             if (config.monitoring().jsonLogs()) {
                 JsonLogLayout.install();
             }
+            TermSignal.exitWithZero();
             MusterServer server = new MusterServer(config, skippedEntries);
             server.start();
             server.awaitStop();

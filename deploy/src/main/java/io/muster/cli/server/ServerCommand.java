@@ -13,7 +13,16 @@ import picocli.CommandLine.ParameterException;
 import picocli.CommandLine.Spec;
 
 /** {@code muster server}. */
-@Command(name = "server", description = "Runs a node: a coordinator, a gateway, or both.")
+@Command(
+        name = "server",
+        description = "Runs a node: a coordinator, a gateway, or both.",
+        footer = {"%nExample:", "  muster server --config /etc/muster/muster.yaml"},
+        exitCodeList = {
+            "0:Stopped by SIGTERM.",
+            "1:Cannot start.",
+            "2:Wrong usage.",
+            "70:Must not go on; the log says why."
+        })
 @SuppressWarnings("NullAway.Init") // picocli sets the fields
 public final class ServerCommand implements Callable<Integer> {
     @Spec

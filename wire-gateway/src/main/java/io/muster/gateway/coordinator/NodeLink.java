@@ -10,6 +10,7 @@ import io.muster.rpc.proto.CoordinatorServiceGrpc;
 import io.muster.rpc.proto.Wire;
 import io.muster.rpc.transport.DaemonThreads;
 import io.muster.rpc.transport.RpcLoop;
+import io.muster.version.MusterVersion;
 import java.util.Optional;
 import java.util.concurrent.ExecutorService;
 import java.util.concurrent.Executors;
@@ -73,6 +74,7 @@ final class NodeLink implements NodeStream.Life, AutoCloseable {
         next.hello(Wire.Hello.newBuilder()
                 .setCluster(cluster.message())
                 .setGatewayId(gatewayId)
+                .setVersion(MusterVersion.current())
                 .build());
     }
 

@@ -11,6 +11,7 @@ import io.muster.rpc.proto.Wire;
 import io.muster.rpc.transport.SendQueue;
 import io.muster.runtime.NodeDirectory;
 import io.muster.runtime.TopicReport;
+import io.muster.security.RefusalLog;
 import io.muster.session.ConnectedGateway.LeasedWatch;
 import io.muster.session.ConnectedGateway.RequestedClaim;
 import io.muster.session.ConnectedGateway.TopicLook;
@@ -46,6 +47,7 @@ final class NodeStream implements NodeSession, ClientResponseObserver<Wire.Gatew
     private final Life life;
     private final Executor news;
     private final SendQueue<Wire.Request> requests;
+    private final RefusalLog unknown = new RefusalLog("a message of a newer node is refused; finish the upgrade");
     private final AtomicInteger unsentBytes = new AtomicInteger();
     private volatile @Nullable ClientCallStreamObserver<Wire.GatewayFrame> out;
     private volatile boolean ended;
@@ -215,16 +217,6 @@ final class NodeStream implements NodeSession, ClientResponseObserver<Wire.Gatew
 
     @Override
     public void onNext(Wire.NodeFrame frame) {
-        try {
-            accept(frame);
-        } catch (InvalidFrameException e) {
-            refuse(Status.CANCELLED
-                    .withDescription("the node sent an invalid frame")
-                    .withCause(e));
-        }
-    }
-
-    private void accept(Wire.NodeFrame frame) {
         switch (frame.getFrameCase()) {
             case WELCOME -> welcomed(frame.getWelcome());
             case REPLIES -> frame.getReplies().getRepliesList().forEach(this::replied);
@@ -233,10 +225,7 @@ final class NodeStream implements NodeSession, ClientResponseObserver<Wire.Gatew
                 news.execute(() -> events.leadership(this, leadership));
             }
             case OWNED_GROUPS -> events.ownedGroups(this, NodeFrames.decode(frame.getOwnedGroups()));
-            case CLAIM_REQUEST -> {
-                RequestedClaim task = NodeFrames.decode(frame.getClaimRequest());
-                news.execute(() -> events.claim(this, task));
-            }
+            case CLAIM_REQUEST -> claimRequested(frame.getClaimRequest());
             case TOPIC_LEASE -> {
                 LeasedWatch watch = NodeFrames.decode(frame.getTopicLease());
                 news.execute(() -> events.topics(this, watch));
@@ -253,7 +242,20 @@ final class NodeStream implements NodeSession, ClientResponseObserver<Wire.Gatew
                 List<GatewayPresence> live = PresenceCodec.decode(frame.getLiveGateways());
                 news.execute(() -> events.liveGateways(this, live));
             }
-            case FRAME_NOT_SET -> throw new InvalidFrameException("unknown frame");
+            case FRAME_NOT_SET -> unknown.add(nodeId, "unknown kind of frame");
+        }
+    }
+
+    /** An unknown operation is reported as failed at once, so that the leader tries again without waiting for its timeout. */
+    private void claimRequested(Wire.ClaimRequest request) {
+        try {
+            RequestedClaim task = NodeFrames.decode(request);
+            news.execute(() -> events.claim(this, task));
+        } catch (InvalidFrameException e) {
+            unknown.add(nodeId, String.valueOf(e.getMessage()));
+            claimReported(
+                    request.getOperationId(),
+                    new ClaimOutcome.Unavailable("the gateway is older than the node: " + e.getMessage()));
         }
     }
 

@@ -44,6 +44,10 @@ final class ClientTls implements AutoCloseable {
         logins.ifPresent(each -> repeat(each::reload));
     }
 
+    Instant expiry() {
+        return certificate.expiry();
+    }
+
     private void repeat(Runnable reload) {
         long millis = config.reloadInterval().toMillis();
         var unused = reloads.scheduleWithFixedDelay(reload, millis, millis, TimeUnit.MILLISECONDS);

@@ -28,6 +28,7 @@ import io.netty.handler.flush.FlushConsolidationHandler;
 import io.netty.util.concurrent.GlobalEventExecutor;
 import java.io.IOException;
 import java.time.Duration;
+import java.time.Instant;
 import java.util.List;
 import java.util.Optional;
 import java.util.OptionalInt;
@@ -137,6 +138,16 @@ public final class Gateway implements AutoCloseable {
     /** Whether a broker answered the gateway's last look at the cluster. */
     public boolean isUpstreamReachable() {
         return troubles.isUpstreamReachable();
+    }
+
+    /** The brokers whose ports are open. */
+    public SortedSet<Integer> brokerIds() {
+        return services.upstream().addresses().ids();
+    }
+
+    /** When the certificate that clients are shown now expires; empty without TLS. */
+    public Optional<Instant> certificateExpiry() {
+        return tls.map(ClientTls::expiry);
     }
 
     /** Whether clients can connect for at least one broker. */

@@ -5,14 +5,9 @@ import java.util.ArrayList;
 import java.util.List;
 import java.util.Map;
 import java.util.function.Consumer;
-import org.slf4j.Logger;
-import org.slf4j.LoggerFactory;
-import org.slf4j.event.Level;
 
 /** Collects a gateway's problems and reports all of them whenever one changes. Thread-safe. */
 final class GatewayTroubles {
-    private static final Logger LOG = LoggerFactory.getLogger(GatewayTroubles.class);
-
     private final Consumer<List<String>> report;
     private List<String> leftOut = List.of();
     private volatile boolean upstreamReachable;
@@ -35,8 +30,6 @@ final class GatewayTroubles {
     synchronized void upstreamAnswered(boolean answered) {
         if (answered != upstreamReachable) {
             upstreamReachable = answered;
-            LOG.atLevel(answered ? Level.INFO : Level.WARN)
-                    .log(answered ? "upstream answers" : ConnectedGateways.UPSTREAM_AWAY);
             reportAll();
         }
     }

@@ -32,7 +32,7 @@ final class ServerCertificate {
     private volatile SslContext context;
     private Map<Path, ByteBuffer> loaded;
     private String lastFailure = "";
-    private Instant expiry = Instant.MAX;
+    private volatile Instant expiry = Instant.MAX;
     private Instant nextReminder = Instant.MIN;
 
     /** @throws IllegalArgumentException if the files are unusable */
@@ -48,6 +48,10 @@ final class ServerCertificate {
 
     SslContext context() {
         return context;
+    }
+
+    Instant expiry() {
+        return expiry;
     }
 
     /** Compares contents, because a copy or a swapped link may keep the time stamp. Logs each failure once. */

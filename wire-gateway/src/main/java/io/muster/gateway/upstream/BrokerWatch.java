@@ -27,6 +27,7 @@ public final class BrokerWatch implements AutoCloseable {
     private final IdentityCheck identities;
     private final BrokerAbsences absences;
     private final Optional<BrokerFile> file;
+    private final OutageLog outages;
     private final long periodMillis;
     private final ScheduledExecutorService thread;
     private final CompletableFuture<Void> first = new CompletableFuture<>();
@@ -40,6 +41,7 @@ public final class BrokerWatch implements AutoCloseable {
         this.identities = new IdentityCheck(session, versions);
         this.absences = new BrokerAbsences(config.watch().retention());
         this.file = config.watch().file().map(path -> new BrokerFile(path, config.bootstrapServers()));
+        this.outages = new OutageLog(config.bootstrapServers());
         this.periodMillis = config.watch().period().toMillis();
         this.thread = Executors.newSingleThreadScheduledExecutor(UpstreamClaimExecutor.threads("broker-watch"));
     }
@@ -78,6 +80,7 @@ public final class BrokerWatch implements AutoCloseable {
             if (thread.isShutdown()) {
                 return;
             }
+            outages.looked(view.isPresent());
             afterLook.accept(view.isPresent());
             view.ifPresentOrElse(this::follow, absences::reset);
             brokers.retry();
@@ -100,9 +103,9 @@ public final class BrokerWatch implements AutoCloseable {
     }
 
     private void restore(ClusterView stored) {
-        LOG.atWarn()
+        LOG.atInfo()
                 .addKeyValue("brokers", stored.brokers().keySet())
-                .log("no upstream broker can be reached; the gateway opens the ports of those it knew last");
+                .log("the gateway opens the ports of the brokers that it knew last");
         learn(stored);
     }
 
@@ -144,6 +147,7 @@ public final class BrokerWatch implements AutoCloseable {
             return Optional.of(ClusterView.of(broker, session));
         } catch (UpstreamException e) {
             LOG.debug("a broker did not answer", e);
+            outages.failed(e);
             return Optional.empty();
         } finally {
             session.forget(broker); // The next look must see where the name leads by then.

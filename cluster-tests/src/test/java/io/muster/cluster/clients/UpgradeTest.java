@@ -1,0 +1,183 @@
+package io.muster.cluster.clients;
+
+import static org.assertj.core.api.Assertions.assertThat;
+import static org.awaitility.Awaitility.await;
+
+import io.muster.cluster.kafka.KafkaSetup;
+import io.muster.cluster.kafka.KafkaVersion;
+import io.muster.cluster.kafka.SharedKafka;
+import io.muster.cluster.nodes.AdminRun;
+import io.muster.cluster.nodes.MusterCluster;
+import io.muster.cluster.nodes.MusterNode;
+import io.muster.cluster.nodes.PreviousRelease;
+import io.muster.core.FeatureLevel;
+import io.muster.rpc.proto.AdminWire.NodeStatusRequest;
+import io.muster.rpc.proto.AdminWire.ShardState;
+import java.nio.file.Path;
+import java.time.Duration;
+import java.util.ArrayList;
+import java.util.List;
+import java.util.Map;
+import java.util.concurrent.ExecutionException;
+import java.util.concurrent.Executors;
+import java.util.concurrent.Future;
+import java.util.concurrent.ScheduledExecutorService;
+import java.util.concurrent.TimeUnit;
+import java.util.function.Consumer;
+import org.apache.kafka.clients.admin.Admin;
+import org.apache.kafka.clients.admin.ConsumerGroupDescription;
+import org.apache.kafka.clients.admin.StreamsGroupDescription;
+import org.apache.kafka.common.GroupState;
+import org.junit.jupiter.api.AfterEach;
+import org.junit.jupiter.api.Tag;
+import org.junit.jupiter.api.Test;
+import org.junit.jupiter.api.extension.RegisterExtension;
+import org.junit.jupiter.api.io.TempDir;
+import org.slf4j.Logger;
+import org.slf4j.LoggerFactory;
+
+/** The steps of docs/upgrade.md, from the {@link PreviousRelease} to this build, while clients work. */
+@Tag("soak")
+class UpgradeTest {
+    private static final Logger LOG = LoggerFactory.getLogger(UpgradeTest.class);
+    private static final Workload.Names NAMES = Workload.Names.of("upgraded");
+    private static final int SHARDS = 3;
+    private static final int PROBES_PER_STEP = 3;
+    private static final Duration LIMIT = Duration.ofSeconds(90);
+
+    @RegisterExtension
+    static final SharedKafka KAFKA = new SharedKafka(KafkaSetup.withoutModernGroups(KafkaVersion.V4_4));
+
+    private final List<ErrorProbe> probes = new ArrayList<>();
+    private final ScheduledExecutorService writer = Executors.newSingleThreadScheduledExecutor();
+
+    @AfterEach
+    void stopTheLoad() {
+        writer.shutdownNow();
+        probes.forEach(ErrorProbe::close);
+    }
+
+    @Test
+    void rollingUpgrade_withARollback_costsNoRebalance_andTheRaisedLevelRefusesADowngrade(@TempDir Path stateDir)
+            throws Exception {
+        PreviousRelease previous = PreviousRelease.find();
+        try (MusterCluster muster = MusterCluster.startSharded(KAFKA.brokers(), SHARDS, previous);
+                Workload workload = Workload.start(KAFKA.brokers(), muster, NAMES, stateDir)) {
+            // Given
+            Future<?> writing = writer.scheduleWithFixedDelay(() -> workload.write(5), 0, 100, TimeUnit.MILLISECONDS);
+            List<Integer> epochs = awaitStableEpochs(muster);
+            MusterNode first = muster.nodes().get(0);
+            int oldLevel = levelsOf(first).get(0);
+            settle(muster, "before");
+
+            // When
+            for (MusterNode node : muster.nodes()) {
+                assertLevelIsNotRaised(muster, oldLevel);
+                roll(muster, node, MusterNode::installThisBuild);
+            }
+            roll(muster, first, node -> node.install(previous));
+            roll(muster, first, MusterNode::installThisBuild);
+            assertThat(first.run("cluster raise-level").output()).contains("level " + FeatureLevel.SUPPORTED);
+            settle(muster, "the level is raised");
+            if (oldLevel < FeatureLevel.SUPPORTED) {
+                assertDowngradeIsRefused(muster, first, previous);
+            }
+
+            // Then
+            assertThat(probes).flatMap(ErrorProbe::errors).isEmpty();
+            assertThat(writing).isNotDone();
+            writer.shutdown();
+            await().atMost(LIMIT).until(writer::isTerminated);
+            probes.forEach(ErrorProbe::close);
+            workload.awaitProcessed();
+            workload.assertNobodyNoticed(workload.groups());
+            assertThat(awaitStableEpochs(muster)).isEqualTo(epochs);
+            assertThat(muster.nodes()).flatMap(UpgradeTest::levelsOf).containsOnly(FeatureLevel.SUPPORTED);
+            assertThat(first.run("doctor").output()).doesNotContain(" note ");
+        }
+    }
+
+    private void roll(MusterCluster muster, MusterNode node, Consumer<MusterNode> change) {
+        node.stop();
+        change.accept(node);
+        node.restart();
+        settle(muster, node.id() + " is restarted");
+    }
+
+    /** Each node leads a shard and has a gateway, so the new groups cross every pair of releases. */
+    private void settle(MusterCluster muster, String step) {
+        List<String> ids = muster.nodes().stream().map(MusterNode::id).toList();
+        for (MusterNode node : muster.nodes()) {
+            await().atMost(LIMIT).untilAsserted(() -> {
+                AdminRun doctor = node.run("doctor");
+                assertThat(doctor.exit()).as(doctor.output()).isZero();
+                assertThat(shardsOf(node)).extracting(ShardState::getLeaderId).isEqualTo(ids);
+            });
+        }
+        LOG.warn("{}:\n{}", step, muster.nodes().get(0).run("doctor").output());
+        for (int i = 0; i < PROBES_PER_STEP; i++) {
+            probes.add(new ErrorProbe(muster.nodes(), NAMES.input(), probes.size()));
+        }
+        probes.forEach(ErrorProbe::awaitCommit);
+        MusterNode asked = muster.nodes().get(0);
+        assertThat(asked.run("groups list").output()).contains(NAMES.consumers(), NAMES.streams());
+    }
+
+    private static void assertLevelIsNotRaised(MusterCluster muster, int oldLevel) {
+        for (MusterNode node : muster.nodes()) {
+            AdminRun raise = node.run("cluster raise-level --level " + (oldLevel + 1));
+            assertThat(raise.output())
+                    .contains("reads no feature level above " + oldLevel)
+                    .hasLineCount(1);
+            assertThat(levelsOf(node)).containsOnly(oldLevel);
+        }
+    }
+
+    /** After kill -9, so that the node has had no chance to write its store on the way out. */
+    private void assertDowngradeIsRefused(MusterCluster muster, MusterNode node, PreviousRelease previous) {
+        node.kill();
+        node.install(previous);
+        node.launch();
+
+        assertThat(node.awaitExit(LIMIT)).as(node.said()).isEqualTo(1);
+        LOG.warn("the downgrade:\n{}", node.said());
+        assertThat(node.said().lines().filter(line -> line.startsWith("muster: ")))
+                .singleElement()
+                .asString()
+                .contains("feature level " + FeatureLevel.SUPPORTED);
+
+        node.kill();
+        node.installThisBuild();
+        node.restart();
+        settle(muster, "the downgrade is undone");
+    }
+
+    /** Asks over Kafka's protocol, which every release speaks. */
+    private static List<Integer> awaitStableEpochs(MusterCluster muster) {
+        try (Admin admin = Admin.create(Map.of("bootstrap.servers", muster.bootstrap()))) {
+            return await("stable groups").atMost(LIMIT).until(() -> stableEpochs(admin), epochs -> !epochs.isEmpty());
+        }
+    }
+
+    private static List<Integer> stableEpochs(Admin admin) throws ExecutionException, InterruptedException {
+        ConsumerGroupDescription consumers = admin.describeConsumerGroups(List.of(NAMES.consumers()))
+                .all()
+                .get()
+                .get(NAMES.consumers());
+        StreamsGroupDescription streams = admin.describeStreamsGroups(List.of(NAMES.streams()))
+                .all()
+                .get()
+                .get(NAMES.streams());
+        return consumers.groupState() == GroupState.STABLE && streams.groupState() == GroupState.STABLE
+                ? List.of(consumers.groupEpoch().orElseThrow(), streams.groupEpoch())
+                : List.of();
+    }
+
+    private static List<Integer> levelsOf(MusterNode node) {
+        return shardsOf(node).stream().map(ShardState::getFeatureLevel).toList();
+    }
+
+    private static List<ShardState> shardsOf(MusterNode node) {
+        return node.admin().nodeStatus(NodeStatusRequest.getDefaultInstance()).getShardsList();
+    }
+}

@@ -1,0 +1,134 @@
+package io.muster.cli.config;
+
+import io.muster.cli.config.MusterConfig.Role;
+import io.muster.gateway.kafka.AddressScheme;
+import io.muster.gateway.upstream.UpstreamProbe;
+import io.muster.gateway.upstream.UpstreamProbe.BrokerAnswer;
+import io.muster.rpc.transport.DaemonThreads;
+import java.nio.file.Path;
+import java.util.ArrayList;
+import java.util.Collection;
+import java.util.List;
+import java.util.Map;
+import java.util.Optional;
+import java.util.TreeMap;
+import java.util.concurrent.CompletableFuture;
+import java.util.concurrent.CompletionException;
+import java.util.concurrent.Executor;
+
+/**
+ * The verdict on a configuration file.
+ *
+ * @param faults what keeps the node from starting, one line each
+ * @param warnings what lets it start, but is probably not meant
+ * @param clusterId of upstream; empty unless it answered
+ * @param brokerIds of upstream, ascending; empty unless it answered
+ */
+public record ConfigCheck(
+        List<String> faults, List<String> warnings, UpstreamState upstream, String clusterId, List<Integer> brokerIds) {
+    private static final int MAX_PORT = 65_535;
+
+    /** Upstream is not asked if the file has faults, or the node has no gateway. */
+    public enum UpstreamState {
+        NOT_ASKED,
+        REACHABLE,
+        UNREACHABLE
+    }
+
+    public ConfigCheck {
+        faults = List.copyOf(faults);
+        warnings = List.copyOf(warnings);
+        brokerIds = List.copyOf(brokerIds);
+    }
+
+    /** @param online whether to ask the brokers, which blocks for seconds if some are silent */
+    public static ConfigCheck of(Path file, boolean online) {
+        try {
+            MusterConfig config = ConfigFile.read(file);
+            List<String> warnings = warningsOf(config);
+            return online && config.node().has(Role.GATEWAY)
+                    ? withUpstream(config, warnings)
+                    : new ConfigCheck(List.of(), warnings, UpstreamState.NOT_ASKED, "", List.of());
+        } catch (ConfigException e) {
+            return new ConfigCheck(e.faults(), List.of(), UpstreamState.NOT_ASKED, "", List.of());
+        }
+    }
+
+    private static List<String> warningsOf(MusterConfig config) {
+        List<String> warnings = new ArrayList<>();
+        int nodes = config.cluster().nodes().size();
+        if (nodes % 2 == 0) {
+            warnings.add("nodes: " + nodes + " nodes survive no more failures than " + (nodes - 1));
+        }
+        String host = config.gateway().advertisedHost();
+        if (config.node().has(Role.GATEWAY)
+                && Loopback.is(host)
+                && Loopback.firstOther(config.cluster().nodes(), "").isPresent()) {
+            warnings.add("gateway.advertisedHost is " + host + ": only clients on this machine can use the gateway");
+        }
+        return warnings;
+    }
+
+    private static ConfigCheck withUpstream(MusterConfig config, List<String> warnings) throws ConfigException {
+        List<BrokerAnswer> answers = askAll(config, config.upstream().bootstrapServers());
+        answers.stream()
+                .filter(answer -> !answer.answered())
+                .forEach(answer ->
+                        warnings.add("upstream.bootstrapServers: " + answer.address() + ": " + answer.trouble()));
+        List<BrokerAnswer> answered =
+                answers.stream().filter(BrokerAnswer::answered).toList();
+        if (answered.isEmpty()) {
+            return new ConfigCheck(List.of(), warnings, UpstreamState.UNREACHABLE, "", List.of());
+        }
+        BrokerAnswer first = answered.get(0);
+        if (answered.stream().anyMatch(answer -> !answer.clusterId().equals(first.clusterId()))) {
+            warnings.add("upstream.bootstrapServers lead to different Kafka clusters");
+        }
+        askAll(config, first.brokers().values()).stream()
+                .filter(answer -> !answer.answered())
+                .forEach(answer -> warnings.add("a broker advertises " + answer.address() + ": " + answer.trouble()));
+        first.brokers().keySet().forEach(id -> portTrouble(config, id).ifPresent(warnings::add));
+        return new ConfigCheck(
+                List.of(),
+                warnings,
+                UpstreamState.REACHABLE,
+                first.clusterId(),
+                List.copyOf(first.brokers().keySet()));
+    }
+
+    private static Optional<String> portTrouble(MusterConfig config, int brokerId) {
+        boolean shared = new AddressScheme(config.gateway().advertisedHost(), 0).sharesPort();
+        long port = (long) config.gateway().basePort() + (shared ? 0 : brokerId);
+        String needs = "gateway.basePort: broker " + brokerId + " needs port " + port;
+        return port > MAX_PORT
+                ? Optional.of(needs + ", and the highest is " + MAX_PORT)
+                : Optional.ofNullable(ownPorts(config).get((int) port)).map(key -> needs + ", which is " + key);
+    }
+
+    private static Map<Integer, String> ownPorts(MusterConfig config) {
+        Map<Integer, String> ports = new TreeMap<>(Map.of(config.monitoring().port(), "monitoring.port"));
+        if (config.node().has(Role.COORDINATOR)) {
+            ports.put(config.self().raft().port(), "this node's raft port");
+            ports.put(config.self().rpc().port(), "this node's rpc port");
+        }
+        return ports;
+    }
+
+    /** Asks them side by side, so that silent ones cost one timeout. */
+    private static List<BrokerAnswer> askAll(MusterConfig config, Collection<String> addresses) throws ConfigException {
+        Executor threads =
+                task -> DaemonThreads.named("upstream-probe").newThread(task).start();
+        List<CompletableFuture<BrokerAnswer>> asked = addresses.stream()
+                .map(address -> CompletableFuture.supplyAsync(
+                        () -> UpstreamProbe.ask(config.upstreamConfig(), address), threads))
+                .toList();
+        try {
+            return asked.stream().map(CompletableFuture::join).toList();
+        } catch (CompletionException e) {
+            if (e.getCause() instanceof IllegalArgumentException refused) {
+                throw new ConfigException(String.valueOf(refused.getMessage()));
+            }
+            throw e;
+        }
+    }
+}

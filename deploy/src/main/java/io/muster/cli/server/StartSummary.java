@@ -1,0 +1,75 @@
+package io.muster.cli.server;
+
+import io.muster.cli.config.MusterConfig;
+import io.muster.cli.monitoring.Readiness;
+import io.muster.rpc.transport.DaemonThreads;
+import io.muster.version.MusterVersion;
+import java.time.Duration;
+import java.util.List;
+import java.util.Map;
+import java.util.concurrent.Executors;
+import java.util.concurrent.ScheduledExecutorService;
+import java.util.concurrent.TimeUnit;
+import java.util.function.Supplier;
+import org.slf4j.Logger;
+import org.slf4j.LoggerFactory;
+import org.slf4j.spi.LoggingEventBuilder;
+
+/** Logs that the process has started, what it still waits for, and once that it is ready. Ready means what {@code /readyz} means. */
+final class StartSummary implements AutoCloseable {
+    private static final Logger LOG = LoggerFactory.getLogger(StartSummary.class);
+    private static final Duration CHECK_INTERVAL = Duration.ofMillis(50);
+
+    /** An ordinary election is over by then. */
+    private static final Duration QUIET_WAIT = Duration.ofSeconds(10);
+
+    private final MusterConfig config;
+    private final Readiness readiness;
+    private final Supplier<Map<String, String>> details;
+    private final ScheduledExecutorService thread =
+            Executors.newSingleThreadScheduledExecutor(DaemonThreads.named("start-summary"));
+    private final long startNanos = System.nanoTime();
+    private List<String> awaited = List.of();
+
+    /** @param details the state of quorum, upstream and ports at the moment of the call, in the order of the line */
+    StartSummary(MusterConfig config, Readiness readiness, Supplier<Map<String, String>> details) {
+        this.config = config;
+        this.readiness = readiness;
+        this.details = details;
+    }
+
+    /** Returns at once. */
+    void start() {
+        LOG.atInfo()
+                .addKeyValue("version", MusterVersion.current())
+                .addKeyValue("clusterName", config.cluster().name())
+                .addKeyValue("nodeId", config.node().id())
+                .addKeyValue("roles", config.node().roles().stream().sorted().toList())
+                .log("Muster has started");
+        var unused = thread.scheduleWithFixedDelay(this::check, 0, CHECK_INTERVAL.toMillis(), TimeUnit.MILLISECONDS);
+    }
+
+    private void check() {
+        List<String> failing = readiness.failing();
+        if (failing.isEmpty()) {
+            withDetails(LOG.atInfo()).log("Muster is ready");
+            thread.shutdown();
+        } else if (System.nanoTime() - startNanos >= QUIET_WAIT.toNanos() && !failing.equals(awaited)) {
+            awaited = failing;
+            withDetails(LOG.atWarn().addKeyValue("waitingFor", failing)).log("Muster is not ready yet");
+        }
+    }
+
+    private LoggingEventBuilder withDetails(LoggingEventBuilder line) {
+        LoggingEventBuilder detailed = line.addKeyValue("nodeId", config.node().id());
+        for (Map.Entry<String, String> detail : details.get().entrySet()) {
+            detailed = detailed.addKeyValue(detail.getKey(), detail.getValue());
+        }
+        return detailed;
+    }
+
+    @Override
+    public void close() {
+        thread.shutdown();
+    }
+}

@@ -1,0 +1,45 @@
+package io.muster.doctor;
+
+import io.muster.rpc.proto.AdminWire.CheckResult;
+import io.muster.rpc.proto.AdminWire.DiagnoseResponse;
+import java.util.List;
+import java.util.function.BiConsumer;
+
+/** Runs all checks. A new check is one method and one line here. */
+public final class Diagnosis {
+    private record Check(String name, boolean needsFacts, BiConsumer<Examination, CheckResults> run) {}
+
+    private static final List<Check> CHECKS = List.of(
+            new Check("versions", false, ReleaseChecks::versions),
+            new Check("levels", false, ReleaseChecks::levels),
+            new Check("quorum", false, ClusterChecks::quorum),
+            new Check("lag", false, ClusterChecks::lag),
+            new Check("claims", false, ClusterChecks::claims),
+            new Check("upstream", false, ClusterChecks::upstream),
+            new Check("disk", true, MachineChecks::disk),
+            new Check("certificates", true, MachineChecks::certificates),
+            new Check("clocks", true, MachineChecks::clocks),
+            new Check("configuration", true, MachineChecks::configuration));
+
+    private Diagnosis() {}
+
+    /** At least one result per check, always in the same order of checks. */
+    public static DiagnoseResponse of(Examination examination) {
+        return DiagnoseResponse.newBuilder()
+                .setClusterName(examination.status().getClusterName())
+                .addAllResults(CHECKS.stream()
+                        .flatMap(check -> run(check, examination).stream())
+                        .toList())
+                .build();
+    }
+
+    private static List<CheckResult> run(Check check, Examination examination) {
+        CheckResults results = new CheckResults(check.name());
+        if (check.needsFacts() && examination.facts().isEmpty()) {
+            results.note("not checked: the node that was asked is too old", "");
+        } else {
+            check.run().accept(examination, results);
+        }
+        return results.all();
+    }
+}
