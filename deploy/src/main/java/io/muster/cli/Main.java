@@ -1,11 +1,13 @@
 package io.muster.cli;
 
+import io.muster.cli.admin.BackupCommand;
 import io.muster.cli.admin.CheckConfigCommand;
 import io.muster.cli.admin.ClusterCommand;
 import io.muster.cli.admin.DoctorCommand;
 import io.muster.cli.admin.GroupsCommand;
 import io.muster.cli.admin.MembersCommand;
 import io.muster.cli.admin.NodesCommand;
+import io.muster.cli.admin.RestoreCommand;
 import io.muster.cli.certs.CertsCommand;
 import io.muster.cli.quickstart.QuickstartCommand;
 import io.muster.cli.server.ServerCommand;
@@ -33,6 +35,8 @@ import picocli.CommandLine.ScopeType;
             DoctorCommand.class,
             ClusterCommand.class,
             NodesCommand.class,
+            BackupCommand.class,
+            RestoreCommand.class,
             GroupsCommand.class,
             MembersCommand.class
         })

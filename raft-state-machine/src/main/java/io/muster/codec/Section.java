@@ -3,6 +3,7 @@ package io.muster.codec;
 import java.nio.ByteBuffer;
 import java.nio.charset.StandardCharsets;
 import java.util.Arrays;
+import java.util.Optional;
 
 /**
  * A range of a group's keys: a section code, followed by a member id or a number. Everything that is deleted with the group shares one
@@ -65,6 +66,11 @@ enum Section {
             }
         }
         return Arrays.equals(key, GONE_WITH_THE_GROUP);
+    }
+
+    /** The section of a group-relative key; empty if it has none. */
+    static Optional<Section> ofKey(byte[] key) {
+        return Arrays.stream(ALL).filter(section -> section.contains(key)).findFirst();
     }
 
     private boolean contains(byte[] key) {

@@ -102,7 +102,11 @@ public final class StoredRecords {
 
     /** Adds the mark of a new leadership. The oldest marks can be dropped: their remaining claims are recorded in their groups. */
     public static void addClaimMark(ShardStore store, StoreBatch batch, String mark) {
-        List<String> marks = new ArrayList<>(claimMarks(store));
+        addClaimMark(claimMarks(store), batch, mark);
+    }
+
+    static void addClaimMark(List<String> earlier, StoreBatch batch, String mark) {
+        List<String> marks = new ArrayList<>(earlier);
         marks.add(mark);
         List<String> kept = marks.subList(Math.max(0, marks.size() - CLAIM_MARKS_KEPT), marks.size());
         batch.put(
@@ -115,7 +119,7 @@ public final class StoredRecords {
         return store.get(Keys.CLAIM_MARKS).map(StoredRecords::decodeClaimMarks).orElse(List.of());
     }
 
-    private static List<String> decodeClaimMarks(byte[] bytes) {
+    static List<String> decodeClaimMarks(byte[] bytes) {
         try {
             return List.copyOf(Records.StoredClaimMarks.parseFrom(bytes).getMarksList());
         } catch (InvalidProtocolBufferException e) {

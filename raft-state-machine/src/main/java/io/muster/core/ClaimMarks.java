@@ -5,7 +5,8 @@ import java.util.List;
 /**
  * How a cluster tells its own claims upstream from those of another cluster of the same name: of one that was founded again, cloned, or
  * restored from a backup. Each leadership of a shard puts a mark of its own into the log before it claims anything, and its claims
- * carry that mark. A mark that the log does not know was made by somebody else.
+ * carry that mark. A mark that the log does not know was made by somebody else. Only a restored cluster takes such claims by itself
+ * ({@link ClaimLineage}).
  *
  * @param current goes into the claims that are made now; empty while the shard has none, and then nothing is told apart
  * @param known the marks of this leadership and of those before it, oldest first
@@ -25,6 +26,10 @@ public record ClaimMarks(String current, List<String> known, boolean takesOver) 
      * @param found empty if the claim carries none
      */
     public boolean forbid(String found) {
-        return !takesOver && !current.isEmpty() && !found.isEmpty() && !known.contains(found);
+        return !takesOver
+                && !current.isEmpty()
+                && !found.isEmpty()
+                && !known.contains(found)
+                && !ClaimLineage.supersedes(current, found);
     }
 }

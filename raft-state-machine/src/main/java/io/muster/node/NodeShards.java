@@ -31,6 +31,7 @@ import io.muster.session.ConnectedGateways;
 import io.muster.session.LocalShards;
 import io.muster.session.ShardLeadership;
 import java.io.IOException;
+import java.io.OutputStream;
 import java.util.ArrayList;
 import java.util.HexFormat;
 import java.util.List;
@@ -141,6 +142,11 @@ public final class NodeShards implements LocalShards, LocalNode, AutoCloseable {
     @Override
     public Optional<DiskReading> disk() {
         return Optional.ofNullable(disk).map(DiskWatch::reading);
+    }
+
+    @Override
+    public void backup(boolean allowStale, OutputStream target) throws IOException {
+        new NodeBackup(nodeId, count(), raft).write(allowStale, target);
     }
 
     @Override

@@ -2,6 +2,7 @@ package io.muster.raft;
 
 import io.muster.raft.Standing.Kind;
 import java.util.Collection;
+import java.util.Collections;
 import java.util.Comparator;
 import java.util.Map;
 import java.util.Optional;
@@ -45,6 +46,14 @@ sealed interface JoinDecision {
         long term = highestTerm(answers.values());
         if (answers.values().stream().allMatch(Standing::isEmpty)) {
             return new Found(term);
+        }
+        if (answers.values().stream().allMatch(answer -> answer.isEmpty() || answer.kind() == Kind.RESTORED)) {
+            // As at a founding, nobody has agreed on anything. The one restored node cannot lead before others have its
+            // state.
+            Map.Entry<String, Standing> furthest = Collections.max(
+                    answers.entrySet(),
+                    Comparator.comparingLong(answer -> answer.getValue().lastIndex()));
+            return new Copy(furthest.getKey(), furthest.getValue().lastIndex(), term);
         }
         return answers.entrySet().stream()
                 .filter(answer -> answer.getValue().kind() == Kind.LEADS

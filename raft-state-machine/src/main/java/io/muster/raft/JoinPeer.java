@@ -109,6 +109,7 @@ final class JoinPeer implements AutoCloseable {
             case NOTHING -> Standing.Kind.NOTHING;
             case FOLLOWS -> Standing.Kind.FOLLOWS;
             case LEADS -> Standing.Kind.LEADS;
+            case RESTORED -> Standing.Kind.RESTORED;
             case LOST -> Standing.Kind.LOST;
             case VOTE_LOST -> Standing.Kind.VOTE_LOST;
             case UNRECOGNIZED -> throw new IOException("an unknown standing");

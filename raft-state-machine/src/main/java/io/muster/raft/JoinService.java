@@ -142,6 +142,7 @@ final class JoinService {
             case NOTHING -> StandingReply.Kind.NOTHING;
             case FOLLOWS -> StandingReply.Kind.FOLLOWS;
             case LEADS -> StandingReply.Kind.LEADS;
+            case RESTORED -> StandingReply.Kind.RESTORED;
             case LOST -> StandingReply.Kind.LOST;
             case VOTE_LOST -> StandingReply.Kind.VOTE_LOST;
         };

@@ -9,6 +9,7 @@ import io.muster.runtime.NodeDirectory;
 import io.muster.runtime.ReplicatedLog;
 import io.muster.storage.AppliedIndex;
 import io.muster.storage.RocksShardStore;
+import io.muster.storage.ShardStore;
 import java.io.IOException;
 import java.nio.charset.StandardCharsets;
 import java.nio.file.Path;
@@ -19,6 +20,7 @@ import java.util.Objects;
 import java.util.Optional;
 import java.util.TreeMap;
 import java.util.UUID;
+import java.util.concurrent.CompletableFuture;
 import java.util.concurrent.ConcurrentHashMap;
 import java.util.concurrent.Executors;
 import java.util.concurrent.ScheduledExecutorService;
@@ -267,6 +269,7 @@ public final class RatisNode implements AutoCloseable {
 
     /** What is here is opened before the port is, as nobody can talk to a shard that is not ready; what is not here is asked for. */
     private void open() throws IOException {
+        FileTrees.delete(StoreCopies.directoryIn(config.self().directory()));
         List<Integer> incomplete = new ArrayList<>();
         for (int shard : groups.keySet()) {
             if (recovery.isWhole(shard, placeOf(groupOf(shard)))) {
@@ -336,6 +339,9 @@ public final class RatisNode implements AutoCloseable {
             long term = info.getCurrentTerm();
             long lastIndex = division.getRaftLog().getNextIndex() - 1;
             boolean leads = info.isLeader() && info.isLeaderReady() && info.getCurrentTerm() == term;
+            if (!leads && machineOf(shardOf(groupId)).isAsRestored()) {
+                return new Standing(Standing.Kind.RESTORED, term, lastIndex);
+            }
             return new Standing(leads ? Standing.Kind.LEADS : Standing.Kind.FOLLOWS, term, lastIndex);
         }
 
@@ -397,6 +403,20 @@ public final class RatisNode implements AutoCloseable {
     /** The size of a shard's files. Lists some directories. */
     public ShardSizes sizes(int shard) {
         return ShardFiles.sizes(placeOf(groupOf(shard)));
+    }
+
+    /** Begins a set of copies of the stores; the last set must be closed. */
+    public StoreCopies copyStores() throws IOException {
+        return new StoreCopies(this, config.self().directory());
+    }
+
+    ShardStore store(int shard) {
+        return machineOf(shard).store();
+    }
+
+    /** Completes with whether this node has applied all that the shard's leader has acknowledged so far. On a follower, Ratis asks it. */
+    public CompletableFuture<Boolean> catchUp(int shard) {
+        return log(shard).confirmLeadership(status(shard).term());
     }
 
     public AppliedGroups appliedGroups(int shard) {

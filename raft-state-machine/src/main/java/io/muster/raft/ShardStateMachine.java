@@ -1,6 +1,7 @@
 package io.muster.raft;
 
 import io.muster.codec.LogEntryCodec;
+import io.muster.codec.RestoredRecords;
 import io.muster.codec.StoredRecords;
 import io.muster.codec.WrittenEntry;
 import io.muster.runtime.ClusterIdentity;
@@ -110,6 +111,15 @@ final class ShardStateMachine extends BaseStateMachine {
             return current == null ? Optional.empty() : StoredRecords.identity(current);
         } finally {
             applying.unlock();
+        }
+    }
+
+    /** Whether the store holds a restored backup and nothing else; false if that cannot be said at the moment. */
+    boolean isAsRestored() {
+        try {
+            return RestoredRecords.isUntouched(store());
+        } catch (IllegalStateException beingReplaced) {
+            return false;
         }
     }
 

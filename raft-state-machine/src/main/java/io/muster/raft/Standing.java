@@ -22,6 +22,8 @@ record Standing(Kind kind, long term, long lastIndex, NodeDirectory nodes) {
         FOLLOWS,
         /** It leads in its term, and has applied an entry of its own leadership. */
         LEADS,
+        /** It takes part, and its store holds a restored backup that no leader has written to. */
+        RESTORED,
         /** Its data was put aside because something was missing. */
         LOST,
         /** It has its log, and has lost its term and its vote. */
@@ -41,6 +43,6 @@ record Standing(Kind kind, long term, long lastIndex, NodeDirectory nodes) {
 
     /** Whether it knows every term that it was in and every vote that it gave. */
     boolean remembersVotes() {
-        return kind == Kind.FOLLOWS || kind == Kind.LEADS;
+        return kind == Kind.FOLLOWS || kind == Kind.LEADS || kind == Kind.RESTORED;
     }
 }

@@ -46,6 +46,7 @@ public final class AdminService implements BindableService, AutoCloseable {
     private final GroupSources groups;
     private final GroupPages pages;
     private final Watches watches;
+    private final BackupCalls backups;
     private volatile GroupLags lags = new GroupLags(Optional.empty());
 
     /** @param gateways those that are connected to this node */
@@ -54,6 +55,7 @@ public final class AdminService implements BindableService, AutoCloseable {
         this.self = self;
         this.shards = shards;
         this.node = node;
+        this.backups = new BackupCalls(node);
         this.peers = peers;
         this.states = new NodeStates(self, node, peers, gateways, threads);
         this.doctor = new DoctorCalls(peers, gateways);
@@ -85,6 +87,7 @@ public final class AdminService implements BindableService, AutoCloseable {
     @Override
     public void close() {
         watches.close();
+        backups.close();
         threads.shutdownNow();
         slowThreads.shutdownNow();
         states.close();
@@ -99,6 +102,7 @@ public final class AdminService implements BindableService, AutoCloseable {
                 .add(AdminServiceGrpc.getNodeStatusMethod(), request -> states.ofThis(request.getDigests()))
                 .add(AdminServiceGrpc.getTransferLeadershipMethod(), this::transferLeadership)
                 .add(AdminServiceGrpc.getTakeSnapshotMethod(), this::takeSnapshot)
+                .addStream(AdminServiceGrpc.getBackupMethod(), backups::start)
                 .add(AdminServiceGrpc.getRaiseFeatureLevelMethod(), this::raiseFeatureLevel)
                 .add(AdminServiceGrpc.getListGroupsMethod(), pages::list)
                 .addStream(AdminServiceGrpc.getWatchClusterMethod(), (request, out) -> watches.watchCluster(out));

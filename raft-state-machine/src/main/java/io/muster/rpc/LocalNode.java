@@ -6,6 +6,7 @@ import io.muster.runtime.ClaimCounts;
 import io.muster.runtime.GroupQueries;
 import io.muster.runtime.NodeDirectory;
 import java.io.IOException;
+import java.io.OutputStream;
 import java.util.List;
 import java.util.Optional;
 import java.util.concurrent.CompletableFuture;
@@ -20,6 +21,14 @@ public interface LocalNode {
 
     /** The size of a shard's files. */
     ShardSizes sizes(int shard);
+
+    /**
+     * Writes a backup file of all shards, and flushes the target whenever a slow step is done. One at a time.
+     *
+     * @param allowStale whether the backup may lack what a leader has acknowledged
+     * @throws io.muster.backup.BackupException if the node is not up to date, before anything is written
+     */
+    void backup(boolean allowStale, OutputStream target) throws IOException;
 
     /** Answers for the shard's groups whenever this node leads it. Returns at once. */
     GroupQueries leader(int shard);

@@ -44,6 +44,7 @@ final class RoleCheck implements ServerInterceptor {
             needs(AdminServiceGrpc.getReplaceNodeMethod(), ClusterRole.OPERATE),
             needs(AdminServiceGrpc.getTransferLeadershipMethod(), ClusterRole.OPERATE),
             needs(AdminServiceGrpc.getTakeSnapshotMethod(), ClusterRole.OPERATE),
+            needs(AdminServiceGrpc.getBackupMethod(), ClusterRole.OPERATE),
             needs(AdminServiceGrpc.getRaiseFeatureLevelMethod(), ClusterRole.OPERATE),
             needs(AdminServiceGrpc.getDeleteGroupMethod(), ClusterRole.OPERATE),
             needs(AdminServiceGrpc.getReleaseGroupMethod(), ClusterRole.OPERATE),

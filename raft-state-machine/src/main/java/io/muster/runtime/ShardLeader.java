@@ -1,5 +1,6 @@
 package io.muster.runtime;
 
+import io.muster.core.ClaimLineage;
 import io.muster.core.Command;
 import io.muster.core.CoordinatorConfig;
 import io.muster.core.FeatureLevel;
@@ -38,6 +39,7 @@ public final class ShardLeader implements LeadershipListener, GroupQueries {
     private final ShardChanges changes;
     private final DecisionRounds decisions;
     private final NewGroupGate newGroups;
+    private final RestoredMembers restored;
 
     /** Raft term of this leadership, 0 while this node does not lead. */
     private long term;
@@ -48,6 +50,7 @@ public final class ShardLeader implements LeadershipListener, GroupQueries {
         this.shard = shard;
         this.config = config;
         this.ports = ports;
+        this.restored = new RestoredMembers(ports.clock());
         this.newGroups = new NewGroupGate(ports.groups());
         this.parts = ShardParts.of(shard, engine, ports, this::decideAll);
         this.owned = new OwnedGroupsAnnouncer(shard, ports.announcements());
@@ -229,7 +232,7 @@ public final class ShardLeader implements LeadershipListener, GroupQueries {
         GroupMailbox mailbox = parts.mailboxes().of(pending.command().groupId());
         if (!decisions.keepAlives().answer(mailbox, pending)) {
             mailbox.keepUntil(pending.arrivedAtMillis() + config.retention().emptyGroupReleaseMillis());
-            mailbox.add(pending);
+            mailbox.add(restored.translating(pending));
             parts.mailboxes().touch(mailbox);
         }
     }
@@ -285,9 +288,12 @@ public final class ShardLeader implements LeadershipListener, GroupQueries {
 
     /** Precedes all decisions of this leadership in the log, so no claim carries a mark that could be lost. */
     private ShardChange firstChange() {
+        String freshId = ports.ids().freshId();
+        ClaimLineage lineage = ClaimLineage.latest(ports.groups().claimMarks(), freshId);
+        restored.begin(lineage);
         return new ShardChange(
                 ports.groups().isNew() ? FeatureLevel.SUPPORTED : 0,
-                ports.ids().freshId(),
+                lineage.mark(freshId),
                 ports.groups().identity().isPresent() ? null : ports.founding());
     }
 

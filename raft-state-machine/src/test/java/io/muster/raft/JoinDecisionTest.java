@@ -27,6 +27,16 @@ final class JoinDecisionTest {
     }
 
     @Test
+    void aRestoredMember_isCopiedWithoutALeader_unlessAnotherHasEntries() {
+        Standing restored = new Standing(Kind.RESTORED, 5, 80);
+
+        assertThat(JoinDecision.of(OTHERS, Map.of("a", Standing.NOTHING, "b", restored)))
+                .isEqualTo(new Copy("b", 80, 5));
+        assertThat(JoinDecision.of(OTHERS, Map.of("a", follower(6, 90), "b", restored)))
+                .isInstanceOf(Wait.class);
+    }
+
+    @Test
     void aSilentMember_isWaitedFor_whateverTheOthersSay() {
         assertThat(JoinDecision.of(OTHERS, Map.of("a", Standing.NOTHING))).isEqualTo(new Wait("no answer of b"));
         assertThat(JoinDecision.of(OTHERS, Map.of("a", leader(4, 9)))).isEqualTo(new Wait("no answer of b"));

@@ -29,6 +29,7 @@ import io.muster.session.NodeIdentity;
 import io.muster.session.OneShard;
 import io.muster.session.ShardLeadership;
 import java.io.IOException;
+import java.io.OutputStream;
 import java.util.List;
 import java.util.Map;
 import java.util.Optional;
@@ -39,14 +40,19 @@ import java.util.concurrent.CopyOnWriteArrayList;
 import java.util.concurrent.Executors;
 import java.util.concurrent.ScheduledExecutorService;
 import java.util.concurrent.TimeUnit;
+import java.util.concurrent.atomic.AtomicLong;
 
 /** A real admin service over shards whose leader and groups the test sets. */
 final class AdminNode extends OneShard implements LocalNode, AutoCloseable {
+    /** More than any gRPC message of Muster's may have. */
+    static final int BACKUP_MEGABYTES = 80;
+
     private static final int SHARDS = 2;
 
     final Map<String, Integer> epochs = new ConcurrentSkipListMap<>();
     final List<Runnable> watchers = new CopyOnWriteArrayList<>();
     final List<String> submitted = new CopyOnWriteArrayList<>();
+    final AtomicLong backedUpMegabytes = new AtomicLong();
     volatile String leaderId;
 
     private final String id;
@@ -120,6 +126,15 @@ final class AdminNode extends OneShard implements LocalNode, AutoCloseable {
     @Override
     public ShardSizes sizes(int shard) {
         return new ShardSizes(0, 0, 0);
+    }
+
+    @Override
+    public void backup(boolean allowStale, OutputStream target) throws IOException {
+        byte[] megabyte = new byte[1 << 20];
+        for (int i = 0; i < BACKUP_MEGABYTES; i++) {
+            target.write(megabyte);
+            backedUpMegabytes.incrementAndGet();
+        }
     }
 
     @Override

@@ -27,6 +27,7 @@ import io.muster.session.NodeIdentity;
 import io.muster.session.OneShard;
 import io.muster.session.ShardLeadership;
 import java.io.IOException;
+import java.io.OutputStream;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.Optional;
@@ -159,6 +160,11 @@ final class LeaderCallsTest {
         @Override
         public ShardSizes sizes(int shard) {
             return new ShardSizes(0, 0, 0);
+        }
+
+        @Override
+        public void backup(boolean allowStale, OutputStream target) throws IOException {
+            throw new UnsupportedOperationException();
         }
 
         @Override

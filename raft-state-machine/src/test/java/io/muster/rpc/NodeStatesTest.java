@@ -12,6 +12,8 @@ import io.muster.runtime.GroupQueries;
 import io.muster.runtime.NodeDirectory;
 import io.muster.session.ConnectedGateways;
 import io.muster.session.OneShard;
+import java.io.IOException;
+import java.io.OutputStream;
 import java.util.List;
 import java.util.Optional;
 import java.util.concurrent.CompletableFuture;
@@ -132,6 +134,11 @@ class NodeStatesTest {
         @Override
         public ShardSizes sizes(int shard) {
             return new ShardSizes(0, 0, 0);
+        }
+
+        @Override
+        public void backup(boolean allowStale, OutputStream target) throws IOException {
+            throw new UnsupportedOperationException();
         }
 
         @Override

@@ -3,6 +3,7 @@ package io.muster.runtime;
 import static org.assertj.core.api.Assertions.assertThat;
 
 import io.muster.codec.LogEntryCodec;
+import io.muster.codec.RestoredRecords;
 import io.muster.codec.StoredRecords;
 import io.muster.codec.WrittenEntry;
 import io.muster.core.ClaimIdentity;
@@ -28,6 +29,7 @@ import io.muster.runtime.ProposalOutcome.Unknown;
 import io.muster.storage.AppliedIndex;
 import io.muster.storage.InMemoryShardStore;
 import io.muster.storage.StoreBatch;
+import java.time.Instant;
 import java.util.ArrayList;
 import java.util.Comparator;
 import java.util.HashSet;
@@ -272,6 +274,19 @@ final class ShardFixture implements ReplicatedLog, TimerService, AppliedGroups, 
     }
 
     // ---- the store
+
+    /** Takes over what a restore makes of another shard's store. */
+    void restoreFrom(ShardFixture backedUp) {
+        RestoredRecords records = new RestoredRecords(Instant.ofEpochMilli(backedUp.now), Instant.ofEpochMilli(now));
+        StoreBatch batch = new StoreBatch();
+        backedUp.store.scan(new byte[0], (key, value) -> {
+            records.add(key, value, batch);
+            return true;
+        });
+        records.finish(new ClusterIdentity("test", "restored", 1, List.of("2")), "restore", batch);
+        term = backedUp.term + 1;
+        store.apply(batch, new AppliedIndex(term, index++));
+    }
 
     @Override
     public StoredGroup load(String groupId) {

@@ -8,6 +8,7 @@ import java.util.Map;
 import java.util.concurrent.ConcurrentMap;
 import java.util.concurrent.atomic.AtomicBoolean;
 import java.util.concurrent.atomic.AtomicInteger;
+import org.apache.kafka.clients.consumer.CommitFailedException;
 import org.apache.kafka.clients.consumer.ConsumerRebalanceListener;
 import org.apache.kafka.clients.consumer.KafkaConsumer;
 import org.apache.kafka.common.TopicPartition;
@@ -28,6 +29,7 @@ public final class ConsumingMember implements AutoCloseable {
     private final Thread thread;
     private volatile @Nullable Throwable failure;
     private volatile int partitions;
+    private volatile boolean mayBeFenced;
 
     /**
      * Begins to consume.
@@ -53,6 +55,12 @@ public final class ConsumingMember implements AutoCloseable {
         this.consumer = new KafkaConsumer<>(config, new StringDeserializer(), new StringDeserializer());
         this.thread = new Thread(() -> consume(topic), "consumer-" + group);
         thread.start();
+    }
+
+    /** From now on a commit that is refused because it is no member any more does not end it. */
+    public ConsumingMember expectingToBeFenced() {
+        mayBeFenced = true;
+        return this;
     }
 
     /** How often the coordinator told it that it is no member any more. */
@@ -96,6 +104,10 @@ public final class ConsumingMember implements AutoCloseable {
             consumer.commitSync();
         } catch (TimeoutException e) {
             timesLate.incrementAndGet();
+        } catch (CommitFailedException e) {
+            if (!mayBeFenced) {
+                throw e;
+            }
         }
     }
 

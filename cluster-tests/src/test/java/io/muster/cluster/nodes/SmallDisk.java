@@ -5,6 +5,7 @@ import java.io.OutputStream;
 import java.io.UncheckedIOException;
 import java.nio.file.Files;
 import java.nio.file.Path;
+import java.nio.file.StandardOpenOption;
 import java.util.Optional;
 import org.slf4j.Logger;
 import org.slf4j.LoggerFactory;
@@ -44,6 +45,16 @@ public final class SmallDisk implements AutoCloseable {
     public void fill() {
         writeWhileThereIsRoom(BLOCK);
         writeWhileThereIsRoom(1);
+    }
+
+    /** Fills it until about this much is free. */
+    public void leave(int megabytes) throws IOException {
+        long excess = Files.getFileStore(directory).getUsableSpace() - ((long) megabytes << 20);
+        Files.write(
+                directory.resolve("filler-" + BLOCK),
+                new byte[Math.toIntExact(excess)],
+                StandardOpenOption.CREATE,
+                StandardOpenOption.APPEND);
     }
 
     private void writeWhileThereIsRoom(int bytes) {

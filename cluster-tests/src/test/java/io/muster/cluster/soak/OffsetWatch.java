@@ -18,7 +18,7 @@ import org.slf4j.Logger;
 import org.slf4j.LoggerFactory;
 
 /** Reads the committed offsets of groups at the brokers, again and again: none may ever be lower than before. */
-final class OffsetWatch implements AutoCloseable {
+public final class OffsetWatch implements AutoCloseable {
     private static final Logger LOG = LoggerFactory.getLogger(OffsetWatch.class);
     private static final Duration BETWEEN = Duration.ofMillis(200);
 
@@ -30,7 +30,7 @@ final class OffsetWatch implements AutoCloseable {
     private final Thread thread = new Thread(this::watch, "offset-watch");
 
     /** Begins to watch. */
-    OffsetWatch(String brokers, List<String> groups, Violations violations) {
+    public OffsetWatch(String brokers, List<String> groups, Violations violations) {
         this.admin = Admin.create(
                 Map.of("bootstrap.servers", brokers, "request.timeout.ms", "2000", "default.api.timeout.ms", "3000"));
         this.groups = List.copyOf(groups);

@@ -9,7 +9,7 @@ import org.slf4j.Logger;
 import org.slf4j.LoggerFactory;
 
 /** What must never happen and did, whoever saw it. */
-final class Violations {
+public final class Violations {
     private static final Logger LOG = LoggerFactory.getLogger(Violations.class);
 
     private final Queue<String> all = new ConcurrentLinkedQueue<>();
@@ -19,7 +19,7 @@ final class Violations {
         all.add(what);
     }
 
-    void assertNone() {
+    public void assertNone() {
         assertThat(List.copyOf(all)).isEmpty();
     }
 }

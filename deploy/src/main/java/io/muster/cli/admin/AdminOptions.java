@@ -115,6 +115,11 @@ final class AdminOptions {
         });
     }
 
+    /** Runs a command that makes its own calls, and prints its answer; returns the exit code. */
+    int with(Function<AdminNodes, Shown> command) {
+        return run(nodes -> print(command.apply(nodes)));
+    }
+
     /** Prints the updates of a stream until the process is stopped, the output is closed, or no node answers; returns the exit code. */
     <T> int watch(
             Function<AdminServiceBlockingStub, Iterator<T>> open, BiFunction<AdminServiceBlockingStub, T, Shown> show) {

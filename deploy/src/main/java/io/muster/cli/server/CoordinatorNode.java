@@ -82,11 +82,7 @@ final class CoordinatorNode implements AutoCloseable {
         Ports.requireFree("nodes[" + self.id() + "].raft", config.bound(self.raft()));
         Ports.requireFree("nodes[" + self.id() + "].rpc", config.bound(self.rpc()));
         DiskWatch disk = measureDisk(config);
-        ClusterMembership membership = ClusterMembership.check(new MembershipConfig(
-                config.node().id(),
-                config.node().dataDirectory(),
-                config.cluster().identity(),
-                members(config)));
+        ClusterMembership membership = ClusterMembership.check(membershipConfig(config));
         RpcServer server = listen(config, membership);
         try {
             membership.meetPeers(
@@ -104,6 +100,14 @@ final class CoordinatorNode implements AutoCloseable {
             server.close();
             throw e;
         }
+    }
+
+    static MembershipConfig membershipConfig(MusterConfig config) {
+        return new MembershipConfig(
+                config.node().id(),
+                config.node().dataDirectory(),
+                config.cluster().identity(),
+                members(config));
     }
 
     private static DiskWatch measureDisk(MusterConfig config) throws StartException {

@@ -2,6 +2,8 @@ package io.muster.gateway.upstream;
 
 import static java.util.concurrent.CompletableFuture.completedFuture;
 
+import io.muster.core.ClaimLineage;
+import io.muster.core.ClaimMarks;
 import io.muster.core.ClaimOperation;
 import io.muster.core.ClaimOutcome;
 import io.muster.core.ClaimOutcome.Occupants;
@@ -146,11 +148,17 @@ final class BrokerClaims {
             ClaimTask task, String memberId, Supplier<CompletableFuture<ClaimOutcome>> next) {
         return looks.describe(task.groupId())
                 .thenCompose(group -> ClaimMetadata.stranger(group, shared.claimName(), memberId, task.marks())
-                        .map(mark -> completedFuture(ownedByStranger(mark)))
+                        .map(mark -> completedFuture(ownedByStranger(mark, task.marks())))
                         .orElseGet(next));
     }
 
-    private ClaimOutcome ownedByStranger(String mark) {
+    private ClaimOutcome ownedByStranger(String mark, ClaimMarks own) {
+        if (ClaimLineage.supersedes(mark, own.current())) {
+            return new ClaimOutcome.OwnedElsewhere(
+                    Occupants.CONSUMERS,
+                    "a cluster that was restored from a backup has replaced this one (mark " + mark
+                            + "): stop this one for good");
+        }
         return new ClaimOutcome.OwnedElsewhere(
                 Occupants.CONSUMERS,
                 "another Muster cluster claims it under the same name, " + shared.claimName() + " (mark " + mark

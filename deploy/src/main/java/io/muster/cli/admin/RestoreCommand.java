@@ -1,0 +1,101 @@
+package io.muster.cli.admin;
+
+import io.muster.backup.BackupException;
+import io.muster.backup.BackupReader;
+import io.muster.backup.BackupSummary;
+import io.muster.cli.admin.AdminOptions.Shown;
+import io.muster.cli.config.ConfigException;
+import io.muster.cli.config.ConfigFile;
+import io.muster.cli.config.MusterConfig;
+import io.muster.cli.server.NodeRestore;
+import io.muster.node.Restore;
+import io.muster.node.StartException;
+import java.io.IOException;
+import java.nio.file.Path;
+import java.util.Map;
+import java.util.concurrent.Callable;
+import org.jspecify.annotations.Nullable;
+import picocli.CommandLine.Command;
+import picocli.CommandLine.Model.CommandSpec;
+import picocli.CommandLine.Option;
+import picocli.CommandLine.ParameterException;
+import picocli.CommandLine.Parameters;
+import picocli.CommandLine.Spec;
+
+/** {@code muster restore}. */
+@Command(
+        name = "restore",
+        description =
+                "Restores a backup into the empty data directory of one stopped node. The other nodes start with empty directories"
+                        + " and copy from it. The restored cluster takes all groups away from the old one.",
+        footer = {
+            "%nExamples:",
+            "  muster restore muster.backup --check",
+            "  muster restore muster.backup --config /etc/muster/muster.yaml"
+        })
+@SuppressWarnings("NullAway.Init") // picocli sets the fields
+public final class RestoreCommand implements Callable<Integer> {
+    @Spec
+    private CommandSpec spec;
+
+    @Parameters(paramLabel = "FILE", description = "A file from muster backup.")
+    private Path file;
+
+    @Option(names = "--config", paramLabel = "FILE", description = "The configuration of the node to restore into.")
+    private @Nullable Path configFile;
+
+    @Option(names = "--check", description = "Instead of --config: only checks the file and shows what it holds.")
+    private boolean check;
+
+    @Option(
+            names = {"-o", "--output"},
+            defaultValue = "table",
+            paramLabel = "FORMAT",
+            description = "table (default) or json.")
+    private AdminOptions.Format format;
+
+    @Override
+    public Integer call() {
+        if (check == (configFile != null)) {
+            throw new ParameterException(spec.commandLine(), "give either --config FILE or --check");
+        }
+        try {
+            Shown shown = configFile == null ? checked() : restored(ConfigFile.read(configFile));
+            spec.commandLine().getOut().println(format == AdminOptions.Format.json ? shown.json() : shown.text());
+            spec.commandLine().getOut().flush();
+            return 0;
+        } catch (BackupException | ConfigException | StartException e) {
+            return failed(e.getMessage());
+        } catch (IOException e) {
+            return failed(file + " was not restored: " + BackupText.reason(e));
+        }
+    }
+
+    private Shown checked() throws IOException {
+        BackupSummary backup = BackupReader.check(file);
+        return new Shown(
+                file + " is complete, and this version can restore it." + System.lineSeparator()
+                        + BackupText.text(backup),
+                Json.write(BackupText.json(file, backup)));
+    }
+
+    private Shown restored(MusterConfig config) throws IOException, StartException {
+        Restore.Outcome outcome = NodeRestore.run(file, config);
+        Map<String, Object> json = BackupText.json(file, outcome.backup());
+        json.put("dataDirectory", config.node().dataDirectory().toString());
+        json.put("newIncarnation", outcome.incarnation());
+        String text =
+                "%s%nRestored into %s as incarnation %s.%nNow start this node, and all other nodes with empty data directories."
+                        .formatted(
+                                BackupText.text(outcome.backup()),
+                                config.node().dataDirectory(),
+                                outcome.incarnation());
+        return new Shown(text, Json.write(json));
+    }
+
+    private int failed(@Nullable String line) {
+        spec.commandLine().getErr().println("muster: " + line);
+        spec.commandLine().getErr().flush();
+        return 1;
+    }
+}

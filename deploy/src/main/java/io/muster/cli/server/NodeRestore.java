@@ -1,0 +1,35 @@
+package io.muster.cli.server;
+
+import io.muster.backup.BackupException;
+import io.muster.cli.config.MusterConfig;
+import io.muster.node.Restore;
+import io.muster.node.StartException;
+import java.io.IOException;
+import java.nio.file.Files;
+import java.nio.file.Path;
+
+/** Restores a backup into a node's data directory under the lock that a server would take. */
+public final class NodeRestore {
+    private NodeRestore() {}
+
+    /**
+     * See {@link Restore#run}.
+     *
+     * @throws StartException also if a process uses the directory
+     */
+    @SuppressWarnings("try") // the lock is only held
+    public static Restore.Outcome run(Path file, MusterConfig config) throws IOException, StartException {
+        Path directory = config.node().dataDirectory();
+        if (!config.node().has(MusterConfig.Role.COORDINATOR)) {
+            throw new BackupException("node " + config.node().id() + " is only a gateway: restore on a coordinator");
+        }
+        String owner = Files.getOwner(directory).getName();
+        if (System.getProperty("user.name").equals("root") && !owner.equals("root")) {
+            throw new BackupException(
+                    directory + " belongs to " + owner + ", who could not write root's files: restore as that user");
+        }
+        try (PidFile lock = PidFile.take(directory)) {
+            return Restore.run(file, CoordinatorNode.membershipConfig(config));
+        }
+    }
+}

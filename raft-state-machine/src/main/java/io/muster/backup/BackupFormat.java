@@ -1,0 +1,30 @@
+package io.muster.backup;
+
+import io.muster.core.Limits;
+import java.security.MessageDigest;
+import java.security.NoSuchAlgorithmException;
+
+/** The file's layout: the magic, the format's version, frames that each follow their length, and the SHA-256 of all that. */
+final class BackupFormat {
+    /** "MUSTERBK". */
+    static final long MAGIC = 0x4D5553544552424BL;
+
+    /** Rises when an older reader could not restore the file correctly. */
+    static final int VERSION = 1;
+
+    /** A frame is cut after this many bytes. */
+    static final int FRAME_BYTES = 256 * 1024;
+
+    /** The last value of a frame came in one log entry. */
+    static final int LARGEST_FRAME_BYTES = 2 * FRAME_BYTES + Limits.DEFAULT.entryBytes();
+
+    private BackupFormat() {}
+
+    static MessageDigest newDigest() {
+        try {
+            return MessageDigest.getInstance("SHA-256");
+        } catch (NoSuchAlgorithmException e) {
+            throw new IllegalStateException("every Java has SHA-256", e);
+        }
+    }
+}

@@ -1,0 +1,162 @@
+package io.muster.codec;
+
+import io.muster.core.ClaimLineage;
+import io.muster.core.CommonRecord;
+import io.muster.core.ConsumerGroupRecord;
+import io.muster.core.GroupRecord;
+import io.muster.core.HistoryEntry;
+import io.muster.core.StreamsGroupRecord;
+import io.muster.runtime.ClusterIdentity;
+import io.muster.runtime.Token;
+import io.muster.storage.ShardStore;
+import io.muster.storage.StoreBatch;
+import java.nio.ByteBuffer;
+import java.time.Instant;
+import java.time.temporal.ChronoUnit;
+import java.util.Arrays;
+import java.util.EnumSet;
+import java.util.List;
+import java.util.Set;
+
+/**
+ * Turns the entries of one shard of a backup into those of a new cluster's store. Groups keep their configs, history, topology and claim.
+ * They lose their members, whose epochs and assignments may have moved on since the backup (ADR 34).
+ */
+public final class RestoredRecords {
+    /** A group's epoch jumps by this much, so that it does not use the epochs again that were handed out after the backup. */
+    public static final int EPOCH_JUMP = 1_000_000;
+
+    private static final int HIGHEST_JUMP_TARGET = 2_000_000_000;
+
+    /** The other sections exist only for the sake of members. */
+    private static final Set<Section> KEPT = EnumSet.of(
+            Section.CONFIGS,
+            Section.HISTORY,
+            Section.TOKEN,
+            Section.CLAIM,
+            Section.TOPIC_BASIS,
+            Section.TOPOLOGY,
+            Section.TOPOLOGY_DESCRIPTION);
+
+    private final Instant takenAt;
+    private final Instant now;
+    private List<String> marks = List.of();
+    private byte[] groupPrefix = new byte[0];
+    private long nextSequence;
+
+    /** @param takenAt when the backup was taken */
+    public RestoredRecords(Instant takenAt, Instant now) {
+        this.takenAt = takenAt;
+        this.now = now;
+    }
+
+    /** Whether this is the one key that each existing group has. Takes any bytes. */
+    public static boolean marksAGroup(byte[] key) {
+        byte[] section = Section.GROUP.key();
+        int idBytes = key.length - Keys.GROUPS.length - Integer.BYTES - section.length;
+        return idBytes >= 0
+                && Keys.startsWith(key, Keys.GROUPS)
+                && ByteBuffer.wrap(key).getInt(Keys.GROUPS.length) == idBytes
+                && Arrays.equals(key, key.length - section.length, key.length, section, 0, section.length);
+    }
+
+    /** Whether the store came from a restore, and no leader has written to it yet. Any other store gets its identity by an entry. */
+    public static boolean isUntouched(ShardStore store) {
+        // In this order, an entry that is applied in between cannot be missed.
+        return StoredRecords.identity(store).isPresent()
+                && StoredRecords.lastEntry(store).equals(Token.NONE);
+    }
+
+    /**
+     * Adds what becomes of the next entry. Entries come in key order. Of the shard's own keys, those that describe the old cluster's
+     * nodes or log are left out.
+     *
+     * @throws UnknownRecordException if this version cannot read it
+     */
+    public void add(byte[] key, byte[] value, StoreBatch batch) {
+        if (Keys.startsWith(key, Keys.GROUPS)) {
+            addOfGroup(key, value, batch);
+        } else if (Arrays.equals(key, Keys.FEATURE_LEVEL)) {
+            batch.put(key, value);
+        } else if (Arrays.equals(key, Keys.CLAIM_MARKS)) {
+            marks = StoredRecords.decodeClaimMarks(value);
+        }
+    }
+
+    /** Adds the new identity, and a claim mark that supersedes the old cluster's. */
+    public void finish(ClusterIdentity identity, String freshId, StoreBatch batch) {
+        StoredRecords.setIdentity(batch, identity);
+        String mark = ClaimLineage.latest(marks, freshId)
+                .restoredAt(now.toEpochMilli())
+                .mark(freshId);
+        StoredRecords.addClaimMark(marks, batch, mark);
+    }
+
+    private void addOfGroup(byte[] key, byte[] value, StoreBatch batch) {
+        byte[] prefix = Keys.group(Keys.groupIdOf(key));
+        if (!Arrays.equals(prefix, groupPrefix)) {
+            groupPrefix = prefix;
+            nextSequence = 1;
+        }
+        byte[] withinGroup = Arrays.copyOfRange(key, prefix.length, key.length);
+        Section section =
+                Section.ofKey(withinGroup).orElseThrow(() -> new UnknownRecordException("a key of no section"));
+        if (section == Section.GROUP) {
+            addEmptied(GroupRecordCodec.decode(withinGroup, value), batch);
+        } else if (KEPT.contains(section)) {
+            batch.put(key, value);
+        }
+        if (section == Section.HISTORY
+                && GroupRecordCodec.decode(withinGroup, value) instanceof CommonRecord.HistoryAppended appended) {
+            nextSequence = appended.entry().sequence() + 1;
+        }
+    }
+
+    /** Adds the group as it is after its last member has left, and a line of history. */
+    private void addEmptied(GroupRecord status, StoreBatch batch) {
+        int epoch;
+        if (status instanceof StreamsGroupRecord.GroupSet old) {
+            epoch = jumped(old.groupEpoch());
+            add(
+                    new StreamsGroupRecord.GroupSet(
+                            epoch,
+                            epoch,
+                            0,
+                            old.validatedTopologyEpoch(),
+                            old.topologyInForce(),
+                            old.numStandbyReplicas(),
+                            old.assignmentConfigs(),
+                            ""),
+                    batch);
+        } else if (status instanceof ConsumerGroupRecord.GroupSet old) {
+            epoch = jumped(old.groupEpoch());
+            add(new ConsumerGroupRecord.GroupSet(epoch, epoch, 0), batch);
+        } else {
+            throw new UnknownRecordException("not the record of a group: " + status);
+        }
+        String detail =
+                "restored from the backup of " + takenAt.truncatedTo(ChronoUnit.SECONDS) + "; all members rejoin";
+        add(
+                new CommonRecord.HistoryAppended(new HistoryEntry(
+                        nextSequence, now.toEpochMilli(), epoch, HistoryEntry.Reason.FENCED, "", detail)),
+                batch);
+    }
+
+    private static int jumped(int epoch) {
+        return epoch > HIGHEST_JUMP_TARGET - EPOCH_JUMP ? epoch + 1 : epoch + EPOCH_JUMP;
+    }
+
+    private void add(GroupRecord record, StoreBatch batch) {
+        StoreBatch withinGroup = new StoreBatch();
+        GroupRecordCodec.encode(record, withinGroup);
+        for (StoreBatch.Change change : withinGroup.changes()) {
+            if (change instanceof StoreBatch.Put put) {
+                batch.put(Keys.join(groupPrefix, put.key()), put.value());
+            } else if (change instanceof StoreBatch.Delete delete) {
+                batch.delete(Keys.join(groupPrefix, delete.key()));
+            } else {
+                throw new IllegalStateException(record + " deletes a prefix");
+            }
+        }
+    }
+}

@@ -1,0 +1,47 @@
+package io.muster.runtime;
+
+import io.muster.core.ClaimLineage;
+import io.muster.core.GroupError;
+import io.muster.core.MemberHeartbeat;
+import io.muster.core.Response;
+import java.util.concurrent.CompletableFuture;
+import java.util.concurrent.TimeUnit;
+
+/**
+ * Has the members of groups that are younger than a restored backup join again. Kafka's answer to them, GROUP_ID_NOT_FOUND, would end
+ * their clients. Confined to the shard's thread.
+ */
+final class RestoredMembers {
+    private static final long GRACE_MILLIS = TimeUnit.DAYS.toMillis(7);
+    private static final Response.Refused REJOIN = new Response.Refused(
+            GroupError.UNKNOWN_MEMBER_ID, "The coordinator was restored from a backup that does not have this member.");
+
+    private final Clock clock;
+    private long restoredAtMillis;
+
+    RestoredMembers(Clock clock) {
+        this.clock = clock;
+    }
+
+    /** A leadership begins. */
+    void begin(ClaimLineage lineage) {
+        restoredAtMillis = lineage.restoredAtMillis();
+    }
+
+    /** Returns the command to decide on; for a week after a restore, its answer is translated. */
+    PendingCommand translating(PendingCommand pending) {
+        if (restoredAtMillis == 0
+                || clock.wallMillis() > restoredAtMillis + GRACE_MILLIS
+                || !(pending.command() instanceof MemberHeartbeat heartbeat && heartbeat.memberEpoch() > 0)) {
+            return pending;
+        }
+        CompletableFuture<Response> decided = new CompletableFuture<>();
+        var unused = decided.thenAccept(answer -> pending.answer(isNotFound(answer) ? REJOIN : answer));
+        return new PendingCommand(
+                heartbeat, pending.arrivedAtMillis(), pending.patienceEndsMillis(), pending.freshId(), decided);
+    }
+
+    private static boolean isNotFound(Response answer) {
+        return answer instanceof Response.Refused refused && refused.error() == GroupError.GROUP_ID_NOT_FOUND;
+    }
+}
