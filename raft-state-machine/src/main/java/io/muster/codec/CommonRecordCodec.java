@@ -4,7 +4,9 @@ import io.muster.codec.proto.Records;
 import io.muster.core.Claim;
 import io.muster.core.CommitConnection;
 import io.muster.core.CommonRecord;
+import io.muster.core.FreezeState;
 import io.muster.core.HistoryEntry;
+import io.muster.core.MemberOrigin;
 import io.muster.core.TopicInfo;
 import io.muster.storage.StoreBatch;
 import java.util.SortedMap;
@@ -88,6 +90,63 @@ final class CommonRecordCodec implements CommonRecord.Handler<StoreBatch> {
                         key,
                         record().setSessionRemainderSet(
                                         Records.SessionRemainderSet.newBuilder().setLeftMillis(set.leftMillis())));
+    }
+
+    @Override
+    public StoreBatch on(CommonRecord.FreezeSet set) {
+        FreezeState.Terms terms = set.terms();
+        return put(
+                Section.FREEZE.key(),
+                record().setFreezeSet(Records.FreezeSet.newBuilder()
+                        .setFrozenAtMillis(terms.frozenAtMillis())
+                        .setDurationMillis(terms.durationMillis())
+                        .setKeepsLost(terms.keepsLost())
+                        .setNote(terms.note())));
+    }
+
+    @Override
+    public StoreBatch on(CommonRecord.FreezeEnded ended) {
+        return writes.delete(Section.FREEZE.key())
+                .deletePrefix(Section.VACANCY.key())
+                .deletePrefix(Section.NEWCOMER.key());
+    }
+
+    @Override
+    public StoreBatch on(CommonRecord.VacancySet set) {
+        MemberOrigin origin = set.vacancy().origin();
+        return put(
+                Section.VACANCY.key(origin.memberId()),
+                record().setVacancySet(Records.VacancySet.newBuilder()
+                        .setInstanceId(origin.instanceId())
+                        .setProcessId(origin.processId())
+                        .setClient(ValueCodec.encode(origin.client()))
+                        .setSinceMillis(set.vacancy().sinceMillis())
+                        .setShare(ValueCodec.encode(set.vacancy().share()))));
+    }
+
+    @Override
+    public StoreBatch on(CommonRecord.VacancyClosed closed) {
+        return writes.delete(Section.VACANCY.key(closed.memberId()));
+    }
+
+    @Override
+    public StoreBatch on(CommonRecord.NewcomerSet set) {
+        byte[] key = Section.NEWCOMER.key(set.lastingId());
+        return set.waits()
+                ? put(key, record().setNewcomerSet(Records.NewcomerSet.getDefaultInstance()))
+                : writes.delete(key);
+    }
+
+    static CommonRecord decode(Records.FreezeSet message) {
+        return new CommonRecord.FreezeSet(new FreezeState.Terms(
+                message.getFrozenAtMillis(), message.getDurationMillis(), message.getKeepsLost(), message.getNote()));
+    }
+
+    static CommonRecord decode(String memberId, Records.VacancySet message) {
+        MemberOrigin origin = new MemberOrigin(
+                memberId, message.getInstanceId(), message.getProcessId(), ValueCodec.decode(message.getClient()));
+        return new CommonRecord.VacancySet(
+                new FreezeState.Vacancy(origin, message.getSinceMillis(), ValueCodec.decode(message.getShare())));
     }
 
     static CommitConnection decode(Records.CommitConnectionSet message) {

@@ -73,6 +73,9 @@ public final class GroupRecordCodec {
             case SESSION_REMAINDER_SET ->
                 new CommonRecord.SessionRemainderSet(
                         Section.textOf(key), message.getSessionRemainderSet().getLeftMillis());
+            case FREEZE_SET -> CommonRecordCodec.decode(message.getFreezeSet());
+            case VACANCY_SET -> CommonRecordCodec.decode(Section.textOf(key), message.getVacancySet());
+            case NEWCOMER_SET -> new CommonRecord.NewcomerSet(Section.textOf(key), true);
             case CONSUMER_GROUP_SET -> ConsumerGroupRecordCodec.decode(message.getConsumerGroupSet());
             case CONSUMER_MEMBER_SET ->
                 ConsumerGroupRecordCodec.decode(Section.textOf(key), message.getConsumerMemberSet());

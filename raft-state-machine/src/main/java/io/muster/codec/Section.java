@@ -24,7 +24,10 @@ enum Section {
     TARGET(20, 22),
     CURRENT(20, 23),
     COMMIT_CONNECTION(20, 24),
-    SESSION_REMAINDER(20, 25);
+    SESSION_REMAINDER(20, 25),
+    FREEZE(20, 40),
+    VACANCY(20, 41),
+    NEWCOMER(20, 42);
 
     private static final byte[] GONE_WITH_THE_GROUP = {20};
     private static final Section[] ALL = values();

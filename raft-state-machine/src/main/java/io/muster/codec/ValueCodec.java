@@ -20,6 +20,7 @@ import java.util.SortedSet;
 import java.util.TreeMap;
 import java.util.TreeSet;
 import java.util.UUID;
+import java.util.stream.Stream;
 
 /** Translates the values that records, commands, responses and watches share. */
 public final class ValueCodec {
@@ -191,6 +192,11 @@ public final class ValueCodec {
                 .setReason(entry.reason().name())
                 .setMemberId(entry.memberId())
                 .setDetail(entry.detail())
+                .setEnding(
+                        entry.ending().kind() == HistoryEntry.Ending.Kind.NOT_RECORDED
+                                ? ""
+                                : entry.ending().kind().name())
+                .setEndedAtMillis(entry.ending().atMillis())
                 .build();
     }
 
@@ -202,7 +208,16 @@ public final class ValueCodec {
                 message.getGroupEpoch(),
                 reason(message.getReason()),
                 message.getMemberId(),
-                message.getDetail());
+                message.getDetail(),
+                new HistoryEntry.Ending(ending(message.getEnding()), message.getEndedAtMillis()));
+    }
+
+    /** An ending decides nothing, so an unknown one is as good as none. */
+    private static HistoryEntry.Ending.Kind ending(String name) {
+        return Stream.of(HistoryEntry.Ending.Kind.values())
+                .filter(kind -> kind.name().equals(name))
+                .findAny()
+                .orElse(HistoryEntry.Ending.Kind.NOT_RECORDED);
     }
 
     private static HistoryEntry.Reason reason(String name) {

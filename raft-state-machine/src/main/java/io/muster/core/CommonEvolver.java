@@ -44,4 +44,35 @@ record CommonEvolver(Group group) implements CommonRecord.Handler<Group> {
                         ? group.sessionRemainders().without(set.memberId())
                         : group.sessionRemainders().with(set.memberId(), set.leftMillis()));
     }
+
+    @Override
+    public Group on(CommonRecord.FreezeSet set) {
+        return group.withFreeze(group.freeze().withTerms(set.terms()));
+    }
+
+    @Override
+    public Group on(CommonRecord.FreezeEnded ended) {
+        return group.withFreeze(FreezeState.THAWED);
+    }
+
+    @Override
+    public Group on(CommonRecord.VacancySet set) {
+        FreezeState freeze = group.freeze();
+        return group.withFreeze(freeze.withVacancies(
+                freeze.vacancies().with(set.vacancy().origin().memberId(), set.vacancy())));
+    }
+
+    @Override
+    public Group on(CommonRecord.VacancyClosed closed) {
+        FreezeState freeze = group.freeze();
+        return group.withFreeze(freeze.withVacancies(freeze.vacancies().without(closed.memberId())));
+    }
+
+    @Override
+    public Group on(CommonRecord.NewcomerSet set) {
+        PersistentMap<String, Boolean> newcomers = group.freeze().newcomers();
+        return group.withFreeze(group.freeze()
+                .withNewcomers(
+                        set.waits() ? newcomers.with(set.lastingId(), true) : newcomers.without(set.lastingId())));
+    }
 }

@@ -23,7 +23,20 @@ public sealed interface CommonRecord extends GroupRecord {
         T on(CommitConnectionSet record);
 
         T on(SessionRemainderSet record);
+
+        T on(FreezeSet record);
+
+        T on(FreezeEnded record);
+
+        T on(VacancySet record);
+
+        T on(VacancyClosed record);
+
+        T on(NewcomerSet record);
     }
+
+    /** Marks the records that need {@link FeatureLevel#FREEZES}. */
+    interface OfFreeze {}
 
     /** Calls the handler's method for this record. */
     <T> T accept(Handler<T> handler);
@@ -49,7 +62,7 @@ public sealed interface CommonRecord extends GroupRecord {
         }
     }
 
-    /** Appends a history entry. Only the last {@link HistoryEntry#LIMIT} entries are kept. */
+    /** Appends a history entry, or replaces the last one to add its ending. Only the last {@link HistoryEntry#LIMIT} entries are kept. */
     record HistoryAppended(HistoryEntry entry) implements CommonRecord {
         @Override
         public <T> T accept(Handler<T> handler) {
@@ -103,6 +116,46 @@ public sealed interface CommonRecord extends GroupRecord {
      * @param leftMillis 0 once the member has been heard again, which restores its full session
      */
     record SessionRemainderSet(String memberId, int leftMillis) implements CommonRecord {
+        @Override
+        public <T> T accept(Handler<T> handler) {
+            return handler.on(this);
+        }
+    }
+
+    /** Freezes the group, or replaces the terms of its freeze. */
+    record FreezeSet(FreezeState.Terms terms) implements CommonRecord, OfFreeze {
+        @Override
+        public <T> T accept(Handler<T> handler) {
+            return handler.on(this);
+        }
+    }
+
+    /** Thaws the group, and forgets its vacancies and newcomers. */
+    record FreezeEnded() implements CommonRecord, OfFreeze {
+        @Override
+        public <T> T accept(Handler<T> handler) {
+            return handler.on(this);
+        }
+    }
+
+    /** Keeps the target assignment of a member that has left a frozen group. */
+    record VacancySet(FreezeState.Vacancy vacancy) implements CommonRecord, OfFreeze {
+        @Override
+        public <T> T accept(Handler<T> handler) {
+            return handler.on(this);
+        }
+    }
+
+    /** What this member left behind is assigned again. */
+    record VacancyClosed(String memberId) implements CommonRecord, OfFreeze {
+        @Override
+        public <T> T accept(Handler<T> handler) {
+            return handler.on(this);
+        }
+    }
+
+    /** A member of a frozen group begins, or ceases, to wait for a vacancy. */
+    record NewcomerSet(String lastingId, boolean waits) implements CommonRecord, OfFreeze {
         @Override
         public <T> T accept(Handler<T> handler) {
             return handler.on(this);

@@ -33,6 +33,11 @@ public final class DecisionClock {
         return before;
     }
 
+    /** Whether this wall time, since 1970, is still in the future. */
+    public boolean isBeforeWall(long wallMillis) {
+        return isBefore(context.nowMillis() + (wallMillis - context.wallMillis()));
+    }
+
     /**
      * Whether so much time has passed since a wall time that some leader stored. A time ahead of this leader's clock counts as
      * long past, so that no clock delays anything by more than {@code delayMillis}.

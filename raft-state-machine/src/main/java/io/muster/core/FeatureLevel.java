@@ -26,6 +26,12 @@ public final class FeatureLevel {
     /** The level from which nodes can be added and removed. */
     public static final int NODE_DIRECTORY = 5;
 
+    /** The level from which the history says when a rebalance ended. */
+    public static final int REBALANCE_ENDINGS = 5;
+
+    /** The level from which a group can be frozen. */
+    public static final int FREEZES = 5;
+
     /** The highest level that this version reads. */
     public static final int SUPPORTED = 5;
 
@@ -38,6 +44,12 @@ public final class FeatureLevel {
         }
         if (record instanceof CommonRecord.SessionRemainderSet) {
             return SESSION_REMAINDERS;
+        }
+        if (record instanceof CommonRecord.OfFreeze) {
+            return FREEZES;
+        }
+        if (record instanceof CommonRecord.HistoryAppended appended) {
+            return appended.entry().ending().equals(HistoryEntry.Ending.NOT_RECORDED) ? FIRST : REBALANCE_ENDINGS;
         }
         boolean hasRacks = record instanceof CommonRecord.TopicBasisSet basis
                 && basis.topics().values().stream()

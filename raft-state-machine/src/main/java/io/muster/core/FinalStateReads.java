@@ -80,4 +80,14 @@ final class FinalStateReads implements Command.Handler<Boolean>, GroupCommand.Ha
     public Boolean on(GroupCommand.DescribeConfigs command) {
         return false;
     }
+
+    @Override
+    public Boolean on(GroupCommand.Freeze command) {
+        return false;
+    }
+
+    @Override
+    public Boolean on(GroupCommand.Thaw command) {
+        return false;
+    }
 }

@@ -10,8 +10,6 @@ import java.util.SortedMap;
  * @param history what decisions need of it
  * @param configs the group's own configs by Kafka's names
  * @param topicBasis the topics, by name, from which the target of the current group epoch is computed
- * @param commitConnections by member id: the newest connection that it has committed by
- * @param sessionRemainders by member id: the milliseconds that are left of its session; only for members that have gone silent
  */
 public record Group(
         String id,
@@ -20,8 +18,20 @@ public record Group(
         HistoryTail history,
         SortedMap<String, String> configs,
         SortedMap<String, TopicInfo> topicBasis,
-        PersistentMap<String, CommitConnection> commitConnections,
-        PersistentMap<String, Integer> sessionRemainders) {
+        MemberNotes notes,
+        FreezeState freeze) {
+    /**
+     * What is stored about members of any group type, by member id.
+     *
+     * @param commitConnections the newest connection that it has committed by
+     * @param sessionRemainders the milliseconds that are left of its session; only for members that have gone silent
+     */
+    public record MemberNotes(
+            PersistentMap<String, CommitConnection> commitConnections,
+            PersistentMap<String, Integer> sessionRemainders) {
+        private static final MemberNotes NONE = new MemberNotes(PersistentMap.empty(), PersistentMap.empty());
+    }
+
     /** A group of which nothing is known. */
     public static Group absent(String id) {
         return new Group(
@@ -31,8 +41,16 @@ public record Group(
                 HistoryTail.EMPTY,
                 Collections.emptySortedMap(),
                 Collections.emptySortedMap(),
-                PersistentMap.empty(),
-                PersistentMap.empty());
+                MemberNotes.NONE,
+                FreezeState.THAWED);
+    }
+
+    public PersistentMap<String, CommitConnection> commitConnections() {
+        return notes.commitConnections();
+    }
+
+    public PersistentMap<String, Integer> sessionRemainders() {
+        return notes.sessionRemainders();
     }
 
     public boolean exists() {
@@ -45,30 +63,36 @@ public record Group(
     }
 
     public Group withTyped(TypedGroup next) {
-        return new Group(id, next, claim, history, configs, topicBasis, commitConnections, sessionRemainders);
+        return new Group(id, next, claim, history, configs, topicBasis, notes, freeze);
     }
 
     public Group withClaim(Claim next) {
-        return new Group(id, typed, next, history, configs, topicBasis, commitConnections, sessionRemainders);
+        return new Group(id, typed, next, history, configs, topicBasis, notes, freeze);
     }
 
     public Group withHistory(HistoryTail next) {
-        return new Group(id, typed, claim, next, configs, topicBasis, commitConnections, sessionRemainders);
+        return new Group(id, typed, claim, next, configs, topicBasis, notes, freeze);
     }
 
     public Group withConfigs(SortedMap<String, String> next) {
-        return new Group(id, typed, claim, history, next, topicBasis, commitConnections, sessionRemainders);
+        return new Group(id, typed, claim, history, next, topicBasis, notes, freeze);
     }
 
     public Group withTopicBasis(SortedMap<String, TopicInfo> next) {
-        return new Group(id, typed, claim, history, configs, next, commitConnections, sessionRemainders);
+        return new Group(id, typed, claim, history, configs, next, notes, freeze);
     }
 
     public Group withCommitConnections(PersistentMap<String, CommitConnection> next) {
-        return new Group(id, typed, claim, history, configs, topicBasis, next, sessionRemainders);
+        return new Group(
+                id, typed, claim, history, configs, topicBasis, new MemberNotes(next, sessionRemainders()), freeze);
     }
 
     Group withSessionRemainders(PersistentMap<String, Integer> next) {
-        return new Group(id, typed, claim, history, configs, topicBasis, commitConnections, next);
+        return new Group(
+                id, typed, claim, history, configs, topicBasis, new MemberNotes(commitConnections(), next), freeze);
+    }
+
+    Group withFreeze(FreezeState next) {
+        return new Group(id, typed, claim, history, configs, topicBasis, notes, next);
     }
 }

@@ -25,6 +25,10 @@ public sealed interface GroupCommand extends Command {
         T on(AlterConfigs command);
 
         T on(DescribeConfigs command);
+
+        T on(Freeze command);
+
+        T on(Thaw command);
     }
 
     /** Calls the handler's method for this command. */
@@ -116,6 +120,28 @@ public sealed interface GroupCommand extends Command {
 
     /** Answered with the group's own configs, {@link Response.Configs}. */
     record DescribeConfigs(String groupId) implements GroupCommand {
+        @Override
+        public <T> T accept(Handler<T> handler) {
+            return handler.on(this);
+        }
+    }
+
+    /**
+     * Keeps joins and leaves from moving anything between the other members, or renews that. Refused for a group without members.
+     *
+     * @param durationMillis 1 to {@link FreezeState#MAX_MILLIS}
+     * @param keepsLost whether the assignments of members that time out are kept too
+     * @param note for the history; may be empty
+     */
+    record Freeze(String groupId, int durationMillis, boolean keepsLost, String note) implements GroupCommand {
+        @Override
+        public <T> T accept(Handler<T> handler) {
+            return handler.on(this);
+        }
+    }
+
+    /** Ends a freeze with one rebalance. Does nothing to a group that is not frozen. */
+    record Thaw(String groupId) implements GroupCommand {
         @Override
         public <T> T accept(Handler<T> handler) {
             return handler.on(this);

@@ -98,6 +98,16 @@ record GroupCommandDecisions(GroupTypes types, ClaimRules claims, DraftedArrival
         return Optional.empty();
     }
 
+    @Override
+    public Optional<GroupLogic<?, ?>> on(GroupCommand.Freeze freeze) {
+        return done(logic -> logic.freeze(drafted.draft(), drafted.index(), freeze));
+    }
+
+    @Override
+    public Optional<GroupLogic<?, ?>> on(GroupCommand.Thaw thaw) {
+        return done(logic -> logic.thaw(drafted.draft(), drafted.index()));
+    }
+
     /** Runs the step if the group exists; otherwise refuses the command. */
     private Optional<GroupLogic<?, ?>> concluded(Consumer<GroupLogic<?, ?>> step) {
         Optional<GroupLogic<?, ?>> logic = types.of(drafted.group());

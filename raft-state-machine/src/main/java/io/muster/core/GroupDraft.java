@@ -1,9 +1,11 @@
 package io.muster.core;
 
 import io.muster.core.Decision.Reply;
+import io.muster.core.HistoryEntry.Ending;
 import java.util.ArrayList;
 import java.util.HashSet;
 import java.util.List;
+import java.util.Optional;
 import java.util.Set;
 import java.util.TreeSet;
 import java.util.function.BiFunction;
@@ -145,8 +147,28 @@ public final class GroupDraft {
     /** Adds a line of history about the epoch that the group has now. */
     public void history(HistoryEntry.Reason reason, String memberId, String detail) {
         long sequence = group.history().nextSequence();
-        emit(new CommonRecord.HistoryAppended(
-                new HistoryEntry(sequence, clock.wallMillis(), group.typed().groupEpoch(), reason, memberId, detail)));
+        Ending ending = context.featureLevel() < FeatureLevel.REBALANCE_ENDINGS ? Ending.NOT_RECORDED : Ending.OPEN;
+        emit(new CommonRecord.HistoryAppended(new HistoryEntry(
+                sequence,
+                clock.wallMillis(),
+                group.typed().groupEpoch(),
+                reason,
+                memberId,
+                HistoryMessages.cut(detail, HistoryMessages.MAX_DETAIL_LENGTH),
+                ending)));
+    }
+
+    /** Adds the ending to the last history entry if this decision has brought the group to rest. It never causes a write by itself. */
+    void endRebalanceIfAtRest() {
+        if (records.isEmpty() || !group.exists()) {
+            return;
+        }
+        Optional<HistoryEntry> open =
+                group.history().last().filter(last -> last.ending().equals(Ending.OPEN));
+        if (open.isPresent() && (group.typed().isEmpty() || group.typed().isReconciled())) {
+            Ending.Kind kind = group.typed().isEmpty() ? Ending.Kind.EMPTY : Ending.Kind.STABLE;
+            emit(new CommonRecord.HistoryAppended(open.get().withEnding(new Ending(kind, clock.wallMillis()))));
+        }
     }
 
     /** The stored history with this decision's changes, oldest first. Only for commands that {@link GroupEngine#showsHistory show it}. */
@@ -154,6 +176,9 @@ public final class GroupDraft {
         List<HistoryEntry> all = new ArrayList<>(storedHistory);
         for (GroupRecord record : records) {
             if (record instanceof CommonRecord.HistoryAppended appended) {
+                if (appended.entry().endsRebalance() && !all.isEmpty()) {
+                    all.remove(all.size() - 1);
+                }
                 all.add(appended.entry());
             } else if (record instanceof CommonRecord.HistoryForgotten) {
                 all.clear();

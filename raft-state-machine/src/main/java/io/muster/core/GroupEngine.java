@@ -34,6 +34,7 @@ public final class GroupEngine {
         accept(draft, arrivals, false, accepted);
         accepted.forEach((type, some) -> types.of(type).conclude(draft, some));
         claims.conclude(draft);
+        draft.endRebalanceIfAtRest();
         accept(draft, arrivals, true, accepted);
         return draft.decision(arrivals);
     }
@@ -60,6 +61,10 @@ public final class GroupEngine {
                 ? next.withCommitConnections(next.commitConnections().without(removal.memberId()))
                         .withSessionRemainders(next.sessionRemainders().without(removal.memberId()))
                 : next;
+    }
+
+    SortedMap<String, TaskAssignment> targetIf(Group group, DecisionContext context, Hypothesis hypothesis) {
+        return types.of(group).orElseThrow().targetIf(new GroupDraft(group, context, this::evolve), hypothesis);
     }
 
     /** Whether a decision on the command needs the group's stored history. */

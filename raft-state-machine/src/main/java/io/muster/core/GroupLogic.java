@@ -26,6 +26,15 @@ public interface GroupLogic<C extends Command, R extends GroupRecord> {
     /** Shortens the session of a member, and answers. */
     void shortenSession(GroupDraft draft, int index, GroupCommand.ShortenSession command);
 
+    /** Freezes the group or renews its freeze, and answers. */
+    void freeze(GroupDraft draft, int index, GroupCommand.Freeze command);
+
+    /** Ends the group's freeze if it has one, and answers. */
+    void thaw(GroupDraft draft, int index);
+
+    /** See {@link GroupSnapshot#targetIf}. It ignores a freeze, and the draft is thrown away afterwards. */
+    SortedMap<String, TaskAssignment> targetIf(GroupDraft draft, Hypothesis hypothesis);
+
     /** The group's configs changed. */
     default void configsChanged(GroupDraft draft) {}
 

@@ -1,5 +1,7 @@
 package io.muster.core;
 
+import java.util.Objects;
+
 /** The view of a member that is common to all group types. */
 public interface GroupMember {
     MemberProfile profile();
@@ -25,6 +27,17 @@ public interface GroupMember {
 
     /** Describes the member's pending revocation, for the history. */
     String pendingRevocation(Group group);
+
+    /** Its assignments. Partitions of topics that are not in the group's basis appear under the topic's id. */
+    MemberShares shares(Group group);
+
+    default MemberOrigin origin() {
+        return new MemberOrigin(
+                id(),
+                Objects.requireNonNullElse(profile().instanceId(), ""),
+                profile().processId(),
+                profile().client());
+    }
 
     /** The record that removes this member. */
     GroupRecord removal();

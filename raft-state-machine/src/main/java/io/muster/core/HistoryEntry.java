@@ -7,11 +7,44 @@ package io.muster.core;
  * @param atMillis milliseconds since 1970, the deciding leader's clock
  * @param memberId the member that caused it, empty if none did
  * @param detail free text, for example the topics that changed; may be empty
+ * @param ending whether the group came to rest after this entry and before the next
  */
 public record HistoryEntry(
-        long sequence, long atMillis, int groupEpoch, Reason reason, String memberId, String detail) {
+        long sequence, long atMillis, int groupEpoch, Reason reason, String memberId, String detail, Ending ending) {
     /** How many entries a group keeps. */
     public static final int LIMIT = 100;
+
+    /** An entry as it is written below {@link FeatureLevel#REBALANCE_ENDINGS}. */
+    public HistoryEntry(long sequence, long atMillis, int groupEpoch, Reason reason, String memberId, String detail) {
+        this(sequence, atMillis, groupEpoch, reason, memberId, detail, Ending.NOT_RECORDED);
+    }
+
+    /**
+     * How and when a rebalance ended.
+     *
+     * @param atMillis milliseconds since 1970; 0 unless it has ended
+     */
+    public record Ending(Kind kind, long atMillis) {
+        public static final Ending NOT_RECORDED = new Ending(Kind.NOT_RECORDED, 0);
+        public static final Ending OPEN = new Ending(Kind.OPEN, 0);
+
+        /** The stored format uses these names. */
+        public enum Kind {
+            NOT_RECORDED,
+            OPEN,
+            STABLE,
+            EMPTY
+        }
+    }
+
+    /** Whether the group came to rest after this entry. */
+    public boolean endsRebalance() {
+        return ending.kind() == Ending.Kind.STABLE || ending.kind() == Ending.Kind.EMPTY;
+    }
+
+    HistoryEntry withEnding(Ending next) {
+        return new HistoryEntry(sequence, atMillis, groupEpoch, reason, memberId, detail, next);
+    }
 
     /** The causes of a new group epoch, and of the group's end. */
     public enum Reason {
@@ -30,6 +63,11 @@ public record HistoryEntry(
         CONFIGURATION_CHANGED,
         /** Copies of tasks have caught up, so that their tasks can move to them. */
         TASKS_CAUGHT_UP,
-        DELETED
+        DELETED,
+        /** An operator froze the group. This raises no epoch. */
+        FROZEN,
+        THAWED,
+        /** A static member came back under its old member id, so its process never stopped. This raises no epoch. */
+        RETURNED
     }
 }

@@ -16,10 +16,15 @@ import org.jspecify.annotations.Nullable;
 
 /** Formats the details of history entries. */
 public final class HistoryMessages {
+    /** Clients choose much of a detail, and the last entry of a rebalance is written twice. */
+    static final int MAX_DETAIL_LENGTH = 2_000;
+
+    private static final int MAX_NAME_LENGTH = 200;
     private static final int NAMED = 10;
 
     private static final Set<Reason> COMES_OR_GOES = EnumSet.of(
             Reason.JOINED,
+            Reason.RETURNED,
             Reason.LEFT,
             Reason.SESSION_EXPIRED,
             Reason.REVOCATION_TIMED_OUT,
@@ -77,8 +82,8 @@ public final class HistoryMessages {
             who.add("instance " + member.instanceId());
         }
         if (COMES_OR_GOES.contains(reason)) {
-            who.add("client " + member.client().clientId() + " at "
-                    + member.client().clientHost());
+            who.add("client " + cut(member.client().clientId(), MAX_NAME_LENGTH) + " at "
+                    + cut(member.client().clientHost(), MAX_NAME_LENGTH));
         }
         String name = String.join(", ", who);
         return name + (name.isEmpty() || detail.isEmpty() ? "" : ": ") + detail;
@@ -117,5 +122,13 @@ public final class HistoryMessages {
         String first = names.stream().limit(NAMED).collect(Collectors.joining(", "));
         int more = names.size() - NAMED;
         return more > 0 ? first + " and " + more + " more" : first;
+    }
+
+    /** At most the first {@code length} characters. It never splits a surrogate pair. */
+    public static String cut(String text, int length) {
+        if (text.length() <= length) {
+            return text;
+        }
+        return text.substring(0, Character.isHighSurrogate(text.charAt(length - 1)) ? length - 1 : length);
     }
 }

@@ -53,6 +53,11 @@ public interface MemberProfile {
         return details().rackId();
     }
 
+    /** Empty for a consumer. */
+    default String processId() {
+        return "";
+    }
+
     default ClientInfo client() {
         return details().client();
     }

@@ -15,6 +15,8 @@ public record TimerKey(Kind kind, String subject) {
         REBALANCE,
         INITIAL_DELAY,
         INTERNAL_TOPICS,
+        /** The end of a freeze. */
+        THAW,
         CLAIM_HEARTBEAT,
         CLAIM_RETRY,
         CLAIM_RELEASE,

@@ -16,6 +16,11 @@ public interface TypedGroup {
 
     GroupMembers<?> members();
 
+    /** Whether every member has exactly its target for the group epoch. Costs O(1). */
+    default boolean isReconciled() {
+        return state() == GroupState.STABLE;
+    }
+
     default boolean isEmpty() {
         return members().isEmpty();
     }

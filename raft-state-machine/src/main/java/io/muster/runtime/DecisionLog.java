@@ -19,7 +19,8 @@ final class DecisionLog {
     void applied(Decision decision) {
         boolean written = false;
         for (var record : decision.records()) {
-            if (record instanceof CommonRecord.HistoryAppended appended) {
+            if (record instanceof CommonRecord.HistoryAppended appended
+                    && !appended.entry().endsRebalance()) {
                 write(decision.after().id(), appended.entry());
                 written = true;
             }

@@ -1,16 +1,23 @@
 package io.muster.runtime;
 
 import io.muster.core.Claim;
+import io.muster.core.ClaimStatus;
 import io.muster.core.CoordinatorConfig;
 import io.muster.core.Decision;
 import io.muster.core.DecisionContext;
 import io.muster.core.FeatureLevel;
 import io.muster.core.Group;
 import io.muster.core.GroupEngine;
+import io.muster.core.GroupError;
+import io.muster.core.GroupSnapshot;
 import io.muster.core.HistoryEntry;
 import io.muster.core.InternalCommand;
+import io.muster.core.LeaderMemory;
+import io.muster.core.Response;
+import io.muster.core.ShardTime;
 import io.muster.core.TimerKey;
 import java.util.List;
+import java.util.Optional;
 
 /** Loads a group, builds the decision context and calls the engine. Confined to the shard's thread. */
 final class GroupDecider {
@@ -55,15 +62,8 @@ final class GroupDecider {
     Decision decide(GroupMailbox mailbox, List<PendingCommand> commands) {
         int featureLevel = changes.featureLevel();
         long now = parts.ports().clock().monotonicMillis();
-        DecisionContext context = new DecisionContext(
-                now,
-                parts.ports().clock().wallMillis(),
-                parts.topics().createdAtMillis(),
-                parts.topics().catalogue(),
-                config,
-                mailbox.memory(),
-                featureLevel,
-                parts.admissions().timeOf(commands));
+        DecisionContext context =
+                context(now, mailbox.memory(), parts.admissions().timeOf(commands));
         Decision decision = engine.decide(
                 mailbox.group(),
                 commands.stream()
@@ -74,6 +74,41 @@ final class GroupDecider {
         requireAgreed(decision, featureLevel);
         parts.admissions().decided(decision.records());
         return decision;
+    }
+
+    private DecisionContext context(long nowMillis, LeaderMemory memory, ShardTime time) {
+        return new DecisionContext(
+                nowMillis,
+                parts.ports().clock().wallMillis(),
+                parts.topics().createdAtMillis(),
+                parts.topics().catalogue(),
+                config,
+                memory,
+                changes.featureLevel(),
+                time);
+    }
+
+    /** @param history the answer to {@link io.muster.core.GroupCommand.History}, which has loaded the group and confirmed the leadership */
+    Optional<LeaderSnapshot> snapshot(String groupId, Response history) {
+        if (history instanceof Response.Refused refused && refused.error() != GroupError.GROUP_ID_NOT_FOUND) {
+            return Optional.empty();
+        }
+        Optional<GroupMailbox> mailbox = parts.mailboxes().find(groupId).filter(GroupMailbox::isLoaded);
+        Clock clock = parts.ports().clock();
+        GroupSnapshot snapshot = new GroupSnapshot(
+                engine,
+                mailbox.map(GroupMailbox::group).orElseGet(() -> parts.reader().read(groupId)),
+                context(
+                        clock.monotonicMillis(),
+                        mailbox.map(GroupMailbox::memory).orElse(LeaderMemory.UNKNOWN),
+                        ShardTime.NONE),
+                history instanceof Response.GroupHistory found ? found.entries() : List.of());
+        return Optional.of(new LeaderSnapshot(
+                snapshot,
+                mailbox.map(GroupMailbox::claimStatus).orElse(ClaimStatus.NONE),
+                parts.timers().lastHeartbeats(groupId),
+                parts.timers().dueTimes(groupId),
+                clock.wallMillis()));
     }
 
     /** Rises whenever a part of the context changes that all groups share, except the time. */

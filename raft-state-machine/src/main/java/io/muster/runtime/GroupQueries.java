@@ -1,6 +1,7 @@
 package io.muster.runtime;
 
 import java.util.List;
+import java.util.Optional;
 import java.util.concurrent.CompletableFuture;
 
 /** What operators can read from a shard's leader. Thread-safe and non-blocking. */
@@ -10,6 +11,9 @@ public interface GroupQueries {
 
     /** Inspects a group, and adds what only the leader's memory holds. */
     CompletableFuture<GroupObservation> observe(String groupId);
+
+    /** Reads a group, which need not exist, for work on another thread; empty if this node cannot confirm that it leads. */
+    CompletableFuture<Optional<LeaderSnapshot>> snapshot(String groupId);
 
     /**
      * Calls {@code changed} whenever the group may have changed here, in this and later leaderships.

@@ -54,7 +54,8 @@ final class GroupReader {
         directory.note(mailbox.group());
     }
 
-    private Group read(String groupId) {
+    /** Reads a group from the store. */
+    Group read(String groupId) {
         return fold(groupId, groups.load(groupId).records());
     }
 

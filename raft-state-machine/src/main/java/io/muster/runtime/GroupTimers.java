@@ -101,6 +101,11 @@ final class GroupTimers {
         return timers.lastHeartbeats(groupId, clock.wallMillis() - clock.monotonicMillis());
     }
 
+    /** When the group's timers fire, in milliseconds since 1970. */
+    Map<TimerKey, Long> dueTimes(String groupId) {
+        return timers.dueTimes(groupId, clock.wallMillis() - clock.monotonicMillis());
+    }
+
     boolean isArmed(String groupId, TimerKey key) {
         return timers.find(new TimerId(groupId, key)).isPresent();
     }

@@ -37,6 +37,7 @@ public final class ShardLeader implements LeadershipListener, GroupQueries {
     private final LeaderRounds rounds;
     private final Proposals proposals;
     private final ShardChanges changes;
+    private final GroupDecider decider;
     private final DecisionRounds decisions;
     private final NewGroupGate newGroups;
     private final RestoredMembers restored;
@@ -65,8 +66,8 @@ public final class ShardLeader implements LeadershipListener, GroupQueries {
         DecisionOutcomes outcomes = new DecisionOutcomes(parts, rounds, owned, effects);
         this.proposals = new Proposals(ports, parts.counters(), this::enqueue, outcomes);
         this.changes = new ShardChanges(ports.groups(), proposals);
-        this.decisions =
-                new DecisionRounds(parts, new GroupDecider(parts, engine, config, changes), proposals, outcomes);
+        this.decider = new GroupDecider(parts, engine, config, changes);
+        this.decisions = new DecisionRounds(parts, decider, proposals, outcomes);
     }
 
     /** Hands a command to its group; NOT_COORDINATOR if this node does not lead. Never completes exceptionally. */
@@ -125,6 +126,13 @@ public final class ShardLeader implements LeadershipListener, GroupQueries {
                         inspection -> GroupObservation.of(
                                 groupId, begun ? inspection : PendingReplies.OUTCOME_UNKNOWN, parts),
                         this::enqueue);
+    }
+
+    @Override
+    public CompletableFuture<Optional<LeaderSnapshot>> snapshot(String groupId) {
+        return submit(new GroupCommand.History(groupId))
+                .thenApplyAsync(
+                        history -> begun ? decider.snapshot(groupId, history) : Optional.empty(), this::enqueue);
     }
 
     @Override

@@ -133,6 +133,12 @@ final class ShardTimers {
                         Collectors.toMap(timer -> timer.id.key().subject(), timer -> timer.heardMillis + offsetMillis));
     }
 
+    /** When a group's timers fire, each moved by {@code offsetMillis}. */
+    Map<TimerKey, Long> dueTimes(String groupId, long offsetMillis) {
+        return armed.getOrDefault(groupId, Map.of()).values().stream()
+                .collect(Collectors.toMap(timer -> timer.id.key(), timer -> timer.dueMillis + offsetMillis));
+    }
+
     void cancel(TimerId id) {
         Map<TimerKey, Armed> ofGroup = armed.get(id.groupId());
         Armed timer = ofGroup == null ? null : ofGroup.remove(id.key());

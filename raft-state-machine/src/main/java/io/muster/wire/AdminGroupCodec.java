@@ -75,8 +75,11 @@ public final class AdminGroupCodec {
     }
 
     private static AdminWire.GroupHistoryEntry entry(HistoryEntry entry) {
-        return AdminWire.GroupHistoryEntry.newBuilder()
-                .setSequence(entry.sequence())
+        AdminWire.GroupHistoryEntry.Builder message = AdminWire.GroupHistoryEntry.newBuilder();
+        if (entry.ending().kind() == HistoryEntry.Ending.Kind.STABLE) {
+            message.setStableAtMillis(entry.ending().atMillis());
+        }
+        return message.setSequence(entry.sequence())
                 .setAtMillis(entry.atMillis())
                 .setGroupEpoch(entry.groupEpoch())
                 .setReason(entry.reason().name())

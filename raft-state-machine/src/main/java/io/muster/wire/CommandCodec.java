@@ -38,6 +38,13 @@ public final class CommandCodec {
             case RESET_TOPOLOGY -> new StreamsCommand.ResetTopology(groupId);
             case REMOVE_MEMBERS -> removeMembers(groupId, message.getRemoveMembers());
             case SHORTEN_SESSION -> new GroupCommand.ShortenSession(groupId, message.getShortenSession());
+            case FREEZE ->
+                new GroupCommand.Freeze(
+                        groupId,
+                        message.getFreeze().getDurationMillis(),
+                        message.getFreeze().getKeepsLost(),
+                        message.getFreeze().getNote());
+            case THAW -> new GroupCommand.Thaw(groupId);
             case ALTER_CONFIGS -> alterConfigs(groupId, message.getAlterConfigs());
             case DESCRIBE_CONFIGS -> new GroupCommand.DescribeConfigs(groupId);
             case UPDATE_TOPOLOGY_DESCRIPTION -> updateTopology(groupId, message.getUpdateTopologyDescription());

@@ -132,6 +132,19 @@ record CommandEncoder(Wire.Command.Builder message) implements Command.Handler<W
         public Wire.Command.Builder on(GroupCommand.DescribeConfigs command) {
             return message.setDescribeConfigs(NOTHING);
         }
+
+        @Override
+        public Wire.Command.Builder on(GroupCommand.Freeze command) {
+            return message.setFreeze(Wire.Freeze.newBuilder()
+                    .setDurationMillis(command.durationMillis())
+                    .setKeepsLost(command.keepsLost())
+                    .setNote(command.note()));
+        }
+
+        @Override
+        public Wire.Command.Builder on(GroupCommand.Thaw command) {
+            return message.setThaw(NOTHING);
+        }
     }
 
     private final class OfCommits implements CommitCommand.Handler<Wire.Command.Builder> {

@@ -10,8 +10,10 @@ import io.muster.core.CommitConnection;
 import io.muster.core.CommonRecord;
 import io.muster.core.ConsumerGroupRecord;
 import io.muster.core.Endpoint;
+import io.muster.core.FreezeState;
 import io.muster.core.GroupRecord;
 import io.muster.core.HistoryEntry;
+import io.muster.core.MemberOrigin;
 import io.muster.core.MemberProfile;
 import io.muster.core.PartitionRacks;
 import io.muster.core.Partitions;
@@ -170,7 +172,23 @@ final class StoredFormatTest {
                 new CommonRecord.SessionRemainderSet("m", 30_000)));
         samples.addAll(consumerSamples());
         samples.addAll(streamsSamples());
+        samples.addAll(samplesOfLevel5());
         return samples;
+    }
+
+    private static List<GroupRecord> samplesOfLevel5() {
+        HistoryEntry.Ending stable = new HistoryEntry.Ending(HistoryEntry.Ending.Kind.STABLE, 1_700_000_003_000L);
+        TaskAssignment share = new TaskAssignment(Partitions.of("0", 1), Partitions.of("0", 2), Partitions.none());
+        return List.of(
+                new CommonRecord.HistoryAppended(
+                        new HistoryEntry(7, 1_700_000_000_000L, 9, HistoryEntry.Reason.THAWED, "", "", stable)),
+                new CommonRecord.FreezeSet(new FreezeState.Terms(1_700_000_000_000L, 600_000, true, "note")),
+                new CommonRecord.FreezeEnded(),
+                new CommonRecord.VacancySet(new FreezeState.Vacancy(
+                        new MemberOrigin("m", "instance", "process", CLIENT), 1_700_000_000_000L, share)),
+                new CommonRecord.VacancyClosed("m"),
+                new CommonRecord.NewcomerSet("m", true),
+                new CommonRecord.NewcomerSet("m", false));
     }
 
     private static List<GroupRecord> consumerSamples() {

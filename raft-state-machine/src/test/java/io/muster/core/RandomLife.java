@@ -67,7 +67,7 @@ public abstract class RandomLife<C extends RandomLife.Client> {
     }
 
     public void step() {
-        switch (random.nextInt(16)) {
+        switch (random.nextInt(17)) {
             case 0, 1, 2 -> join();
             case 3 -> leave();
             case 4 -> awayAndBack();
@@ -81,6 +81,7 @@ public abstract class RandomLife<C extends RandomLife.Client> {
             case 9 -> commit();
             case 10 -> hear(story.losePatience());
             case 11 -> change();
+            case 16 -> freezeOrThaw();
             case 12 ->
                 hear(story.decide(clients.values().stream().map(this::beat).toList()));
             default -> some().ifPresent(client -> hear(story.decide(List.of(beat(client)))));
@@ -95,6 +96,7 @@ public abstract class RandomLife<C extends RandomLife.Client> {
     }
 
     protected final void rounds() {
+        hear(story.decide(List.of(new GroupCommand.Thaw(GroupStory.GROUP))));
         for (int round = 0; round < 20; round++) {
             hear(story.pass(3_000));
             clients.values().stream().toList().forEach(client -> hear(story.decide(List.of(beat(client)))));
@@ -115,6 +117,13 @@ public abstract class RandomLife<C extends RandomLife.Client> {
     private void join(C client) {
         clients.put(client.id, client);
         hear(story.decide(List.of(heartbeat(client, MemberHeartbeat.JOIN_EPOCH))));
+    }
+
+    private void freezeOrThaw() {
+        Command command = random.nextInt(5) == 0
+                ? new GroupCommand.Thaw(GroupStory.GROUP)
+                : new GroupCommand.Freeze(GroupStory.GROUP, 1 + random.nextInt(120_000), random.nextBoolean(), "");
+        hear(story.decide(List.of(command)));
     }
 
     private void leave() {

@@ -110,6 +110,13 @@ public abstract class StoryScript {
                         List.of(new GroupCommand.MemberKey(
                                 words.get(1).equals("-") ? "" : words.get(1), options.getOrDefault("i", ""))),
                         true);
+            case "freeze" ->
+                new GroupCommand.Freeze(
+                        group,
+                        Integer.parseInt(words.get(1)),
+                        words.contains("keep-lost"),
+                        options.getOrDefault("note", ""));
+            case "thaw" -> new GroupCommand.Thaw(group);
             case "shorten" -> new GroupCommand.ShortenSession(group, words.get(1));
             case "delete" -> new GroupCommand.Delete(group);
             case "commit" -> commit(words, options);

@@ -99,8 +99,21 @@ public final class StoryText {
             return "gone: " + removed.memberId();
         } else if (record instanceof CommonRecord.HistoryAppended appended) {
             HistoryEntry entry = appended.entry();
+            if (entry.endsRebalance()) {
+                return "at rest: " + entry.ending().kind() + " "
+                        + (entry.ending().atMillis() - entry.atMillis()) + " ms after the last entry";
+            }
             String text = entry.groupEpoch() + " " + entry.reason() + " " + entry.memberId() + " " + entry.detail();
             return "history: epoch " + text.strip();
+        } else if (record instanceof CommonRecord.FreezeSet set) {
+            return "frozen: for " + set.terms().durationMillis() + " ms";
+        } else if (record instanceof CommonRecord.VacancySet set) {
+            TaskAssignment share = set.vacancy().share();
+            return "vacancy: of " + set.vacancy().origin().memberId() + " "
+                    + share.active().byKey()
+                    + (share.standby().isEmpty()
+                            ? ""
+                            : ", standby " + share.standby().byKey());
         } else if (record instanceof CommonRecord.ClaimSet set) {
             return "claim: " + set.claim().getClass().getSimpleName();
         } else if (record instanceof CommonRecord.CommitConnectionSet set) {

@@ -22,6 +22,7 @@ import io.muster.runtime.GroupObservation;
 import io.muster.runtime.GroupQueries;
 import io.muster.runtime.GroupSelection;
 import io.muster.runtime.GroupSummary;
+import io.muster.runtime.LeaderSnapshot;
 import io.muster.runtime.NodeDirectory;
 import io.muster.runtime.ShardRouter;
 import io.muster.session.ConnectedGateways;
@@ -195,6 +196,11 @@ final class AdminNode extends OneShard implements LocalNode, AutoCloseable {
                             List.of(),
                             List.of());
             return CompletableFuture.completedFuture(new GroupObservation(inspection, ClaimStatus.NONE, Map.of(), 0));
+        }
+
+        @Override
+        public CompletableFuture<Optional<LeaderSnapshot>> snapshot(String groupId) {
+            return CompletableFuture.completedFuture(Optional.empty());
         }
 
         @Override

@@ -118,6 +118,7 @@ final class GroupChecks {
         } else if (record instanceof StreamsGroupRecord.GroupSet set) {
             neverFalls(groupId, set.groupEpoch());
         } else if (record instanceof CommonRecord.HistoryAppended appended
+                && !appended.entry().endsRebalance()
                 && appended.entry().reason() == io.muster.core.HistoryEntry.Reason.SESSION_EXPIRED) {
             expirations++;
         }

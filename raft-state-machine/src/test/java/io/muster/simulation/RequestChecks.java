@@ -3,6 +3,7 @@ package io.muster.simulation;
 import static org.assertj.core.api.Assertions.assertThat;
 
 import io.muster.core.Command;
+import io.muster.core.GroupCommand;
 import io.muster.core.GroupError;
 import io.muster.core.Response;
 import io.muster.core.Response.Refused;
@@ -66,6 +67,9 @@ final class RequestChecks {
 
     private void answered(Command command, Response response) {
         if (!(response instanceof Refused refusal) || refusal.error() != GroupError.INVALID_REQUEST) {
+            return;
+        }
+        if (command instanceof GroupCommand.Freeze && refusal.message().contains("has no members")) {
             return;
         }
         refusedCommands++;

@@ -6,7 +6,7 @@ import io.muster.core.Response;
 import java.util.List;
 import java.util.concurrent.CompletableFuture;
 
-/** Now and then throws everybody out of a group and deletes it; the members find it gone and found it again. */
+/** Now and then freezes a group, or throws everybody out of it and deletes it; the members find it gone and found it again. */
 final class SimulatedOperator {
     private final VirtualTime time;
     private final SimulatedCluster cluster;
@@ -19,6 +19,19 @@ final class SimulatedOperator {
         this.groupId = groupId;
         this.members = memberIds.stream().map(id -> new MemberKey(id, "")).toList();
         time.after(5_000 + time.pick(20_000), this::act);
+        time.after(1_000 + time.pick(20_000), this::freeze);
+    }
+
+    /** The last freeze must end by itself for the group to come to rest. */
+    private void freeze() {
+        if (time.isCalm()) {
+            return;
+        }
+        CompletableFuture<Response> unused = cluster.submit(
+                time.chance(25)
+                        ? new GroupCommand.Thaw(groupId)
+                        : new GroupCommand.Freeze(groupId, 1 + time.pick(15_000), time.chance(50), ""));
+        time.after(5_000 + time.pick(30_000), this::freeze);
     }
 
     private void act() {

@@ -78,8 +78,11 @@ public final class ShardMeters {
         Map.<String, LongSupplier>of("granted", counters::grantedAdmissions, "refused", counters::refusedAdmissions)
                 .forEach((outcome, count) -> meters.with("outcome", outcome)
                         .counter("muster.coordinator.admissions", "Admissions of offset commits", count));
-        for (HistoryEntry.Reason reason :
-                EnumSet.complementOf(EnumSet.of(HistoryEntry.Reason.DELETED, HistoryEntry.Reason.TASKS_ORPHANED))) {
+        for (HistoryEntry.Reason reason : EnumSet.complementOf(EnumSet.of(
+                HistoryEntry.Reason.DELETED,
+                HistoryEntry.Reason.TASKS_ORPHANED,
+                HistoryEntry.Reason.FROZEN,
+                HistoryEntry.Reason.RETURNED))) {
             meters.with("reason", reason)
                     .counter("muster.coordinator.rebalances", "New group epochs", () -> counters.rebalances(reason));
         }

@@ -40,12 +40,17 @@ record ConsumerGroup(GroupSet status, ConsumerMembers members) implements TypedG
         if (groupEpoch() > assignmentEpoch()) {
             return GroupState.ASSIGNING;
         }
-        boolean stable = members.all().stream().allMatch(this::isReconciled);
+        boolean stable = isReconciled() || members.all().stream().allMatch(this::countsAsReconciled);
         return stable ? GroupState.STABLE : GroupState.RECONCILING;
     }
 
+    @Override
+    public boolean isReconciled() {
+        return groupEpoch() == assignmentEpoch() && members.areReconciledTo(assignmentEpoch());
+    }
+
     /** A member that waits only for its pattern to be resolved counts as reconciled. */
-    private boolean isReconciled(ConsumerMember member) {
+    private boolean countsAsReconciled(ConsumerMember member) {
         boolean onlyAwaitsPattern = members.awaitsPattern(member.profile())
                 && member.epoch() == assignmentEpoch()
                 && member.current().pendingRevocation().isEmpty();

@@ -12,7 +12,9 @@ import io.muster.core.GroupDescription;
 import io.muster.core.GroupDraft;
 import io.muster.core.GroupError;
 import io.muster.core.GroupType;
+import io.muster.core.Hypothesis;
 import io.muster.core.InternalCommand.TargetComputed;
+import io.muster.core.TaskAssignment;
 import io.muster.core.TypedGroup;
 import io.muster.core.group.MemberGroupLogic;
 import io.muster.core.group.OpenHeartbeats;
@@ -73,6 +75,11 @@ public final class ConsumerGroupLogic extends MemberGroupLogic<ConsumerCommand, 
         }
         open.forEach((index, arrival) ->
                 answers.answer(draft, index, arrival, identified((ConsumerHeartbeat) arrival.command(), arrival)));
+    }
+
+    @Override
+    public SortedMap<String, TaskAssignment> targetIf(GroupDraft draft, Hypothesis hypothesis) {
+        return ConsumerTargetAssignments.targetIf(draft, hypothesis);
     }
 
     @Override

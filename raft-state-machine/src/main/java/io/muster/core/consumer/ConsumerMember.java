@@ -9,6 +9,7 @@ import io.muster.core.GroupMember;
 import io.muster.core.GroupRecord;
 import io.muster.core.HistoryMessages;
 import io.muster.core.MemberHeartbeat;
+import io.muster.core.MemberShares;
 import io.muster.core.Partitions;
 import java.util.Optional;
 import java.util.UUID;
@@ -59,5 +60,12 @@ record ConsumerMember(MemberSet profile, CurrentSet current, Partitions<UUID> ta
     @Override
     public GroupRecord removal() {
         return new MemberRemoved(id());
+    }
+
+    @Override
+    public MemberShares shares(Group group) {
+        NamedPartitions names = NamedPartitions.of(group);
+        return new MemberShares(
+                names.named(current.assigned()), names.named(current.pendingRevocation()), names.named(target));
     }
 }

@@ -24,6 +24,7 @@ import java.util.UUID;
  * @param votes how many members ask for each assignor
  * @param patterns the topics of each pattern that is resolved
  * @param holders who has each partition, or has not given it up yet
+ * @param reconciled how many members have exactly their target, by member epoch
  */
 record ConsumerMembers(
         MemberIndex<MemberSet, CurrentSet, Partitions<UUID>> index,
@@ -31,7 +32,8 @@ record ConsumerMembers(
         Counts<String> patternUsers,
         Counts<String> votes,
         PersistentMap<String, SortedSet<String>> patterns,
-        PersistentMap<HeldPartition, String> holders)
+        PersistentMap<HeldPartition, String> holders,
+        Counts<Integer> reconciled)
         implements GroupMembers<ConsumerMember> {
     /** A partition as a key. */
     record HeldPartition(UUID topicId, int partition) implements Comparable<HeldPartition> {
@@ -48,7 +50,8 @@ record ConsumerMembers(
             Counts.none(),
             Counts.none(),
             PersistentMap.empty(),
-            PersistentMap.empty());
+            PersistentMap.empty(),
+            Counts.none());
 
     @Override
     public int size() {
@@ -68,6 +71,11 @@ record ConsumerMembers(
     @Override
     public List<ConsumerMember> all() {
         return index.all().stream().map(ConsumerMembers::member).toList();
+    }
+
+    /** Whether every member has exactly what the target of this epoch gives it. */
+    boolean areReconciledTo(int assignmentEpoch) {
+        return reconciled.byKey().find(assignmentEpoch).orElse(0) == size();
     }
 
     /** The topics that any member subscribes to, by name or by pattern. */
@@ -104,13 +112,15 @@ record ConsumerMembers(
 
     ConsumerMembers with(MemberSet set) {
         ConsumerMembers others = uncounted(set.memberId());
+        var next = index.withProfile(set);
         return new ConsumerMembers(
-                index.withProfile(set),
+                next,
                 others.subscribers.plus(set.subscribedTopicNames()),
                 others.patternUsers.plus(patternOf(set)),
                 others.votes.plus(assignorOf(set)),
                 patterns,
-                holders);
+                holders,
+                recounted(set.memberId(), next));
     }
 
     ConsumerMembers with(CurrentSet set) {
@@ -119,17 +129,17 @@ record ConsumerMembers(
                         && old.pendingRevocation().equals(set.pendingRevocation()))
                 .isPresent();
         if (samePartitions) {
-            return with(index.withCurrent(set), holders);
+            return with(set.memberId(), index.withCurrent(set), holders);
         }
         PersistentMap<HeldPartition, String> held = holdersWithout(set.memberId());
         for (HeldPartition partition : heldBy(set)) {
             held = held.with(partition, set.memberId());
         }
-        return with(index.withCurrent(set), held);
+        return with(set.memberId(), index.withCurrent(set), held);
     }
 
     ConsumerMembers withTarget(String memberId, Partitions<UUID> partitions) {
-        return with(index.withTarget(memberId, partitions), holders);
+        return with(memberId, index.withTarget(memberId, partitions), holders);
     }
 
     ConsumerMembers withPattern(String pattern, SortedSet<String> topics) {
@@ -141,16 +151,30 @@ record ConsumerMembers(
     }
 
     ConsumerMembers without(String memberId) {
-        return uncounted(memberId).with(index.without(memberId), holdersWithout(memberId));
+        return uncounted(memberId).with(memberId, index.without(memberId), holdersWithout(memberId));
     }
 
     private ConsumerMembers withPatterns(PersistentMap<String, SortedSet<String>> next) {
-        return new ConsumerMembers(index, subscribers, patternUsers, votes, next, holders);
+        return new ConsumerMembers(index, subscribers, patternUsers, votes, next, holders, reconciled);
     }
 
     private ConsumerMembers with(
-            MemberIndex<MemberSet, CurrentSet, Partitions<UUID>> next, PersistentMap<HeldPartition, String> held) {
-        return new ConsumerMembers(next, subscribers, patternUsers, votes, patterns, held);
+            String changedId,
+            MemberIndex<MemberSet, CurrentSet, Partitions<UUID>> next,
+            PersistentMap<HeldPartition, String> held) {
+        return new ConsumerMembers(next, subscribers, patternUsers, votes, patterns, held, recounted(changedId, next));
+    }
+
+    private Counts<Integer> recounted(String id, MemberIndex<MemberSet, CurrentSet, Partitions<UUID>> next) {
+        return reconciled.minus(reconciledEpoch(id, index)).plus(reconciledEpoch(id, next));
+    }
+
+    private static List<Integer> reconciledEpoch(String id, MemberIndex<MemberSet, CurrentSet, Partitions<UUID>> in) {
+        return in.find(id)
+                .map(ConsumerMembers::member)
+                .filter(member -> member.isReconciledTo(member.epoch()))
+                .map(member -> List.of(member.epoch()))
+                .orElse(List.of());
     }
 
     private static ConsumerMember member(Parts<MemberSet, CurrentSet, Partitions<UUID>> parts) {
@@ -172,7 +196,8 @@ record ConsumerMembers(
                         patternUsers.minus(patternOf(profile)),
                         votes.minus(assignorOf(profile)),
                         patterns,
-                        holders))
+                        holders,
+                        reconciled))
                 .orElse(this);
     }
 

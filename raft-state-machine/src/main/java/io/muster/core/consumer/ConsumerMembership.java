@@ -15,6 +15,7 @@ import io.muster.core.Partitions;
 import io.muster.core.Response.ConsumerHeartbeatAnswer;
 import io.muster.core.Response.Refused;
 import io.muster.core.group.EpochRecords;
+import io.muster.core.group.Freezes;
 import io.muster.core.group.GroupValidation;
 import io.muster.core.group.MemberRemoval;
 import java.util.Collections;
@@ -94,6 +95,7 @@ final class ConsumerMembership {
             if (known.get().epoch() == ConsumerHeartbeat.TEMPORARY_LEAVE_EPOCH) {
                 CurrentSet away = known.get().current();
                 draft.emit(atJoin(heartbeat.memberId(), away, away.assigned()));
+                EpochRecords.noteReturn(draft, heartbeat.memberId());
             }
             change(
                     draft,
@@ -103,6 +105,7 @@ final class ConsumerMembership {
         }
         MemberSet profile = ConsumerMemberProfiles.joined(heartbeat);
         draft.emit(profile);
+        Freezes.joined(draft, heartbeat.memberId());
         if (!profile.subscribedTopicNames().isEmpty()
                 || profile.serverAssignor() != null
                 || Patterns.isResolved(draft, profile.subscribedTopicRegex())) {

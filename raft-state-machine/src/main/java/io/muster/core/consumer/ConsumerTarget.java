@@ -7,6 +7,7 @@ import io.muster.core.TargetComputation;
 import io.muster.core.TargetComputation.ComputedTarget;
 import io.muster.core.TopicInfo;
 import io.muster.core.assignor.PartitionAssignor;
+import io.muster.core.group.FrozenTarget;
 import io.muster.core.group.LargeTargets;
 import java.util.HashMap;
 import java.util.List;
@@ -22,11 +23,38 @@ import java.util.UUID;
  *
  * @param computedFor the group that it was computed for
  */
-record ConsumerTarget(Group computedFor, SortedMap<String, Partitions<UUID>> byMember) implements ComputedTarget {
+record ConsumerTarget(Group computedFor, SortedMap<String, Partitions<UUID>> byMember, FrozenTarget.Filled filled)
+        implements ComputedTarget {
     /** Computes the target of this group. */
     record Computation(Group group) implements TargetComputation {
         @Override
         public ConsumerTarget compute() {
+            return frozen().orElseGet(() -> by(ConsumerTargetAssignments.assignorOf(ConsumerGroup.of(group))));
+        }
+
+        private Optional<ConsumerTarget> frozen() {
+            if (!group.freeze().isFrozen()) {
+                return Optional.empty();
+            }
+            ConsumerMembers members = ConsumerGroup.of(group).members();
+            NamedPartitions names = NamedPartitions.of(group);
+            List<FrozenTarget.Holder> holders = members.all().stream()
+                    .map(member -> new FrozenTarget.Holder(
+                            member.origin(),
+                            names.named(member.target()),
+                            members.subscribedTopics(member.profile())::contains))
+                    .toList();
+            Map<String, Integer> counts = new HashMap<>();
+            group.topicBasis().forEach((name, topic) -> counts.put(name, topic.partitions()));
+            return FrozenTarget.of(group.freeze(), holders, counts).map(kept -> {
+                TreeMap<String, Partitions<UUID>> target = new TreeMap<>();
+                kept.byMember().forEach((id, share) -> target.put(id, names.byId(share)));
+                return new ConsumerTarget(group, target, kept.filled());
+            });
+        }
+
+        /** The assignor's target, whether or not the group is frozen. */
+        ConsumerTarget by(PartitionAssignor assignor) {
             ConsumerGroup consumers = ConsumerGroup.of(group);
             TreeMap<UUID, PartitionAssignor.Topic> topics = new TreeMap<>();
             group.topicBasis()
@@ -34,12 +62,11 @@ record ConsumerTarget(Group computedFor, SortedMap<String, Partitions<UUID>> byM
                     .forEach(topic ->
                             topics.put(topic.id(), new PartitionAssignor.Topic(topic.partitions(), topic.racks())));
             SortedMap<String, PartitionAssignor.Member> members = assignable(group, consumers);
-            TreeMap<String, Partitions<UUID>> target = new TreeMap<>(
-                    ConsumerTargetAssignments.assignorOf(consumers).assign(members, topics));
+            TreeMap<String, Partitions<UUID>> target = new TreeMap<>(assignor.assign(members, topics));
             if (target.size() < members.size()) {
                 members.keySet().forEach(id -> target.putIfAbsent(id, Partitions.none()));
             }
-            return new ConsumerTarget(group, target);
+            return new ConsumerTarget(group, target, FrozenTarget.Filled.all(group.freeze()));
         }
 
         private static SortedMap<String, PartitionAssignor.Member> assignable(Group group, ConsumerGroup consumers) {

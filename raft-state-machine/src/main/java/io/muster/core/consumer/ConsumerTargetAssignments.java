@@ -1,21 +1,30 @@
 package io.muster.core.consumer;
 
+import io.muster.core.ConsumerGroupRecord;
 import io.muster.core.ConsumerGroupRecord.GroupSet;
 import io.muster.core.ConsumerGroupRecord.MemberSet;
 import io.muster.core.ConsumerGroupRecord.TargetSet;
 import io.muster.core.Group;
 import io.muster.core.GroupConfigs;
 import io.muster.core.GroupDraft;
+import io.muster.core.HistoryEntry;
+import io.muster.core.Hypothesis;
 import io.muster.core.InternalCommand;
+import io.muster.core.MemberProfile;
 import io.muster.core.Partitions;
 import io.muster.core.PersistentMap;
+import io.muster.core.TaskAssignment;
 import io.muster.core.TopicInfo;
 import io.muster.core.assignor.PartitionAssignor;
 import io.muster.core.assignor.PartitionAssignors;
+import io.muster.core.group.Freezes;
 import io.muster.core.group.LargeTargets;
 import java.util.Comparator;
+import java.util.List;
 import java.util.Objects;
+import java.util.SortedMap;
 import java.util.SortedSet;
+import java.util.TreeMap;
 import java.util.TreeSet;
 import java.util.UUID;
 import java.util.stream.Collectors;
@@ -61,9 +70,28 @@ final class ConsumerTargetAssignments {
                     draft.emit(new TargetSet(member.id(), partitions));
                 }
             }
+            Freezes.adopted(draft, target.filled());
             draft.emit(new GroupSet(
                     group.groupEpoch(), target.groupEpoch(), draft.clock().wallMillis()));
         });
+    }
+
+    /** Added members subscribe as the group's first member does, and have no rack. */
+    static SortedMap<String, TaskAssignment> targetIf(GroupDraft draft, Hypothesis hypothesis) {
+        MemberSet model = ConsumerGroup.of(draft).members().all().get(0).profile();
+        hypothesis.added().stream()
+                .flatMap(List::stream)
+                .forEach(id ->
+                        draft.emit(model.withDetails(new MemberProfile.Details(id, null, null, model.client(), -1))));
+        hypothesis.removed().forEach(id -> draft.emit(new ConsumerGroupRecord.MemberRemoved(id)));
+        ConsumerGroupEpoch.raise(draft, HistoryEntry.Reason.MEMBER_CHANGED, "", "");
+        NamedPartitions names = NamedPartitions.of(draft.group());
+        SortedMap<String, TaskAssignment> target = new TreeMap<>();
+        new ConsumerTarget.Computation(draft.group())
+                .by(PartitionAssignors.find(hypothesis.assignor()).orElseThrow())
+                .byMember()
+                .forEach((id, partitions) -> target.put(id, names.named(partitions)));
+        return target;
     }
 
     /** The ids of the topics that the member subscribes to and that exist. */

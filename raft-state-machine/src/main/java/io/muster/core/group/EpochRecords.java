@@ -1,6 +1,7 @@
 package io.muster.core.group;
 
 import io.muster.core.CommonRecord;
+import io.muster.core.FeatureLevel;
 import io.muster.core.GroupDraft;
 import io.muster.core.GroupMember;
 import io.muster.core.HistoryEntry.Reason;
@@ -35,5 +36,12 @@ public final class EpochRecords {
                 memberId,
                 member.map(some -> HistoryMessages.ofMember(reason, some.profile(), detail))
                         .orElse(detail));
+    }
+
+    /** Notes that a static member is back under its old member id. Nothing else would show that it keeps leaving. */
+    public static void noteReturn(GroupDraft draft, String memberId) {
+        if (draft.context().featureLevel() >= FeatureLevel.REBALANCE_ENDINGS) {
+            note(draft, Reason.RETURNED, memberId, "");
+        }
     }
 }

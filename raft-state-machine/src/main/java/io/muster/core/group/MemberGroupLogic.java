@@ -4,6 +4,7 @@ import io.muster.core.Arrival;
 import io.muster.core.Command;
 import io.muster.core.CommitCommand.AdmitFetch;
 import io.muster.core.Group;
+import io.muster.core.GroupCommand;
 import io.muster.core.GroupCommand.RemoveMembers;
 import io.muster.core.GroupCommand.ShortenSession;
 import io.muster.core.GroupDraft;
@@ -12,6 +13,7 @@ import io.muster.core.GroupLogic;
 import io.muster.core.GroupRecord;
 import io.muster.core.GroupType;
 import io.muster.core.InternalCommand.MemberSilent;
+import io.muster.core.Response;
 import java.util.Optional;
 import java.util.SortedMap;
 
@@ -47,6 +49,18 @@ public abstract class MemberGroupLogic<C extends Command, R extends GroupRecord>
     @Override
     public final void loaded(GroupDraft draft) {
         MemberTimers.armAll(draft);
+        Freezes.loaded(draft);
+    }
+
+    @Override
+    public final void freeze(GroupDraft draft, int index, GroupCommand.Freeze command) {
+        Freezes.freeze(draft, index, command);
+    }
+
+    @Override
+    public final void thaw(GroupDraft draft, int index) {
+        Freezes.thaw(draft, removal.epoch(), "by an operator");
+        draft.reply(index, new Response.Done());
     }
 
     @Override
@@ -57,6 +71,7 @@ public abstract class MemberGroupLogic<C extends Command, R extends GroupRecord>
     @Override
     public final void conclude(GroupDraft draft, SortedMap<Integer, Arrival> accepted) {
         if (draft.group().typed().type().filter(type::equals).isPresent()) {
+            Freezes.thawIfDue(draft, removal.epoch(), accepted.values());
             removal.expire(draft, accepted);
             answerOpen(draft, accepted);
         } else {

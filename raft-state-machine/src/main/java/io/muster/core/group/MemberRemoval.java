@@ -46,9 +46,14 @@ public record MemberRemoval(EpochRaise epoch) {
         if (heartbeat.memberEpoch() == MemberHeartbeat.TEMPORARY_LEAVE_EPOCH) {
             MemberSteps.leaveForAWhile(draft, memberId);
         } else {
-            forget(draft, draft.group().typed().find(memberId).orElseThrow());
+            remove(draft, draft.group().typed().find(memberId).orElseThrow(), Reason.LEFT);
             epoch.raise(draft, Reason.LEFT, memberId, "");
         }
+    }
+
+    private static void remove(GroupDraft draft, GroupMember member, Reason reason) {
+        Freezes.leaves(draft, member, reason);
+        forget(draft, member);
     }
 
     /** Removes the member and its timers, and leaves the group epoch as it is. */
@@ -68,7 +73,7 @@ public record MemberRemoval(EpochRaise epoch) {
     /** Removes members, and raises the group epoch once if there are any. */
     private void removeTogether(
             GroupDraft draft, Collection<? extends GroupMember> members, Reason reason, String detail) {
-        members.forEach(member -> forget(draft, member));
+        members.forEach(member -> remove(draft, member, reason));
         members.stream()
                 .findFirst()
                 .ifPresent(first ->
@@ -146,13 +151,13 @@ public record MemberRemoval(EpochRaise epoch) {
     private void expire(GroupDraft draft, TimerKey.Kind kind, GroupMember member, List<MemberHeartbeat> heard) {
         if (kind == TimerKey.Kind.SESSION && heard.isEmpty()) {
             boolean wasAway = member.epoch() == MemberHeartbeat.TEMPORARY_LEAVE_EPOCH;
-            forget(draft, member);
+            remove(draft, member, Reason.SESSION_EXPIRED);
             epoch.raise(draft, Reason.SESSION_EXPIRED, member.id(), HistoryMessages.ofSession(wasAway));
         } else if (kind == TimerKey.Kind.REBALANCE
                 && member.current().isRevoking()
                 && heard.stream().noneMatch(member::gaveUp)) {
             String kept = member.pendingRevocation(draft.group());
-            forget(draft, member);
+            remove(draft, member, Reason.REVOCATION_TIMED_OUT);
             epoch.raise(
                     draft,
                     Reason.REVOCATION_TIMED_OUT,

@@ -10,6 +10,7 @@ import io.muster.core.GroupDescription;
 import io.muster.core.GroupDraft;
 import io.muster.core.GroupError;
 import io.muster.core.GroupType;
+import io.muster.core.Hypothesis;
 import io.muster.core.InternalCommand.TargetComputed;
 import io.muster.core.InternalCommand.TimerFired;
 import io.muster.core.KnownTopics;
@@ -17,6 +18,7 @@ import io.muster.core.Response;
 import io.muster.core.StreamsCommand;
 import io.muster.core.StreamsGroupRecord;
 import io.muster.core.StreamsHeartbeat;
+import io.muster.core.TaskAssignment;
 import io.muster.core.TimerKey;
 import io.muster.core.TypedGroup;
 import io.muster.core.group.MemberGroupLogic;
@@ -130,6 +132,11 @@ public final class StreamsGroupLogic extends MemberGroupLogic<StreamsCommand, St
         if (draft.memory().streams().justFounded() != justFounded) {
             draft.remember(draft.memory().withStreams(draft.memory().streams().withJustFounded(justFounded)));
         }
+    }
+
+    @Override
+    public SortedMap<String, TaskAssignment> targetIf(GroupDraft draft, Hypothesis hypothesis) {
+        return StreamsTargetAssignments.targetIf(draft, hypothesis);
     }
 
     @Override

@@ -4,6 +4,7 @@ import io.muster.core.Group;
 import io.muster.core.GroupMember;
 import io.muster.core.GroupRecord;
 import io.muster.core.MemberHeartbeat;
+import io.muster.core.MemberShares;
 import io.muster.core.StreamsGroupRecord.CurrentSet;
 import io.muster.core.StreamsGroupRecord.MemberRemoved;
 import io.muster.core.StreamsGroupRecord.MemberSet;
@@ -60,5 +61,10 @@ record StreamsMember(MemberSet profile, CurrentSet current, TaskAssignment targe
     @Override
     public GroupRecord removal() {
         return new MemberRemoved(id());
+    }
+
+    @Override
+    public MemberShares shares(Group group) {
+        return new MemberShares(current.assigned(), current.pendingRevocation(), target);
     }
 }

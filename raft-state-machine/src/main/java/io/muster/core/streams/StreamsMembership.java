@@ -20,6 +20,8 @@ import io.muster.core.StreamsHeartbeat;
 import io.muster.core.TaskAssignment;
 import io.muster.core.TimerKey;
 import io.muster.core.Topology;
+import io.muster.core.group.EpochRecords;
+import io.muster.core.group.Freezes;
 import io.muster.core.group.MemberRemoval;
 import java.util.Objects;
 import java.util.Optional;
@@ -138,6 +140,7 @@ final class StreamsMembership {
         known.ifPresent(member -> comeBack(draft, heartbeat, member));
         if (known.isEmpty()) {
             draft.emit(profile);
+            Freezes.joined(draft, heartbeat.memberId());
             askShutdown(draft, heartbeat);
             boolean founds = !draft.before().exists() && wasEmpty;
             StreamsGroupEpoch.raise(
@@ -168,6 +171,9 @@ final class StreamsMembership {
         if (!after.equals(before)) {
             draft.emit(after);
             draft.cancel(new TimerKey(TimerKey.Kind.REBALANCE, member.id()));
+        }
+        if (wasAway) {
+            EpochRecords.noteReturn(draft, member.id());
         }
         if (wasAway && !member.offsets().equals(TaskOffsetsSet.none(member.id()))) {
             // The member may now run in another process, which will report its own offsets.

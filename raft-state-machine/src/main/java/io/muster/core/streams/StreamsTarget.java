@@ -1,35 +1,63 @@
 package io.muster.core.streams;
 
+import io.muster.core.FreezeState;
 import io.muster.core.TargetComputation;
 import io.muster.core.TargetComputation.ComputedTarget;
 import io.muster.core.TaskAssignment;
 import io.muster.core.assignor.TaskAssignor;
+import io.muster.core.group.FrozenTarget;
 import io.muster.core.group.LargeTargets;
+import java.util.List;
+import java.util.Map;
 import java.util.Optional;
 import java.util.SortedMap;
 import java.util.TreeMap;
+import java.util.stream.Collectors;
 
 /**
  * The target assignment of a Streams group.
  *
  * @param computedFor the group that it was computed for
  */
-record StreamsTarget(StreamsGroup computedFor, SortedMap<String, TaskAssignment> byMember) implements ComputedTarget {
+record StreamsTarget(StreamsGroup computedFor, SortedMap<String, TaskAssignment> byMember, FrozenTarget.Filled filled)
+        implements ComputedTarget {
     /**
      * Computes the target of this group.
      *
      * @param tasks the assignor's input; empty if the group is not ready
      */
-    record Computation(StreamsGroup group, TaskAssignor assignor, Optional<TaskAssignor.Tasks> tasks)
+    record Computation(
+            StreamsGroup group, TaskAssignor assignor, Optional<TaskAssignor.Tasks> tasks, FreezeState freeze)
             implements TargetComputation {
         @Override
         public StreamsTarget compute() {
+            return tasks.filter(unused -> freeze.isFrozen())
+                    .flatMap(this::frozen)
+                    .orElseGet(this::byAssignor);
+        }
+
+        /** A topology update is left to the assignor, which knows what members of other epochs may run. */
+        private Optional<StreamsTarget> frozen(TaskAssignor.Tasks input) {
+            if (!input.members().values().stream().allMatch(TaskAssignor.Member::takesNew)) {
+                return Optional.empty();
+            }
+            List<FrozenTarget.Holder> holders = group.members().all().stream()
+                    .map(member -> new FrozenTarget.Holder(member.origin(), member.target(), subtopology -> true))
+                    .toList();
+            Map<String, Integer> counts = input.subtopologies().stream()
+                    .collect(Collectors.toMap(TaskAssignor.Subtopology::id, TaskAssignor.Subtopology::taskCount));
+            return FrozenTarget.of(freeze, holders, counts)
+                    .map(kept -> new StreamsTarget(group, kept.byMember(), kept.filled()));
+        }
+
+        /** The assignor's target, whether or not the group is frozen. */
+        StreamsTarget byAssignor() {
             TreeMap<String, TaskAssignment> target = new TreeMap<>();
             tasks.ifPresent(some -> target.putAll(assignor.assign(some)));
             if (target.size() < group.members().size()) {
                 group.members().all().forEach(member -> target.putIfAbsent(member.id(), TaskAssignment.EMPTY));
             }
-            return new StreamsTarget(group, target);
+            return new StreamsTarget(group, target, FrozenTarget.Filled.all(freeze));
         }
     }
 

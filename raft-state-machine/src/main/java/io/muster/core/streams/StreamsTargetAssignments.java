@@ -1,14 +1,19 @@
 package io.muster.core.streams;
 
+import io.muster.core.ClientInfo;
 import io.muster.core.Group;
 import io.muster.core.GroupConfigs;
 import io.muster.core.GroupDraft;
 import io.muster.core.HistoryEntry.Reason;
+import io.muster.core.Hypothesis;
 import io.muster.core.InternalCommand;
+import io.muster.core.MemberProfile;
+import io.muster.core.StreamsGroupRecord;
 import io.muster.core.StreamsGroupRecord.TargetSet;
 import io.muster.core.TaskAssignment;
 import io.muster.core.assignor.TaskAssignor;
 import io.muster.core.assignor.TaskAssignors;
+import io.muster.core.group.Freezes;
 import io.muster.core.group.LargeTargets;
 import java.util.List;
 import java.util.Optional;
@@ -51,13 +56,39 @@ final class StreamsTargetAssignments {
 
     /** Computes and records the target, in the background if it is large. A group that is not ready gets an empty target. */
     static void compute(GroupDraft draft, ConfiguredTopology configured) {
-        Supplier<StreamsTarget.Computation> computation = () -> new StreamsTarget.Computation(
-                StreamsGroup.of(draft),
-                assignor(draft.group()),
-                configured.isReady() ? Optional.of(tasks(draft, configured)) : Optional.empty());
+        Supplier<StreamsTarget.Computation> computation = () -> computation(draft, configured, assignor(draft.group()));
         if (!LargeTargets.areComputedAside(draft, configured.taskCount(), computation)) {
             adopt(draft, computation.get().compute(), configured);
         }
+    }
+
+    private static StreamsTarget.Computation computation(
+            GroupDraft draft, ConfiguredTopology configured, TaskAssignor assignor) {
+        return new StreamsTarget.Computation(
+                StreamsGroup.of(draft),
+                assignor,
+                configured.isReady() ? Optional.of(tasks(draft, configured)) : Optional.empty(),
+                draft.group().freeze());
+    }
+
+    /** Added processes run the topology in force, and have no state and no client tags. */
+    static SortedMap<String, TaskAssignment> targetIf(GroupDraft draft, Hypothesis hypothesis) {
+        ConfiguredTopology configured = TopologyStanding.of(draft).inForce();
+        for (List<String> process : hypothesis.added()) {
+            for (String id : process) {
+                MemberProfile.Details details = new MemberProfile.Details(id, null, null, new ClientInfo("", ""), -1);
+                draft.emit(new StreamsGroupRecord.MemberSet(
+                        details, configured.topology().epoch(), process.get(0), null, new TreeMap<>()));
+                draft.emit(StreamsGroupRecord.TaskOffsetsSet.none(id));
+            }
+        }
+        hypothesis.removed().forEach(id -> draft.emit(new StreamsGroupRecord.MemberRemoved(id)));
+        return computation(
+                        draft,
+                        configured,
+                        TaskAssignors.find(hypothesis.assignor()).orElseThrow())
+                .byAssignor()
+                .byMember();
     }
 
     /** Adopts a target from the background. If it no longer fits the group, the next heartbeat requests another. */
@@ -77,6 +108,7 @@ final class StreamsTargetAssignments {
                     draft.emit(new TargetSet(member.id(), tasks));
                 }
             }
+            Freezes.adopted(draft, target.filled());
             draft.emit(
                     group.status().assignedAt(target.groupEpoch(), draft.clock().wallMillis()));
             OrphanedTasks.note(draft, configured);
@@ -91,7 +123,7 @@ final class StreamsTargetAssignments {
     /** Whether a new target would move an active task. Assumed to be true for large groups. */
     static boolean wouldMoveActive(GroupDraft draft) {
         ConfiguredTopology configured = TopologyStanding.of(draft).inForce();
-        if (!configured.isReady()) {
+        if (!configured.isReady() || draft.group().freeze().isFrozen()) {
             return false;
         }
         if (LargeTargets.isLarge(draft, configured.taskCount())) {

@@ -62,7 +62,9 @@ class StreamsGroupProperties {
         if (group.isEmpty()) {
             return;
         }
-        assertThat(group.state()).isEqualTo(GroupState.STABLE);
+        assertThat(group.state())
+                .as(() -> group.status() + " " + group.members().all())
+                .isEqualTo(GroupState.STABLE);
         Set<String> active = new HashSet<>();
         group.members()
                 .all()

@@ -1,0 +1,32 @@
+package io.muster.core;
+
+import java.util.List;
+import java.util.Optional;
+import java.util.SortedMap;
+
+/**
+ * A group with all that a decision on it would know. It is immutable, so any thread can work on it without holding up the shard.
+ *
+ * @param history oldest first
+ */
+public record GroupSnapshot(GroupEngine engine, Group group, DecisionContext context, List<HistoryEntry> history) {
+    /** Empty if the group does not exist. */
+    public Optional<GroupInspection> inspect() {
+        Arrival inspect = new Arrival(new GroupCommand.Inspect(group.id()), 0, "", false);
+        Response response = engine.decide(group, List.of(inspect), context, history)
+                .replies()
+                .get(0)
+                .response();
+        return response instanceof GroupInspection inspection ? Optional.of(inspection) : Optional.empty();
+    }
+
+    /** The group's effective value of a config of {@link GroupConfigs} that is an int. */
+    public int config(String name) {
+        return GroupConfigs.effective(group, name, context.config());
+    }
+
+    /** The target assignment that would follow, by member id and in the form of {@link MemberShares}. The group must have members. */
+    public SortedMap<String, TaskAssignment> targetIf(Hypothesis hypothesis) {
+        return engine.targetIf(group, context, hypothesis);
+    }
+}

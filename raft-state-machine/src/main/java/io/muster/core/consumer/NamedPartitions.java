@@ -1,0 +1,37 @@
+package io.muster.core.consumer;
+
+import io.muster.core.Group;
+import io.muster.core.Partitions;
+import io.muster.core.TaskAssignment;
+import io.muster.core.TopicInfo;
+import java.util.HashMap;
+import java.util.Map;
+import java.util.Objects;
+import java.util.SortedSet;
+import java.util.TreeMap;
+import java.util.UUID;
+
+/** Translates partitions between topic ids and the form of {@link io.muster.core.MemberShares}. */
+record NamedPartitions(Map<String, TopicInfo> basis, Map<UUID, String> names) {
+    static NamedPartitions of(Group group) {
+        Map<UUID, String> names = new HashMap<>();
+        group.topicBasis().values().forEach(topic -> names.put(topic.id(), topic.name()));
+        return new NamedPartitions(group.topicBasis(), names);
+    }
+
+    TaskAssignment named(Partitions<UUID> partitions) {
+        Map<String, SortedSet<Integer>> byName = new TreeMap<>();
+        partitions.byKey().forEach((id, numbers) -> byName.put(names.getOrDefault(id, id.toString()), numbers));
+        return new TaskAssignment(Partitions.copyOf(byName), Partitions.none(), Partitions.none());
+    }
+
+    /** All topics of the share must be in the basis. */
+    Partitions<UUID> byId(TaskAssignment share) {
+        Map<UUID, SortedSet<Integer>> byId = new TreeMap<>();
+        share.active()
+                .byKey()
+                .forEach((name, numbers) ->
+                        byId.put(Objects.requireNonNull(basis.get(name)).id(), numbers));
+        return Partitions.copyOf(byId);
+    }
+}

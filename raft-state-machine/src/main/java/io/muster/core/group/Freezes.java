@@ -1,0 +1,152 @@
+package io.muster.core.group;
+
+import io.muster.core.Arrival;
+import io.muster.core.CommonRecord;
+import io.muster.core.Durations;
+import io.muster.core.FeatureLevel;
+import io.muster.core.FreezeState;
+import io.muster.core.FreezeState.Terms;
+import io.muster.core.FreezeState.Vacancy;
+import io.muster.core.GroupCommand;
+import io.muster.core.GroupDraft;
+import io.muster.core.GroupError;
+import io.muster.core.GroupMember;
+import io.muster.core.HistoryEntry.Reason;
+import io.muster.core.InternalCommand.TimerFired;
+import io.muster.core.MemberHeartbeat;
+import io.muster.core.MemberOrigin;
+import io.muster.core.Response;
+import io.muster.core.TaskAssignment;
+import io.muster.core.TimerKey;
+import io.muster.core.group.MemberRemoval.EpochRaise;
+import java.util.Collection;
+import java.util.Optional;
+
+/** Begins and ends freezes, and notes who comes and goes meanwhile. {@link FrozenTarget} computes the assignments (ADR 36). */
+public final class Freezes {
+    private static final TimerKey TIMER = new TimerKey(TimerKey.Kind.THAW, "");
+    private static final int MAX_NOTE_LENGTH = 200;
+
+    private Freezes() {}
+
+    static void freeze(GroupDraft draft, int index, GroupCommand.Freeze command) {
+        Optional<Response.Refused> refusal = refusal(draft, command);
+        if (refusal.isPresent()) {
+            draft.reply(index, refusal.get());
+            return;
+        }
+        String detail = (draft.group().freeze().isFrozen() ? "renewed for " : "for ")
+                + Durations.text(command.durationMillis())
+                + (command.keepsLost() ? ", lost members too" : "")
+                + (command.note().isEmpty() ? "" : ": " + command.note());
+        draft.emit(new CommonRecord.FreezeSet(
+                new Terms(draft.clock().wallMillis(), command.durationMillis(), command.keepsLost(), command.note())));
+        draft.history(Reason.FROZEN, "", detail);
+        draft.arm(TIMER, command.durationMillis(), 0);
+        draft.reply(index, new Response.Done());
+    }
+
+    private static Optional<Response.Refused> refusal(GroupDraft draft, GroupCommand.Freeze command) {
+        if (draft.context().featureLevel() < FeatureLevel.FREEZES) {
+            return Optional.of(new Response.Refused(
+                    GroupError.UNSUPPORTED_VERSION,
+                    "Freezing needs feature level " + FeatureLevel.FREEZES
+                            + "; finish the upgrade and raise the level."));
+        }
+        if (command.durationMillis() < 1 || command.durationMillis() > FreezeState.MAX_MILLIS) {
+            return invalid("A freeze must have a duration of at most " + Durations.text(FreezeState.MAX_MILLIS) + ".");
+        }
+        if (command.note().length() > MAX_NOTE_LENGTH) {
+            return invalid("The note may have at most " + MAX_NOTE_LENGTH + " characters.");
+        }
+        return draft.group().typed().isEmpty() && !draft.group().freeze().isFrozen()
+                ? invalid("Group " + draft.group().id() + " has no members, so there is no assignment to keep.")
+                : Optional.empty();
+    }
+
+    private static Optional<Response.Refused> invalid(String message) {
+        return Optional.of(new Response.Refused(GroupError.INVALID_REQUEST, message));
+    }
+
+    static void thaw(GroupDraft draft, EpochRaise epoch, String detail) {
+        if (!draft.group().freeze().isFrozen()) {
+            return;
+        }
+        draft.emit(new CommonRecord.FreezeEnded());
+        draft.cancel(TIMER);
+        if (draft.group().typed().isEmpty()) {
+            draft.history(Reason.THAWED, "", detail);
+        } else {
+            epoch.raise(draft, Reason.THAWED, "", detail);
+        }
+    }
+
+    /** Either clock ends a freeze: the wall clock may jump back, and timers start anew after a pause of the machine. */
+    static void thawIfDue(GroupDraft draft, EpochRaise epoch, Collection<Arrival> accepted) {
+        Optional<Terms> terms = draft.group().freeze().terms();
+        if (terms.isEmpty()) {
+            return;
+        }
+        boolean fired = accepted.stream()
+                .anyMatch(arrival -> arrival.command() instanceof TimerFired timer
+                        && timer.timer().equals(TIMER));
+        if ((fired && !draft.arms(TIMER))
+                || !draft.clock().isBeforeWall(terms.get().untilMillis())) {
+            thaw(draft, epoch, "the time was up");
+        }
+    }
+
+    /** A new leader waits for the rest of the freeze, and never for longer than the whole of it. */
+    static void loaded(GroupDraft draft) {
+        draft.group().freeze().terms().ifPresent(terms -> {
+            long leftMillis = terms.untilMillis() - draft.clock().wallMillis();
+            draft.arm(TIMER, Math.max(0, Math.min(leftMillis, terms.durationMillis())), 0);
+        });
+    }
+
+    /** Lets a new member of a frozen group wait for a vacancy. */
+    public static void joined(GroupDraft draft, String memberId) {
+        if (draft.group().freeze().isFrozen()) {
+            draft.emit(new CommonRecord.NewcomerSet(
+                    draft.group().typed().find(memberId).orElseThrow().origin().lastingId(), true));
+        }
+    }
+
+    /** Keeps the target of a member that is about to be removed, if the freeze covers the reason. */
+    static void leaves(GroupDraft draft, GroupMember member, Reason reason) {
+        FreezeState freeze = draft.group().freeze();
+        if (freeze.terms().isEmpty()) {
+            return;
+        }
+        MemberOrigin origin = member.origin();
+        if (freeze.newcomers().containsKey(origin.lastingId())) {
+            draft.emit(new CommonRecord.NewcomerSet(origin.lastingId(), false));
+        } else if (covers(freeze.terms().get(), member, reason)) {
+            TaskAssignment share = member.shares(draft.group()).target();
+            // An idle stream thread needs its own place back, or it would take the tasks of another process.
+            if (!share.isEmpty() || !origin.processId().isEmpty()) {
+                draft.emit(new CommonRecord.VacancySet(
+                        new Vacancy(origin, draft.clock().wallMillis(), share)));
+            }
+        }
+    }
+
+    /** A static member that left for a while did so on purpose, even if its session has ended since. */
+    private static boolean covers(Terms terms, GroupMember member, Reason reason) {
+        if (reason == Reason.SESSION_EXPIRED || reason == Reason.REVOCATION_TIMED_OUT) {
+            return terms.keepsLost() || member.epoch() == MemberHeartbeat.TEMPORARY_LEAVE_EPOCH;
+        }
+        return reason == Reason.LEFT;
+    }
+
+    /** Closes the vacancies that an adopted target has assigned. The freeze may have changed since the target was computed. */
+    public static void adopted(GroupDraft draft, FrozenTarget.Filled filled) {
+        FreezeState freeze = draft.group().freeze();
+        filled.vacancies().stream()
+                .filter(freeze.vacancies()::containsKey)
+                .forEach(id -> draft.emit(new CommonRecord.VacancyClosed(id)));
+        filled.newcomers().stream()
+                .filter(freeze.newcomers()::containsKey)
+                .forEach(id -> draft.emit(new CommonRecord.NewcomerSet(id, false)));
+    }
+}

@@ -1,0 +1,104 @@
+package io.muster.core.group;
+
+import io.muster.core.FreezeState.Vacancy;
+import io.muster.core.MemberOrigin;
+import io.muster.core.Partitions;
+import io.muster.core.PersistentMap;
+import io.muster.core.TaskAssignment;
+import io.muster.core.group.FrozenTarget.Holder;
+import java.util.ArrayDeque;
+import java.util.Comparator;
+import java.util.Deque;
+import java.util.HashMap;
+import java.util.Iterator;
+import java.util.List;
+import java.util.Map;
+import java.util.Optional;
+import java.util.TreeMap;
+import java.util.TreeSet;
+import java.util.function.Function;
+
+/** Gives each newcomer of a frozen group the vacancy of the member that it most likely replaces. Used once. */
+final class VacancyMatching {
+    /** These prove that a newcomer is the member that left. */
+    private static final List<Function<MemberOrigin, String>> PROOFS =
+            List.of(MemberOrigin::memberId, MemberOrigin::instanceId, MemberOrigin::processId);
+
+    private static final List<Function<MemberOrigin, String>> GUESSES = List.of(
+            origin -> origin.client().clientId() + " " + origin.client().clientHost(),
+            origin -> origin.client().clientHost(),
+            origin -> "anybody");
+
+    private final List<Holder> members;
+    private final List<Vacancy> open;
+    private final TreeMap<String, TaskAssignment> target = new TreeMap<>();
+    private final Map<String, Partitions<String>> byProcess = new HashMap<>();
+    private final TreeSet<String> filled = new TreeSet<>();
+    private final TreeSet<String> placed = new TreeSet<>();
+
+    VacancyMatching(List<Holder> members, List<Vacancy> vacancies) {
+        this.members = members;
+        this.open = vacancies.stream()
+                .sorted(Comparator.comparing(
+                                (Vacancy vacancy) -> vacancy.share().active().isEmpty())
+                        .thenComparingLong(Vacancy::sinceMillis))
+                .toList();
+    }
+
+    /** Empty if a process already has a task twice, which happens when a static member moves to another process. */
+    Optional<FrozenTarget> fill(PersistentMap<String, Boolean> newcomers) {
+        for (Holder member : members) {
+            if (!fitsProcess(member, member.target())) {
+                return Optional.empty();
+            }
+            give(member, member.target());
+        }
+        List<Holder> waiting = members.stream()
+                .filter(member -> member.target().isEmpty()
+                        && newcomers.containsKey(member.origin().lastingId()))
+                .toList();
+        PROOFS.forEach(key -> match(waiting, open, key));
+        List<Vacancy> withWork =
+                open.stream().filter(vacancy -> !vacancy.share().isEmpty()).toList();
+        GUESSES.forEach(key -> match(waiting, withWork, key));
+        return Optional.of(new FrozenTarget(target, new FrozenTarget.Filled(List.copyOf(filled), List.copyOf(placed))));
+    }
+
+    private void match(List<Holder> waiting, List<Vacancy> vacancies, Function<MemberOrigin, String> key) {
+        Map<String, Deque<Vacancy>> byKey = new HashMap<>();
+        vacancies.stream()
+                .filter(vacancy -> !filled.contains(vacancy.origin().memberId()))
+                .forEach(vacancy -> byKey.computeIfAbsent(key.apply(vacancy.origin()), unused -> new ArrayDeque<>())
+                        .add(vacancy));
+        byKey.remove("");
+        for (Holder member : waiting) {
+            Deque<Vacancy> candidates = byKey.get(key.apply(member.origin()));
+            if (candidates != null && !placed.contains(member.origin().lastingId())) {
+                takeFirstThatFits(member, candidates.iterator());
+            }
+        }
+    }
+
+    private void takeFirstThatFits(Holder member, Iterator<Vacancy> candidates) {
+        while (candidates.hasNext()) {
+            Vacancy vacancy = candidates.next();
+            if (FrozenTarget.mayRunAll(member, vacancy.share()) && fitsProcess(member, vacancy.share())) {
+                candidates.remove();
+                give(member, vacancy.share());
+                filled.add(vacancy.origin().memberId());
+                placed.add(member.origin().lastingId());
+                return;
+            }
+        }
+    }
+
+    private boolean fitsProcess(Holder member, TaskAssignment share) {
+        Partitions<String> has = byProcess.get(member.process());
+        return has == null || has.intersect(FrozenTarget.tasksOf(share)).isEmpty();
+    }
+
+    private void give(Holder member, TaskAssignment share) {
+        target.put(member.origin().memberId(), share);
+        byProcess.merge(member.process(), FrozenTarget.tasksOf(share), Partitions::plus);
+    }
+}
