@@ -66,6 +66,7 @@
         <include>com.fasterxml.jackson.datatype:*</include>
         <include>com.fasterxml.jackson.dataformat:jackson-dataformat-yaml</include>
         <include>org.yaml:*</include>
+        <include>org.webjars.npm:*</include>
         <include>info.picocli:*</include>
         <include>ch.qos.logback:*</include>
         <include>org.slf4j:*</include>
@@ -98,6 +99,7 @@
         <exclude>com.fasterxml.jackson.datatype:*</exclude>
         <exclude>com.fasterxml.jackson.dataformat:jackson-dataformat-yaml</exclude>
         <exclude>org.yaml:*</exclude>
+        <exclude>org.webjars.npm:*</exclude>
         <exclude>info.picocli:*</exclude>
         <exclude>ch.qos.logback:*</exclude>
         <exclude>org.slf4j:*</exclude>

@@ -245,3 +245,14 @@ monitoring:
   listenHost: 0.0.0.0
   # The format of the log on stdout: text, or json for one object per line. Default text.
   logFormat: text
+
+# The read-only web console. See docs/console.md.
+console:
+  # Its HTTP port; HTTPS with cluster.tlsDirectory. Only on a coordinator. 1 to 65535. Default: none, and there is no console.
+  # port: 9180
+  # The address that this port binds. Default 127.0.0.1.
+  listenHost: 127.0.0.1
+  # Without TLS, the console asks for no credentials. This allows a listenHost other than loopback all the same. Default false.
+  allowPlaintext: false
+  # Without TLS, the host names under which the console answers, besides localhost and IP addresses. Default: none.
+  # hostNames: [muster1]

@@ -28,6 +28,7 @@ import org.apache.kafka.common.requests.ResponseHeader;
 public final class RawKafka implements AutoCloseable {
     private final Socket socket;
     private final DataInputStream in;
+    private String clientId = "raw";
     private int correlationId;
 
     public RawKafka(int port) {
@@ -136,6 +137,12 @@ public final class RawKafka implements AutoCloseable {
         write(frame(api, version, request));
     }
 
+    /** Sets the client id of the following requests. */
+    public RawKafka named(String id) {
+        clientId = id;
+        return this;
+    }
+
     /** A request for {@link #sendTogether}. */
     public record Sending(ApiKeys api, int version, ApiMessage request) {}
 
@@ -149,7 +156,7 @@ public final class RawKafka implements AutoCloseable {
     }
 
     private byte[] frame(ApiKeys api, int version, ApiMessage request) {
-        RequestHeader header = new RequestHeader(api, (short) version, "raw", correlationId++);
+        RequestHeader header = new RequestHeader(api, (short) version, clientId, correlationId++);
         ByteBuffer head = MessageUtil.toByteBufferAccessor(header.data(), header.headerVersion())
                 .buffer();
         ByteBuffer body =

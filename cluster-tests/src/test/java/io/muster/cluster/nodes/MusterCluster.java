@@ -10,6 +10,7 @@ import java.time.Duration;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.concurrent.CopyOnWriteArrayList;
+import java.util.function.Consumer;
 import java.util.function.IntUnaryOperator;
 import java.util.stream.Collectors;
 import java.util.stream.IntStream;
@@ -93,6 +94,14 @@ public final class MusterCluster implements AutoCloseable {
     /** Starts a node on each of the hosts. */
     public static MusterCluster start(KafkaBrokers upstream, String extra, List<NodeHost> hosts) {
         return start(MusterLayout.of(hosts, upstream, extra, IntUnaryOperator.identity()), upstream);
+    }
+
+    /** Starts three nodes, each after it has been prepared. */
+    public static MusterCluster startPrepared(KafkaBrokers upstream, Consumer<MusterNode> prepare) {
+        MusterLayout layout = MusterLayout.of(NODES, upstream, "", IntUnaryOperator.identity());
+        MusterCluster cluster = new MusterCluster(layout, upstream.count());
+        cluster.nodes.forEach(prepare);
+        return start(cluster);
     }
 
     static MusterCluster start(MusterLayout layout, KafkaBrokers upstream) {

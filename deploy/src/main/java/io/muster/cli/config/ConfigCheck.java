@@ -107,6 +107,7 @@ public record ConfigCheck(
 
     private static Map<Integer, String> ownPorts(MusterConfig config) {
         Map<Integer, String> ports = new TreeMap<>(Map.of(config.monitoring().port(), "monitoring.port"));
+        ports.put(config.monitoring().console().port(), "console.port");
         if (config.node().has(Role.COORDINATOR)) {
             ports.put(config.self().raft().port(), "this node's raft port");
             ports.put(config.self().rpc().port(), "this node's rpc port");

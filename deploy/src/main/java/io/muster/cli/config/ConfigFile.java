@@ -67,7 +67,7 @@ public final class ConfigFile {
                 upstream(root.section("upstream"), node.roles()),
                 coordinator,
                 raft,
-                MonitoringConfig.read(root.section("monitoring")),
+                MonitoringConfig.read(root.section("monitoring"), ConsoleConfig.read(root, node, cluster)),
                 DiskSection.read(root.section("disk"), node.dataDirectory(), cluster.shards()));
         root.requireNothingElse();
         if (node.has(Role.GATEWAY)

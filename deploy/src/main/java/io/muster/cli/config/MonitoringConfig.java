@@ -9,17 +9,19 @@ import java.util.Optional;
  *
  * @param port the HTTP port of metrics and probes, 1 to 65535; 0 if there is none, and then nothing is measured
  * @param jsonLogs whether the log is written as JSON rather than text
+ * @param console from the section {@code console}
  */
-public record MonitoringConfig(String listenHost, int port, boolean jsonLogs) {
+public record MonitoringConfig(String listenHost, int port, boolean jsonLogs, ConsoleConfig console) {
     private static final int MAX_PORT = 65_535;
 
-    static MonitoringConfig read(ConfigSection section) throws ConfigException {
+    static MonitoringConfig read(ConfigSection section, ConsoleConfig console) throws ConfigException {
         String format =
                 section.choice("logFormat", "text", List.of("text", "json")).orElseThrow();
         MonitoringConfig config = new MonitoringConfig(
                 section.string("listenHost", "127.0.0.1"),
                 section.integer("port", 0, 1, MAX_PORT),
-                format.equals("json"));
+                format.equals("json"),
+                console);
         section.requireNothingElse();
         return config;
     }

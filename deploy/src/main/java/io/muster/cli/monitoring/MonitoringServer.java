@@ -19,7 +19,6 @@ import java.net.InetSocketAddress;
 import java.net.URI;
 import java.nio.charset.StandardCharsets;
 import java.util.List;
-import java.util.Map;
 import java.util.Objects;
 import java.util.SortedMap;
 import java.util.concurrent.ExecutorService;
@@ -29,15 +28,6 @@ import java.util.concurrent.Executors;
 public final class MonitoringServer implements AutoCloseable {
     private static final String TEXT = "text/plain; version=0.0.4; charset=utf-8";
     private static final int NO_BODY = -1;
-
-    /** The JDK's server has no limits by default, and takes them only as system properties. Times are seconds. */
-    private static final Map<String, String> LIMITS = Map.of(
-            "jdk.httpserver.maxConnections",
-            "128",
-            "sun.net.httpserver.maxReqTime",
-            "10",
-            "sun.net.httpserver.maxRspTime",
-            "60");
 
     private final PrometheusMeterRegistry registry = new PrometheusMeterRegistry(PrometheusConfig.DEFAULT);
     private final JvmGcMetrics collections = new JvmGcMetrics();
@@ -66,7 +56,7 @@ public final class MonitoringServer implements AutoCloseable {
      * @throws StartException if the address cannot be bound
      */
     public static MonitoringServer start(InetSocketAddress address, Readiness readiness) throws StartException {
-        LIMITS.forEach(System.getProperties()::putIfAbsent);
+        HttpLimits.apply();
         try {
             MonitoringServer server = new MonitoringServer(HttpServer.create(address, 0), readiness);
             server.http.createContext("/", server::handle);

@@ -200,6 +200,9 @@ public final class QuickstartCommand implements Callable<Integer> {
             out().println("They also need the TLS settings in "
                     + layout.security().clientFile());
         }
+        // Node 1 is the one that is offered for killing below.
+        out().println("The console is at " + layout.console(layout.nodes().get(1))
+                + (secure ? " (docs/console.md says how a browser gets the certificate)" : ""));
         out().println("Try, in another terminal:");
         out().println("  export " + layout.security().adminVariable());
         out().println("  muster cluster status --admin " + admin);

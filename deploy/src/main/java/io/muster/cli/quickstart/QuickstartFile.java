@@ -30,14 +30,18 @@ record QuickstartFile(
     private static final String NAME = "quickstart.json";
 
     /** One node. */
-    record NodeEntry(String id, String gateway, String admin, long pid) {}
+    record NodeEntry(String id, String gateway, String admin, String console, long pid) {}
 
     static QuickstartFile of(QuickstartLayout layout, QuickstartKafka kafka, QuickstartNodes nodes) {
         List<NodeEntry> entries = new ArrayList<>();
         for (int i = 0; i < layout.nodes().size(); i++) {
             QuickstartLayout.NodeLayout node = layout.nodes().get(i);
             entries.add(new NodeEntry(
-                    node.name(), node.gateway(), node.rpc(), nodes.pids().get(i)));
+                    node.name(),
+                    node.gateway(),
+                    node.rpc(),
+                    layout.console(node),
+                    nodes.pids().get(i)));
         }
         QuickstartSecurity security = layout.security();
         return new QuickstartFile(

@@ -21,6 +21,9 @@ record QuickstartLayout(
     /** Distance between the ports of two gateways, so that each has room for more brokers. */
     private static final int GATEWAY_STEP = 10;
 
+    /** Distance from a gateway's port to that of its node's console. */
+    private static final int CONSOLE_STEP = 5;
+
     private static final String HOST = "127.0.0.1";
 
     /**
@@ -30,7 +33,7 @@ record QuickstartLayout(
      * @param gatewayPort where clients connect
      * @param rpcPort where gateways and operators connect
      */
-    record NodeLayout(int id, Path directory, int gatewayPort, int raftPort, int rpcPort) {
+    record NodeLayout(int id, Path directory, int gatewayPort, int raftPort, int rpcPort, int consolePort) {
         String name() {
             return "node-" + id;
         }
@@ -65,10 +68,22 @@ record QuickstartLayout(
                     directory.resolve("node-" + id),
                     gatewayPort(port, id),
                     kept.get(2 * id),
-                    kept.get(2 * id + 1)));
+                    kept.get(2 * id + 1),
+                    consolePort(gatewayPort(port, id))));
         }
         return new QuickstartLayout(
                 directory, kept.get(0), kept.get(1), nodes, new QuickstartSecurity(directory, secure));
+    }
+
+    /** The same in every run if it is free, so that an open page finds the console again. */
+    private static int consolePort(int gatewayPort) throws IOException {
+        int usual = gatewayPort + CONSOLE_STEP;
+        return FreePorts.isFree(usual) ? usual : FreePorts.find(1).get(0);
+    }
+
+    /** The URL of a node's console. */
+    String console(NodeLayout node) {
+        return (security.tls() ? "https://" : "http://") + HOST + ":" + node.consolePort() + "/";
     }
 
     private static int gatewayPort(int port, int id) {

@@ -27,6 +27,8 @@ final class QuickstartNodeConfig {
                   warmUp: false # three warm-ups on one machine would slow the start
                 upstream:
                   bootstrapServers: ['%s']
+                console:
+                  port: %d
                 """.formatted(
                         layout.security().clusterKey(node.name()),
                         node.name(),
@@ -34,6 +36,7 @@ final class QuickstartNodeConfig {
                         members,
                         node.gatewayPort() - QuickstartKafka.BROKER_ID,
                         layout.security().gatewayKey(node.name()),
-                        upstream);
+                        upstream,
+                        node.consolePort());
     }
 }

@@ -2,6 +2,7 @@ package io.muster.cli.server;
 
 import io.muster.cli.config.MusterConfig;
 import io.muster.cli.config.MusterConfig.Role;
+import io.muster.cli.console.ConsoleServer;
 import io.muster.cli.monitoring.MonitoringServer;
 import io.muster.cli.monitoring.Readiness;
 import io.muster.codec.NewerLevelException;
@@ -35,6 +36,7 @@ final class MusterServer {
     private volatile boolean running;
     private @Nullable MonitoringServer monitoring;
     private @Nullable StartSummary summary;
+    private @Nullable ConsoleServer console;
     private @Nullable PidFile pidFile;
     private @Nullable CoordinatorNode coordinator;
     private @Nullable GatewayNode gateway;
@@ -106,6 +108,12 @@ final class MusterServer {
             coordinator.addChecks(readiness);
             meters.ifPresent(coordinator::measure);
         }
+        if (config.monitoring().console().isOn()) {
+            console = ConsoleServer.start(
+                    config.monitoring().console(),
+                    config.self(),
+                    config.cluster().credentials());
+        }
         if (config.node().has(Role.GATEWAY)) {
             gateway = GatewayNode.start(config, Optional.ofNullable(coordinator).map(CoordinatorNode::local), meters);
             gateway.addChecks(readiness);
@@ -160,6 +168,10 @@ final class MusterServer {
         if (gateway != null) {
             gateway.close();
             gateway = null;
+        }
+        if (console != null) {
+            console.close();
+            console = null;
         }
         if (monitoring != null) {
             monitoring.close();

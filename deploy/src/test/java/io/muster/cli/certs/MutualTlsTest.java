@@ -97,8 +97,12 @@ class MutualTlsTest {
                     .containsExactlyInAnyOrder(
                             "ClusterStatus",
                             "NodeStatus",
+                            "ListNodes",
+                            "Diagnose",
+                            "NodeFacts",
                             "ListGroups",
                             "DescribeGroup",
+                            "GroupLag",
                             "WatchGroup",
                             "WatchCluster",
                             "GroupHistory");

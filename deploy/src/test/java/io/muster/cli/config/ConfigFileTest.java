@@ -12,6 +12,7 @@ import java.io.IOException;
 import java.nio.file.Files;
 import java.nio.file.Path;
 import java.nio.file.attribute.PosixFilePermissions;
+import java.util.List;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
 import org.junit.jupiter.params.ParameterizedTest;
@@ -31,7 +32,8 @@ class ConfigFileTest {
         assertThat(config.cluster().shards()).isEqualTo(1);
         assertThat(config.gateway().basePort()).isEqualTo(19_092);
         assertThat(config.self().rpc()).hasToString("localhost:7070");
-        assertThat(config.monitoring()).isEqualTo(new MonitoringConfig("127.0.0.1", 0, false));
+        assertThat(config.monitoring())
+                .isEqualTo(new MonitoringConfig("127.0.0.1", 0, false, new ConsoleConfig("127.0.0.1", 0, List.of())));
     }
 
     @Test

@@ -18,7 +18,7 @@ class QuickstartSecurityTest {
     @ValueSource(booleans = {false, true})
     void nodeConfig_hasTlsOnlyIfSecure_alsoInASecondRun(boolean secure, @TempDir Path directory) throws Exception {
         QuickstartSecurity security = new QuickstartSecurity(directory, secure);
-        QuickstartLayout.NodeLayout node = new QuickstartLayout.NodeLayout(1, directory, 9092, 7071, 7070);
+        QuickstartLayout.NodeLayout node = new QuickstartLayout.NodeLayout(1, directory, 9092, 7071, 7070, 9097);
         QuickstartLayout layout = new QuickstartLayout(directory, 1, 2, List.of(node), security);
 
         security.prepare(layout.nodes());

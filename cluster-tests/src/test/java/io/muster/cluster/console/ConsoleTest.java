@@ -1,0 +1,319 @@
+package io.muster.cluster.console;
+
+import static org.assertj.core.api.Assertions.assertThat;
+
+import io.muster.cli.Main;
+import io.muster.cluster.clients.NumberedTopic;
+import io.muster.cluster.kafka.KafkaSetup;
+import io.muster.cluster.kafka.KafkaVersion;
+import io.muster.cluster.kafka.RawKafka;
+import io.muster.cluster.kafka.SharedKafka;
+import io.muster.cluster.kafka.TestPorts;
+import io.muster.cluster.nodes.MusterCluster;
+import io.muster.cluster.nodes.MusterNode;
+import java.io.PrintWriter;
+import java.io.StringWriter;
+import java.net.URLEncoder;
+import java.nio.charset.StandardCharsets;
+import java.time.Duration;
+import java.util.HashMap;
+import java.util.List;
+import java.util.Map;
+import java.util.concurrent.Callable;
+import java.util.concurrent.ExecutorService;
+import java.util.concurrent.Executors;
+import java.util.concurrent.Future;
+import java.util.function.ObjIntConsumer;
+import java.util.stream.IntStream;
+import org.apache.kafka.clients.admin.Admin;
+import org.apache.kafka.clients.consumer.OffsetAndMetadata;
+import org.apache.kafka.common.TopicPartition;
+import org.awaitility.Awaitility;
+import org.awaitility.core.ThrowingRunnable;
+import org.junit.jupiter.api.AfterAll;
+import org.junit.jupiter.api.AfterEach;
+import org.junit.jupiter.api.BeforeAll;
+import org.junit.jupiter.api.MethodOrderer;
+import org.junit.jupiter.api.Order;
+import org.junit.jupiter.api.Test;
+import org.junit.jupiter.api.TestInstance;
+import org.junit.jupiter.api.TestMethodOrder;
+import org.junit.jupiter.api.extension.RegisterExtension;
+import picocli.CommandLine;
+
+/** One browser in front of three nodes. No test reloads the page in order to see a change. */
+@TestInstance(TestInstance.Lifecycle.PER_CLASS)
+@TestMethodOrder(MethodOrderer.OrderAnnotation.class)
+class ConsoleTest {
+    private static final Duration LIMIT = Duration.ofSeconds(60);
+    private static final int CONNECTIONS = 20;
+    private static final String ABSENT_TOPIC = "console-absent";
+
+    @RegisterExtension
+    static final SharedKafka KAFKA = new SharedKafka(KafkaSetup.withoutModernGroups(KafkaVersion.V4_4));
+
+    private final Map<String, Integer> consolePorts = new HashMap<>();
+    private Browser browser;
+    private MusterCluster muster;
+
+    /** A follower, so that the console has to ask another node. */
+    private MusterNode shown;
+
+    private RawKafka gateway;
+
+    @BeforeAll
+    void start() throws Exception {
+        browser = new Browser();
+        muster = MusterCluster.startPrepared(KAFKA.brokers(), node -> {
+            consolePorts.put(node.id(), TestPorts.find(1).get(0));
+            node.editConfig(file -> file + """
+                    console: {port: %d}
+                    coordinator:
+                      consumer: {sessionTimeout: 10m, maxSessionTimeout: 10m}
+                    """.formatted(consolePorts.get(node.id())));
+        });
+        shown = muster.follower();
+        gateway = connect();
+    }
+
+    @AfterEach
+    void noScriptFailedAndNoPolicyWasViolated() {
+        assertThat(browser.errors()).isEmpty();
+    }
+
+    @AfterAll
+    void stop() throws Exception {
+        for (AutoCloseable started : new AutoCloseable[] {gateway, muster, browser}) {
+            if (started != null) {
+                started.close();
+            }
+        }
+    }
+
+    @Test
+    void groupPage_followsARebalanceAndTheLag() throws Exception {
+        try (NumberedTopic topic = new NumberedTopic(KAFKA.brokers().bootstrap(), "console-orders", 6)) {
+            // Given a page that is open before its group exists
+            topic.write(100);
+            commitFirstRecords("billing", topic.name(), 6);
+            openGroup("billing");
+            awaitText("main", "Muster has no such group");
+            SteppedMember first = new SteppedMember(gateway, "billing", "billing-1", topic.name());
+            SteppedMember second = new SteppedMember(gateway, "billing", "billing-2", topic.name());
+            await(() -> assertThat(first.heartbeat()).isEqualTo(6));
+            awaitText("#state", "Stable");
+
+            // When a second member joins, and the first does not react
+            second.heartbeat();
+
+            // Then
+            awaitText("#state", "Reconciling");
+            await(() -> assertThat(browser.texts("#matrix td .unseen"))
+                    .containsExactlyInAnyOrder(
+                            "keeps",
+                            "keeps",
+                            "keeps",
+                            "gives up",
+                            "gives up",
+                            "gives up",
+                            "will get",
+                            "will get",
+                            "will get"));
+            awaitText(".tiles", "Lag 94 records in 6 partitions");
+            assertThat(browser.accessibilityTree())
+                    .contains("heading: billing", "region: Lag", "rowheader: billing-2", "cell: gives up")
+                    .contains("table: Current and target assignment", "StaticText: The group is reconciling.")
+                    .doesNotContain("button: ", "link: ", "searchbox: ", "checkbox: ", "combobox: ", "table: ");
+            browser.screenshot("group");
+
+            // When both go on, and more records arrive
+            await(() ->
+                    assertThat(List.of(first.heartbeat(), second.heartbeat())).containsOnly(3));
+            topic.write(50);
+
+            // Then
+            awaitText("#state", "Stable");
+            awaitText(".tiles", "Lag 144");
+            await(() -> assertThat(browser.texts("#lag .scroll td:last-child")).containsOnly("billing-1", "billing-2"));
+            assertThat(command("groups lag billing")).contains("billing-2", "Total lag: 144");
+            assertThat(command("groups lag billing -o json")).contains("\"committedOffset\" : 1", "\"totalLag\" : 144");
+        }
+    }
+
+    @Test
+    void hostileIds_areShownAsText() {
+        String groupId = "<img src=x onerror=window.hacked=1>\"'&#?/../%\n\ndata: x";
+        String clientId = "</td><script>window.hacked=1</script>" + (char) 0x202e + "x".repeat(5_000);
+        new SteppedMember(gateway, groupId, clientId, ABSENT_TOPIC).heartbeat();
+        open("#/groups?contains=onerror");
+        awaitText("#groups a", "<img src=x onerror=window.hacked=1>");
+
+        browser.focus("#groups a");
+        browser.press(Browser.ENTER);
+
+        awaitText("#members", "</td><script>window.hacked=1</script>\\u{202e}xxx");
+        assertThat(browser.text("h1")).isEqualTo(groupId.replace("\n", "\\u{a}"));
+        assertThat(browser.texts("main img, main script")).isEmpty();
+        assertThat(browser.run("return window.hacked").isNull()).isTrue();
+        assertThat(browser.run("return document.documentElement.scrollWidth <= innerWidth")
+                        .asBoolean())
+                .as("the long id does not widen the page")
+                .isTrue();
+    }
+
+    @Test
+    void manyGroups_arePagedAndFiltered_byKeyboard() throws Exception {
+        inParallel(
+                60,
+                (connection, n) ->
+                        new SteppedMember(connection, "paged-%02d".formatted(n), "app", ABSENT_TOPIC).heartbeat());
+        open("#/");
+        awaitText("h1", "Cluster");
+
+        browser.focus("#skip");
+        browser.press(Browser.TAB + Browser.TAB + Browser.ENTER);
+        awaitText("h1", "Groups");
+        browser.press(Browser.TAB + "paged-");
+        await(() -> assertThat(browser.run("return location.hash").asText()).endsWith("contains=paged-"));
+
+        await(() -> assertThat(browser.texts("#groups a"))
+                .hasSize(50)
+                .startsWith("paged-00")
+                .endsWith("paged-49"));
+        browser.screenshot("groups");
+        browser.focus("[aria-label='Next groups']");
+        browser.press(Browser.ENTER);
+        await(() -> assertThat(browser.texts("#groups a")).hasSize(10).startsWith("paged-50"));
+        new SteppedMember(gateway, "paged-60", "app", ABSENT_TOPIC).heartbeat();
+        awaitText("#groups a", "paged-60");
+        assertThat(browser.run("return document.activeElement.ariaLabel").asText())
+                .isEqualTo("Next groups");
+    }
+
+    @Test
+    void thousandMembers_makeASmallDocument() throws Exception {
+        NumberedTopic.create(KAFKA.brokers().bootstrap(), "console-wide", 30, 1);
+        openGroup("crowd");
+
+        inParallel(
+                1_000,
+                (connection, n) -> new SteppedMember(connection, "crowd", "worker-" + n, "console-wide").heartbeat());
+
+        awaitText("#members", "1–12 of 1,000 members");
+        assertThat(browser.texts("main *")).hasSizeLessThan(3_000);
+        browser.screenshot("crowd");
+        browser.focus("[aria-label='Find members']");
+        browser.press("worker-777");
+        await(() -> assertThat(browser.texts("[aria-label=Members] tbody th"))
+                .singleElement()
+                .asString()
+                .startsWith("worker-777"));
+    }
+
+    @Test
+    void theme_followsTheSystem_untilOneIsChosen() {
+        open("#/");
+        awaitText("h1", "Cluster");
+
+        browser.prefer("light");
+        assertThat(isDark()).isFalse();
+        browser.prefer("dark");
+        assertThat(isDark()).isTrue();
+
+        browser.focus("#theme");
+        browser.press("L");
+        await(() -> assertThat(isDark()).isFalse());
+    }
+
+    @Test
+    @Order(Integer.MAX_VALUE)
+    void clusterPage_showsADeadLeader_andItsOwnNodesDeath() throws Exception {
+        MusterNode leader = muster.awaitLeader(muster.nodes());
+        shown = muster.others(leader).get(0);
+        open("#/");
+        awaitText(".tiles", "Nodes up 3 of 3");
+        awaitText("#nodes", "Voting");
+        awaitLeaderShown(muster.nodes());
+
+        leader.kill();
+
+        awaitText("#problems", "Node " + leader.id() + " is down.");
+        awaitLeaderShown(muster.others(leader));
+        browser.screenshot("cluster");
+
+        shown.kill();
+        awaitText("#announcement", "The console is disconnected.");
+        shown.restart();
+        awaitText("#bar", "Live from " + shown.id());
+    }
+
+    private void awaitLeaderShown(List<MusterNode> among) {
+        await(() -> assertThat(browser.text("#shards td:nth-of-type(1)"))
+                .isEqualTo(muster.awaitLeader(among).id()));
+    }
+
+    private boolean isDark() {
+        return browser.run("return getComputedStyle(document.body).backgroundColor.match(/\\d+/)[0] < 128")
+                .asBoolean();
+    }
+
+    private void open(String fragment) {
+        browser.open("http://127.0.0.1:" + consolePorts.get(shown.id()) + "/" + fragment);
+    }
+
+    private void openGroup(String groupId) {
+        open("#/group?id=" + URLEncoder.encode(groupId, StandardCharsets.UTF_8));
+    }
+
+    private void awaitText(String selector, String expected) {
+        await(() -> assertThat(browser.text(selector)).contains(expected));
+    }
+
+    private static void await(ThrowingRunnable assertion) {
+        Awaitility.await().pollDelay(Duration.ZERO).atMost(LIMIT).untilAsserted(assertion);
+    }
+
+    private RawKafka connect() {
+        return new RawKafka(shown.gatewayPort()).waitAtMost(LIMIT);
+    }
+
+    /** Runs the step for each number from 0, on several connections. */
+    private void inParallel(int count, ObjIntConsumer<RawKafka> step) throws Exception {
+        List<Callable<Boolean>> shares = IntStream.range(0, CONNECTIONS)
+                .<Callable<Boolean>>mapToObj(first -> () -> {
+                    try (RawKafka connection = connect()) {
+                        IntStream.iterate(first, n -> n < count, n -> n + CONNECTIONS)
+                                .forEach(n -> step.accept(connection, n));
+                        return true;
+                    }
+                })
+                .toList();
+        ExecutorService threads = Executors.newFixedThreadPool(CONNECTIONS);
+        try {
+            for (Future<Boolean> share : threads.invokeAll(shares)) {
+                share.get();
+            }
+        } finally {
+            threads.shutdownNow();
+        }
+    }
+
+    private static void commitFirstRecords(String groupId, String topic, int partitions) throws Exception {
+        Map<TopicPartition, OffsetAndMetadata> offsets = new HashMap<>();
+        IntStream.range(0, partitions)
+                .forEach(n -> offsets.put(new TopicPartition(topic, n), new OffsetAndMetadata(1)));
+        try (Admin admin =
+                Admin.create(Map.of("bootstrap.servers", KAFKA.brokers().bootstrap()))) {
+            admin.alterConsumerGroupOffsets(groupId, offsets).all().get();
+        }
+    }
+
+    private String command(String line) {
+        StringWriter output = new StringWriter();
+        PrintWriter writer = new PrintWriter(output);
+        String options = " --connect-timeout=20 " + String.join(" ", shown.adminOptions());
+        int exit = new CommandLine(Main.class).setOut(writer).setErr(writer).execute((line + options).split(" "));
+        assertThat(exit).as(output.toString()).isZero();
+        return output.toString();
+    }
+}

@@ -1,0 +1,131 @@
+// The two ways in which data reaches a page: the node's event stream, and queries.
+
+/** The node repeats itself every 5 s. */
+const SILENCE_MILLIS = 12_000;
+const RETRY_MILLIS = 1_000;
+const QUERY_TIMEOUT_MILLIS = 25_000;
+
+/** The node's watches of the cluster and of one group. Reconnects until it is closed. */
+export class Events {
+  #url;
+  #receive;
+  #lost;
+  #source;
+  #timer;
+
+  constructor(groupId, receive, lost) {
+    this.#url = `api/events?${new URLSearchParams({group: groupId ?? ''})}`;
+    this.#receive = receive;
+    this.#lost = lost;
+    this.#open();
+  }
+
+  close() {
+    clearTimeout(this.#timer);
+    this.#source?.close();
+  }
+
+  #open() {
+    this.close();
+    this.#source = new EventSource(this.#url);
+    this.#expectMore();
+    for (const event of ['node', 'cluster', 'group']) {
+      this.#source.addEventListener(event, message => {
+        this.#expectMore();
+        this.#receive(event, JSON.parse(message.data));
+      });
+    }
+    this.#source.addEventListener('renew', () => this.#open());
+    this.#source.addEventListener('failure', message => this.#retry(`The node says: ${JSON.parse(message.data)}.`));
+    this.#source.addEventListener('error', event => this.#retry(event.target.readyState === EventSource.CLOSED
+      ? 'The node refuses this page. It may have too many open pages, or the certificate may have expired.'
+      : 'The node cannot be reached.'));
+  }
+
+  #expectMore() {
+    clearTimeout(this.#timer);
+    this.#timer = setTimeout(() => this.#retry('The node does not answer.'), SILENCE_MILLIS);
+  }
+
+  #retry(reason) {
+    this.close();
+    this.#timer = setTimeout(() => this.#open(), RETRY_MILLIS);
+    this.#lost(reason);
+  }
+}
+
+/**
+ * The latest answer to a GET request. One request runs at a time, and a pause of four times its duration follows, so an expensive query
+ * slows itself down.
+ */
+export class Query {
+  value;
+  /** Why the last request failed; empty if it did not. */
+  error = '';
+  #url;
+  #changed;
+  #everyMillis;
+  #abort;
+  #timer;
+  #busy = false;
+  #wanted = false;
+
+  /** @param everyMillis for what no event announces; without it, only refresh() repeats the request */
+  constructor(path, parameters, changed, everyMillis) {
+    this.#url = `${path}?${new URLSearchParams(parameters)}`;
+    this.#changed = changed;
+    this.#everyMillis = everyMillis;
+  }
+
+  start() {
+    this.stop();
+    this.#abort = new AbortController();
+    this.refresh();
+  }
+
+  stop() {
+    this.#abort?.abort();
+    this.#abort = undefined;
+    clearTimeout(this.#timer);
+    this.#busy = false;
+  }
+
+  /** Asks again with other parameters. The old answer stays until the new one is there. */
+  restart(parameters) {
+    this.#url = `${this.#url.split('?')[0]}?${new URLSearchParams(parameters)}`;
+    const running = this.#abort !== undefined;
+    this.stop();
+    this.#abort = new AbortController();
+    this.#run(this.#abort.signal).then(() => running || this.stop());
+  }
+
+  refresh() {
+    this.#wanted = true;
+    if (this.#abort && !this.#busy) this.#run(this.#abort.signal);
+  }
+
+  async #run(stopped) {
+    this.#busy = true;
+    this.#wanted = false;
+    const begin = performance.now();
+    const result = await this.#fetch(stopped);
+    if (stopped.aborted) return;
+    Object.assign(this, result);
+    this.#changed();
+    this.#timer = setTimeout(() => {
+      this.#busy = false;
+      if (this.#wanted || this.#everyMillis) this.refresh();
+    }, Math.max(this.#everyMillis ?? 200, Math.min(10_000, 4 * (performance.now() - begin))));
+  }
+
+  async #fetch(stopped) {
+    try {
+      const response = await fetch(this.#url, {signal: AbortSignal.any([stopped, AbortSignal.timeout(QUERY_TIMEOUT_MILLIS)])});
+      if (response.ok) return {value: await response.json(), error: ''};
+      if (response.status === 404) return {value: null, error: ''};
+      return {error: (await response.text()).trim()};
+    } catch {
+      return {error: 'the node does not answer'};
+    }
+  }
+}

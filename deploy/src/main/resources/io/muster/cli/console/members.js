@@ -1,0 +1,96 @@
+// The members of a group, as a matrix of their assignments and as a table. Both show the same page of members.
+import {html, nothing} from './lib/lit-html/lit-html.js';
+import {NONE, ago, host, name, printable, ranges} from './format.js';
+import {Matrix, holdings} from './matrix.js';
+import {Pager, badge, card, checkbox, note, table} from './parts.js';
+
+/** The epoch of a static member that has left for a while. */
+const AWAY = -2;
+const NATURAL = new Intl.Collator('en', {numeric: true});
+
+export class Members {
+  #group;
+  #all = [];
+  #byId = new Map();
+  #text = '';
+  #onlyMoving = false;
+  #pager;
+  #matrix;
+
+  constructor(draw) {
+    this.#pager = new Pager('members', 12, draw);
+    this.#matrix = new Matrix(draw);
+  }
+
+  /** @param group undefined if it is gone */
+  update(group) {
+    const members = group?.members ?? [];
+    const namesakes = Map.groupBy(members, calledBy);
+    this.#group = group;
+    this.#all = members
+      .map(member => ({
+        ...member,
+        label: calledBy(member) + (namesakes.get(calledBy(member)).length > 1 ? ` (${member.memberId.slice(0, 6)})` : ''),
+        moving: JSON.stringify(member.current) !== JSON.stringify(member.target),
+      }))
+      .sort((a, b) => NATURAL.compare(a.label, b.label));
+    this.#byId = new Map(this.#all.map(member => [member.memberId, member]));
+  }
+
+  /** What people know a member by; its id once it has gone. */
+  label(memberId) {
+    return this.#byId.get(memberId)?.label ?? memberId;
+  }
+
+  moving() {
+    return this.#all.filter(member => member.moving).length;
+  }
+
+  template() {
+    if (!this.#all.length) return card('members', 'Members and assignment', note('The group has no members.'));
+    const matching = this.#all.filter(member => this.#matches(member));
+    const shown = this.#pager.slice(matching);
+    return card('members', 'Members and assignment', shown.length ? html`
+      ${this.#matrix.template(shown, this.#group.type === 'GROUP_TYPE_STREAMS')}
+      ${table('Members', ['Member', 'Host', '#Epoch', '#Heartbeat', 'Current', 'Target'], shown.map(member => this.#row(member)))}` : note('No member matches.'), html`
+      ${checkbox('Only those that move', this.#onlyMoving, value => this.#filter(this.#text, value))}
+      <input type="search" aria-label="Find members" placeholder="Id, client or host…" .defaultValue=${this.#text}
+        @input=${event => this.#filter(event.target.value, this.#onlyMoving)}>
+      ${this.#pager.controls(matching.length)}`);
+  }
+
+  #filter(text, onlyMoving) {
+    this.#text = text;
+    this.#onlyMoving = onlyMoving;
+    this.#pager.rewind();
+  }
+
+  #matches(member) {
+    const text = this.#text.toLowerCase();
+    return (member.moving || !this.#onlyMoving)
+      && [member.label, member.memberId, member.clientId, member.clientHost].some(each => each.toLowerCase().includes(text));
+  }
+
+  #row(member) {
+    const heard = member.lastHeartbeatAtMillis;
+    return html`
+      <tr>
+        <th scope="row" class="wrap">${name(member.label)} ${member.instanceId === undefined ? nothing : badge('Static')}
+          <div class="id muted small">${name(member.memberId)}</div></th>
+        <td><span class="id">${host(member.clientHost)}</span>
+          ${member.rackId ? html`<div class="muted small">rack ${name(member.rackId, 30)}</div>` : nothing}</td>
+        <td class="number">${member.memberEpoch === AWAY ? badge('Away', 'warn') : member.memberEpoch}</td>
+        <td class="number">${heard ? ago(heard, this.#group.observedAtMillis) : NONE}</td>
+        <td class="wrap">${listed(member.current)}</td>
+        <td class="wrap">${member.moving ? listed(member.target) : html`<span class="muted">the same</span>`}</td>
+      </tr>`;
+  }
+}
+
+const calledBy = member => member.instanceId || member.clientId || member.memberId;
+
+function listed(assignment) {
+  const lines = holdings(assignment).map(({source, role, partitions}) =>
+    role === 'partition' ? `${source} ${ranges(partitions)}` : `${role} ${source}_{${ranges(partitions)}}`);
+  return lines.length ? html`<span class="id">${printable(lines.join('; '), 300)}</span>` : NONE;
+}

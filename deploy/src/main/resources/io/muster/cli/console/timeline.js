@@ -1,0 +1,65 @@
+// The rebalances of a group: when, why, by whom, how long until stable, and what the present one waits for.
+import {html, nothing} from './lib/lit-html/lit-html.js';
+import {NONE, ago, count, duration, name, printable, time, words} from './format.js';
+import {Pager, badge, bar, card, note, table} from './parts.js';
+
+const OUTCOMES = {
+  OUTCOME_UNDER_WAY: ['Under way', 'warn'], OUTCOME_STABLE: ['Stable', 'good'], OUTCOME_EMPTY: ['Empty', ''],
+  OUTCOME_NOT_RECORDED: ['Not recorded', ''],
+};
+
+const outcome = rebalance => OUTCOMES[rebalance.outcome] ?? OUTCOMES.OUTCOME_NOT_RECORDED;
+
+export class Timeline {
+  #pager;
+
+  constructor(draw) {
+    this.#pager = new Pager('rebalances', 8, draw);
+  }
+
+  template(explained, members) {
+    const latestFirst = explained.rebalances.toReversed();
+    if (!latestFirst.length) return card('timeline', 'Rebalances', note('The group has not rebalanced.'));
+    const shown = this.#pager.slice(latestFirst);
+    const longest = Math.max(...latestFirst.map(each => each.durationMillis ?? 0));
+    return card('timeline', 'Rebalances', html`
+      ${strip(explained)}
+      ${table('Rebalances, the latest first', ['When', 'Why', 'By', '#Epoch', '#Time to stable', 'Outcome'], shown.map(each => html`
+        <tr>
+          <th scope="row">${time(each.startedAtMillis)}<div class="muted small">${ago(each.startedAtMillis, explained.observedAtMillis)}</div></th>
+          <td class="wrap wide">${why(each, explained)}</td>
+          <td class="id">${name(members.label(each.memberId), 28)}</td>
+          <td class="number">${each.groupEpoch}</td>
+          <td class="number">${each.durationMillis ? duration(each.durationMillis) : NONE}${bar(each.durationMillis / longest, outcome(each)[1])}</td>
+          <td>${badge(...outcome(each))}</td>
+        </tr>`))}
+      ${this.#pager.controls(latestFirst.length)}`);
+  }
+}
+
+function why(rebalance, explained) {
+  const wait = rebalance.outcome === 'OUTCOME_UNDER_WAY' && explained.waits[0];
+  return html`
+    ${printable(rebalance.cause)}
+    ${wait ? html`<div class="waits small"><strong>Now:</strong> ${printable(wait.text)}</div>` : nothing}
+    ${rebalance.entries.length > 1 ? html`
+      <details class="small">
+        <summary>${count(rebalance.entries.length, 'cause')}</summary>
+        <ol>${rebalance.entries.map(entry => html`
+          <li>${time(entry.atMillis)} ${words(entry.reason)} <span class="muted">${printable(entry.detail || entry.memberId, 300)}</span></li>`)}</ol>
+      </details>` : nothing}`;
+}
+
+/** Draws the time from the first rebalance until now. The table says the same to screen readers. */
+function strip(explained) {
+  const begin = Number(explained.rebalances[0].startedAtMillis);
+  const span = Math.max(1, explained.observedAtMillis - begin);
+  const percent = millis => `${Math.min(100, 100 * millis / span)}%`;
+  return html`
+    <div class="strip" aria-hidden="true">
+      <div class="track">${explained.rebalances.map(each => html`
+        <span class=${outcome(each)[1]} title=${printable(each.cause, 300)}
+          .style=${`left: ${percent(each.startedAtMillis - begin)}; width: ${percent(each.durationMillis ?? 0)}`}></span>`)}</div>
+      <div class="axis muted small">${time(begin)}<span>${count(explained.rebalances.length, 'rebalance')} in ${duration(span)}</span><span>now</span></div>
+    </div>`;
+}
