@@ -42,7 +42,6 @@ class UpgradeTest {
     private static final Logger LOG = LoggerFactory.getLogger(UpgradeTest.class);
     private static final Workload.Names NAMES = Workload.Names.of("upgraded");
     private static final int SHARDS = 3;
-    private static final int PROBES_PER_STEP = 3;
     private static final Duration LIMIT = Duration.ofSeconds(90);
 
     @RegisterExtension
@@ -50,6 +49,8 @@ class UpgradeTest {
 
     private final List<ErrorProbe> probes = new ArrayList<>();
     private final ScheduledExecutorService writer = Executors.newSingleThreadScheduledExecutor();
+
+    private int probesStarted;
 
     @AfterEach
     void stopTheLoad() {
@@ -64,7 +65,7 @@ class UpgradeTest {
         try (MusterCluster muster = MusterCluster.startSharded(KAFKA.brokers(), SHARDS, previous);
                 Workload workload = Workload.start(KAFKA.brokers(), muster, NAMES, stateDir)) {
             // Given
-            Future<?> writing = writer.scheduleWithFixedDelay(() -> workload.write(5), 0, 100, TimeUnit.MILLISECONDS);
+            Future<?> writing = writer.scheduleWithFixedDelay(() -> workload.write(5), 0, 250, TimeUnit.MILLISECONDS);
             List<Integer> epochs = awaitStableEpochs(muster);
             MusterNode first = muster.nodes().get(0);
             int oldLevel = levelsOf(first).get(0);
@@ -104,7 +105,7 @@ class UpgradeTest {
         settle(muster, node.id() + " is restarted");
     }
 
-    /** Each node leads a shard and has a gateway, so the new groups cross every pair of releases. */
+    /** Waits until each node leads a shard, and starts a new group at each gateway. The probes stay through the next step. */
     private void settle(MusterCluster muster, String step) {
         List<String> ids = muster.nodes().stream().map(MusterNode::id).toList();
         for (MusterNode node : muster.nodes()) {
@@ -115,8 +116,12 @@ class UpgradeTest {
             });
         }
         LOG.warn("{}:\n{}", step, muster.nodes().get(0).run("doctor").output());
-        for (int i = 0; i < PROBES_PER_STEP; i++) {
-            probes.add(new ErrorProbe(muster.nodes(), NAMES.input(), probes.size()));
+        probes.forEach(ErrorProbe::awaitCommit);
+        probes.forEach(ErrorProbe::close);
+        assertThat(probes).flatMap(ErrorProbe::errors).as(step).isEmpty();
+        probes.clear();
+        for (int gateway = 0; gateway < ids.size(); gateway++) {
+            probes.add(new ErrorProbe(muster.nodes(), NAMES.input(), probesStarted++));
         }
         probes.forEach(ErrorProbe::awaitCommit);
         MusterNode asked = muster.nodes().get(0);

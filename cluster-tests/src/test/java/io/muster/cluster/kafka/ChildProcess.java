@@ -163,7 +163,7 @@ public final class ChildProcess implements AutoCloseable {
 
     /** Asks it to end (SIGTERM), and waits for that, 30 s at most. */
     public void stop() {
-        process.destroy();
+        process.toHandle().destroy(); // Process.destroy would also close the input, which ends a tethered child
         awaitExit(TERM_LIMIT);
     }
 
