@@ -3,6 +3,7 @@ package io.muster.rpc;
 import io.muster.core.FeatureLevel;
 import io.muster.rpc.proto.AdminWire;
 import java.util.List;
+import java.util.Map;
 import java.util.Optional;
 
 /** Finds the feature level that all nodes support. */
@@ -29,7 +30,17 @@ final class FeatureLevels {
                         + "; upgrade it first.");
             }
         }
-        return Optional.empty();
+        return olderGateway(nodes, level == 0 ? common(nodes) : level);
+    }
+
+    /** A level also permits frames that an older gateway cannot do without. */
+    private static Optional<String> olderGateway(List<AdminWire.NodeState> nodes, int level) {
+        return nodes.stream()
+                .flatMap(node -> node.getGatewayFeatureLevelsMap().entrySet().stream())
+                .filter(gateway -> gateway.getValue() < level)
+                .min(Map.Entry.comparingByKey())
+                .map(gateway -> "Gateway " + gateway.getKey() + " reads no feature level above " + gateway.getValue()
+                        + "; upgrade it first.");
     }
 
     /** Nodes of the first version report no level. */

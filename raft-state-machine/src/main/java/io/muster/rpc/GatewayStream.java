@@ -56,6 +56,9 @@ final class GatewayStream implements StreamObserver<Wire.GatewayFrame>, Connecte
 
     private static final int NEW_GROUPS_PER_FRAME = 100;
 
+    /** Gateways name their feature level from level 5 on. */
+    private static final int LAST_UNANNOUNCED_LEVEL = 4;
+
     private static final Logger LOG = LoggerFactory.getLogger(GatewayStream.class);
 
     private final ServerCallStreamObserver<Wire.NodeFrame> out;
@@ -68,6 +71,7 @@ final class GatewayStream implements StreamObserver<Wire.GatewayFrame>, Connecte
     private final RefusalLog unknown = new RefusalLog("a message of a newer gateway is refused; finish the upgrade");
     private String gatewayId = "";
     private volatile String version = "";
+    private volatile int supportedFeatureLevel;
     private volatile @Nullable CoordinatorSession session;
     private boolean closed;
     private int unanswered;
@@ -102,6 +106,11 @@ final class GatewayStream implements StreamObserver<Wire.GatewayFrame>, Connecte
     @Override
     public String version() {
         return version;
+    }
+
+    @Override
+    public int supportedFeatureLevel() {
+        return supportedFeatureLevel;
     }
 
     @Override
@@ -266,6 +275,7 @@ final class GatewayStream implements StreamObserver<Wire.GatewayFrame>, Connecte
         }
         gatewayId = hello.getGatewayId();
         version = hello.getVersion();
+        supportedFeatureLevel = Math.max(LAST_UNANNOUNCED_LEVEL, hello.getSupportedFeatureLevel());
         send(Wire.NodeFrame.newBuilder()
                 .setWelcome(Wire.Welcome.newBuilder()
                         .setCluster(ValueCodec.encode(node.cluster()))

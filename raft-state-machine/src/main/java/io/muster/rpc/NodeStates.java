@@ -150,6 +150,7 @@ final class NodeStates implements AutoCloseable {
                 .setReachable(true)
                 .setGateways(gateways.count())
                 .addAllGatewayTroubles(gateways.troubles())
+                .putAllGatewayFeatureLevels(gateways.featureLevels())
                 .setSupportedFeatureLevel(FeatureLevel.SUPPORTED)
                 .addAllShards(node.shardStates().stream().map(this::encode).toList())
                 .build();

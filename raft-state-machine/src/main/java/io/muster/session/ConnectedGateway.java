@@ -2,6 +2,7 @@ package io.muster.session;
 
 import io.muster.core.ClaimMarks;
 import io.muster.core.ClaimOperation;
+import io.muster.core.FeatureLevel;
 import io.muster.version.MusterVersion;
 import java.util.List;
 import java.util.Set;
@@ -17,6 +18,11 @@ public interface ConnectedGateway {
     /** The version of Muster that the gateway runs; empty if it is too old to say. A gateway in this process has this one's. */
     default String version() {
         return MusterVersion.current();
+    }
+
+    /** The highest feature level that the gateway's version knows. */
+    default int supportedFeatureLevel() {
+        return FeatureLevel.SUPPORTED;
     }
 
     /** Whether the gateway can take more messages without queueing. */

@@ -122,6 +122,13 @@ public final class ConnectedGateways implements ShardAnnouncements {
         return versions;
     }
 
+    /** From the id of each connected gateway to the highest feature level that it knows. */
+    public Map<String, Integer> featureLevels() {
+        Map<String, Integer> levels = new TreeMap<>();
+        connected.forEach(gateway -> levels.put(gateway.gatewayId(), gateway.supportedFeatureLevel()));
+        return levels;
+    }
+
     /** How many gateways are connected now. */
     public int count() {
         return connected.size();

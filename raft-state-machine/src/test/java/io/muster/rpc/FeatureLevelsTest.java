@@ -29,6 +29,17 @@ class FeatureLevelsTest {
                 .hasValueSatisfying(words -> assertThat(words).contains("n3"));
     }
 
+    @Test
+    void obstacle_isAGatewayThatWasNotUpgraded() {
+        List<AdminWire.NodeState> nodes = List.of(node("a", 5, true).toBuilder()
+                .putGatewayFeatureLevels("edge", 4)
+                .build());
+
+        assertThat(FeatureLevels.obstacle(nodes, 0))
+                .contains("Gateway edge reads no feature level above 4; upgrade it first.");
+        assertThat(FeatureLevels.obstacle(nodes, 4)).isEmpty();
+    }
+
     private static AdminWire.NodeState node(String id, int supported, boolean reachable) {
         return AdminWire.NodeState.newBuilder()
                 .setNodeId(id)

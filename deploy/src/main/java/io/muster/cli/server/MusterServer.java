@@ -13,8 +13,6 @@ import io.muster.raft.SkippedEntry;
 import io.muster.rpc.transport.DaemonThreads;
 import io.muster.security.ClusterTls;
 import java.net.InetSocketAddress;
-import java.util.LinkedHashMap;
-import java.util.Map;
 import java.util.Optional;
 import java.util.Set;
 import java.util.concurrent.CountDownLatch;
@@ -73,21 +71,7 @@ final class MusterServer {
     }
 
     private synchronized void logStart() {
-        Optional<CoordinatorNode> ownCoordinator = Optional.ofNullable(coordinator);
-        Optional<GatewayNode> ownGateway = Optional.ofNullable(gateway);
-        summary = new StartSummary(config, readiness, () -> {
-            Map<String, String> details = new LinkedHashMap<>();
-            ownGateway.ifPresent(node -> details.putAll(node.summary(config.gateway())));
-            ownCoordinator.ifPresent(node -> {
-                details.put("quorum", node.quorum());
-                details.put("raft", config.self().raft().toString());
-                details.put("rpc", config.self().rpc().toString());
-            });
-            config.monitoring()
-                    .address()
-                    .ifPresent(address -> details.put("monitoring", address.getHostString() + ":" + address.getPort()));
-            return details;
-        });
+        summary = new StartSummary(config, readiness, Optional.ofNullable(coordinator), Optional.ofNullable(gateway));
         summary.start();
     }
 

@@ -1,16 +1,18 @@
 package io.muster.cli.server;
 
+import io.muster.cli.config.ConsoleConfig;
 import io.muster.cli.config.MusterConfig;
 import io.muster.cli.monitoring.Readiness;
 import io.muster.rpc.transport.DaemonThreads;
 import io.muster.version.MusterVersion;
 import java.time.Duration;
+import java.util.LinkedHashMap;
 import java.util.List;
 import java.util.Map;
+import java.util.Optional;
 import java.util.concurrent.Executors;
 import java.util.concurrent.ScheduledExecutorService;
 import java.util.concurrent.TimeUnit;
-import java.util.function.Supplier;
 import org.slf4j.Logger;
 import org.slf4j.LoggerFactory;
 import org.slf4j.spi.LoggingEventBuilder;
@@ -25,17 +27,22 @@ final class StartSummary implements AutoCloseable {
 
     private final MusterConfig config;
     private final Readiness readiness;
-    private final Supplier<Map<String, String>> details;
+    private final Optional<CoordinatorNode> coordinator;
+    private final Optional<GatewayNode> gateway;
     private final ScheduledExecutorService thread =
             Executors.newSingleThreadScheduledExecutor(DaemonThreads.named("start-summary"));
     private final long startNanos = System.nanoTime();
     private List<String> awaited = List.of();
 
-    /** @param details the state of quorum, upstream and ports at the moment of the call, in the order of the line */
-    StartSummary(MusterConfig config, Readiness readiness, Supplier<Map<String, String>> details) {
+    StartSummary(
+            MusterConfig config,
+            Readiness readiness,
+            Optional<CoordinatorNode> coordinator,
+            Optional<GatewayNode> gateway) {
         this.config = config;
         this.readiness = readiness;
-        this.details = details;
+        this.coordinator = coordinator;
+        this.gateway = gateway;
     }
 
     /** Returns at once. */
@@ -62,10 +69,29 @@ final class StartSummary implements AutoCloseable {
 
     private LoggingEventBuilder withDetails(LoggingEventBuilder line) {
         LoggingEventBuilder detailed = line.addKeyValue("nodeId", config.node().id());
-        for (Map.Entry<String, String> detail : details.get().entrySet()) {
+        for (Map.Entry<String, String> detail : details().entrySet()) {
             detailed = detailed.addKeyValue(detail.getKey(), detail.getValue());
         }
         return detailed;
+    }
+
+    /** Quorum, upstream and ports as they are now. */
+    private Map<String, String> details() {
+        Map<String, String> details = new LinkedHashMap<>();
+        gateway.ifPresent(node -> details.putAll(node.summary(config.gateway())));
+        coordinator.ifPresent(node -> {
+            details.put("quorum", node.quorum());
+            details.put("raft", config.self().raft().toString());
+            details.put("rpc", config.self().rpc().toString());
+        });
+        config.monitoring()
+                .address()
+                .ifPresent(address -> details.put("monitoring", address.getHostString() + ":" + address.getPort()));
+        ConsoleConfig console = config.monitoring().console();
+        if (console.isOn()) {
+            details.put("console", console.listenHost() + ":" + console.port());
+        }
+        return details;
     }
 
     @Override

@@ -3,6 +3,7 @@ package io.muster.gateway.coordinator;
 import io.grpc.ConnectivityState;
 import io.grpc.ManagedChannel;
 import io.grpc.Status;
+import io.muster.core.FeatureLevel;
 import io.muster.core.Limits;
 import io.muster.gateway.coordinator.CoordinatorClientConfig.NodeAddress;
 import io.muster.rpc.client.SecretProved;
@@ -75,6 +76,7 @@ final class NodeLink implements NodeStream.Life, AutoCloseable {
                 .setCluster(cluster.message())
                 .setGatewayId(gatewayId)
                 .setVersion(MusterVersion.current())
+                .setSupportedFeatureLevel(FeatureLevel.SUPPORTED)
                 .build());
     }
 

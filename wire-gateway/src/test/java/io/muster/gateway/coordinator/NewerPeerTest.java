@@ -7,6 +7,7 @@ import io.grpc.ServerInterceptors;
 import io.muster.core.ClaimOperation;
 import io.muster.core.ClaimOutcome;
 import io.muster.core.Command;
+import io.muster.core.FeatureLevel;
 import io.muster.core.GroupCommand;
 import io.muster.core.GroupError;
 import io.muster.core.Response;
@@ -69,6 +70,7 @@ class NewerPeerTest {
 
         assertThat(node.submitted).containsExactly(new GroupCommand.Delete("a"));
         assertThat(node.gateways.versions()).isEqualTo(Map.of("gateway", MusterVersion.current()));
+        assertThat(node.gateways.featureLevels()).isEqualTo(Map.of("gateway", FeatureLevel.SUPPORTED));
     }
 
     @Test
