@@ -10,9 +10,9 @@ cluster:
   # Number of shards: independent Raft groups among which the consumer groups are spread. 1 to 64, default 1.
   # Fixed when the cluster is created.
   shards: 1
-  # Whether this cluster takes over the claims of another cluster with the same name, after cloning, a restore or recreation. true or false,
-  # default false: such groups are reported as owned elsewhere. Stop the other cluster for good, then set this on all nodes of the cluster
-  # that should own the groups. Never set it on both.
+  # Whether this cluster takes over the claims of another cluster with the same name, after cloning or recreation. muster restore does not
+  # need it. true or false, default false: such groups are reported as owned elsewhere. Stop the other cluster for good, then set this on all
+  # nodes of the cluster that should own the groups. Never set it on both.
   takeOverClaims: false
   # This process's directory from muster certs (ca.crt, tls.crt, tls.key). It turns on mutual TLS and roles on the raft and rpc ports; see
   # docs/cluster-security.md. Read at the start. Default: none, which needs allowPlaintext unless all addresses under nodes, and
