@@ -58,7 +58,8 @@ final class MemberGuard implements ServerInterceptor {
         };
     }
 
-    private Optional<String> refusal(RaftRpcRequestProto header) {
+    /** Why a message with this header is refused; empty if it is not. */
+    Optional<String> refusal(RaftRpcRequestProto header) {
         String from = header.getRequestorId().toStringUtf8();
         String to = header.getReplyId().toStringUtf8();
         if (nodes.current().hasRemoved(from)) {

@@ -1,0 +1,155 @@
+package io.muster.raft;
+
+import static org.assertj.core.api.Assertions.assertThat;
+import static org.assertj.core.api.Assertions.assertThatThrownBy;
+import static org.awaitility.Awaitility.await;
+
+import io.muster.runtime.NodeDirectory;
+import java.io.IOException;
+import java.nio.file.Path;
+import java.time.Duration;
+import java.util.List;
+import java.util.concurrent.CompletableFuture;
+import org.junit.jupiter.api.Tag;
+import org.junit.jupiter.api.Test;
+import org.junit.jupiter.api.Timeout;
+import org.junit.jupiter.api.io.TempDir;
+
+/** Changes of nodes that are interrupted, undone, or meet old and empty disks. */
+@Timeout(300)
+final class NodeChangesTest {
+    @TempDir
+    private Path dir;
+
+    @Test
+    void replace_atTheSameAddress_refusesTheOldData_andSurvivesAChangeOfLeader() throws IOException {
+        try (ChangingNodes nodes = new ChangingNodes(dir, "n1", "n2", "n3")) {
+            // Given
+            nodes.awaitVoters("n1", "n2", "n3");
+            nodes.stop("n3");
+
+            // When
+            nodes.change(directory -> directory.adding("n3", nodes.address("n3"), ""));
+            String leader = nodes.leader(0);
+            nodes.stop(leader);
+            nodes.start(leader);
+            await().atMost(ChangingNodes.PATIENCE).until(() -> nodes.directory().hasRemoved("n3"));
+
+            // Then
+            assertThatThrownBy(() -> nodes.start("n3"))
+                    .hasRootCauseInstanceOf(NotAMemberException.class)
+                    .hasMessageContaining("was replaced");
+            nodes.wipe("n3");
+            nodes.start("n3");
+            nodes.awaitVoters("n1", "n2", "n3~1");
+        }
+    }
+
+    @Test
+    @Tag("soak")
+    void add_afterSnapshotsAndARestartOfAll_isFinished_andAWipedNodeAsksTheNewcomerToo() throws IOException {
+        try (ChangingNodes nodes = new ChangingNodes(dir, "n1", "n2", "n3")) {
+            // Given
+            String address = nodes.move("n4");
+            nodes.change(directory -> directory.adding("n4", address, ""));
+            nodes.stop("n1", "n2", "n3");
+            nodes.start("n1", "n2", "n3");
+
+            // When
+            nodes.start("n4");
+            nodes.awaitVoters("n1", "n2", "n3", "n4~1");
+            nodes.stop("n1", "n4");
+            nodes.wipe("n1");
+            nodes.start("n4");
+            nodes.start("n1");
+            nodes.awaitVoters("n1", "n2", "n3", "n4~1");
+
+            // Then
+            String fifth = nodes.move("n5");
+            nodes.change(directory -> directory.adding("n5", fifth, ""));
+            nodes.start("n5");
+            nodes.awaitVoters("n1", "n2", "n3", "n4~1", "n5~3");
+            nodes.stop("n1", "n5");
+            nodes.wipe("n1");
+            CompletableFuture<Void> wiped = nodes.starting("n1");
+            await("n1 waits for n5, which its file does not name")
+                    .during(Duration.ofSeconds(4))
+                    .atMost(ChangingNodes.PATIENCE)
+                    .until(() -> !wiped.isDone());
+            nodes.start("n5");
+            wiped.join();
+            nodes.awaitVoters("n1", "n2", "n3", "n4~1", "n5~3");
+        }
+    }
+
+    @Test
+    @Tag("soak")
+    void add_thatOnlyOneShardHasFinished_isUndone_andRepeatedAtAnotherAddress() throws IOException {
+        try (ChangingNodes nodes = new ChangingNodes(dir, "n1", "n2", "n3")) {
+            // Given
+            String first = nodes.move("n4");
+            nodes.change(directory -> directory.adding("n4", first, ""));
+            String leader = nodes.leader(0);
+            if (nodes.leader(1).equals(leader)) {
+                nodes.node(leader).transferLeadership(1, "");
+            }
+            String stalled = nodes.leader(1);
+            nodes.node(stalled).changes().close();
+            nodes.start("n4");
+            await().atMost(ChangingNodes.PATIENCE)
+                    .until(() -> ShardVoters.of(nodes.node(stalled).division(0)).contains("n4~1"));
+            assertThat(nodes.node("n4").status(1).role()).isEqualTo("LISTENER");
+            assertThat(nodes.directory().isChanging()).isTrue();
+
+            // When
+            nodes.change(directory -> directory.removing("n4"));
+            nodes.stop("n4", stalled);
+            nodes.start(stalled);
+            nodes.awaitVoters("n1", "n2", "n3");
+
+            // Then
+            assertThatThrownBy(() -> nodes.start("n4")).hasMessageContaining("was removed");
+            nodes.wipe("n4");
+            String second = nodes.move("n4");
+            CompletableFuture<Void> early = nodes.starting("n4");
+            nodes.change(directory -> directory.adding("n4", second, ""));
+            early.join();
+            nodes.awaitVoters("n1", "n2", "n3", "n4~4");
+        }
+    }
+
+    @Test
+    void singleNode_getsASecond_andHandsEverythingOverToIt() throws IOException {
+        try (ChangingNodes nodes = new ChangingNodes(dir, "n1")) {
+            // Given
+            String address = nodes.move("n2");
+            nodes.change(directory -> directory.adding("n2", address, ""));
+            nodes.start("n2");
+            nodes.awaitVoters("n1", "n2~1");
+
+            // When
+            nodes.change(directory -> directory.removing("n1"));
+            nodes.awaitRemoval("n1");
+
+            // Then
+            nodes.awaitVoters("n2~1");
+            nodes.stop("n2");
+            nodes.start("n2");
+            nodes.awaitVoters("n2~1");
+        }
+    }
+
+    @Test
+    void twoChangesOfOneVersion_onlyTheFirstCounts() throws IOException {
+        try (ChangingNodes nodes = new ChangingNodes(dir, "n1")) {
+            NodeDirectory base = nodes.directory().of("incarnation");
+            NodeChanges changes = nodes.node("n1").changes();
+
+            CompletableFuture<Boolean> first = changes.propose(base.adding("n2", nodes.move("n2"), ""));
+            CompletableFuture<Boolean> second = changes.propose(base.adding("n3", nodes.move("n3"), ""));
+
+            assertThat(List.of(first.join(), second.join())).containsExactly(true, false);
+            assertThat(nodes.directory().wantedVoters()).containsExactly("n1", "n2~1");
+        }
+    }
+}
