@@ -36,7 +36,8 @@ node:
   # its own entry under nodes.
   listenHost: 0.0.0.0
 
-# All coordinator nodes, the same list everywhere. Required; three or five entries in production.
+# The coordinator nodes. A new cluster needs the same list everywhere; three or five entries in production. After the first change by
+# "muster nodes", a node needs only its own entry and one live node. Required.
 nodes:
   # raft: host:port among the nodes. rpc: host:port for gateways and for the admin commands.
   - {id: node1, raft: "muster1:7071", rpc: "muster1:7070"}

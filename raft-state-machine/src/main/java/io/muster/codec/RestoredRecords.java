@@ -38,7 +38,7 @@ public final class RestoredRecords {
             Section.TOPOLOGY,
             Section.TOPOLOGY_DESCRIPTION);
 
-    private final Instant takenAt;
+    private final String cause;
     private final Instant now;
     private List<String> marks = List.of();
     private byte[] groupPrefix = new byte[0];
@@ -46,7 +46,12 @@ public final class RestoredRecords {
 
     /** @param takenAt when the backup was taken */
     public RestoredRecords(Instant takenAt, Instant now) {
-        this.takenAt = takenAt;
+        this("restored from the backup of " + takenAt.truncatedTo(ChronoUnit.SECONDS), now);
+    }
+
+    /** @param cause begins the line that each group's history gets */
+    public RestoredRecords(String cause, Instant now) {
+        this.cause = cause;
         this.now = now;
     }
 
@@ -134,8 +139,7 @@ public final class RestoredRecords {
         } else {
             throw new UnknownRecordException("not the record of a group: " + status);
         }
-        String detail =
-                "restored from the backup of " + takenAt.truncatedTo(ChronoUnit.SECONDS) + "; all members rejoin";
+        String detail = cause + "; all members rejoin";
         add(
                 new CommonRecord.HistoryAppended(new HistoryEntry(
                         nextSequence, now.toEpochMilli(), epoch, HistoryEntry.Reason.FENCED, "", detail)),

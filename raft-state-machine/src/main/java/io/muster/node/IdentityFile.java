@@ -123,6 +123,12 @@ final class IdentityFile {
         }
     }
 
+    /** Gives the directory the identity of a recovered cluster. */
+    void renew(MembershipConfig config, String incarnation) throws IOException {
+        content = Content.of(config, incarnation);
+        write();
+    }
+
     /** Writes atomically: a crash leaves the old file or the new one. */
     private void write() throws IOException {
         Path unfinished = directory.resolve(NAME + ".tmp");

@@ -19,6 +19,7 @@ import java.io.IOException;
 import java.io.OutputStream;
 import java.nio.file.Files;
 import java.nio.file.Path;
+import java.time.Duration;
 import java.util.Optional;
 import java.util.UUID;
 import java.util.concurrent.TimeUnit;
@@ -36,7 +37,7 @@ final class JoinPeer implements AutoCloseable {
     private static final Logger LOG = LoggerFactory.getLogger(JoinPeer.class);
     private static final long STANDING_MILLIS = 1_000;
     private static final long VIEW_MILLIS = 300;
-    private static final long NODES_MILLIS = 2_000;
+
     private static final long COPY_MILLIS = 60_000;
 
     private final String selfId;
@@ -62,13 +63,13 @@ final class JoinPeer implements AutoCloseable {
                 kind(reply), reply.getTerm(), reply.getLastIndex(), NodeDirectoryCodec.decode(reply.getNodes()));
     }
 
-    /** What it knows of the cluster's nodes; within two seconds, because this may be the first call of a process. */
-    NodesView nodes(UUID firstGroup) throws IOException {
+    /** What it knows of the cluster's nodes. */
+    NodesView nodes(UUID firstGroup, Duration patience) throws IOException {
         channel.resetConnectBackoff();
         JoinWire.NodesRequest request = JoinWire.NodesRequest.newBuilder()
                 .setGroup(firstGroup.toString())
                 .build();
-        JoinWire.NodesReply reply = JoinWire.NodesReply.parseFrom(call(JoinCalls.NODES, request, NODES_MILLIS));
+        JoinWire.NodesReply reply = JoinWire.NodesReply.parseFrom(call(JoinCalls.NODES, request, patience.toMillis()));
         return new NodesView(NodeDirectoryCodec.decode(reply.getNodes()), reply.getSettledVersionsMap());
     }
 

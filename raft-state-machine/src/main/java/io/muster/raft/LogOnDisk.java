@@ -68,6 +68,19 @@ final class LogOnDisk {
         return Optional.empty();
     }
 
+    /** Visits the entries after this index, in order. A torn last entry is left out. */
+    void forEachAfter(long index, Consumer<LogEntryProto> visitor) throws IOException {
+        for (int i = 0; i < segments.size(); i++) {
+            if (i + 1 == segments.size() || segments.get(i + 1).first() > index + 1) {
+                read(segments.get(i).path(), entry -> {
+                    if (entry.getIndex() > index) {
+                        visitor.accept(entry);
+                    }
+                });
+            }
+        }
+    }
+
     /** The term of an entry; empty if the log does not hold it. Reads a segment. */
     OptionalLong termOf(long index) throws IOException {
         Optional<Segment> holder =

@@ -3,8 +3,8 @@ package io.muster.raft;
 import io.muster.runtime.KnownNodes;
 import io.muster.runtime.NodeDirectory;
 import io.muster.runtime.NodeDirectory.Node;
-import io.muster.runtime.NodeDirectory.State;
 import java.io.IOException;
+import java.time.Duration;
 import java.util.Collection;
 import java.util.HashMap;
 import java.util.List;
@@ -33,6 +33,8 @@ public final class NodeChanges implements AutoCloseable {
 
     /** How often a node checks that it is still a member. No leader tells a node that was removed while it was away. */
     private static final long IDLE_MILLIS = 2_000;
+
+    private static final Duration PATIENCE = Duration.ofSeconds(1);
 
     private final String selfId;
     private final RaftPeers peers;
@@ -125,7 +127,7 @@ public final class NodeChanges implements AutoCloseable {
             }
         }
         try {
-            advance(peers.compareDirectories());
+            advance(peers.compareDirectories(PATIENCE));
         } catch (RuntimeException e) {
             complain(0, e);
         }
@@ -152,7 +154,7 @@ public final class NodeChanges implements AutoCloseable {
             voters.remove(unwanted.get());
             log(shard, unwanted.get(), "a node no longer votes");
         } else {
-            for (Node node : directory.in(State.JOINING)) {
+            for (Node node : directory.nodes()) {
                 if (wanted.contains(node.memberId()) && !voters.current().contains(node.memberId())) {
                     promote(shard, node, directory);
                 }

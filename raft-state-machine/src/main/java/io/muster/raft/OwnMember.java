@@ -7,6 +7,7 @@ import java.io.IOException;
 import java.nio.charset.StandardCharsets;
 import java.nio.file.Files;
 import java.nio.file.Path;
+import java.time.Duration;
 import java.util.Optional;
 import org.slf4j.Logger;
 import org.slf4j.LoggerFactory;
@@ -19,6 +20,9 @@ final class OwnMember {
     private static final String FILE = "member-id";
 
     private static final long PERIOD_MILLIS = 500;
+
+    /** The first call of a process is slow, above all with TLS. Only a silent peer costs all of this time. */
+    private static final Duration PATIENCE = Duration.ofSeconds(4);
 
     private final RaftMember self;
     private final Path directory;
@@ -36,7 +40,11 @@ final class OwnMember {
      * @throws NotAMemberException if the member was removed, or has other addresses than this node's file
      */
     String find() throws IOException {
-        var unused = peers.compareDirectories();
+        if (SurvivingShards.isInterrupted(directory)) {
+            throw new NotAMemberException(
+                    "a recovery of " + directory + " was interrupted; repeat 'muster nodes recover'");
+        }
+        var unused = peers.compareDirectories(PATIENCE);
         Optional<String> bound = bound();
         Node node = bound.isPresent() ? listed(bound.get()) : awaitListing();
         if (!node.raftAddress().equals(self.address()) || !node.rpcAddress().equals(self.rpcAddress())) {
@@ -103,7 +111,7 @@ final class OwnMember {
                         .log("this node waits until 'muster nodes add' lists it, and any predecessor has left");
             }
             pause();
-            var unused = peers.compareDirectories();
+            var unused = peers.compareDirectories(PATIENCE);
         }
     }
 

@@ -4,6 +4,7 @@ import io.muster.runtime.KnownNodes;
 import io.muster.runtime.NodeDirectory;
 import io.muster.runtime.NodeDirectory.Node;
 import java.io.IOException;
+import java.time.Duration;
 import java.util.Collection;
 import java.util.List;
 import java.util.Map;
@@ -109,11 +110,11 @@ final class RaftPeers implements AutoCloseable {
         }
     }
 
-    /** Asks all other nodes for their directories, and adopts the newest. Blocks for up to two seconds. */
-    Collection<NodesView> compareDirectories() {
+    /** Asks all other nodes for their directories, and adopts the newest. Blocks for up to {@code patience}. */
+    Collection<NodesView> compareDirectories(Duration patience) {
         UUID group = RatisNode.groupId(config.cluster().name(), 0).getUuid();
-        Collection<NodesView> views =
-                askAll(othersIn(nodes.current()), peer -> peer.nodes(group)).values();
+        Collection<NodesView> views = askAll(othersIn(nodes.current()), peer -> peer.nodes(group, patience))
+                .values();
         views.forEach(view -> nodes.offer(view.directory()));
         return views;
     }

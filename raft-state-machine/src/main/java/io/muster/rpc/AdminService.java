@@ -79,7 +79,7 @@ public final class AdminService implements BindableService, AutoCloseable {
     public ServerServiceDefinition bindService() {
         UnaryMethods methods = new UnaryMethods(AdminServiceGrpc.getServiceDescriptor());
         addClusterMethods(methods);
-        new NodeCalls(self, node, states, leaders).addTo(methods);
+        new NodeCalls(self, node, states, leaders, peers).addTo(methods);
         addGroupMethods(methods);
         return methods.build();
     }

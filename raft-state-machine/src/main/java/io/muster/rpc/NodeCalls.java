@@ -4,6 +4,7 @@ import com.google.protobuf.Message;
 import io.grpc.MethodDescriptor;
 import io.grpc.Status;
 import io.muster.core.FeatureLevel;
+import io.muster.rpc.client.AdminPeers;
 import io.muster.rpc.proto.AdminServiceGrpc;
 import io.muster.rpc.proto.AdminWire;
 import io.muster.runtime.NodeDirectory;
@@ -22,12 +23,14 @@ final class NodeCalls {
     private final LocalNode node;
     private final NodeStates states;
     private final LeaderCalls leaders;
+    private final AdminPeers peers;
 
-    NodeCalls(NodeIdentity self, LocalNode node, NodeStates states, LeaderCalls leaders) {
+    NodeCalls(NodeIdentity self, LocalNode node, NodeStates states, LeaderCalls leaders, AdminPeers peers) {
         this.self = self;
         this.node = node;
         this.states = states;
         this.leaders = leaders;
+        this.peers = peers;
     }
 
     void addTo(UnaryMethods methods) {
@@ -56,26 +59,60 @@ final class NodeCalls {
     /** The directory is read before the nodes are asked. If it changes meanwhile, its version makes the proposal fail. */
     private CompletableFuture<AdminWire.ChangeNodesResponse> change(Function<NodeChangeRules, NodeDirectory> rule) {
         NodeDirectory current = self.nodes().current();
-        return states.ofAll(false).thenCompose(all -> {
-            String incarnation = self.cluster().incarnation();
-            if (incarnation.isEmpty()) {
-                throw LeaderCalls.noLeader(0);
-            }
-            NodeDirectory next = rule.apply(new NodeChangeRules(current.of(incarnation), reachable(all)));
-            if (next.equals(current)) {
-                return CompletableFuture.completedFuture(response(current));
-            }
-            requireLevel(all);
-            return node.proposeNodes(next).thenApply(stored -> {
-                if (!stored) {
-                    throw NodeChangeRules.refusal(
-                            Status.ABORTED,
-                            "CHANGE_NOT_CONFIRMED",
-                            "another change or a new leader came in between; see 'muster nodes list', and repeat the command");
-                }
-                return response(next);
-            });
-        });
+        return states.ofAll(false)
+                .thenComposeAsync(
+                        all -> {
+                            String incarnation = self.cluster().incarnation();
+                            if (incarnation.isEmpty()) {
+                                throw LeaderCalls.noLeader(0);
+                            }
+                            NodeDirectory next =
+                                    rule.apply(new NodeChangeRules(current.of(incarnation), reachable(all)));
+                            if (next.equals(current)) {
+                                return CompletableFuture.completedFuture(response(current));
+                            }
+                            requireLevel(all);
+                            return requireEqualFiles(current, reachable(all))
+                                    .thenCompose(equal -> node.proposeNodes(next))
+                                    .thenApply(stored -> {
+                                        if (!stored) {
+                                            throw NodeChangeRules.refusal(
+                                                    Status.UNAVAILABLE,
+                                                    "CHANGE_NOT_CONFIRMED",
+                                                    "another change or a new leader came in between; see 'muster nodes list', and repeat the command");
+                                        }
+                                        return response(next);
+                                    });
+                        },
+                        CallDeadlines.sameCall());
+    }
+
+    /** The first change stores this node's list for all. A node whose own entry differs could not start again. */
+    private CompletableFuture<Void> requireEqualFiles(NodeDirectory current, Set<String> up) {
+        Set<String> others = current.isStored() ? Set.of() : up;
+        return CompletableFuture.allOf(others.stream()
+                .filter(id -> !id.equals(self.nodeId()))
+                .map(id -> peers.ask(
+                                id,
+                                AdminServiceGrpc.getListNodesMethod(),
+                                AdminWire.ListNodesRequest.getDefaultInstance(),
+                                CallDeadlines.leftMillis(LeaderCalls.TIMEOUT_MILLIS))
+                        .thenAccept(theirs -> requireEqualFile(current, id, theirs)))
+                .toArray(CompletableFuture<?>[]::new));
+    }
+
+    private void requireEqualFile(NodeDirectory current, String otherId, AdminWire.ListNodesResponse theirs) {
+        List<Node> listed = theirs.getNodesList().stream()
+                .map(each -> new Node(
+                        each.getNodeId(), 0, each.getRaftAddress(), each.getRpcAddress(), NodeDirectory.State.VOTING))
+                .toList();
+        if (theirs.getVersion() == 0 && !listed.equals(current.nodes())) {
+            throw NodeChangeRules.refusal(
+                    Status.FAILED_PRECONDITION,
+                    "FILES_DIFFER",
+                    "the file of node " + otherId + " lists other nodes or addresses than that of node " + self.nodeId()
+                            + "; make them equal first");
+        }
     }
 
     /** A follower may not have applied the level yet, so one node's word is enough for each shard. */

@@ -25,6 +25,8 @@ public record NodeDirectory(long version, List<String> incarnations, List<Node> 
     /** No node id contains it. */
     private static final String GENERATION_MARK = "~";
 
+    private static final long RECOVERY_JUMP = 1_000_000;
+
     public NodeDirectory {
         incarnations = List.copyOf(incarnations);
         nodes = nodes.stream()
@@ -118,11 +120,12 @@ public record NodeDirectory(long version, List<String> incarnations, List<Node> 
 
     /** Whether this member has left for good. A member that a later version added has not. */
     public boolean hasRemoved(String memberId) {
-        String generation = memberId.substring(memberId.indexOf(GENERATION_MARK) + 1);
-        boolean later = memberId.contains(GENERATION_MARK)
-                && generation.matches("[0-9]{1,18}")
-                && Long.parseLong(generation) > version;
-        return isStored() && !later && member(memberId).isEmpty();
+        if (!isStored() || member(memberId).isPresent()) {
+            return false;
+        }
+        String generation = memberId.substring(nodeIdOf(memberId).length());
+        return !generation.matches(GENERATION_MARK + "[0-9]{1,18}")
+                || Long.parseLong(generation.substring(1)) <= version;
     }
 
     /** The same nodes in a cluster of this incarnation, unless the directory names one already. */
@@ -157,6 +160,17 @@ public record NodeDirectory(long version, List<String> incarnations, List<Node> 
                 : next(nodes.stream()
                         .filter(node -> node.state() != State.LEAVING)
                         .toList());
+    }
+
+    /**
+     * The directory of a cluster that is recovered from one node. Its version is above any that the lost nodes may have reached, so they
+     * adopt it and find themselves removed.
+     */
+    public NodeDirectory recovered(String incarnation, String id, String raftAddress, String rpcAddress) {
+        long next = version + RECOVERY_JUMP;
+        List<String> line = new ArrayList<>(incarnations);
+        line.add(incarnation);
+        return new NodeDirectory(next, line, List.of(new Node(id, next, raftAddress, rpcAddress, State.VOTING)));
     }
 
     private NodeDirectory next(List<Node> next) {

@@ -73,7 +73,7 @@ final class NodeOperator {
     }
 
     private static Result ask(MusterNode asked, String arguments) {
-        return run(arguments + " --timeout=90 " + String.join(" ", asked.adminOptions()));
+        return run(arguments + " --timeout=90 --connect-timeout=20 " + String.join(" ", asked.adminOptions()));
     }
 
     static Result run(String arguments) {

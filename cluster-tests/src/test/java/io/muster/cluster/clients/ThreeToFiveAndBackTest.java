@@ -7,14 +7,16 @@ import io.muster.cluster.kafka.KafkaVersion;
 import io.muster.cluster.kafka.SharedKafka;
 import io.muster.cluster.nodes.MusterCluster;
 import io.muster.cluster.nodes.MusterNode;
+import io.muster.cluster.order.GroupConnection;
 import java.nio.file.Path;
 import java.util.List;
+import org.apache.kafka.common.Uuid;
 import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.extension.RegisterExtension;
 import org.junit.jupiter.api.io.TempDir;
 
-/** A cluster with three shards and mutual TLS grows and shrinks under load, until only one founder is left in it. */
+/** A cluster with three shards and mutual TLS grows and shrinks under load, and then loses its last founder. */
 @Tag("soak")
 class ThreeToFiveAndBackTest {
     @RegisterExtension
@@ -32,6 +34,8 @@ class ThreeToFiveAndBackTest {
             List<MusterNode> founders = List.copyOf(muster.nodes());
             MusterNode staying = founders.get(2);
             Workload.Groups before = work.groups();
+            MusterNode gateway = muster.newGateway("gateway1", founders.get(0));
+            gateway.restart();
             try (ErrorProbe probe =
                     new ErrorProbe(List.of(staying), work.names().input(), 0)) {
                 probe.awaitCommit();
@@ -61,6 +65,19 @@ class ThreeToFiveAndBackTest {
             work.write(100);
             work.awaitProcessed();
             work.assertNobodyNoticed(before);
+
+            assertServes(gateway, work, "with-no-founder-alive");
+            gateway.kill();
+            gateway.restart();
+            assertServes(gateway, work, "after-a-restart");
+        }
+    }
+
+    /** The gateway's file names only the first founder. */
+    private static void assertServes(MusterNode gateway, Workload work, String group) {
+        try (GroupConnection connection =
+                GroupConnection.open(gateway.gatewayPort(), group, work.names().input(), Uuid.ZERO_UUID)) {
+            assertThat(connection.join("member")).isPositive();
         }
     }
 }

@@ -100,7 +100,7 @@ final class AdminOptions {
     }
 
     /**
-     * Sends a change request once, and then repeats {@code outcome} until it no longer fails with UNAVAILABLE; returns the exit code.
+     * Repeats a change request that may safely be repeated until a leader takes it, and then {@code outcome} until it no longer fails with UNAVAILABLE; returns the exit code.
      *
      * @param change returns further addresses to ask, for a change that ends the node that was asked
      */
@@ -108,7 +108,7 @@ final class AdminOptions {
             Function<AdminServiceBlockingStub, List<String>> change,
             Function<AdminServiceBlockingStub, Shown> outcome) {
         return run(nodes -> {
-            List<String> further = nodes.change(change);
+            List<String> further = nodes.read(change);
             admin = Stream.concat(addresses().stream().map(Address::toString), further.stream())
                     .toList();
             return look(outcome);

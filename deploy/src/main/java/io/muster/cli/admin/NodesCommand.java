@@ -17,7 +17,10 @@ import picocli.CommandLine.Option;
 import picocli.CommandLine.Parameters;
 
 /** {@code muster nodes}. */
-@Command(name = "nodes", description = "Lists, adds, removes and replaces the cluster's nodes, one at a time.")
+@Command(
+        name = "nodes",
+        description = "Lists, adds, removes and replaces the cluster's nodes, one at a time.",
+        subcommands = RecoverCommand.class)
 public final class NodesCommand {
     private static final String JOINING = "JOINING";
     private static final String LEAVING = "LEAVING";

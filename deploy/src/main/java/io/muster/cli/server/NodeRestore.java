@@ -23,13 +23,18 @@ public final class NodeRestore {
         if (!config.node().has(MusterConfig.Role.COORDINATOR)) {
             throw new BackupException("node " + config.node().id() + " is only a gateway: restore on a coordinator");
         }
+        requireOwner(directory);
+        try (PidFile lock = PidFile.take(directory)) {
+            return Restore.run(file, CoordinatorNode.membershipConfig(config));
+        }
+    }
+
+    /** @throws BackupException if root would write into another user's directory */
+    static void requireOwner(Path directory) throws IOException {
         String owner = Files.getOwner(directory).getName();
         if (System.getProperty("user.name").equals("root") && !owner.equals("root")) {
             throw new BackupException(
-                    directory + " belongs to " + owner + ", who could not write root's files: restore as that user");
-        }
-        try (PidFile lock = PidFile.take(directory)) {
-            return Restore.run(file, CoordinatorNode.membershipConfig(config));
+                    directory + " belongs to " + owner + ", who could not write root's files: run this as that user");
         }
     }
 }
