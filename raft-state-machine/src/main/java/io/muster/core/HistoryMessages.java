@@ -20,6 +20,9 @@ public final class HistoryMessages {
     static final int MAX_DETAIL_LENGTH = 2_000;
 
     private static final int MAX_NAME_LENGTH = 200;
+    /** The detail for a Streams member's request to stop the application. */
+    public static final String ASKED_FOR_SHUTDOWN = "asked for a shutdown of the whole application";
+
     private static final int NAMED = 10;
 
     private static final Set<Reason> COMES_OR_GOES = EnumSet.of(
@@ -35,7 +38,7 @@ public final class HistoryMessages {
 
     /** Appends how many members besides the first were affected. */
     public static String withOthers(String detail, int members) {
-        return members == 1 ? detail : detail + ", with " + (members - 1) + " more";
+        return members == 1 ? detail : detail + (detail.isEmpty() ? "with " : ", with ") + (members - 1) + " more";
     }
 
     /** Describes topic changes, as in {@code orders has 6 partitions instead of 3, events is gone}. */
@@ -87,6 +90,12 @@ public final class HistoryMessages {
         }
         String name = String.join(", ", who);
         return name + (name.isEmpty() || detail.isEmpty() ? "" : ": ") + detail;
+    }
+
+    /** The part of a detail that {@link #ofMember} put first for a join or removal. */
+    public static String memberIn(String detail) {
+        int end = detail.indexOf(": ");
+        return end < 0 ? detail : detail.substring(0, end);
     }
 
     /** The detail for a join into a new or empty group. */

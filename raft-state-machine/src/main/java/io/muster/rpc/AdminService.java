@@ -46,6 +46,7 @@ public final class AdminService implements BindableService, AutoCloseable {
     private final GroupSources groups;
     private final GroupPages pages;
     private final Watches watches;
+    private final ExplainCalls explanations;
     private final BackupCalls backups;
     private volatile GroupLags lags = new GroupLags(Optional.empty());
 
@@ -62,6 +63,7 @@ public final class AdminService implements BindableService, AutoCloseable {
         this.leaders = new LeaderCalls(self, shards, peers);
         this.groups = new GroupSources(self.nodeId(), shards, node, peers);
         this.pages = new GroupPages(shards.count(), node, leaders);
+        this.explanations = new ExplainCalls(groups, leaders, gateways.refusals(), this::lag);
         this.watches = new Watches(groups, () -> clusterStatus(AdminWire.ClusterStatusRequest.getDefaultInstance()));
     }
 
@@ -81,12 +83,14 @@ public final class AdminService implements BindableService, AutoCloseable {
         addClusterMethods(methods);
         new NodeCalls(self, node, states, leaders, peers).addTo(methods);
         addGroupMethods(methods);
+        addExplainMethods(methods);
         return methods.build();
     }
 
     @Override
     public void close() {
         watches.close();
+        explanations.close();
         backups.close();
         threads.shutdownNow();
         slowThreads.shutdownNow();
@@ -221,9 +225,7 @@ public final class AdminService implements BindableService, AutoCloseable {
                 AdminServiceGrpc.getDescribeGroupMethod(),
                 AdminWire.GroupRequest::getGroupId,
                 request -> groups.describe(request.getGroupId(), threads));
-        methods.add(
-                AdminServiceGrpc.getGroupLagMethod(),
-                request -> describe(request).thenCompose(lags::of));
+        methods.add(AdminServiceGrpc.getGroupLagMethod(), this::lag);
         addGroupMethod(
                 methods,
                 AdminServiceGrpc.getGroupHistoryMethod(),
@@ -253,6 +255,35 @@ public final class AdminService implements BindableService, AutoCloseable {
                         request.getGroupId(),
                         List.of(new MemberKey(request.getMemberId(), request.getInstanceId())),
                         true)));
+    }
+
+    private void addExplainMethods(UnaryMethods methods) {
+        methods.add(AdminServiceGrpc.getExplainGroupMethod(), request -> explanations.explain(checked(request)))
+                .add(
+                        AdminServiceGrpc.getListRefusalsMethod(),
+                        request -> CompletableFuture.completedFuture(explanations.refusals(checked(request))));
+        addGroupMethod(
+                methods, AdminServiceGrpc.getWhatIfMethod(), AdminWire.WhatIfRequest::getGroupId, explanations::whatIf);
+        addGroupMethod(
+                methods,
+                AdminServiceGrpc.getFreezeGroupMethod(),
+                AdminWire.FreezeGroupRequest::getGroupId,
+                request -> change(new GroupCommand.Freeze(
+                        request.getGroupId(), request.getDurationMillis(), request.getKeepLost(), request.getNote())));
+        addGroupMethod(
+                methods,
+                AdminServiceGrpc.getThawGroupMethod(),
+                AdminWire.GroupRequest::getGroupId,
+                request -> change(new GroupCommand.Thaw(request.getGroupId())));
+    }
+
+    private static AdminWire.GroupRequest checked(AdminWire.GroupRequest request) {
+        required(request.getGroupId());
+        return request;
+    }
+
+    private CompletableFuture<AdminWire.GroupLagResponse> lag(AdminWire.GroupRequest request) {
+        return describe(request).thenCompose(lags::of);
     }
 
     /** The group from its leader, for calls that go on at this node. */

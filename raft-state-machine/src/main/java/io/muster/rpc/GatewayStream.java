@@ -28,6 +28,7 @@ import io.muster.wire.InvalidFrameException;
 import io.muster.wire.ListingCodec;
 import io.muster.wire.NodeFrames;
 import io.muster.wire.PresenceCodec;
+import io.muster.wire.RefusalCodec;
 import io.muster.wire.ResponseCodec;
 import java.util.List;
 import java.util.Optional;
@@ -247,6 +248,7 @@ final class GatewayStream implements StreamObserver<Wire.GatewayFrame>, Connecte
         if (opened == null) {
             throw new InvalidFrameException("the first frame must be a hello");
         }
+        frame.getRefusalsList().forEach(tally -> opened.refused(RefusalCodec.decode(tally)));
         switch (frame.getFrameCase()) {
             case REQUESTS -> frame.getRequests().getRequestsList().forEach(request -> request(opened, request));
             case CLAIM_REPORT -> {

@@ -29,6 +29,7 @@ public final class ConnectedGateways implements ShardAnnouncements {
     /** Slow gateways that missed logical times. They get the latest ones once they catch up. */
     private final Set<ConnectedGateway> behind = ConcurrentHashMap.newKeySet();
 
+    private final RefusalTable refusals = new RefusalTable();
     private final LocalShards shards;
     private final OwnedGroups owned;
     private final ClaimRequests claims;
@@ -127,6 +128,11 @@ public final class ConnectedGateways implements ShardAnnouncements {
         Map<String, Integer> levels = new TreeMap<>();
         connected.forEach(gateway -> levels.put(gateway.gatewayId(), gateway.supportedFeatureLevel()));
         return levels;
+    }
+
+    /** What gateways have refused their clients, including gateways that are gone. */
+    public RefusalTable refusals() {
+        return refusals;
     }
 
     /** How many gateways are connected now. */

@@ -104,6 +104,11 @@ public final class CoordinatorSession implements AutoCloseable {
         gateways.troubles(gateway, lines);
     }
 
+    /** Takes the gateway's latest count of some refusals. */
+    public void refused(RefusalTally tally) {
+        gateways.refusals().put(tally);
+    }
+
     /** Notes where the gateway takes clients, and sends it the live gateways. */
     public void presence(GatewayPresence presence) {
         gateways.directory().announced(gateway, presence);

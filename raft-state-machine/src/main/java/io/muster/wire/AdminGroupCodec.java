@@ -158,6 +158,19 @@ public final class AdminGroupCodec {
         return assignment.build();
     }
 
+    /** Encodes an assignment that has the form of {@link io.muster.core.MemberShares}. */
+    public static GroupDetails.Assignment encode(GroupType type, TaskAssignment share) {
+        if (type == GroupType.STREAMS) {
+            return assignment(share);
+        }
+        GroupDetails.Assignment.Builder assignment = GroupDetails.Assignment.newBuilder();
+        share.active()
+                .byKey()
+                .forEach((topic, numbers) ->
+                        assignment.addPartitionsBuilder().setTopic(topic).addAllPartitions(numbers));
+        return assignment.build();
+    }
+
     private static GroupDetails.Assignment assignment(TaskAssignment tasks) {
         return GroupDetails.Assignment.newBuilder()
                 .addAllActive(tasks(tasks.active()))

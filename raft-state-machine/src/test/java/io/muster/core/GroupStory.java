@@ -8,6 +8,7 @@ import io.muster.core.TopicCatalogue.Present;
 import io.muster.core.claim.ClaimLogic;
 import io.muster.core.consumer.ConsumerGroupLogic;
 import io.muster.core.streams.StreamsGroupLogic;
+import io.muster.runtime.LeaderSnapshot;
 import java.nio.charset.StandardCharsets;
 import java.util.ArrayDeque;
 import java.util.ArrayList;
@@ -39,6 +40,7 @@ public final class GroupStory {
     private final Deque<ClaimOperation> asked = new ArrayDeque<>();
     private final TreeMap<String, TopicCatalogue.Knowledge> topics = new TreeMap<>();
     private final Deque<TargetComputation> computations = new ArrayDeque<>();
+    private final TreeMap<Long, HistoryEntry> history = new TreeMap<>();
     private CoordinatorConfig config = CoordinatorConfig.defaults("blue");
     private TopicCatalogue catalogue = TopicCatalogue.EMPTY;
     private Group group = Group.absent(GROUP);
@@ -205,6 +207,10 @@ public final class GroupStory {
         }
         Decision decision = engine.decide(group, arrivals, context(memory));
         checkFolds(decision);
+        decision.records().stream()
+                .filter(CommonRecord.HistoryAppended.class::isInstance)
+                .map(record -> ((CommonRecord.HistoryAppended) record).entry())
+                .forEach(entry -> history.put(entry.sequence(), entry));
         checkDerivedValues(arrivals, decision);
         group = decision.after();
         memory = decision.memory();
@@ -226,6 +232,18 @@ public final class GroupStory {
                 remembered,
                 FeatureLevel.SUPPORTED,
                 ShardTime.NONE);
+    }
+
+    /** What the leader would hand to an operator's call. */
+    LeaderSnapshot snapshot() {
+        Map<TimerKey, Long> due = new HashMap<>();
+        timers.forEach((key, armed) -> due.put(key, armed.atMillis() + wallAheadMillis));
+        return new LeaderSnapshot(
+                new GroupSnapshot(engine, group, context(memory), List.copyOf(history.values())),
+                ClaimStatus.of(group, memory),
+                Map.of(),
+                due,
+                nowMillis + wallAheadMillis);
     }
 
     /** Decides on the command, and discards the outcome. */

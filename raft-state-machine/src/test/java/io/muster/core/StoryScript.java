@@ -41,13 +41,24 @@ public abstract class StoryScript {
         for (String line : script.split("\n")) {
             if (line.startsWith("> ")) {
                 out.append(line).append('\n');
-                text.briefLines(step(line.substring(2)))
+                linesOf(line.substring(2))
                         .forEach(shown -> out.append("  ").append(shown).append('\n'));
             } else if (line.startsWith("#") || line.isBlank() || define(line)) {
                 out.append(line).append('\n');
             }
         }
         return out.toString();
+    }
+
+    /** {@code quietly STEP} plays a step without writing down what followed. */
+    private List<String> linesOf(String step) {
+        List<String> words = List.of(step.split(" "));
+        return switch (words.get(0)) {
+            case "explain" -> ExplanationText.explain(story.snapshot());
+            case "what-if" -> ExplanationText.whatIf(story.snapshot(), options(words));
+            case "quietly" -> linesOf(step.substring("quietly ".length())).subList(0, 0);
+            default -> text.briefLines(step(step));
+        };
     }
 
     private List<Scene> step(String step) {

@@ -9,8 +9,11 @@ import io.muster.cluster.kafka.KafkaVersion;
 import io.muster.cluster.kafka.RawKafka;
 import io.muster.cluster.kafka.Users;
 import io.muster.cluster.nodes.MusterCluster;
+import io.muster.cluster.nodes.MusterNode;
 import io.muster.gateway.kafka.Api;
 import io.muster.gateway.kafka.api.ApiRegistry;
+import io.muster.rpc.proto.AdminWire;
+import java.io.IOException;
 import java.io.UncheckedIOException;
 import java.time.Duration;
 import java.util.List;
@@ -21,9 +24,12 @@ import org.apache.kafka.common.message.ConsumerGroupDescribeResponseData;
 import org.apache.kafka.common.message.ConsumerGroupHeartbeatRequestData;
 import org.apache.kafka.common.message.ConsumerGroupHeartbeatResponseData;
 import org.apache.kafka.common.message.FetchRequestData;
+import org.apache.kafka.common.message.FindCoordinatorRequestData;
+import org.apache.kafka.common.message.FindCoordinatorResponseData;
 import org.apache.kafka.common.message.SaslHandshakeRequestData;
 import org.apache.kafka.common.protocol.ApiKeys;
 import org.apache.kafka.common.protocol.Errors;
+import org.awaitility.Awaitility;
 import org.junit.jupiter.api.AfterAll;
 import org.junit.jupiter.api.BeforeAll;
 import org.junit.jupiter.api.Test;
@@ -84,6 +90,42 @@ class PermissionsOnKafkaTest {
 
         // Then
         assertThat(answers).isEqualTo(expected).isNotEmpty();
+    }
+
+    @Test
+    void refusedAuthorization_isFoundByGroup_thoughTheGroupDoesNotExist() throws IOException {
+        // Given
+        MusterNode node = muster.nodes().get(0);
+
+        // When
+        try (RawKafka denied = new RawKafka(node.gatewayPort()).as(ApiTable.DENIED)) {
+            denied.call(
+                    ApiKeys.FIND_COORDINATOR,
+                    4,
+                    new FindCoordinatorRequestData().setCoordinatorKeys(List.of("forbidden")),
+                    FindCoordinatorResponseData.class);
+            denied.call(
+                    ApiKeys.CONSUMER_GROUP_HEARTBEAT,
+                    1,
+                    new ConsumerGroupHeartbeatRequestData()
+                            .setGroupId("forbidden")
+                            .setMemberId("m"),
+                    ConsumerGroupHeartbeatResponseData.class);
+        }
+
+        // Then
+        Awaitility.await()
+                .atMost(LIMIT)
+                .ignoreExceptions()
+                .untilAsserted(() -> assertThat(node.admin()
+                                .explainGroup(AdminWire.GroupRequest.newBuilder()
+                                        .setGroupId("forbidden")
+                                        .build())
+                                .getRefusalsList())
+                        .extracting(each -> each.getRequest() + " " + each.getError())
+                        .containsExactlyInAnyOrder(
+                                "FindCoordinator GROUP_AUTHORIZATION_FAILED",
+                                "ConsumerGroupHeartbeat GROUP_AUTHORIZATION_FAILED"));
     }
 
     static Stream<String> asked() {

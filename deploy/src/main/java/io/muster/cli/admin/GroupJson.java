@@ -59,6 +59,9 @@ final class GroupJson {
         json.put("reason", entry.getReason());
         json.put("memberId", entry.getMemberId());
         json.put("detail", entry.getDetail());
+        if (entry.hasStableAtMillis()) {
+            json.put("stableAt", Instant.ofEpochMilli(entry.getStableAtMillis()).toString());
+        }
         return json;
     }
 
@@ -88,6 +91,10 @@ final class GroupJson {
             json.put("target", partitions(member.getTarget()));
         }
         return json;
+    }
+
+    static Map<String, Object> assignment(GroupDetails.Assignment assignment, AdminWire.GroupType type) {
+        return type == AdminWire.GroupType.GROUP_TYPE_STREAMS ? tasks(assignment) : partitions(assignment);
     }
 
     private static Map<String, Object> partitions(GroupDetails.Assignment assignment) {

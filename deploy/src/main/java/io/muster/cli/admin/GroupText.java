@@ -123,7 +123,7 @@ final class GroupText {
         return table.toString();
     }
 
-    private static String assignment(GroupDetails.Assignment assignment) {
+    static String assignment(GroupDetails.Assignment assignment) {
         List<String> parts = new ArrayList<>();
         assignment.getPartitionsList().forEach(topic -> parts.add(topic.getTopic() + topic.getPartitionsList()));
         parts.addAll(tasks(assignment.getActiveList(), ""));

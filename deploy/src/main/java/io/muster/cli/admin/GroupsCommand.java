@@ -12,7 +12,16 @@ import picocli.CommandLine.Option;
 import picocli.CommandLine.Parameters;
 
 /** {@code muster groups}. */
-@Command(name = "groups", description = "Shows groups, and takes them away.")
+@Command(
+        name = "groups",
+        description = "Shows, explains and steers groups.",
+        subcommands = {
+            ExplainCommands.ExplainCommand.class,
+            ExplainCommands.RefusalsCommand.class,
+            ExplainCommands.WhatIfCommand.class,
+            ExplainCommands.FreezeCommand.class,
+            ExplainCommands.ThawCommand.class
+        })
 public final class GroupsCommand {
     @Command(
             name = "list",

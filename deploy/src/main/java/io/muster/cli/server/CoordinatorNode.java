@@ -13,6 +13,7 @@ import io.muster.node.LeaderSpread;
 import io.muster.node.MembershipConfig;
 import io.muster.node.NodeConfig;
 import io.muster.node.NodeShards;
+import io.muster.node.RefusalFile;
 import io.muster.node.StartException;
 import io.muster.raft.FatalHandler;
 import io.muster.raft.NodeChanges;
@@ -57,6 +58,7 @@ final class CoordinatorNode implements AutoCloseable {
     private final AdminService admin;
     private final RpcServer server;
     private final LocalCoordinator local;
+    private Optional<RefusalFile> refusals = Optional.empty();
     private Optional<GroupOffsetReader> offsets = Optional.empty();
 
     private CoordinatorNode(ClusterMembership membership, Started started, NodeShards shards, AdminService admin) {
@@ -168,8 +170,11 @@ final class CoordinatorNode implements AutoCloseable {
         AdminService admin = new AdminService(identity, shards, shards, peers, shards.gateways());
         admin.describe(environment(config, Optional::empty));
         RpcServer server = started.server();
+        RefusalFile refusals = RefusalFile.open(
+                config.node().dataDirectory(), shards.gateways().refusals());
         server.add(new CoordinatorService(shards.gateways(), shards, identity, server.loop()));
         CoordinatorNode node = new CoordinatorNode(membership, started, shards, admin);
+        node.refusals = Optional.of(refusals);
         node.readLag(config);
         server.add(admin);
         shards.follow(started.disk(), fatalHandler);
@@ -290,6 +295,7 @@ final class CoordinatorNode implements AutoCloseable {
         membership.close();
         server.close();
         admin.close();
+        refusals.ifPresent(RefusalFile::close);
         offsets.ifPresent(GroupOffsetReader::close);
         shards.close();
         close(raft);

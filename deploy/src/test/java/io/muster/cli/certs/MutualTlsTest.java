@@ -103,6 +103,9 @@ class MutualTlsTest {
                             "ListGroups",
                             "DescribeGroup",
                             "GroupLag",
+                            "ExplainGroup",
+                            "ListRefusals",
+                            "WhatIf",
                             "WatchGroup",
                             "WatchCluster",
                             "GroupHistory");

@@ -268,7 +268,7 @@ final class StreamsMembership {
         GroupSet status = StreamsGroup.of(draft).status();
         if (heartbeat.shutdownApplication() && status.shutdownMemberId().isEmpty()) {
             draft.emit(status.withShutdownMemberId(heartbeat.memberId()));
-            draft.history(Reason.MEMBER_CHANGED, heartbeat.memberId(), "asked for a shutdown of the whole application");
+            draft.history(Reason.MEMBER_CHANGED, heartbeat.memberId(), HistoryMessages.ASKED_FOR_SHUTDOWN);
         }
     }
 

@@ -50,6 +50,7 @@ public final class ClusterCoordinator implements Coordinator, AutoCloseable {
     private final RpcLoop loop = new RpcLoop("coordinator-io");
     private final ScheduledExecutorService timer =
             Executors.newSingleThreadScheduledExecutor(DaemonThreads.named("coordinator-timer"));
+    private final RefusalReports refusals;
     private final Optional<LocalSession> local;
     private final NodeLinks links;
     private final KnownNodes nodes;
@@ -67,6 +68,7 @@ public final class ClusterCoordinator implements Coordinator, AutoCloseable {
         this.config = config;
         this.claims = claims;
         this.topics = new LeasedTopics(topics);
+        this.refusals = new RefusalReports(config.gatewayId(), this::later);
         NodeSession.Events events = new Heard();
         KnownCluster cluster = new KnownCluster(
                 config.cluster(),
@@ -183,6 +185,19 @@ public final class ClusterCoordinator implements Coordinator, AutoCloseable {
     }
 
     @Override
+    public void refused(ClientRefusal refusal) {
+        refusals.add(refusal, owns(refusal.groupId()));
+    }
+
+    private void later(Runnable step, long delayMillis) {
+        try {
+            var unused = timer.schedule(step, delayMillis, TimeUnit.MILLISECONDS);
+        } catch (RejectedExecutionException e) {
+            LOG.debug("the gateway is closed", e);
+        }
+    }
+
+    @Override
     public void advertise(AdvertisedGateway gateway) {
         presences.advertise(gateway);
     }
@@ -273,6 +288,7 @@ public final class ClusterCoordinator implements Coordinator, AutoCloseable {
             routing.opened(session, shards, maxInFlight);
             session.troubles(troubles);
             presences.opened(session);
+            refusals.opened(session, System.currentTimeMillis());
         }
 
         @Override

@@ -49,6 +49,9 @@ public interface Coordinator {
     /** Replaces this gateway's list of problems for operators on all nodes, one line per problem. */
     default void troubles(List<String> lines) {}
 
+    /** Lets operators find a refusal that a client got. Returns at once. */
+    default void refused(ClientRefusal refusal) {}
+
     /** Announces this gateway to the others, now and periodically, and tells it of them. Call it again to announce a change at once. */
     default void advertise(AdvertisedGateway gateway) {}
 

@@ -9,6 +9,7 @@ import io.muster.session.CoordinatorAnswer;
 import io.muster.session.CoordinatorSession;
 import io.muster.session.GatewayPresence;
 import io.muster.session.LocalCoordinator;
+import io.muster.session.RefusalTally;
 import io.muster.session.ShardLeadership;
 import java.util.List;
 import java.util.Set;
@@ -115,6 +116,11 @@ final class LocalSession implements NodeSession, AutoCloseable {
     @Override
     public void troubles(List<String> lines) {
         ifOpen(opened -> opened.troubles(lines));
+    }
+
+    @Override
+    public void refusals(List<RefusalTally> tallies) {
+        ifOpen(opened -> tallies.forEach(opened::refused));
     }
 
     @Override

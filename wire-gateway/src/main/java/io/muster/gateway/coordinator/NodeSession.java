@@ -9,6 +9,7 @@ import io.muster.session.ConnectedGateway.RequestedClaim;
 import io.muster.session.ConnectedGateway.TopicLook;
 import io.muster.session.CoordinatorAnswer;
 import io.muster.session.GatewayPresence;
+import io.muster.session.RefusalTally;
 import io.muster.session.ShardLeadership;
 import java.util.List;
 import java.util.Set;
@@ -36,6 +37,9 @@ interface NodeSession {
 
     /** Tells what operators should know of this gateway, instead of what was told before. */
     void troubles(List<String> lines);
+
+    /** Sends the latest counts of some refusals. */
+    void refusals(List<RefusalTally> tallies);
 
     /** Announces where this gateway takes clients. The node answers with {@link Events#liveGateways}. */
     void presence(GatewayPresence presence);

@@ -17,11 +17,13 @@ import io.muster.session.ConnectedGateway.RequestedClaim;
 import io.muster.session.ConnectedGateway.TopicLook;
 import io.muster.session.CoordinatorAnswer;
 import io.muster.session.GatewayPresence;
+import io.muster.session.RefusalTally;
 import io.muster.session.ShardLeadership;
 import io.muster.wire.ClaimCodec;
 import io.muster.wire.InvalidFrameException;
 import io.muster.wire.NodeFrames;
 import io.muster.wire.PresenceCodec;
+import io.muster.wire.RefusalCodec;
 import java.util.List;
 import java.util.Set;
 import java.util.TreeSet;
@@ -169,6 +171,14 @@ final class NodeStream implements NodeSession, ClientResponseObserver<Wire.Gatew
     public void troubles(List<String> lines) {
         send(Wire.GatewayFrame.newBuilder()
                 .setTroubles(Wire.Troubles.newBuilder().addAllTroubles(lines))
+                .build());
+    }
+
+    @Override
+    public void refusals(List<RefusalTally> tallies) {
+        send(Wire.GatewayFrame.newBuilder()
+                .setRequests(Wire.Requests.getDefaultInstance())
+                .addAllRefusals(tallies.stream().map(RefusalCodec::encode).toList())
                 .build());
     }
 

@@ -19,12 +19,14 @@ final class AnsweredRequests {
     private final LoopThread thread;
     private final ConnectionEnd end;
     private final ConnectionMetrics metrics;
+    private final ConnectionRefusals refusals;
     private final Runnable whenAnswered;
     private int unanswered;
     private long latestDeadlineNanos;
 
     /** @param whenAnswered runs whenever a request is answered or abandoned */
-    AnsweredRequests(LoopThread thread, ConnectionEnd end, Runnable whenAnswered) {
+    AnsweredRequests(LoopThread thread, ConnectionEnd end, ConnectionRefusals refusals, Runnable whenAnswered) {
+        this.refusals = refusals;
         this.thread = thread;
         this.end = end;
         this.metrics = ConnectionMetrics.of(end.channel());
@@ -81,6 +83,7 @@ final class AnsweredRequests {
     }
 
     private ByteBuf frame(KafkaRequest request, ApiMessage body) {
+        refusals.sent(request, body);
         return ResponseFrames.frame(request, body, end.channel().alloc());
     }
 }

@@ -62,6 +62,7 @@ final class ClientConnection extends ChannelInboundHandlerAdapter implements Cli
     private final ConnectionEnd end;
     private final PassedRequests passed;
     private final AnsweredRequests answered;
+    private final ConnectionRefusals refusals;
     private final CompletableFuture<Void> finished = new CompletableFuture<>();
     private boolean gone;
     private boolean draining;
@@ -100,8 +101,9 @@ final class ClientConnection extends ChannelInboundHandlerAdapter implements Cli
                 services.patience().silence(),
                 upstream,
                 () -> end.close(CloseReason.UPSTREAM_SILENT));
-        this.passed = new PassedRequests(upstream, authentication, silence, thread, end);
-        this.answered = new AnsweredRequests(thread, end, this::finishIfDone);
+        this.refusals = new ConnectionRefusals(services.offsets().coordinator(), end.host());
+        this.passed = new PassedRequests(upstream, authentication, silence, end, refusals);
+        this.answered = new AnsweredRequests(thread, end, refusals, this::finishIfDone);
     }
 
     /** See {@link ClientUpstreamConnection#logInBy}. */
@@ -451,6 +453,7 @@ final class ClientConnection extends ChannelInboundHandlerAdapter implements Cli
         private boolean refused() throws MalformedRequestException {
             Optional<ApiMessage> refusal = dispatcher.late(request);
             refusal.ifPresent(body -> {
+                refusals.sent(request, body);
                 slot.complete(ResponseFrames.frame(request, body, channel.alloc()), Optional.empty());
                 ConnectionMetrics.of(channel).finished(request, ConnectionMetrics.Outcome.FALLBACK);
             });

@@ -25,6 +25,7 @@ final class PassedRequests {
     private final LoopThread thread;
     private final ConnectionEnd end;
     private final ConnectionMetrics metrics;
+    private final ConnectionRefusals refusals;
     private boolean endsWithUpstream;
     /** Whether requests that get no response were forwarded. Only closing the connection can signal their loss. */
     private boolean passedUnanswered;
@@ -35,12 +36,13 @@ final class PassedRequests {
             ClientUpstreamConnection upstream,
             Authentication authentication,
             SilenceWatch silence,
-            LoopThread thread,
-            ConnectionEnd end) {
+            ConnectionEnd end,
+            ConnectionRefusals refusals) {
         this.upstream = upstream;
         this.authentication = authentication;
         this.silence = silence;
-        this.thread = thread;
+        this.thread = new LoopThread(end.channel().eventLoop());
+        this.refusals = refusals;
         this.end = end;
         this.metrics = ConnectionMetrics.of(end.channel());
     }
@@ -222,6 +224,7 @@ final class PassedRequests {
         }
 
         private ByteBuf frame(ApiMessage own) {
+            refusals.sent(request, own);
             return ResponseFrames.frame(request, own, end.channel().alloc());
         }
 

@@ -2,10 +2,7 @@ package io.muster.gateway.coordinator;
 
 import static org.assertj.core.api.Assertions.assertThat;
 
-import io.muster.core.ClaimOutcome;
-import io.muster.runtime.TopicReport;
 import io.muster.session.GatewayPresence;
-import java.util.ArrayList;
 import java.util.List;
 import java.util.Set;
 import org.junit.jupiter.api.BeforeEach;
@@ -77,44 +74,5 @@ class PresenceExchangeTest {
         exchange.announce();
 
         assertThat(one.heard).extracting(GatewayPresence::cutOff).containsExactly(false, true, false);
-    }
-
-    private static final class ListeningNode implements NodeSession {
-        private final List<GatewayPresence> heard = new ArrayList<>();
-
-        @Override
-        public void presence(GatewayPresence presence) {
-            heard.add(presence);
-        }
-
-        @Override
-        public String nodeId() {
-            return "node";
-        }
-
-        @Override
-        public boolean isReady() {
-            return true;
-        }
-
-        @Override
-        public boolean hasEnded() {
-            return false;
-        }
-
-        @Override
-        public void send(PendingRequest request) {}
-
-        @Override
-        public void claimReported(long operationId, ClaimOutcome outcome) {}
-
-        @Override
-        public void topicsReported(TopicLease lease, TopicReport report) {}
-
-        @Override
-        public void topicsTouched(Set<String> names, Set<String> deleted) {}
-
-        @Override
-        public void troubles(List<String> lines) {}
     }
 }

@@ -10,6 +10,7 @@ import io.muster.gateway.coordinator.PendingRequest.Question;
 import io.muster.runtime.TopicReport;
 import io.muster.session.CoordinatorAnswer;
 import io.muster.session.GatewayPresence;
+import io.muster.session.RefusalTally;
 import io.muster.session.ShardLeadership;
 import java.util.ArrayList;
 import java.util.List;
@@ -351,6 +352,9 @@ class ShardRoutingTest {
 
         @Override
         public void topicsTouched(Set<String> names, Set<String> deleted) {}
+
+        @Override
+        public void refusals(List<RefusalTally> tallies) {}
 
         @Override
         public void troubles(List<String> lines) {}

@@ -1,0 +1,133 @@
+package io.muster.node;
+
+import io.muster.rpc.proto.Wire;
+import io.muster.rpc.transport.DaemonThreads;
+import io.muster.session.RefusalTable;
+import io.muster.session.RefusalTally;
+import io.muster.wire.RefusalCodec;
+import java.io.BufferedInputStream;
+import java.io.ByteArrayOutputStream;
+import java.io.IOException;
+import java.io.InputStream;
+import java.nio.file.Files;
+import java.nio.file.Path;
+import java.nio.file.StandardCopyOption;
+import java.util.concurrent.Executors;
+import java.util.concurrent.RejectedExecutionException;
+import java.util.concurrent.ScheduledExecutorService;
+import java.util.concurrent.TimeUnit;
+import java.util.concurrent.atomic.AtomicBoolean;
+import org.slf4j.Logger;
+import org.slf4j.LoggerFactory;
+
+/**
+ * Keeps a node's table of refusals across restarts. The file is rewritten after changes, but never faster than
+ * {@link #BYTES_PER_SECOND}. It is for people only, so a failure to read or write it is logged and stops nothing.
+ */
+public final class RefusalFile implements AutoCloseable {
+    private static final Logger LOG = LoggerFactory.getLogger(RefusalFile.class);
+    private static final long BYTES_PER_SECOND = 100_000;
+    private static final long LEAST_PAUSE_MILLIS = 1_000;
+
+    private final Path file;
+    private final RefusalTable table;
+    private final ScheduledExecutorService writer =
+            Executors.newSingleThreadScheduledExecutor(DaemonThreads.named("refusal-file"));
+    private final AtomicBoolean stale = new AtomicBoolean();
+    private final AtomicBoolean busy = new AtomicBoolean();
+    private boolean failing;
+    private boolean closed;
+
+    private RefusalFile(Path file, RefusalTable table) {
+        this.file = file;
+        this.table = table;
+    }
+
+    /** Fills the table from the file in this directory, if there is one, and follows the table's changes. */
+    public static RefusalFile open(Path dataDirectory, RefusalTable table) {
+        RefusalFile opened = new RefusalFile(dataDirectory.resolve("refusals"), table);
+        opened.read();
+        table.onChange(opened::changed);
+        return opened;
+    }
+
+    private void read() {
+        if (!Files.exists(file)) {
+            return;
+        }
+        try (InputStream in = new BufferedInputStream(Files.newInputStream(file))) {
+            for (Wire.RefusalTally each = Wire.RefusalTally.parseDelimitedFrom(in);
+                    each != null;
+                    each = Wire.RefusalTally.parseDelimitedFrom(in)) {
+                table.put(RefusalCodec.decode(each));
+            }
+        } catch (IOException e) {
+            LOG.atWarn()
+                    .addKeyValue("file", file)
+                    .addKeyValue("reason", e.toString())
+                    .log("some stored refusals cannot be read and are dropped");
+        }
+    }
+
+    private void changed() {
+        stale.set(true);
+        if (busy.compareAndSet(false, true)) {
+            later(this::writeAndPause, 0);
+        }
+    }
+
+    private void writeAndPause() {
+        later(
+                () -> {
+                    busy.set(false);
+                    if (stale.get()) {
+                        changed();
+                    }
+                },
+                Math.max(LEAST_PAUSE_MILLIS, write() * 1_000 / BYTES_PER_SECOND));
+    }
+
+    private void later(Runnable step, long delayMillis) {
+        try {
+            var unused = writer.schedule(step, delayMillis, TimeUnit.MILLISECONDS);
+        } catch (RejectedExecutionException e) {
+            LOG.debug("the file of refusals is closed", e);
+        }
+    }
+
+    /** Returns the size in bytes. */
+    private synchronized long write() {
+        if (closed || !stale.getAndSet(false)) {
+            return 0;
+        }
+        ByteArrayOutputStream bytes = new ByteArrayOutputStream();
+        try {
+            for (RefusalTally tally : table.all(System.currentTimeMillis())) {
+                RefusalCodec.encode(tally).writeDelimitedTo(bytes);
+            }
+            Files.move(
+                    Files.write(file.resolveSibling("refusals.new"), bytes.toByteArray()),
+                    file,
+                    StandardCopyOption.ATOMIC_MOVE);
+            failing = false;
+        } catch (IOException e) {
+            if (!failing) {
+                LOG.atWarn()
+                        .addKeyValue("file", file)
+                        .addKeyValue("reason", e.toString())
+                        .log("refusals cannot be stored");
+            }
+            failing = true;
+            stale.set(true);
+        }
+        return bytes.size();
+    }
+
+    /** Writes what has changed since the last write. */
+    @Override
+    public synchronized void close() {
+        write();
+        closed = true;
+        writer.shutdownNow();
+    }
+}

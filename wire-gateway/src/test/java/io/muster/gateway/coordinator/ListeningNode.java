@@ -1,0 +1,55 @@
+package io.muster.gateway.coordinator;
+
+import io.muster.core.ClaimOutcome;
+import io.muster.runtime.TopicReport;
+import io.muster.session.GatewayPresence;
+import io.muster.session.RefusalTally;
+import java.util.ArrayList;
+import java.util.List;
+import java.util.Set;
+
+/** A node that keeps what a gateway reports to it. */
+final class ListeningNode implements NodeSession {
+    final List<GatewayPresence> heard = new ArrayList<>();
+    final List<List<RefusalTally>> refusals = new ArrayList<>();
+
+    @Override
+    public void presence(GatewayPresence presence) {
+        heard.add(presence);
+    }
+
+    @Override
+    public String nodeId() {
+        return "node";
+    }
+
+    @Override
+    public boolean isReady() {
+        return true;
+    }
+
+    @Override
+    public boolean hasEnded() {
+        return false;
+    }
+
+    @Override
+    public void send(PendingRequest request) {}
+
+    @Override
+    public void claimReported(long operationId, ClaimOutcome outcome) {}
+
+    @Override
+    public void topicsReported(TopicLease lease, TopicReport report) {}
+
+    @Override
+    public void topicsTouched(Set<String> names, Set<String> deleted) {}
+
+    @Override
+    public void refusals(List<RefusalTally> tallies) {
+        refusals.add(tallies);
+    }
+
+    @Override
+    public void troubles(List<String> lines) {}
+}
