@@ -119,6 +119,9 @@ class ConsoleTest {
                             "will get",
                             "will get",
                             "will get"));
+            await(() -> assertThat(browser.text("#timeline tbody tr:first-child"))
+                    .contains("billing-2", "Now:", "billing-1", "Under way"));
+            awaitText("#explanation .findings", "billing-1");
             awaitText(".tiles", "Lag 94 records in 6 partitions");
             assertThat(browser.accessibilityTree())
                     .contains("heading: billing", "region: Lag", "rowheader: billing-2", "cell: gives up")
@@ -133,6 +136,9 @@ class ConsoleTest {
 
             // Then
             awaitText("#state", "Stable");
+            await(() -> assertThat(browser.text("#timeline tbody tr:first-child"))
+                    .contains("billing-2")
+                    .containsPattern("\\d (ms|s|min) Stable$"));
             awaitText(".tiles", "Lag 144");
             await(() -> assertThat(browser.texts("#lag .scroll td:last-child")).containsOnly("billing-1", "billing-2"));
             assertThat(command("groups lag billing")).contains("billing-2", "Total lag: 144");
@@ -145,6 +151,7 @@ class ConsoleTest {
         String groupId = "<img src=x onerror=window.hacked=1>\"'&#?/../%\n\ndata: x";
         String clientId = "</td><script>window.hacked=1</script>" + (char) 0x202e + "x".repeat(5_000);
         new SteppedMember(gateway, groupId, clientId, ABSENT_TOPIC).heartbeat();
+        new SteppedMember(gateway, groupId, "<img src=intruder>", ABSENT_TOPIC).intrude();
         open("#/groups?contains=onerror");
         awaitText("#groups a", "<img src=x onerror=window.hacked=1>");
 
@@ -152,6 +159,8 @@ class ConsoleTest {
         browser.press(Browser.ENTER);
 
         awaitText("#members", "</td><script>window.hacked=1</script>\\u{202e}xxx");
+        awaitText("#refusals", "UNKNOWN_MEMBER_ID 1 <img src=intruder>");
+        awaitText("#timeline", "</td><script>");
         assertThat(browser.text("h1")).isEqualTo(groupId.replace("\n", "\\u{a}"));
         assertThat(browser.texts("main img, main script")).isEmpty();
         assertThat(browser.run("return window.hacked").isNull()).isTrue();
@@ -215,14 +224,14 @@ class ConsoleTest {
         open("#/");
         awaitText("h1", "Cluster");
 
-        browser.prefer("light");
-        assertThat(isDark()).isFalse();
         browser.prefer("dark");
         assertThat(isDark()).isTrue();
+        browser.prefer("light");
+        assertThat(isDark()).isFalse();
 
         browser.focus("#theme");
-        browser.press("L");
-        await(() -> assertThat(isDark()).isFalse());
+        browser.press("D");
+        await(() -> assertThat(isDark()).isTrue());
     }
 
     @Test
@@ -239,6 +248,7 @@ class ConsoleTest {
 
         awaitText("#problems", "Node " + leader.id() + " is down.");
         awaitLeaderShown(muster.others(leader));
+        await(() -> assertThat(browser.text("#unsettled")).doesNotContain("missing"));
         browser.screenshot("cluster");
 
         shown.kill();

@@ -42,6 +42,16 @@ final class SteppedMember {
                 .sum();
     }
 
+    /** Claims an epoch without having joined, which is refused. */
+    void intrude() {
+        gateway.named(clientId)
+                .call(
+                        ApiKeys.CONSUMER_GROUP_HEARTBEAT,
+                        1,
+                        request.duplicate().setMemberEpoch(7),
+                        ConsumerGroupHeartbeatResponseData.class);
+    }
+
     private boolean take(ConsumerGroupHeartbeatResponseData response) {
         if (response.errorCode() != Errors.NONE.code()) {
             return false;

@@ -33,9 +33,14 @@ final class ConsoleQueries {
             JsonFormat.printer().alwaysPrintFieldsWithNoPresence().omittingInsignificantWhitespace();
 
     private static final Map<String, BiFunction<AdminServiceBlockingStub, Map<String, String>, Message>> CALLS = Map.of(
-            "/api/nodes", (admin, query) -> admin.listNodes(ListNodesRequest.getDefaultInstance()),
-            "/api/groups", (admin, query) -> admin.listGroups(page(query)),
-            "/api/lag", (admin, query) -> admin.groupLag(group(query)));
+            "/api/nodes",
+            (admin, query) -> admin.listNodes(ListNodesRequest.getDefaultInstance()),
+            "/api/groups",
+            (admin, query) -> admin.listGroups(page(query)),
+            "/api/lag",
+            (admin, query) -> admin.groupLag(group(query)),
+            "/api/explanation",
+            (admin, query) -> admin.explainGroup(group(query)));
 
     private final Channel node;
 

@@ -1,6 +1,6 @@
 // What ExplainGroup says in words: the same as muster groups explain.
 import {html, nothing} from './lib/lit-html/lit-html.js';
-import {duration, host, name, number, printable, time} from './format.js';
+import {duration, host, name, number, printable, prose, time} from './format.js';
 import {badge, card, note, table, warning} from './parts.js';
 
 const SEVERITIES = {SEVERITY_INFO: ['Note', 'info'], SEVERITY_WARNING: ['Warning', 'warn'], SEVERITY_PROBLEM: ['Problem', 'bad']};
@@ -10,7 +10,7 @@ export function explanation(query, group) {
   const explained = query.error ? undefined : query.value;
   return card('explanation', 'What it is doing', html`
     ${query.error ? warning(`The group cannot be explained at the moment: ${query.error}`) : nothing}
-    ${explained ? html`<p class="summary">${printable(explained.summary)}</p>` : group?.waiting.map(each => note(printable(each)))}
+    ${explained ? html`<p class="summary">${prose(explained.summary)}</p>` : group?.waiting.map(each => note(printable(each)))}
     ${explained?.waits.length || explained?.findings.length ? html`
       <ul class="findings">
         ${explained.waits.map(each => finding(each, waited(each, explained)))}
@@ -28,7 +28,7 @@ function finding(each, label) {
     <li>
       <div>${badge(label ?? severity, tone)}</div>
       <div>
-        <p>${printable(each.text)}</p>
+        <p>${prose(each.text)}</p>
         ${each.advice ? html`<p class="muted"><strong>What to try:</strong> ${printable(each.advice)}</p>` : nothing}
       </div>
     </li>`;

@@ -26,6 +26,13 @@ export function printable(text, most = 2_000) {
   return short.replace(/[\p{Cc}\p{Cf}]/gu, character => `\\u{${character.codePointAt(0).toString(16)}}`);
 }
 
+/** Abbreviates the client ids that Kafka Streams makes up, such as app-153f6f58-7af3-…-StreamThread-2-consumer, to "153f6f58 thread 2". */
+export const withShortThreads = text =>
+  text.replace(/(?<![\w.-])[\w.-]{1,250}-([0-9a-f]{8})(?:-[0-9a-f]{4}){3}-[0-9a-f]{12}-StreamThread-(\d+)-consumer/g, '$1 thread $2');
+
+/** The node's sentences, which quote ids. */
+export const prose = text => printable(withShortThreads(text));
+
 /** An id, with the whole of it as a tooltip if it had to be shortened. */
 export const name = (text, most = 120) =>
   text ? html`<bdi title=${text.length > most ? printable(text) : nothing}>${printable(text, most)}</bdi>` : NONE;
@@ -37,7 +44,7 @@ export function duration(value) {
   const millis = Math.max(0, Number(value));
   const seconds = Math.floor(millis / 1_000);
   if (millis < 1_000) return `${Math.round(millis)} ms`;
-  if (seconds < 10) return `${(millis / 1_000).toFixed(1)} s`;
+  if (seconds < 10) return `${(Math.floor(millis / 100) / 10).toFixed(1)} s`;
   if (seconds < 120) return `${seconds} s`;
   if (seconds < 7_200) return `${Math.floor(seconds / 60)} min`;
   return seconds < 172_800 ? `${Math.floor(seconds / 3_600)} h` : `${Math.floor(seconds / 86_400)} days`;
@@ -58,12 +65,12 @@ export function time(millis) {
   return html`<time datetime=${date.toISOString()} title=${date.toISOString()}>${day}${CLOCK.format(date)}</time>`;
 }
 
-/** Ascending numbers as "0–3, 7". */
-export function ranges(numbers) {
+/** Ascending numbers as "0–3, 7", each run after the prefix. */
+export function ranges(numbers, prefix = '') {
   const runs = [];
   for (const each of numbers) {
     if (runs.at(-1)?.to === each - 1) runs.at(-1).to = each;
     else runs.push({from: each, to: each});
   }
-  return runs.map(run => run.from === run.to ? run.from : `${run.from}–${run.to}`).join(', ');
+  return runs.map(run => prefix + (run.from === run.to ? run.from : `${run.from}–${run.to}`)).join(', ');
 }

@@ -93,10 +93,7 @@ export class Query {
   /** Asks again with other parameters. The old answer stays until the new one is there. */
   restart(parameters) {
     this.#url = `${this.#url.split('?')[0]}?${new URLSearchParams(parameters)}`;
-    const running = this.#abort !== undefined;
-    this.stop();
-    this.#abort = new AbortController();
-    this.#run(this.#abort.signal).then(() => running || this.stop());
+    this.start();
   }
 
   refresh() {

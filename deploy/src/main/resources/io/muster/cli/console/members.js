@@ -1,6 +1,6 @@
 // The members of a group, as a matrix of their assignments and as a table. Both show the same page of members.
 import {html, nothing} from './lib/lit-html/lit-html.js';
-import {NONE, ago, host, name, printable, ranges} from './format.js';
+import {NONE, ago, host, name, printable, ranges, withShortThreads} from './format.js';
 import {Matrix, holdings} from './matrix.js';
 import {Pager, badge, card, checkbox, note, table} from './parts.js';
 
@@ -75,7 +75,7 @@ export class Members {
     const heard = member.lastHeartbeatAtMillis;
     return html`
       <tr>
-        <th scope="row" class="wrap">${name(member.label)} ${member.instanceId === undefined ? nothing : badge('Static')}
+        <th scope="row" class="wrap" title=${printable(member.clientId)}>${name(member.label)} ${member.instanceId === undefined ? nothing : badge('Static')}
           <div class="id muted small">${name(member.memberId)}</div></th>
         <td><span class="id">${host(member.clientHost)}</span>
           ${member.rackId ? html`<div class="muted small">rack ${name(member.rackId, 30)}</div>` : nothing}</td>
@@ -87,10 +87,10 @@ export class Members {
   }
 }
 
-const calledBy = member => member.instanceId || member.clientId || member.memberId;
+const calledBy = member => member.instanceId || withShortThreads(member.clientId) || member.memberId;
 
 function listed(assignment) {
   const lines = holdings(assignment).map(({source, role, partitions}) =>
-    role === 'partition' ? `${source} ${ranges(partitions)}` : `${role} ${source}_{${ranges(partitions)}}`);
+    role === 'partition' ? `${source} ${ranges(partitions)}` : `${role} ${ranges(partitions, `${source}_`)}`);
   return lines.length ? html`<span class="id">${printable(lines.join('; '), 300)}</span>` : NONE;
 }

@@ -1,6 +1,6 @@
 // The rebalances of a group: when, why, by whom, how long until stable, and what the present one waits for.
 import {html, nothing} from './lib/lit-html/lit-html.js';
-import {NONE, ago, count, duration, name, printable, time, words} from './format.js';
+import {NONE, ago, count, duration, name, printable, prose, time, words} from './format.js';
 import {Pager, badge, bar, card, note, table} from './parts.js';
 
 const OUTCOMES = {
@@ -40,13 +40,13 @@ export class Timeline {
 function why(rebalance, explained) {
   const wait = rebalance.outcome === 'OUTCOME_UNDER_WAY' && explained.waits[0];
   return html`
-    ${printable(rebalance.cause)}
-    ${wait ? html`<div class="waits small"><strong>Now:</strong> ${printable(wait.text)}</div>` : nothing}
+    ${prose(rebalance.cause)}
+    ${wait ? html`<div class="waits small"><strong>Now:</strong> ${prose(wait.text)}</div>` : nothing}
     ${rebalance.entries.length > 1 ? html`
       <details class="small">
         <summary>${count(rebalance.entries.length, 'cause')}</summary>
         <ol>${rebalance.entries.map(entry => html`
-          <li>${time(entry.atMillis)} ${words(entry.reason)} <span class="muted">${printable(entry.detail || entry.memberId, 300)}</span></li>`)}</ol>
+          <li>${time(entry.atMillis)} ${words(entry.reason)} <span class="muted">${prose(entry.detail || entry.memberId)}</span></li>`)}</ol>
       </details>` : nothing}`;
 }
 
