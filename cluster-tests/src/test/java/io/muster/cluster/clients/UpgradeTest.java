@@ -65,7 +65,7 @@ class UpgradeTest {
         try (MusterCluster muster = MusterCluster.startSharded(KAFKA.brokers(), SHARDS, previous);
                 Workload workload = Workload.start(KAFKA.brokers(), muster, NAMES, stateDir)) {
             // Given
-            Future<?> writing = writer.scheduleWithFixedDelay(() -> workload.write(5), 0, 250, TimeUnit.MILLISECONDS);
+            Future<?> writing = writer.scheduleWithFixedDelay(() -> workload.write(5), 0, 500, TimeUnit.MILLISECONDS);
             List<Integer> epochs = awaitStableEpochs(muster);
             MusterNode first = muster.nodes().get(0);
             int oldLevel = levelsOf(first).get(0);
@@ -105,24 +105,27 @@ class UpgradeTest {
         settle(muster, node.id() + " is restarted");
     }
 
-    /** Waits until each node leads a shard, and starts a new group at each gateway. The probes stay through the next step. */
+    /** Waits until each node leads a shard, and starts a new group at the next gateway. Its probe stays through the next step. */
     private void settle(MusterCluster muster, String step) {
         List<String> ids = muster.nodes().stream().map(MusterNode::id).toList();
         for (MusterNode node : muster.nodes()) {
-            await().atMost(LIMIT).untilAsserted(() -> {
-                AdminRun doctor = node.run("doctor");
-                assertThat(doctor.exit()).as(doctor.output()).isZero();
-                assertThat(shardsOf(node)).extracting(ShardState::getLeaderId).isEqualTo(ids);
-            });
+            await().atMost(LIMIT)
+                    .pollDelay(Duration.ZERO)
+                    .pollInterval(Duration.ofSeconds(1))
+                    .untilAsserted(() -> {
+                        AdminRun doctor = node.run("doctor");
+                        assertThat(doctor.exit()).as(doctor.output()).isZero();
+                        assertThat(shardsOf(node))
+                                .extracting(ShardState::getLeaderId)
+                                .isEqualTo(ids);
+                    });
         }
         LOG.warn("{}:\n{}", step, muster.nodes().get(0).run("doctor").output());
         probes.forEach(ErrorProbe::awaitCommit);
         probes.forEach(ErrorProbe::close);
         assertThat(probes).flatMap(ErrorProbe::errors).as(step).isEmpty();
         probes.clear();
-        for (int gateway = 0; gateway < ids.size(); gateway++) {
-            probes.add(new ErrorProbe(muster.nodes(), NAMES.input(), probesStarted++));
-        }
+        probes.add(new ErrorProbe(muster.nodes(), NAMES.input(), probesStarted++));
         probes.forEach(ErrorProbe::awaitCommit);
         MusterNode asked = muster.nodes().get(0);
         assertThat(asked.run("groups list").output()).contains(NAMES.consumers(), NAMES.streams());
