@@ -35,8 +35,9 @@ final class NodeOperator {
 
     /** Starts an announced node, and waits for its vote. */
     void start(MusterNode node) {
-        node.restart();
-        awaitFinished(node);
+        node.launch();
+        awaitFinished(muster.nodes().get(0));
+        node.awaitReady();
     }
 
     String awaitFinished(MusterNode asked) {
