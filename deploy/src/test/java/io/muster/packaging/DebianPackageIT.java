@@ -65,7 +65,7 @@ class DebianPackageIT {
 
         assertThat(machine.run("stat -c '%U:%G %a' /etc/muster /var/lib/muster /var/log/muster /usr/bin/muster")
                         .lines())
-                .containsExactly("root:muster 750", "muster:muster 700", "root:adm 750", "root:root 755");
+                .containsExactly("root:muster 750", "muster:muster 700", "root:adm 2750", "root:root 755");
         assertThat(machine.run("getent passwd muster")).endsWith("nologin");
         machine.attempt("muster quickstart").assertFailed(1, "has no Kafka broker");
     }
