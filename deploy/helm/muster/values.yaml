@@ -1,4 +1,4 @@
-# The number of nodes: 3 or 5, or 1 for a trial. Changing it alone does not change the members of a running cluster (docs/install.md).
+# The number of nodes: 3 or 5, or 1 for a trial. Changing it alone does not change the members of a running cluster (docs/nodes.md).
 replicas: 3
 
 image:

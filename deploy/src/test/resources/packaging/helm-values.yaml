@@ -20,7 +20,8 @@ affinity:
       nodeSelectorTerms: [{matchExpressions: [{key: disk, operator: Exists}]}]
 nodeSelector: {pool: kafka}
 tolerations: [{key: kafka, operator: Exists}]
-topologySpreadConstraints: [{maxSkew: 1, topologyKey: topology.kubernetes.io/zone, whenUnsatisfiable: DoNotSchedule}]
+topologySpreadConstraints:
+  - {maxSkew: 1, topologyKey: topology.kubernetes.io/zone, whenUnsatisfiable: DoNotSchedule, labelSelector: {matchLabels: {tier: data}}}
 podAnnotations: {team: streams}
 podLabels: {tier: data}
 extraVolumes: [{name: listener, secret: {secretName: listener}}]

@@ -87,6 +87,7 @@ class DebianPackageIT {
             echo MUSTER_CACHE= >>/etc/default/muster
             muster certs --out /tmp/certs --node node1=muster1 --operator alice
             install -o muster -g muster -m 0600 /tmp/certs/node1/* /etc/muster/tls
+            setpriv --reuid muster --regid muster --init-groups muster check-config --offline /etc/muster/muster.yaml
             """);
     }
 
@@ -116,7 +117,7 @@ class DebianPackageIT {
         String edited = machine.run("cat /etc/muster/muster.yaml /etc/default/muster");
 
         assertThat(dpkg("--install " + DEB)).contains("still runs the old version");
-        machine.run("start-stop-daemon --stop --retry 90 --pidfile /var/lib/muster/muster.pid --user muster");
+        machine.run("start-stop-daemon --stop --retry 90 --user muster --pid " + PID);
         assertThat(machine.run("cat " + LOG))
                 .as("the log goes on after its rotation")
                 .contains("Muster has stopped");

@@ -5,6 +5,7 @@ import static java.nio.charset.StandardCharsets.UTF_8;
 import io.muster.cli.CommandRun;
 import java.io.IOException;
 import java.nio.file.Path;
+import java.util.ArrayList;
 import java.util.List;
 
 /** A throwaway copy of this machine, with its own files, processes and loopback network. Nothing in it reaches the real system. */
@@ -33,8 +34,8 @@ final class Sandbox implements AutoCloseable {
                         List.of("sh", "-c", command, "sh", SCRIPT, scratch.toString(), shared.toString()))
                 .redirectErrorStream(true)
                 .start();
-        String said = unshare.inputReader(UTF_8).readLine();
-        if (!"ready".equals(said)) {
+        List<String> said = new ArrayList<>();
+        if (unshare.inputReader(UTF_8).lines().peek(said::add).noneMatch("ready"::equals)) {
             unshare.destroyForcibly();
             Programs.skipUnless(false, "no sandbox for the Debian package, which needs root and overlayfs: " + said);
         }
