@@ -161,6 +161,9 @@ coordinator:
     assignmentInterval: 0ms
     # Maximum number of members in a group. 1 to 2147483647, default 2147483647.
     maxSize: 2147483647
+    # Which way a group with live members may change its protocol (docs/migration.md), unless its group config consumer.migration.policy
+    # says otherwise. bidirectional, upgrade, downgrade or disabled; default bidirectional.
+    migrationPolicy: bidirectional
   streams:
     # As above, for Streams groups.
     sessionTimeout: 45s

@@ -1,3 +1,4 @@
+import java.io.IOException;
 import java.time.Duration;
 import java.util.HashMap;
 import java.util.List;
@@ -5,9 +6,9 @@ import java.util.Map;
 import org.apache.kafka.clients.consumer.KafkaConsumer;
 import org.apache.kafka.common.serialization.StringDeserializer;
 
-/** Prints the partition of each record. Runs from source, with any kafka-clients from 2.1 on. */
+/** Prints the partition of each record, and with MIGRATING its offset too. Runs from source, with any kafka-clients from 2.1 on. */
 class OldConsumer {
-    public static void main(String[] args) {
+    public static void main(String[] args) throws IOException {
         Map<String, Object> config = new HashMap<>(Map.of("bootstrap.servers", args[0], "group.id", args[1]));
         if (System.getenv("MECHANISM") != null) {
             config.put("security.protocol", "SASL_SSL");
@@ -15,10 +16,16 @@ class OldConsumer {
             config.put("sasl.mechanism", System.getenv("MECHANISM"));
             config.put("sasl.jaas.config", System.getenv("JAAS_CONFIG"));
         }
+        boolean migrating = System.getenv("MIGRATING") != null;
+        if (migrating) {
+            config.put("auto.offset.reset", "earliest");
+            config.put("partition.assignment.strategy", "org.apache.kafka.clients.consumer.CooperativeStickyAssignor");
+        }
         try (var consumer = new KafkaConsumer<>(config, new StringDeserializer(), new StringDeserializer())) {
             consumer.subscribe(List.of(args[2]));
-            while (true) {
-                consumer.poll(Duration.ofSeconds(1)).forEach(record -> System.out.println(record.partition()));
+            while (System.in.available() == 0) { // any input asks it to leave
+                consumer.poll(Duration.ofSeconds(1))
+                        .forEach(record -> System.out.println(record.partition() + (migrating ? " " + record.offset() : "")));
             }
         }
     }

@@ -1,5 +1,7 @@
-# Prints the partition of each record, or an error.
+# Prints the partition of each record, or an error. With MIGRATING it uses the classic protocol, and prints the offset too.
+# Any input asks it to leave.
 import os
+import select
 import sys
 from confluent_kafka import Consumer
 
@@ -8,8 +10,13 @@ config = {"bootstrap.servers": bootstrap, "group.id": group, "group.protocol": "
 if "MECHANISM" in os.environ:
     config |= {"security.protocol": "SASL_SSL", "ssl.ca.location": os.environ["CA_FILE"], "sasl.mechanism": os.environ["MECHANISM"],
                "sasl.username": "alice", "sasl.password": "alice"}
+migrating = "MIGRATING" in os.environ
+if migrating:
+    config |= {"group.protocol": "classic", "auto.offset.reset": "earliest"}
 consumer = Consumer(config)
 consumer.subscribe([topic])
-while True:
-    record = consumer.poll()
-    print(record.error() or record.partition(), flush=True)
+while not select.select([sys.stdin], [], [], 0)[0]:
+    record = consumer.poll(1)
+    if record is not None:
+        print(record.error() or (f"{record.partition()} {record.offset()}" if migrating else record.partition()), flush=True)
+consumer.close()

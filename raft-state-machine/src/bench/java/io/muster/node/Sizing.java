@@ -91,7 +91,7 @@ public final class Sizing {
                 new CoordinatorConfig.StreamsDefaults(0, 0, 2, 60_000, 10_000),
                 new CoordinatorConfig.Retention(
                         1_800_000, 1_000, 600_000, defaults.retention().historyMillis()),
-                defaults.patternRefreshMillis(),
+                defaults.onlyConsumer(),
                 defaults.patienceMillis(),
                 defaults.largeTargetSize());
     }

@@ -3,6 +3,7 @@ package io.muster.codec;
 import io.muster.codec.proto.Records;
 import io.muster.core.ConsumerGroupRecord;
 import io.muster.core.MemberProfile;
+import io.muster.core.Migration;
 import io.muster.core.Partitions;
 import io.muster.storage.StoreBatch;
 import java.util.TreeMap;
@@ -71,6 +72,26 @@ final class ConsumerGroupRecordCodec implements ConsumerGroupRecord.Handler<Stor
         return put(Section.CURRENT.key(set.memberId()), record().setConsumerCurrentSet(encode(set)));
     }
 
+    @Override
+    public StoreBatch on(ConsumerGroupRecord.MigrationSet set) {
+        Migration migration = set.migration();
+        return put(
+                Section.MIGRATION.key(),
+                record().setConsumerMigrationSet(Records.ConsumerMigrationSet.newBuilder()
+                        .setStage(migration.stage().name())
+                        .setSinceMillis(migration.sinceMillis())
+                        .setGeneration(migration.generation())
+                        .addAllTopics(migration.topics())));
+    }
+
+    static ConsumerGroupRecord decode(Records.ConsumerMigrationSet message) {
+        return new ConsumerGroupRecord.MigrationSet(new Migration(
+                Migration.Stage.valueOf(message.getStage()),
+                message.getSinceMillis(),
+                message.getGeneration(),
+                message.getTopicsList()));
+    }
+
     private static Records.ConsumerMemberSet encode(ConsumerGroupRecord.MemberSet set) {
         Records.ConsumerMemberSet.Builder message = Records.ConsumerMemberSet.newBuilder()
                 .setClient(ValueCodec.encode(set.client()))
@@ -82,6 +103,9 @@ final class ConsumerGroupRecordCodec implements ConsumerGroupRecord.Handler<Stor
         }
         if (set.rackId() != null) {
             message.setRackId(set.rackId());
+        }
+        if (set.classic() != null) {
+            message.setClassic(ValueCodec.encode(set.classic()));
         }
         if (set.serverAssignor() != null) {
             message.setServerAssignor(set.serverAssignor());
@@ -117,7 +141,8 @@ final class ConsumerGroupRecordCodec implements ConsumerGroupRecord.Handler<Stor
                         message.getRebalanceTimeoutMillis()),
                 message.getSubscribedTopicNamesList(),
                 message.getSubscribedTopicRegex(),
-                message.hasServerAssignor() ? message.getServerAssignor() : null);
+                message.hasServerAssignor() ? message.getServerAssignor() : null,
+                message.hasClassic() ? ValueCodec.decode(message.getClassic()) : null);
     }
 
     static ConsumerGroupRecord decode(String memberId, Records.ConsumerTargetSet message) {

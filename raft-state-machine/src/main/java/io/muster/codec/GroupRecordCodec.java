@@ -77,6 +77,7 @@ public final class GroupRecordCodec {
             case VACANCY_SET -> CommonRecordCodec.decode(Section.textOf(key), message.getVacancySet());
             case NEWCOMER_SET -> new CommonRecord.NewcomerSet(Section.textOf(key), true);
             case CONSUMER_GROUP_SET -> ConsumerGroupRecordCodec.decode(message.getConsumerGroupSet());
+            case CONSUMER_MIGRATION_SET -> ConsumerGroupRecordCodec.decode(message.getConsumerMigrationSet());
             case CONSUMER_MEMBER_SET ->
                 ConsumerGroupRecordCodec.decode(Section.textOf(key), message.getConsumerMemberSet());
             case CONSUMER_PATTERN_RESOLVED ->

@@ -29,7 +29,7 @@ public final class LogEntryCodec {
         if (change.identity() != null) {
             message.setIdentity(ValueCodec.encode(change.identity()));
         }
-        if (change.nodes().isStored()) {
+        if (!change.nodes().equals(NodeDirectory.NONE)) {
             message.setNodes(NodeDirectoryCodec.encode(change.nodes()))
                     .setFeatureLevel(Math.max(message.getFeatureLevel(), FeatureLevel.NODE_DIRECTORY));
         }

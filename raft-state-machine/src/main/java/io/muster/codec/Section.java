@@ -19,6 +19,7 @@ enum Section {
     TOPOLOGY(20, 11),
     TOPOLOGY_DESCRIPTION(20, 12),
     PATTERN(20, 13),
+    MIGRATION(20, 19),
     MEMBER(20, 20),
     TASK_OFFSETS(20, 21),
     TARGET(20, 22),

@@ -4,6 +4,7 @@ import com.google.protobuf.ByteString;
 import io.muster.codec.proto.Values;
 import io.muster.core.Bytes;
 import io.muster.core.ClaimIdentity;
+import io.muster.core.ClassicProfile;
 import io.muster.core.ClientInfo;
 import io.muster.core.Endpoint;
 import io.muster.core.HistoryEntry;
@@ -130,6 +131,18 @@ public final class ValueCodec {
         SortedMap<String, String> entries = new TreeMap<>();
         messages.forEach(message -> entries.put(message.getKey(), message.getValue()));
         return entries;
+    }
+
+    public static Values.ClassicProfile encode(ClassicProfile profile) {
+        return Values.ClassicProfile.newBuilder()
+                .setSessionTimeoutMillis(profile.sessionTimeoutMillis())
+                .addAllProtocols(profile.protocols())
+                .setVersion(profile.version())
+                .build();
+    }
+
+    public static ClassicProfile decode(Values.ClassicProfile message) {
+        return new ClassicProfile(message.getSessionTimeoutMillis(), message.getProtocolsList(), message.getVersion());
     }
 
     public static Values.ClaimIdentity encode(ClaimIdentity identity) {

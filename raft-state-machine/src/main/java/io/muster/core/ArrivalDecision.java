@@ -35,7 +35,7 @@ record ArrivalDecision(GroupTypes types, ClaimRules claims, DraftedArrival draft
     private <C extends Command> Optional<GroupLogic<?, ?>> typed(GroupLogic<C, ?> logic, C command) {
         boolean isOfType =
                 drafted.group().typed().type().filter(logic.type()::equals).isPresent();
-        if (isOfType || command instanceof MemberHeartbeat) {
+        if (isOfType || command instanceof MemberHeartbeat || command instanceof ClassicCommand) {
             logic.accept(drafted.draft(), drafted.index(), drafted.arrival(), command);
             return Optional.of(logic);
         }

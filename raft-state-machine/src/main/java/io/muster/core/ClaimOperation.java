@@ -1,5 +1,7 @@
 package io.muster.core;
 
+import java.util.List;
+
 /** A request to the upstream cluster that acquires, keeps or releases the claim, which is Muster's own member in a group. */
 public sealed interface ClaimOperation {
     /** One method per operation, so that an unhandled operation is a compile error. */
@@ -15,10 +17,21 @@ public sealed interface ClaimOperation {
         T on(Leave operation);
 
         T on(Look operation);
+
+        T on(AskGateways operation);
+
+        T on(ReadMembers operation);
+
+        T on(TakeOver operation);
     }
 
     /** Calls the handler's method for this operation. */
     <T> T accept(Handler<T> handler);
+
+    /** Whether it enters a group anew, and so waits for the broker's initial rebalance delay. */
+    default boolean isFirstJoin() {
+        return this instanceof Join || this instanceof TakeOver;
+    }
 
     /**
      * Joins the group. Reports {@link ClaimOutcome.Locked} as soon as upstream lists the member, then {@link ClaimOutcome.Joined}.
@@ -81,6 +94,44 @@ public sealed interface ClaimOperation {
      * @param askedAtMillis the leader's monotonic time; it matches a report to this look
      */
     record Look(long askedAtMillis) implements ClaimOperation {
+        @Override
+        public <T> T accept(Handler<T> handler) {
+            return handler.on(this);
+        }
+    }
+
+    /**
+     * Asks every gateway what it has seen of a classic group. Reports {@link ClaimOutcome.Observed}.
+     *
+     * @param cause who wants the group upgraded, for the history
+     * @param intercepts whether a gateway's answer also says that it passes none of the group's requests any more
+     */
+    record AskGateways(String cause, boolean intercepts) implements ClaimOperation {
+        @Override
+        public <T> T accept(Handler<T> handler) {
+            return handler.on(this);
+        }
+    }
+
+    /**
+     * Describes a classic group upstream, and adds what the gateways have seen. Reports {@link ClaimOutcome.Convertible}, or
+     * {@link ClaimOutcome.OwnedElsewhere} with the reason why it is not.
+     *
+     * @param maxSize the most members that a consumer group may have
+     */
+    record ReadMembers(AskGateways asked, ObservedGroup observed, int maxSize) implements ClaimOperation {
+        @Override
+        public <T> T accept(Handler<T> handler) {
+            return handler.on(this);
+        }
+    }
+
+    /** Removes these classic members upstream, and goes on as a {@link Join} that members wait for. */
+    record TakeOver(int sessionTimeoutMillis, List<GroupCommand.MemberKey> members) implements ClaimOperation {
+        public TakeOver {
+            members = List.copyOf(members);
+        }
+
         @Override
         public <T> T accept(Handler<T> handler) {
             return handler.on(this);

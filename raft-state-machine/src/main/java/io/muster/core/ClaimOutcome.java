@@ -62,10 +62,20 @@ public sealed interface ClaimOutcome {
     /** The group has other members upstream, or another Muster cluster claims it. */
     record OwnedElsewhere(Occupants occupants, String detail) implements ClaimOutcome {}
 
+    /** What gateways have seen of a classic group. */
+    record Observed(ObservedGroup group) implements ClaimOutcome {}
+
+    /** The classic group can be upgraded. */
+    record Convertible(ClassicGroup group) implements ClaimOutcome {}
+
     /** The kind of members that a group has upstream. It determines the error message for a refused join. */
     enum Occupants {
-        /** Members of a classic group that speak the consumer protocol. */
+        /** Another Muster cluster's claim, or consumers of which nothing more is known. */
         CONSUMERS,
+        /** Classic consumers, whose group Muster may be able to upgrade. */
+        CLASSIC_CONSUMERS,
+        /** Classic consumers whose group cannot be upgraded. The detail says why, as the end of a sentence. */
+        UNCONVERTIBLE_CONSUMERS,
         /** Members of a classic group that speak another protocol, for example Connect workers. */
         OTHER_CLASSIC_MEMBERS,
         /** The group is not a classic group. */

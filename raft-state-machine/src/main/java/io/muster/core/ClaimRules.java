@@ -14,6 +14,14 @@ public interface ClaimRules {
     boolean admitsJoin(GroupDraft draft, int index, Arrival arrival);
 
     /**
+     * Lets a classic member's request wait while its group is being read for an upgrade. If it can wait no longer, the upgrade is given
+     * up.
+     *
+     * @return whether it waits; the caller must not answer it then
+     */
+    boolean holdsBackClassicRequest(GroupDraft draft, int index, Arrival arrival);
+
+    /**
      * Whether this leader knows that no other member can still commit the partition. If not, this method requests a fence, and the
      * caller must leave the partition unassigned in this decision.
      *

@@ -15,9 +15,7 @@ public enum ClaimStatus {
         LeaderMemory.ClaimProgress progress = memory.claim();
         boolean held = group.claim() instanceof Claim.Held;
         boolean joining = progress.wanted() == LeaderMemory.ClaimProgress.Wanted.JOIN
-                || progress.operation()
-                        .filter(ClaimOperation.Join.class::isInstance)
-                        .isPresent();
+                || progress.operation().filter(ClaimOperation::isFirstJoin).isPresent();
         if (!held && !joining && group.typed().isEmpty()) {
             return NONE;
         }

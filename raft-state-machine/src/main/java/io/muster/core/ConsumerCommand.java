@@ -4,10 +4,13 @@ import java.util.SortedMap;
 import java.util.SortedSet;
 
 /** Commands that apply only to consumer groups. */
-public sealed interface ConsumerCommand extends Command permits ConsumerHeartbeat, ConsumerCommand.PatternsResolved {
+public sealed interface ConsumerCommand extends Command
+        permits ConsumerHeartbeat, ClassicCommand, ConsumerCommand.PatternsResolved {
     /** One method per kind, so that an unhandled kind is a compile error. */
     interface Handler<T> {
         T on(ConsumerHeartbeat heartbeat);
+
+        T on(ClassicCommand command);
 
         T on(PatternsResolved found);
     }

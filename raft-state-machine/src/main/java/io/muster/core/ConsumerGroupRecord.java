@@ -28,6 +28,8 @@ public sealed interface ConsumerGroupRecord extends GroupRecord {
         T on(TargetSet record);
 
         T on(CurrentSet record);
+
+        T on(MigrationSet record);
     }
 
     /** Calls the handler's method for this record. */
@@ -51,17 +53,35 @@ public sealed interface ConsumerGroupRecord extends GroupRecord {
             Details details,
             List<String> subscribedTopicNames,
             String subscribedTopicRegex,
-            @Nullable String serverAssignor)
+            @Nullable String serverAssignor,
+            @Nullable ClassicProfile classic)
             implements ConsumerGroupRecord, MemberProfile {
         public MemberSet {
             subscribedTopicNames = List.copyOf(subscribedTopicNames);
         }
 
-        /** The same profile with other details. */
-        public MemberSet withDetails(Details next) {
-            return new MemberSet(next, subscribedTopicNames, subscribedTopicRegex, serverAssignor);
+        /** A member of the consumer protocol. */
+        public MemberSet(
+                Details details,
+                List<String> subscribedTopicNames,
+                String subscribedTopicRegex,
+                @Nullable String serverAssignor) {
+            this(details, subscribedTopicNames, subscribedTopicRegex, serverAssignor, null);
         }
 
+        /** The same profile with other details. */
+        public MemberSet withDetails(Details next) {
+            return new MemberSet(next, subscribedTopicNames, subscribedTopicRegex, serverAssignor, classic);
+        }
+
+        @Override
+        public <T> T accept(Handler<T> handler) {
+            return handler.on(this);
+        }
+    }
+
+    /** Replaces where the group stands on its way from or to the classic protocol. */
+    record MigrationSet(Migration migration) implements ConsumerGroupRecord {
         @Override
         public <T> T accept(Handler<T> handler) {
             return handler.on(this);

@@ -5,7 +5,7 @@ package io.muster.core;
  *
  * @param clusterName names the claims of this Muster cluster upstream
  * @param onlyStreams what only Streams groups have
- * @param patternRefreshMillis how often a group's patterns are resolved again
+ * @param onlyConsumer what only consumer groups have
  * @param patienceMillis how long a command may wait for topics or a claim before it is answered without them
  * @param largeTargetSize members times partitions (or tasks) of a group above which its target is computed on a thread of its own
  */
@@ -15,7 +15,7 @@ public record CoordinatorConfig(
         TypeDefaults streams,
         StreamsDefaults onlyStreams,
         Retention retention,
-        long patternRefreshMillis,
+        ConsumerDefaults onlyConsumer,
         long patienceMillis,
         long largeTargetSize) {
     public static final int DEFAULT_LARGE_TARGET_SIZE = 5_000_000;
@@ -33,6 +33,15 @@ public record CoordinatorConfig(
         /** Kafka 4.4's defaults, except that the assignment interval is 0. */
         public static final TypeDefaults KAFKA =
                 new TypeDefaults(45_000, 45_000, 60_000, 5_000, 5_000, 15_000, 0, Integer.MAX_VALUE);
+    }
+
+    /**
+     * Defaults that only consumer groups have.
+     *
+     * @param patternRefreshMillis how often a group's patterns are resolved again
+     */
+    public record ConsumerDefaults(long patternRefreshMillis, MigrationPolicy migrationPolicy) {
+        public static final ConsumerDefaults DEFAULT = new ConsumerDefaults(10_000, MigrationPolicy.BIDIRECTIONAL);
     }
 
     /** Defaults and bounds that only Streams groups have. */
@@ -76,19 +85,12 @@ public record CoordinatorConfig(
 
     public CoordinatorConfig withRetention(Retention next) {
         return new CoordinatorConfig(
-                clusterName,
-                consumer,
-                streams,
-                onlyStreams,
-                next,
-                patternRefreshMillis,
-                patienceMillis,
-                largeTargetSize);
+                clusterName, consumer, streams, onlyStreams, next, onlyConsumer, patienceMillis, largeTargetSize);
     }
 
     public CoordinatorConfig withLargeTargetSize(long next) {
         return new CoordinatorConfig(
-                clusterName, consumer, streams, onlyStreams, retention, patternRefreshMillis, patienceMillis, next);
+                clusterName, consumer, streams, onlyStreams, retention, onlyConsumer, patienceMillis, next);
     }
 
     public static CoordinatorConfig defaults(String clusterName) {
@@ -98,7 +100,7 @@ public record CoordinatorConfig(
                 TypeDefaults.KAFKA,
                 StreamsDefaults.KAFKA,
                 Retention.DEFAULT,
-                10_000,
+                ConsumerDefaults.DEFAULT,
                 3_000,
                 DEFAULT_LARGE_TARGET_SIZE);
     }

@@ -32,6 +32,9 @@ public final class FeatureLevel {
     /** The level from which a group can be frozen. */
     public static final int FREEZES = 5;
 
+    /** The level from which a consumer group can have classic members, and live groups can change their protocol. */
+    public static final int CLASSIC_MEMBERS = 5;
+
     /** The highest level that this version reads. */
     public static final int SUPPORTED = 5;
 
@@ -50,6 +53,10 @@ public final class FeatureLevel {
         }
         if (record instanceof CommonRecord.HistoryAppended appended) {
             return appended.entry().ending().equals(HistoryEntry.Ending.NOT_RECORDED) ? FIRST : REBALANCE_ENDINGS;
+        }
+        if (record instanceof ConsumerGroupRecord.MigrationSet
+                || (record instanceof ConsumerGroupRecord.MemberSet member && member.classic() != null)) {
+            return CLASSIC_MEMBERS;
         }
         boolean hasRacks = record instanceof CommonRecord.TopicBasisSet basis
                 && basis.topics().values().stream()

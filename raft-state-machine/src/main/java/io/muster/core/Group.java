@@ -59,7 +59,10 @@ public record Group(
 
     /** Whether the group has no members and holds no claim. It only waits for its offsets to expire upstream. */
     public boolean isDormant() {
-        return typed.isEmpty() && exists() && !(claim instanceof Claim.Held);
+        return typed.isEmpty()
+                && exists()
+                && !(claim instanceof Claim.Held)
+                && !typed.migration().isUnderWay();
     }
 
     public Group withTyped(TypedGroup next) {

@@ -71,7 +71,10 @@ public sealed interface GroupCommand extends Command {
         }
     }
 
-    /** Gives the group back to the brokers: the claim leaves and Muster forgets the group. Refused while it has members. */
+    /**
+     * Gives the group back to the brokers: the claim leaves and Muster forgets the group. Refused while it has members, unless all are classic: then the
+     * answer says that their downgrade has begun.
+     */
     record Release(String groupId) implements GroupCommand {
         @Override
         public <T> T accept(Handler<T> handler) {

@@ -54,7 +54,13 @@ record GroupCommandDecisions(GroupTypes types, ClaimRules claims, DraftedArrival
 
     @Override
     public Optional<GroupLogic<?, ?>> on(GroupCommand.Release release) {
-        return done(logic -> claims.release(drafted.draft(), drafted.index(), drafted.arrival()));
+        return done(logic -> {
+            if (logic.handsBack(drafted.draft())) {
+                drafted.reply(new Response.Done());
+            } else {
+                claims.release(drafted.draft(), drafted.index(), drafted.arrival());
+            }
+        });
     }
 
     @Override

@@ -17,6 +17,9 @@ public final class GroupConfigs {
     public static final String CONSUMER_HEARTBEAT_INTERVAL = "consumer.heartbeat.interval.ms";
     public static final String CONSUMER_ASSIGNMENT_INTERVAL = "consumer.assignment.interval.ms";
     public static final String CONSUMER_ASSIGNOR_OFFLOAD = "consumer.assignor.offload.enable";
+    /** Muster's own: Kafka has the policy as a broker config only. */
+    public static final String CONSUMER_MIGRATION_POLICY = "consumer.migration.policy";
+
     public static final String STREAMS_SESSION_TIMEOUT = "streams.session.timeout.ms";
     public static final String STREAMS_HEARTBEAT_INTERVAL = "streams.heartbeat.interval.ms";
     public static final String STREAMS_ASSIGNMENT_INTERVAL = "streams.assignment.interval.ms";
@@ -56,6 +59,8 @@ public final class GroupConfigs {
                     "true",
                     STREAMS_ASSIGNOR_OFFLOAD,
                     "true",
+                    CONSUMER_MIGRATION_POLICY,
+                    MigrationPolicy.BIDIRECTIONAL.word(),
                     STREAMS_RACK_AWARE_TAGS,
                     "")));
 
@@ -65,7 +70,8 @@ public final class GroupConfigs {
             STREAMS_TASK_OFFSET_INTERVAL,
             STREAMS_ACCEPTABLE_RECOVERY_LAG,
             STREAMS_ASSIGNOR_OFFLOAD,
-            CONSUMER_ASSIGNOR_OFFLOAD);
+            CONSUMER_ASSIGNOR_OFFLOAD,
+            CONSUMER_MIGRATION_POLICY);
 
     /** Kafka's upper bound of the assignment interval, in milliseconds. */
     private static final int MAX_ASSIGNMENT_INTERVAL_MILLIS = 15_000;
@@ -133,7 +139,7 @@ public final class GroupConfigs {
 
     public static ValueType typeOf(String name) {
         return switch (name) {
-            case STREAMS_ASSIGNOR_NAME -> ValueType.STRING;
+            case STREAMS_ASSIGNOR_NAME, CONSUMER_MIGRATION_POLICY -> ValueType.STRING;
             case STREAMS_RACK_AWARE_TAGS -> ValueType.LIST;
             case STREAMS_ASSIGNOR_OFFLOAD, CONSUMER_ASSIGNOR_OFFLOAD -> ValueType.BOOLEAN;
             case STREAMS_ACCEPTABLE_RECOVERY_LAG -> ValueType.LONG;
@@ -148,6 +154,9 @@ public final class GroupConfigs {
 
     /** The default value of a config, as DescribeConfigs shows it. */
     public static String defaultText(String name, CoordinatorConfig config) {
+        if (name.equals(CONSUMER_MIGRATION_POLICY)) {
+            return config.onlyConsumer().migrationPolicy().word();
+        }
         String text = TEXT_DEFAULTS.get(name);
         return text == null ? String.valueOf(defaultOf(name, config)) : text;
     }
@@ -180,6 +189,13 @@ public final class GroupConfigs {
     /** The group's own value of a config of {@link #TEXT_DEFAULTS}, or its default. */
     public static String text(Group group, String name) {
         return group.configs().getOrDefault(name, TEXT_DEFAULTS.getOrDefault(name, ""));
+    }
+
+    /** The group's own policy, or the cluster's. */
+    public static MigrationPolicy migrationPolicy(Group group, CoordinatorConfig config) {
+        return Optional.ofNullable(group.configs().get(CONSUMER_MIGRATION_POLICY))
+                .flatMap(MigrationPolicy::named)
+                .orElse(config.onlyConsumer().migrationPolicy());
     }
 
     /** The tags by which standby copies are to be spread; empty if none are configured. */
@@ -221,6 +237,7 @@ public final class GroupConfigs {
     private static Optional<String> complaint(String name, String value, CoordinatorConfig config) {
         return switch (name) {
             case STREAMS_ASSIGNOR_NAME -> assignorComplaint(value);
+            case CONSUMER_MIGRATION_POLICY -> policyComplaint(value);
             case STREAMS_RACK_AWARE_TAGS -> tagsComplaint(value);
             case STREAMS_ASSIGNOR_OFFLOAD, CONSUMER_ASSIGNOR_OFFLOAD -> booleanComplaint(name, value);
             default -> numberComplaint(name, value, config);
@@ -234,6 +251,13 @@ public final class GroupConfigs {
                 : Optional.of(STREAMS_ASSIGNOR_NAME + " '" + value.trim()
                         + "' is not a registered task assignor. Registered assignors are: [" + TASK_ASSIGNORS.get(0)
                         + "].");
+    }
+
+    private static Optional<String> policyComplaint(String value) {
+        return MigrationPolicy.named(value.trim()).isPresent()
+                ? Optional.empty()
+                : Optional.of("Invalid value " + value + " for configuration " + CONSUMER_MIGRATION_POLICY
+                        + ": String must be one of (case insensitive): " + String.join(", ", MigrationPolicy.words()));
     }
 
     private static Optional<String> tagsComplaint(String value) {

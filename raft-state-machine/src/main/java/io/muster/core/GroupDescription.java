@@ -74,7 +74,8 @@ public sealed interface GroupDescription extends Response {
             List<String> subscribedTopicNames,
             String subscribedTopicRegex,
             Partitions<UUID> assignment,
-            Partitions<UUID> targetAssignment)
+            Partitions<UUID> targetAssignment,
+            boolean classic)
             implements DescribedMember {}
 
     /**

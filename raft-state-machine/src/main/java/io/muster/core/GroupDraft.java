@@ -125,6 +125,18 @@ public final class GroupDraft {
         timers.add(new TimerChange.Arm(key, delayMillis, epoch));
     }
 
+    /** See {@link TimerChange.ArmUnlessArmed}. */
+    public void armUnlessArmed(TimerKey key, long delayMillis, int epoch) {
+        timers.add(new TimerChange.ArmUnlessArmed(key, delayMillis, epoch));
+    }
+
+    /** Whether this decision has armed or cancelled the timer so far, so that an earlier firing no longer counts. */
+    public boolean supersedes(TimerKey key) {
+        return timers.stream()
+                .anyMatch(change -> !(change instanceof TimerChange.ArmUnlessArmed)
+                        && change.key().equals(key));
+    }
+
     /** Whether this decision has armed the timer so far. */
     public boolean arms(TimerKey key) {
         return timers.stream()
@@ -160,7 +172,7 @@ public final class GroupDraft {
 
     /** Adds the ending to the last history entry if this decision has brought the group to rest. It never causes a write by itself. */
     void endRebalanceIfAtRest() {
-        if (records.isEmpty() || !group.exists()) {
+        if (records.isEmpty() || !group.exists() || group.typed().migration().isUnderWay()) {
             return;
         }
         Optional<HistoryEntry> open =

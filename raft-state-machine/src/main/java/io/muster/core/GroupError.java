@@ -21,6 +21,10 @@ public enum GroupError {
     STREAMS_INVALID_TOPOLOGY_EPOCH,
     STREAMS_TOPOLOGY_FENCED,
     STREAMS_TOPOLOGY_DESCRIPTION_UPDATE_FAILED,
+    /** A new classic member must join again with the id that it is given. */
+    MEMBER_ID_REQUIRED,
+    /** A classic member must rejoin. */
+    REBALANCE_IN_PROGRESS,
     NON_EMPTY_GROUP,
     GROUP_SUBSCRIBED_TO_TOPIC,
     /** The member has moved to a newer connection, so requests on this one are stale. */

@@ -23,6 +23,11 @@ public interface GroupLogic<C extends Command, R extends GroupRecord> {
     /** Removes members of a group of this type, and answers with one result per member. */
     void removeMembers(GroupDraft draft, int index, GroupCommand.RemoveMembers command);
 
+    /** Begins to give a group with members back to the brokers, if they can all go on there; returns whether it is on its way. */
+    default boolean handsBack(GroupDraft draft) {
+        return false;
+    }
+
     /** Shortens the session of a member, and answers. */
     void shortenSession(GroupDraft draft, int index, GroupCommand.ShortenSession command);
 

@@ -16,6 +16,17 @@ public interface GroupMember {
         return current().memberEpoch();
     }
 
+    /** Whether it speaks the classic protocol. */
+    default boolean isClassic() {
+        return profile().classic() != null;
+    }
+
+    /** Its own session timeout if it is a classic member that has named one, otherwise the group's. */
+    default int sessionTimeoutMillis(int ofGroupMillis) {
+        ClassicProfile classic = profile().classic();
+        return classic != null && classic.sessionTimeoutMillis() > 0 ? classic.sessionTimeoutMillis() : ofGroupMillis;
+    }
+
     /** Whether it has exactly what the target of this epoch gives it. */
     boolean isReconciledTo(int assignmentEpoch);
 

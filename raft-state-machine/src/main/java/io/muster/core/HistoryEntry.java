@@ -68,6 +68,11 @@ public record HistoryEntry(
         FROZEN,
         THAWED,
         /** A static member came back under its old member id, so its process never stopped. This raises no epoch. */
-        RETURNED
+        RETURNED,
+        /** A member of the consumer protocol has asked to join a live classic group. This and the next two raise no epoch. */
+        UPGRADING,
+        UPGRADED,
+        /** The classic members go back to the brokers; the group is deleted once they have. */
+        DOWNGRADING
     }
 }

@@ -106,6 +106,11 @@ public final class HistoryMessages {
         return wasEmpty ? "the group was empty" : "";
     }
 
+    /** As in {@code 3 classic members}. */
+    public static String ofClassicMembers(int count) {
+        return count + (count == 1 ? " classic member" : " classic members");
+    }
+
     /** Why a member's session is over. */
     public static String ofSession(boolean wasAway) {
         return wasAway ? "did not come back within the session timeout" : "no heartbeat within the session timeout";

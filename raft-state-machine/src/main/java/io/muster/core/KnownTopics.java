@@ -3,8 +3,10 @@ package io.muster.core;
 import java.util.Collection;
 import java.util.Optional;
 import java.util.SortedMap;
+import java.util.SortedSet;
 import java.util.TreeMap;
 import java.util.TreeSet;
+import java.util.UUID;
 
 /**
  * A group's view of the topics: the catalogue, falling back to the group's stored topic basis. A topic in neither is unknown, which is
@@ -45,6 +47,13 @@ public record KnownTopics(TopicCatalogue catalogue, SortedMap<String, TopicInfo>
         TreeSet<String> unknown = new TreeSet<>(names);
         unknown.removeIf(name -> !isUnknown(name));
         return unknown;
+    }
+
+    /** The partitions by topic id, without those of topics that are absent or unknown. */
+    public Partitions<UUID> byId(Partitions<String> partitions) {
+        TreeMap<UUID, SortedSet<Integer>> byId = new TreeMap<>();
+        partitions.byKey().forEach((name, numbers) -> find(name).ifPresent(topic -> byId.put(topic.id(), numbers)));
+        return new Partitions<>(byId);
     }
 
     /** Those of the topics that exist, by name. */

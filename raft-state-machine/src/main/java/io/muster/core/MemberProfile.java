@@ -58,6 +58,11 @@ public interface MemberProfile {
         return "";
     }
 
+    /** Null unless the member speaks the classic protocol. */
+    default @Nullable ClassicProfile classic() {
+        return null;
+    }
+
     default ClientInfo client() {
         return details().client();
     }

@@ -12,6 +12,9 @@ public sealed interface Response
                 Response.Done,
                 Response.ConsumerHeartbeatAnswer,
                 Response.StreamsHeartbeatAnswer,
+                Response.ClassicJoined,
+                Response.ClassicSynced,
+                Response.JoinUpstream,
                 Response.MembersRemoved,
                 Response.Configs,
                 Response.CommitAdmitted,
@@ -122,6 +125,23 @@ public sealed interface Response
             standby = List.copyOf(standby);
         }
     }
+
+    /** @param generation the member's epoch */
+    record ClassicJoined(int generation) implements Response {}
+
+    /**
+     * @param assignment by topic name
+     * @param version of the member's embedded subscription
+     */
+    record ClassicSynced(Partitions<String> assignment, int version) implements Response {}
+
+    /**
+     * Answers a classic join that is to end on the brokers.
+     *
+     * @param groupIsEmpty true if the group has no members and must be released first. False if it is being downgraded: the member is
+     *     then removed, and its next join, as a new member, waits until the group is gone
+     */
+    record JoinUpstream(boolean groupIsEmpty) implements Response {}
 
     /** Answers {@link GroupCommand.RemoveMembers}: for each member, in order, the refusal or null if it was removed. */
     record MembersRemoved(List<MemberResult> results) implements Response {}

@@ -12,6 +12,9 @@ public sealed interface TimerChange {
      */
     record Arm(TimerKey key, long delayMillis, int epoch) implements TimerChange {}
 
+    /** As {@link Arm}, but a timer that is armed, or has just fired, stays as it is. */
+    record ArmUnlessArmed(TimerKey key, long delayMillis, int epoch) implements TimerChange {}
+
     /** Cancels the timer; nothing happens if it is not armed. */
     record Cancel(TimerKey key) implements TimerChange {}
 }

@@ -13,6 +13,10 @@ public record TimerKey(Kind kind, String subject) {
     public enum Kind {
         SESSION,
         REBALANCE,
+        /** A classic member was told to rejoin. */
+        JOIN,
+        /** A classic member has joined, and must fetch its assignment. */
+        SYNC,
         INITIAL_DELAY,
         INTERNAL_TOPICS,
         /** The end of a freeze. */

@@ -21,6 +21,16 @@ public interface TypedGroup {
         return state() == GroupState.STABLE;
     }
 
+    /** Only a consumer group migrates. */
+    default Migration migration() {
+        return Migration.NONE;
+    }
+
+    /** How many of the members speak the classic protocol. Costs O(1). */
+    default int classicMembers() {
+        return 0;
+    }
+
     default boolean isEmpty() {
         return members().isEmpty();
     }

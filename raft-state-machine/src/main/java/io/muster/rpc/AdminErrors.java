@@ -81,6 +81,8 @@ final class AdminErrors {
                     STREAMS_TOPOLOGY_FENCED,
                     STREAMS_TOPOLOGY_DESCRIPTION_UPDATE_FAILED,
                     NON_EMPTY_GROUP,
+                    MEMBER_ID_REQUIRED,
+                    REBALANCE_IN_PROGRESS,
                     GROUP_SUBSCRIBED_TO_TOPIC,
                     CONNECTION_SUPERSEDED -> Status.FAILED_PRECONDITION;
         };

@@ -4,6 +4,7 @@ import io.muster.core.Decision;
 import io.muster.core.GroupError;
 import io.muster.core.InternalCommand;
 import io.muster.core.InternalCommand.TargetComputed;
+import io.muster.core.TimerChange;
 import io.muster.runtime.ProposalOutcome.TooLarge;
 import java.util.List;
 import java.util.Optional;
@@ -62,7 +63,11 @@ final class DecisionOutcomes implements Proposals.Steps {
     /** Applies a decision's timer changes, and drops earlier firings of those timers. */
     void applyTimers(GroupMailbox mailbox, Decision decision) {
         parts.timers().apply(mailbox.groupId(), decision.timers());
-        decision.timers().forEach(change -> mailbox.withdraw(change.key()));
+        for (TimerChange change : decision.timers()) {
+            if (!(change instanceof TimerChange.ArmUnlessArmed)) {
+                mailbox.withdraw(change.key());
+            }
+        }
     }
 
     /** Sends a decision's replies and starts its effects. Any thread. */

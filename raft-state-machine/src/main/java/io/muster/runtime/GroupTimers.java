@@ -1,12 +1,15 @@
 package io.muster.runtime;
 
+import io.muster.core.ClassicCommand;
 import io.muster.core.Decision;
+import io.muster.core.GroupError;
 import io.muster.core.MemberHeartbeat;
 import io.muster.core.Response;
 import io.muster.core.TimerChange;
 import io.muster.core.TimerKey;
 import java.util.List;
 import java.util.Map;
+import java.util.Optional;
 import java.util.function.Predicate;
 
 /**
@@ -61,6 +64,10 @@ final class GroupTimers {
             TimerId id = new TimerId(groupId, change.key());
             if (change instanceof TimerChange.Arm arm) {
                 timers.arm(id, now, arm.delayMillis(), arm.epoch());
+            } else if (change instanceof TimerChange.ArmUnlessArmed arm) {
+                if (timers.find(id).isEmpty()) {
+                    timers.arm(id, now, arm.delayMillis(), arm.epoch());
+                }
             } else {
                 timers.cancel(id);
             }
@@ -87,13 +94,21 @@ final class GroupTimers {
     void noteHeartbeats(PendingReplies replies) {
         for (Decision.Reply reply : replies.decision().replies()) {
             PendingCommand pending = replies.commands().get(reply.arrival());
-            if (pending.command() instanceof MemberHeartbeat heartbeat
-                    && !(reply.response() instanceof Response.Refused)) {
-                String memberId = heartbeat.memberId().isEmpty() ? pending.freshId() : heartbeat.memberId();
-                timers.find(new TimerId(heartbeat.groupId(), new TimerKey(TimerKey.Kind.SESSION, memberId)))
-                        .ifPresent(session -> session.heard(pending.arrivedAtMillis()));
-            }
+            heardMember(pending, reply.response())
+                    .flatMap(memberId -> timers.find(
+                            new TimerId(pending.command().groupId(), new TimerKey(TimerKey.Kind.SESSION, memberId))))
+                    .ifPresent(session -> session.heard(pending.arrivedAtMillis()));
         }
+    }
+
+    private static Optional<String> heardMember(PendingCommand pending, Response response) {
+        if (response instanceof Response.Refused refused && refused.error() != GroupError.REBALANCE_IN_PROGRESS) {
+            return Optional.empty();
+        }
+        if (pending.command() instanceof MemberHeartbeat heartbeat) {
+            return Optional.of(heartbeat.memberId().isEmpty() ? pending.freshId() : heartbeat.memberId());
+        }
+        return pending.command() instanceof ClassicCommand classic ? Optional.of(classic.memberId()) : Optional.empty();
     }
 
     /** By member id, in milliseconds since 1970. */

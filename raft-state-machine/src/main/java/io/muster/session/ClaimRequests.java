@@ -3,6 +3,7 @@ package io.muster.session;
 import io.muster.core.ClaimMarks;
 import io.muster.core.ClaimOperation;
 import io.muster.core.ClaimOutcome;
+import io.muster.core.ObservedGroup;
 import io.muster.runtime.ShardRouter;
 import io.muster.runtime.UpstreamClaims;
 import io.muster.session.ConnectedGateway.RequestedClaim;
@@ -13,6 +14,7 @@ import java.util.List;
 import java.util.Map;
 import java.util.Objects;
 import java.util.Optional;
+import java.util.concurrent.CompletableFuture;
 import java.util.concurrent.ScheduledExecutorService;
 import java.util.concurrent.ScheduledFuture;
 import java.util.concurrent.TimeUnit;
@@ -29,6 +31,12 @@ final class ClaimRequests implements UpstreamClaims {
     private static final long AHEAD_MILLIS = 1_000;
 
     private static final long SLOW_NANOS = TimeUnit.SECONDS.toNanos(3);
+    /** A gateway answers {@link ClaimOperation.AskGateways} from memory, and classic members may be waiting. */
+    private static final long OBSERVATION_PATIENCE_MILLIS = 2_000;
+
+    /** How long the members of a lost gateway may take to show at another: a dead machine's connections end by a request timeout. */
+    private static final long RECONNECT_NANOS = TimeUnit.SECONDS.toNanos(60);
+
     private static final ClaimOutcome TOO_LATE = new ClaimOutcome.Unavailable("the gateway did not report in time");
 
     private final List<ConnectedGateway> gateways;
@@ -36,6 +44,7 @@ final class ClaimRequests implements UpstreamClaims {
     private final LocalShards shards;
     private final Map<ConnectedGateway, Operations> pending = new HashMap<>();
     private long lastOperationId;
+    private long conclusiveFromNanos = System.nanoTime();
 
     ClaimRequests(List<ConnectedGateway> gateways, ScheduledExecutorService timer, LocalShards shards) {
         this.gateways = gateways;
@@ -58,7 +67,7 @@ final class ClaimRequests implements UpstreamClaims {
 
         void add(RequestedClaim task, Pending asked) {
             all.put(task.operationId(), asked);
-            if (task.operation() instanceof ClaimOperation.Join) {
+            if (task.operation().isFirstJoin()) {
                 joins.put(task.groupId(), task.operationId());
             } else {
                 quick.put(task.operationId(), asked);
@@ -81,6 +90,10 @@ final class ClaimRequests implements UpstreamClaims {
     public void start(String groupId, ClaimOperation operation, Consumer<ClaimOutcome> report) {
         if (operation instanceof ClaimOperation.Hurry) {
             hurry(new RequestedClaim(0, groupId, termOf(groupId), PATIENCE_MILLIS, operation, ClaimMarks.NONE));
+            return;
+        }
+        if (operation instanceof ClaimOperation.AskGateways) {
+            var unused = askAll(groupId, operation).thenAccept(seen -> report.accept(new ClaimOutcome.Observed(seen)));
             return;
         }
         String trouble;
@@ -116,6 +129,7 @@ final class ClaimRequests implements UpstreamClaims {
         synchronized (this) {
             lost = List.copyOf(operationsOf(gateway).all.values());
             pending.remove(gateway);
+            conclusiveFromNanos = System.nanoTime() + RECONNECT_NANOS;
         }
         lost.forEach(asked -> asked.deadline().cancel(false));
         lost.forEach(asked -> asked.report().accept(new ClaimOutcome.Unavailable("the gateway disconnected")));
@@ -123,21 +137,47 @@ final class ClaimRequests implements UpstreamClaims {
 
     private synchronized boolean tryStart(String groupId, ClaimOperation operation, Consumer<ClaimOutcome> report) {
         Optional<ConnectedGateway> chosen = choose();
-        if (chosen.isEmpty()) {
-            return false;
+        chosen.ifPresent(gateway -> send(gateway, groupId, operation, report));
+        return chosen.isPresent();
+    }
+
+    /** What all gateways together have seen of a classic group. */
+    private synchronized CompletableFuture<ObservedGroup> askAll(String groupId, ClaimOperation question) {
+        boolean conclusive = !gateways.isEmpty() && System.nanoTime() - conclusiveFromNanos >= 0;
+        CompletableFuture<ObservedGroup> all =
+                CompletableFuture.completedFuture(conclusive ? ObservedGroup.NOTHING : ObservedGroup.UNKNOWN);
+        for (ConnectedGateway gateway : gateways) {
+            CompletableFuture<ObservedGroup> one = new CompletableFuture<>();
+            send(
+                    gateway,
+                    groupId,
+                    question,
+                    outcome -> one.complete(
+                            outcome instanceof ClaimOutcome.Observed seen ? seen.group() : ObservedGroup.UNKNOWN));
+            all = all.thenCombine(one, ObservedGroup::plus);
         }
+        return all;
+    }
+
+    private void send(
+            ConnectedGateway gateway, String groupId, ClaimOperation operation, Consumer<ClaimOutcome> report) {
         long operationId = ++lastOperationId;
-        boolean join = operation instanceof ClaimOperation.Join;
-        long patienceMillis = join ? JOIN_PATIENCE_MILLIS : PATIENCE_MILLIS;
+        long patienceMillis = patienceMillis(operation);
         ClaimMarks marks = shards.claimMarks(shardOf(groupId));
         RequestedClaim task = new RequestedClaim(
                 operationId, groupId, termOf(groupId), patienceMillis - AHEAD_MILLIS, operation, marks);
-        ScheduledFuture<?> deadline = timer.schedule(
-                () -> reported(chosen.get(), operationId, TOO_LATE), patienceMillis, TimeUnit.MILLISECONDS);
-        pending.computeIfAbsent(chosen.get(), gateway -> new Operations())
+        ScheduledFuture<?> deadline =
+                timer.schedule(() -> reported(gateway, operationId, TOO_LATE), patienceMillis, TimeUnit.MILLISECONDS);
+        pending.computeIfAbsent(gateway, none -> new Operations())
                 .add(task, new Pending(groupId, System.nanoTime(), report, deadline));
-        chosen.get().claim(task);
-        return true;
+        gateway.claim(task);
+    }
+
+    private static long patienceMillis(ClaimOperation operation) {
+        if (operation instanceof ClaimOperation.AskGateways) {
+            return OBSERVATION_PATIENCE_MILLIS;
+        }
+        return operation.isFirstJoin() ? JOIN_PATIENCE_MILLIS : PATIENCE_MILLIS;
     }
 
     private int shardOf(String groupId) {

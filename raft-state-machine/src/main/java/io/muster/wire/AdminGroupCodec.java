@@ -112,6 +112,7 @@ public final class AdminGroupCodec {
         for (GroupDescription.DescribedConsumerMember member : group.members()) {
             details.addMembers(member(member)
                     .addAllSubscribedTopicNames(member.subscribedTopicNames())
+                    .setClassic(member.classic())
                     .setSubscribedTopicRegex(member.subscribedTopicRegex())
                     .setCurrent(assignment(member.assignment(), group.topicNames()))
                     .setTarget(assignment(member.targetAssignment(), group.topicNames())));

@@ -57,6 +57,35 @@ public final class ClaimCodec {
         public Wire.ClaimOperation.Builder on(ClaimOperation.Look look) {
             return message.setLook(Wire.ClaimOperation.Look.newBuilder().setAskedAtMillis(look.askedAtMillis()));
         }
+
+        @Override
+        public Wire.ClaimOperation.Builder on(ClaimOperation.AskGateways ask) {
+            return message.setAskGateways(encode(ask));
+        }
+
+        @Override
+        public Wire.ClaimOperation.Builder on(ClaimOperation.ReadMembers read) {
+            return message.setReadMembers(Wire.ClaimOperation.ReadMembers.newBuilder()
+                    .setAsked(encode(read.asked()))
+                    .setObserved(ClassicCodec.encode(read.observed()))
+                    .setMaxSize(read.maxSize()));
+        }
+
+        @Override
+        public Wire.ClaimOperation.Builder on(ClaimOperation.TakeOver takeOver) {
+            return message.setTakeOver(Wire.ClaimOperation.TakeOver.newBuilder()
+                    .setSessionTimeoutMillis(takeOver.sessionTimeoutMillis())
+                    .addAllMembers(takeOver.members().stream()
+                            .map(ResponseCodec::encode)
+                            .toList()));
+        }
+
+        private static Wire.ClaimOperation.AskGateways encode(ClaimOperation.AskGateways ask) {
+            return Wire.ClaimOperation.AskGateways.newBuilder()
+                    .setCause(ask.cause())
+                    .setIntercepts(ask.intercepts())
+                    .build();
+        }
     }
 
     /** The operation of a message; {@link InvalidFrameException} if it is none that this version knows. */
@@ -77,8 +106,24 @@ public final class ClaimCodec {
             case LEAVE ->
                 new ClaimOperation.Leave(ValueCodec.decode(message.getLeave().getIdentity()));
             case LOOK -> new ClaimOperation.Look(message.getLook().getAskedAtMillis());
+            case ASK_GATEWAYS -> decode(message.getAskGateways());
+            case READ_MEMBERS ->
+                new ClaimOperation.ReadMembers(
+                        decode(message.getReadMembers().getAsked()),
+                        ClassicCodec.decode(message.getReadMembers().getObserved()),
+                        message.getReadMembers().getMaxSize());
+            case TAKE_OVER ->
+                new ClaimOperation.TakeOver(
+                        message.getTakeOver().getSessionTimeoutMillis(),
+                        message.getTakeOver().getMembersList().stream()
+                                .map(ResponseCodec::decode)
+                                .toList());
             case OPERATION_NOT_SET -> throw new InvalidFrameException("unknown claim operation");
         };
+    }
+
+    private static ClaimOperation.AskGateways decode(Wire.ClaimOperation.AskGateways message) {
+        return new ClaimOperation.AskGateways(message.getCause(), message.getIntercepts());
     }
 
     /** The message of marks. */
@@ -125,6 +170,10 @@ public final class ClaimCodec {
         } else if (outcome instanceof ClaimOutcome.Lost lost) {
             message.setLost(
                     Wire.ClaimOutcome.Lost.newBuilder().setDetail(lost.detail()).setGone(lost.gone()));
+        } else if (outcome instanceof ClaimOutcome.Observed observed) {
+            message.setObserved(ClassicCodec.encode(observed.group()));
+        } else if (outcome instanceof ClaimOutcome.Convertible convertible) {
+            message.setConvertible(ClassicCodec.encode(convertible.group()));
         } else if (outcome instanceof ClaimOutcome.Unavailable unavailable) {
             message.setUnavailable(unavailable.detail());
         } else {
@@ -158,6 +207,8 @@ public final class ClaimCodec {
                 new ClaimOutcome.Lost(
                         message.getLost().getDetail(), message.getLost().getGone());
             case UNAVAILABLE -> new ClaimOutcome.Unavailable(message.getUnavailable());
+            case OBSERVED -> new ClaimOutcome.Observed(ClassicCodec.decode(message.getObserved()));
+            case CONVERTIBLE -> new ClaimOutcome.Convertible(ClassicCodec.decode(message.getConvertible()));
             case OUTCOME_NOT_SET -> throw new InvalidFrameException("unknown claim outcome");
         };
     }
@@ -166,6 +217,8 @@ public final class ClaimCodec {
         return switch (occupants) {
             case CONSUMERS -> Wire.ClaimOutcome.Occupants.CONSUMERS;
             case OTHER_CLASSIC_MEMBERS -> Wire.ClaimOutcome.Occupants.OTHER_CLASSIC_MEMBERS;
+            case CLASSIC_CONSUMERS -> Wire.ClaimOutcome.Occupants.CLASSIC_CONSUMERS;
+            case UNCONVERTIBLE_CONSUMERS -> Wire.ClaimOutcome.Occupants.UNCONVERTIBLE_CONSUMERS;
             case OTHER_TYPE -> Wire.ClaimOutcome.Occupants.OTHER_TYPE;
         };
     }
@@ -174,6 +227,8 @@ public final class ClaimCodec {
         return switch (occupants) {
             case CONSUMERS, UNRECOGNIZED -> ClaimOutcome.Occupants.CONSUMERS;
             case OTHER_CLASSIC_MEMBERS -> ClaimOutcome.Occupants.OTHER_CLASSIC_MEMBERS;
+            case CLASSIC_CONSUMERS -> ClaimOutcome.Occupants.CLASSIC_CONSUMERS;
+            case UNCONVERTIBLE_CONSUMERS -> ClaimOutcome.Occupants.UNCONVERTIBLE_CONSUMERS;
             case OTHER_TYPE -> ClaimOutcome.Occupants.OTHER_TYPE;
         };
     }

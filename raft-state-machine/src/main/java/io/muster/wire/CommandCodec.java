@@ -5,7 +5,6 @@ import io.muster.core.Command;
 import io.muster.core.CommitCommand;
 import io.muster.core.ConsumerCommand;
 import io.muster.core.GroupCommand;
-import io.muster.core.GroupCommand.MemberKey;
 import io.muster.core.StreamsCommand;
 import io.muster.rpc.proto.Wire;
 import java.util.Optional;
@@ -29,6 +28,7 @@ public final class CommandCodec {
         String groupId = message.getGroupId();
         return switch (message.getCommandCase()) {
             case CONSUMER_HEARTBEAT -> HeartbeatCodec.decode(groupId, message.getConsumerHeartbeat());
+            case CLASSIC -> ClassicCodec.decode(groupId, message.getClassic());
             case STREAMS_HEARTBEAT -> HeartbeatCodec.decode(groupId, message.getStreamsHeartbeat());
             case DESCRIBE -> new GroupCommand.Describe(groupId, NameCodec.decode(message.getDescribe()));
             case INSPECT -> new GroupCommand.Inspect(groupId);
@@ -74,9 +74,7 @@ public final class CommandCodec {
     private static GroupCommand removeMembers(String groupId, Wire.RemoveMembers message) {
         return new GroupCommand.RemoveMembers(
                 groupId,
-                message.getMembersList().stream()
-                        .map(member -> new MemberKey(member.getMemberId(), member.getInstanceId()))
-                        .toList(),
+                message.getMembersList().stream().map(ResponseCodec::decode).toList(),
                 message.getByOperator());
     }
 

@@ -2,6 +2,7 @@ package io.muster.wire;
 
 import io.muster.codec.ValueCodec;
 import io.muster.codec.proto.Values;
+import io.muster.core.ClassicCommand;
 import io.muster.core.Command;
 import io.muster.core.CommitCommand;
 import io.muster.core.ConsumerCommand;
@@ -48,6 +49,11 @@ record CommandEncoder(Wire.Command.Builder message) implements Command.Handler<W
         @Override
         public Wire.Command.Builder on(ConsumerHeartbeat command) {
             return message.setConsumerHeartbeat(HeartbeatCodec.encode(command));
+        }
+
+        @Override
+        public Wire.Command.Builder on(ClassicCommand command) {
+            return message.setClassic(ClassicCodec.encode(command));
         }
 
         @Override

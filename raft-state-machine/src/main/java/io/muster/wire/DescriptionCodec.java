@@ -59,7 +59,8 @@ public final class DescriptionCodec {
                 .addAllSubscribedTopicNames(member.subscribedTopicNames())
                 .setSubscribedTopicRegex(member.subscribedTopicRegex())
                 .setAssignment(ValueCodec.encodeIds(member.assignment()))
-                .setTargetAssignment(ValueCodec.encodeIds(member.targetAssignment()));
+                .setTargetAssignment(ValueCodec.encodeIds(member.targetAssignment()))
+                .setClassic(member.classic());
         if (member.instanceId() != null) {
             message.setInstanceId(member.instanceId());
         }
@@ -80,7 +81,8 @@ public final class DescriptionCodec {
                 message.getSubscribedTopicNamesList(),
                 message.getSubscribedTopicRegex(),
                 ValueCodec.decodeIds(message.getAssignment()),
-                ValueCodec.decodeIds(message.getTargetAssignment()));
+                ValueCodec.decodeIds(message.getTargetAssignment()),
+                message.getClassic());
     }
 
     static Wire.StreamsDescription encode(GroupDescription.Streams description) {

@@ -53,6 +53,14 @@ public final class ResponseCodec {
             message.setInspection(DescriptionCodec.encode(inspection));
         } else if (response instanceof Response.GroupHistory history) {
             message.setHistory(DescriptionCodec.encode(history));
+        } else if (response instanceof Response.ClassicJoined joined) {
+            message.setClassicJoined(joined.generation());
+        } else if (response instanceof Response.ClassicSynced synced) {
+            message.setClassicSynced(Wire.ClassicSynced.newBuilder()
+                    .setAssignment(ValueCodec.encodeNames(synced.assignment()))
+                    .setVersion(synced.version()));
+        } else if (response instanceof Response.JoinUpstream upstream) {
+            message.setJoinUpstream(upstream.groupIsEmpty());
         } else {
             throw new IllegalArgumentException("no message for " + response);
         }
@@ -87,6 +95,12 @@ public final class ResponseCodec {
             case STREAMS_DESCRIPTION -> DescriptionCodec.decode(message.getStreamsDescription());
             case INSPECTION -> DescriptionCodec.decode(message.getInspection());
             case HISTORY -> DescriptionCodec.decode(message.getHistory());
+            case CLASSIC_JOINED -> new Response.ClassicJoined(message.getClassicJoined());
+            case CLASSIC_SYNCED ->
+                new Response.ClassicSynced(
+                        ValueCodec.decodeNames(message.getClassicSynced().getAssignment()),
+                        message.getClassicSynced().getVersion());
+            case JOIN_UPSTREAM -> new Response.JoinUpstream(message.getJoinUpstream());
             case RESPONSE_NOT_SET -> throw new InvalidFrameException("unknown response");
         };
     }
@@ -96,6 +110,10 @@ public final class ResponseCodec {
                 .setMemberId(member.memberId())
                 .setInstanceId(member.instanceId())
                 .build();
+    }
+
+    static MemberKey decode(Wire.MemberKey message) {
+        return new MemberKey(message.getMemberId(), message.getInstanceId());
     }
 
     private static Wire.ConsumerHeartbeatAnswer encode(Response.ConsumerHeartbeatAnswer answer) {
@@ -213,9 +231,7 @@ public final class ResponseCodec {
     private static Response decode(Wire.MembersRemoved message) {
         return new Response.MembersRemoved(message.getResultsList().stream()
                 .map(result -> new MemberResult(
-                        new MemberKey(
-                                result.getMember().getMemberId(),
-                                result.getMember().getInstanceId()),
+                        decode(result.getMember()),
                         result.hasError() ? NameCodec.decodeError(result.getError()) : null))
                 .toList());
     }

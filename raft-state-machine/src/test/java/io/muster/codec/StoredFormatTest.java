@@ -5,6 +5,7 @@ import static org.assertj.core.api.Assertions.assertThat;
 import io.muster.core.Bytes;
 import io.muster.core.Claim;
 import io.muster.core.ClaimIdentity;
+import io.muster.core.ClassicProfile;
 import io.muster.core.ClientInfo;
 import io.muster.core.CommitConnection;
 import io.muster.core.CommonRecord;
@@ -15,6 +16,7 @@ import io.muster.core.GroupRecord;
 import io.muster.core.HistoryEntry;
 import io.muster.core.MemberOrigin;
 import io.muster.core.MemberProfile;
+import io.muster.core.Migration;
 import io.muster.core.PartitionRacks;
 import io.muster.core.Partitions;
 import io.muster.core.ShardTime;
@@ -202,6 +204,14 @@ final class StoredFormatTest {
                 new ConsumerGroupRecord.MemberRemoved("m"),
                 new ConsumerGroupRecord.PatternResolved("x.*", new TreeSet<>(Set.of("x1", "x2"))),
                 new ConsumerGroupRecord.PatternForgotten("x.*"),
+                new ConsumerGroupRecord.MigrationSet(
+                        new Migration(Migration.Stage.INTERCEPTING, 1_000, 7, List.of("t"))),
+                new ConsumerGroupRecord.MemberSet(
+                        new MemberProfile.Details("c", null, null, new ClientInfo("client", "/10.0.0.1"), 300_000),
+                        List.of("t"),
+                        "",
+                        null,
+                        new ClassicProfile(45_000, List.of("range", "cooperative-sticky"), 3)),
                 new ConsumerGroupRecord.TargetSet("m", PARTITIONS),
                 new ConsumerGroupRecord.CurrentSet(
                         "m", 9, 8, PARTITIONS, PARTITIONS, new TreeMap<>(Map.of(7, PARTITIONS))));

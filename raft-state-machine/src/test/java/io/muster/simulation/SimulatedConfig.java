@@ -29,7 +29,7 @@ final class SimulatedConfig {
                         RELEASE_MILLIS.get(time.pick(RELEASE_MILLIS.size())),
                         time.pick(3) == 0 ? 5_000 : defaults.retention().emptyGroupLookMillis(),
                         10_000),
-                defaults.patternRefreshMillis(),
+                defaults.onlyConsumer(),
                 defaults.patienceMillis(),
                 aside ? 0 : defaults.largeTargetSize());
     }

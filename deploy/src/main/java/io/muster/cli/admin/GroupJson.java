@@ -86,6 +86,7 @@ final class GroupJson {
             json.put("target", tasks(member.getTarget()));
         } else {
             json.put("subscribedTopicNames", List.copyOf(member.getSubscribedTopicNamesList()));
+            json.put("classic", member.getClassic());
             json.put("subscribedTopicRegex", member.getSubscribedTopicRegex());
             json.put("current", partitions(member.getCurrent()));
             json.put("target", partitions(member.getTarget()));

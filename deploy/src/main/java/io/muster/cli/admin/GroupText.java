@@ -111,7 +111,7 @@ final class GroupText {
         for (GroupDetails.Member member : group.getMembersList()) {
             long silentSeconds = (group.getObservedAtMillis() - member.getLastHeartbeatAtMillis()) / 1_000;
             table.row(
-                    member.getMemberId(),
+                    member.getMemberId() + (member.getClassic() ? " (classic)" : ""),
                     orDash(member.getInstanceId()),
                     orDash(member.getClientId()),
                     member.getClientHost(),

@@ -4,6 +4,7 @@ import io.muster.core.CoordinatorConfig;
 import io.muster.core.CoordinatorConfig.Retention;
 import io.muster.core.CoordinatorConfig.StreamsDefaults;
 import io.muster.core.CoordinatorConfig.TypeDefaults;
+import io.muster.core.MigrationPolicy;
 
 /** Reads the defaults and limits of groups. They should be the same on all nodes. */
 final class CoordinatorSection {
@@ -24,9 +25,13 @@ final class CoordinatorSection {
                     "must be at most maxStandbyReplicas (" + onlyStreams.maxStandbyReplicas() + "), but is "
                             + onlyStreams.numStandbyReplicas());
         }
+        ConfigSection consumer = section.section("consumer");
+        MigrationPolicy policy = consumer.choice("migrationPolicy", "bidirectional", MigrationPolicy.words())
+                .flatMap(MigrationPolicy::named)
+                .orElseThrow();
         CoordinatorConfig config = new CoordinatorConfig(
                 clusterName,
-                type(section.section("consumer")),
+                type(consumer),
                 type(streams),
                 onlyStreams,
                 new Retention(
@@ -34,7 +39,7 @@ final class CoordinatorSection {
                         section.millis("emptyGroupRelease", "10m", "1s", "20d"),
                         section.millis("emptyGroupLook", "10m", "1s", "20d"),
                         section.millis("historyRetention", "7d", "1m", "20d")),
-                section.millis("patternRefresh", "10s", "10s", "1h"),
+                new CoordinatorConfig.ConsumerDefaults(section.millis("patternRefresh", "10s", "10s", "1h"), policy),
                 section.millis("patience", "3s", "100ms", "30s"),
                 section.integer("largeTargetSize", CoordinatorConfig.DEFAULT_LARGE_TARGET_SIZE, 0, Integer.MAX_VALUE));
         section.requireNothingElse();

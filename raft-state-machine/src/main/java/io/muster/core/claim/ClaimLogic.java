@@ -4,8 +4,11 @@ import io.muster.core.Arrival;
 import io.muster.core.Claim;
 import io.muster.core.ClaimOperation;
 import io.muster.core.ClaimRules;
+import io.muster.core.ClassicCommand;
 import io.muster.core.CommitCommand;
 import io.muster.core.CommitCommand.TopicPartition;
+import io.muster.core.ConsumerHeartbeat;
+import io.muster.core.Durations;
 import io.muster.core.Group;
 import io.muster.core.GroupDraft;
 import io.muster.core.GroupError;
@@ -13,6 +16,7 @@ import io.muster.core.InternalCommand;
 import io.muster.core.LeaderMemory;
 import io.muster.core.LeaderMemory.ClaimProgress;
 import io.muster.core.LeaderMemory.ClaimProgress.Wanted;
+import io.muster.core.Migration;
 import io.muster.core.Response;
 import io.muster.core.TimerKey;
 import java.util.Optional;
@@ -25,6 +29,13 @@ import java.util.OptionalLong;
 public final class ClaimLogic implements ClaimRules {
     @Override
     public boolean admitsJoin(GroupDraft draft, int index, Arrival arrival) {
+        if (isHandingBack(draft)) {
+            // A classic member waits, so that it reaches the brokers before a join of the new protocol claims the group
+            // again.
+            boolean waits = arrival.mayWait() && arrival.command() instanceof ClassicCommand;
+            waitOrRefuse(draft, index, waits, "The group is on its way back to the brokers.");
+            return false;
+        }
         if (isHeld(draft) && !isLeaving(draft)) {
             return true;
         }
@@ -32,20 +43,38 @@ public final class ClaimLogic implements ClaimRules {
         if (servesBeforeClaim(draft)) {
             return true;
         }
-        if (progress.operation().isEmpty()
-                && arrival.arrivedAtMillis() <= progress.trouble().elsewhereAtMillis()) {
+        boolean occupied = progress.operation().isEmpty()
+                && arrival.arrivedAtMillis() <= progress.trouble().elsewhereAtMillis();
+        if (occupied && arrival.command() instanceof ConsumerHeartbeat join && Upgrade.isPossible(draft)) {
+            Upgrade.begin(draft, join);
+        } else if (occupied) {
             draft.refuse(index, GroupError.GROUP_ID_NOT_FOUND, ClaimMessages.elsewhere(draft, arrival.command()));
             return false;
-        }
-        if (!isHeld(draft)) {
+        } else if (!isHeld(draft)) {
             Progress.want(draft, Wanted.JOIN);
         }
-        if (arrival.mayWait()) {
+        waitOrRefuse(draft, index, arrival.mayWait(), ClaimMessages.notYet(draft));
+        return false;
+    }
+
+    private static void waitOrRefuse(GroupDraft draft, int index, boolean waits, String message) {
+        if (waits) {
             draft.await(index);
         } else {
-            draft.refuse(index, GroupError.COORDINATOR_NOT_AVAILABLE, ClaimMessages.notYet(draft));
+            draft.refuse(index, GroupError.COORDINATOR_NOT_AVAILABLE, message);
         }
-        return false;
+    }
+
+    @Override
+    public boolean holdsBackClassicRequest(GroupDraft draft, int index, Arrival arrival) {
+        if (!arrival.mayWait()) {
+            Upgrade.giveUpUnlessStored(draft, "reading it took too long");
+        }
+        boolean waits = draft.group().typed().migration().isAt(Migration.Stage.INTERCEPTING);
+        if (waits) {
+            draft.await(index);
+        }
+        return waits;
     }
 
     @Override
@@ -98,6 +127,7 @@ public final class ClaimLogic implements ClaimRules {
 
     @Override
     public void loaded(GroupDraft draft, InternalCommand.Loaded loaded) {
+        Upgrade.giveUpUnlessStored(draft, "the shard's leader has changed");
         if (draft.group().claim() instanceof Claim.Held held) {
             if (loaded.claimDelayMillis() == 0) {
                 renew(draft, held);
@@ -115,6 +145,9 @@ public final class ClaimLogic implements ClaimRules {
         }
         EarlyService.endIfOver(draft);
         ClaimProgress progress = Progress.of(draft);
+        if (progress.operation().isEmpty() && isHandingBack(draft) && !hasMembers(draft)) {
+            finishHandingBack(draft);
+        }
         if (progress.operation().isEmpty() && !progress.retryArmed()) {
             startWanted(draft);
         }
@@ -138,7 +171,22 @@ public final class ClaimLogic implements ClaimRules {
         }
     }
 
+    /** The last classic member has asked to rejoin. The claim leaves, and then the group goes. */
+    private static void finishHandingBack(GroupDraft draft) {
+        if (!isHeld(draft)) {
+            long tookMillis = draft.clock().wallMillis()
+                    - draft.group().typed().migration().sinceMillis();
+            draft.delete("given back to the brokers in " + Durations.text(tookMillis));
+        } else if (Progress.of(draft).wanted() == Wanted.NOTHING) {
+            Progress.want(draft, Wanted.LEAVE);
+        }
+    }
+
     private static void startWanted(GroupDraft draft) {
+        if (Upgrade.isUnderWay(draft)) {
+            Upgrade.goOn(draft);
+            return;
+        }
         Wanted wanted = Progress.of(draft).wanted();
         if (!(draft.group().claim() instanceof Claim.Held held)) {
             if (wanted == Wanted.JOIN || hasMembers(draft)) {
@@ -164,7 +212,9 @@ public final class ClaimLogic implements ClaimRules {
     @Override
     public void admitCommit(GroupDraft draft, int index, Arrival arrival, CommitCommand.Admit admit) {
         if (!draft.group().exists() && !admit.memberId().isEmpty()) {
-            draft.reply(index, new Response.CommitRefused(GroupError.UNKNOWN_MEMBER_ID, isClaimed(draft)));
+            // The member may be a classic one on the brokers. They refuse it if they do not know it, whoever holds the
+            // group.
+            draft.reply(index, new Response.CommitRefused(GroupError.UNKNOWN_MEMBER_ID, isHeld(draft)));
         } else if (!isClaimed(draft) && !hasMembers(draft)) {
             draft.reply(index, new Response.CommitRefused(GroupError.GROUP_ID_NOT_FOUND, false));
         } else if (MemberConnections.isSuperseded(draft, admit, arrival.arrivedAtMillis())) {
@@ -271,7 +321,7 @@ public final class ClaimLogic implements ClaimRules {
             case CLAIM_HASTEN -> {
                 // The timer only causes the waiting commands to be decided again.
             }
-            case SESSION, REBALANCE, INITIAL_DELAY, INTERNAL_TOPICS, PATIENCE ->
+            case SESSION, REBALANCE, JOIN, SYNC, THAW, INITIAL_DELAY, INTERNAL_TOPICS, PATIENCE ->
                 throw new IllegalStateException("not a timer of a claim: " + kind);
         }
     }
@@ -288,7 +338,7 @@ public final class ClaimLogic implements ClaimRules {
     /** Whether an empty group waits for its end. */
     private static boolean isIdle(GroupDraft draft) {
         ClaimProgress progress = Progress.of(draft);
-        if (hasMembers(draft)) {
+        if (hasMembers(draft) || draft.group().typed().migration().isUnderWay()) {
             return false;
         }
         return isHeld(draft)
@@ -345,9 +395,14 @@ public final class ClaimLogic implements ClaimRules {
         return draft.group().claim() instanceof Claim.Held;
     }
 
+    private static boolean isHandingBack(GroupDraft draft) {
+        return draft.group().typed().migration().isAt(Migration.Stage.HANDING_BACK);
+    }
+
     /** Held, or being taken. */
     private static boolean isClaimed(GroupDraft draft) {
         return isHeld(draft)
+                || Upgrade.isUnderWay(draft)
                 || (Progress.of(draft).operation().isPresent() && !isOperating(draft, ClaimOperation.Look.class));
     }
 

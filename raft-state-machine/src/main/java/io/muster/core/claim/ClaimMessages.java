@@ -6,6 +6,7 @@ import io.muster.core.ClaimOperation;
 import io.muster.core.ClaimOutcome.Occupants;
 import io.muster.core.ClaimStatus;
 import io.muster.core.Command;
+import io.muster.core.FeatureLevel;
 import io.muster.core.Group;
 import io.muster.core.GroupDraft;
 import io.muster.core.LeaderMemory;
@@ -26,11 +27,24 @@ final class ClaimMessages {
         return switch (trouble.occupants().orElse(Occupants.CONSUMERS)) {
             case CONSUMERS ->
                 "Group " + id + " is in use on the brokers and cannot be coordinated here: " + trouble.detail();
-            case OTHER_CLASSIC_MEMBERS ->
-                "Cannot upgrade classic group " + id
-                        + " to consumer group because the group does not use the consumer embedded protocol.";
+            case CLASSIC_CONSUMERS -> cannotUpgrade(id, whyNotTried(draft));
+            case UNCONVERTIBLE_CONSUMERS -> cannotUpgrade(id, trouble.detail());
+            case OTHER_CLASSIC_MEMBERS -> cannotUpgrade(id, "the group does not use the consumer embedded protocol.");
             case OTHER_TYPE -> "Group " + id + " is not a consumer group.";
         };
+    }
+
+    private static String cannotUpgrade(String groupId, String reason) {
+        return "Cannot upgrade classic group " + groupId + " to consumer group because " + reason;
+    }
+
+    private static String whyNotTried(GroupDraft draft) {
+        if (draft.group().exists()) {
+            return "classic members have joined it on the brokers while it has members in Muster.";
+        }
+        return draft.context().featureLevel() < FeatureLevel.CLASSIC_MEMBERS
+                ? "online upgrade needs feature level " + FeatureLevel.CLASSIC_MEMBERS + " of Muster."
+                : "online upgrade is disabled.";
     }
 
     static String notYet(GroupDraft draft) {
@@ -76,8 +90,11 @@ final class ClaimMessages {
     }
 
     private static String underWay(ClaimOperation operation) {
-        if (operation instanceof ClaimOperation.Join) {
+        if (operation.isFirstJoin()) {
             return "being taken";
+        }
+        if (operation instanceof ClaimOperation.AskGateways || operation instanceof ClaimOperation.ReadMembers) {
+            return "reading the classic group";
         }
         if (operation instanceof ClaimOperation.Fence) {
             return "fence under way";

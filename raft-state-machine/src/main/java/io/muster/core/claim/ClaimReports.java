@@ -38,7 +38,9 @@ final class ClaimReports {
         if (outcome instanceof ClaimOutcome.Joined joined) {
             boolean inPlace = joined.inPlace() && isFirstTry(draft);
 
-            boolean missedCommits = cameWithoutLock(draft) && !EarlyService.missedNothing(draft, joined);
+            boolean missedCommits = operation instanceof ClaimOperation.TakeOver
+                    ? Upgrade.wasInterrupted(draft, joined)
+                    : cameWithoutLock(draft) && !EarlyService.missedNothing(draft, joined);
             boolean lostMeanwhile = before instanceof Claim.Lost && !steppedAside(before) && !inPlace;
             return known || missedCommits || lostMeanwhile;
         }
@@ -86,6 +88,13 @@ final class ClaimReports {
         Progress.change(draft, progress -> progress.ended());
         if (outcome instanceof ClaimOutcome.Joined joined) {
             held(draft, joined.identity(), joined.sessionTimeoutMillis());
+            Upgrade.claimed(draft);
+        } else if (outcome instanceof ClaimOutcome.Observed seen
+                && report.operation() instanceof ClaimOperation.AskGateways asked) {
+            Upgrade.observed(draft, asked, seen.group());
+        } else if (outcome instanceof ClaimOutcome.Convertible found
+                && report.operation() instanceof ClaimOperation.ReadMembers read) {
+            Upgrade.read(draft, read.asked(), found.group());
         } else if (outcome instanceof ClaimOutcome.Fenced fenced) {
             held(draft, fenced.identity(), sessionTimeoutMillis(draft, report.operation()));
         } else if (outcome instanceof ClaimOutcome.HeartbeatOk) {
@@ -113,7 +122,7 @@ final class ClaimReports {
         // The listed member proves a new lock only for a first claim, or after the claim stepped aside.
         // Otherwise it may be our old member, whose identity can still commit.
         Claim claim = draft.group().claim();
-        if ((claim instanceof Claim.None && !hasMembers(draft)) || steppedAside(claim)) {
+        if ((claim instanceof Claim.None && (!hasMembers(draft) || Upgrade.isUnderWay(draft))) || steppedAside(claim)) {
             Ledger.startOver(draft);
             Progress.change(
                     draft,
@@ -177,7 +186,9 @@ final class ClaimReports {
         Progress.elsewhere(draft, answer, atMillis);
         Progress.wantNothing(draft);
         Progress.cancelHeartbeat(draft);
-        if (hasMembers(draft)) {
+        if (Upgrade.canBeGivenUp(draft)) {
+            Upgrade.giveUp(draft, detail);
+        } else if (hasMembers(draft)) {
             lose(draft, detail, true);
             Progress.failed(draft, detail);
         } else if (draft.group().exists() || draft.group().claim() instanceof Claim.Held) {
@@ -216,6 +227,10 @@ final class ClaimReports {
         }
         if (operation instanceof ClaimOperation.Look) {
             // No request waits for a look, and the timer repeats it.
+            return;
+        }
+        if (operation instanceof ClaimOperation.AskGateways || operation instanceof ClaimOperation.ReadMembers) {
+            Upgrade.failed(draft, detail);
             return;
         }
         Progress.failed(draft, detail);

@@ -4,6 +4,7 @@ import io.muster.core.CommitCommand.Admit;
 import io.muster.core.CommitCommand.TopicPartition;
 import io.muster.core.Group;
 import io.muster.core.GroupError;
+import io.muster.core.Migration;
 import io.muster.core.TopicInfo;
 import io.muster.core.group.CommitJudgement;
 import java.util.Optional;
@@ -14,6 +15,9 @@ final class ConsumerCommitJudgement {
     private ConsumerCommitJudgement() {}
 
     static Optional<GroupError> judge(Group whole, Admit commit) {
+        if (whole.typed().migration().isAt(Migration.Stage.INTERCEPTING)) {
+            return Optional.empty(); // it waits for the claim, and is judged again once the members are known
+        }
         return CommitJudgement.judge(whole.typed(), commit, () -> isCurrent(whole, commit));
     }
 

@@ -66,6 +66,7 @@ final class ConsumerDescriptions {
                 profile.subscribedTopicNames(),
                 profile.subscribedTopicRegex(),
                 member.held().filter((topic, partition) -> names.containsKey(topic)),
-                member.target().filter((topic, partition) -> names.containsKey(topic)));
+                member.target().filter((topic, partition) -> names.containsKey(topic)),
+                member.isClassic());
     }
 }

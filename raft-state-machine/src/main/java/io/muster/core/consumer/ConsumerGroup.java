@@ -5,18 +5,20 @@ import io.muster.core.Group;
 import io.muster.core.GroupDraft;
 import io.muster.core.GroupState;
 import io.muster.core.GroupType;
+import io.muster.core.Migration;
 import io.muster.core.TypedGroup;
 import java.util.Optional;
 import java.util.SortedSet;
+import java.util.TreeSet;
 
 /**
  * A consumer group.
  *
  * @param status its epochs
  */
-record ConsumerGroup(GroupSet status, ConsumerMembers members) implements TypedGroup {
+record ConsumerGroup(GroupSet status, ConsumerMembers members, Migration migration) implements TypedGroup {
     /** The state before the first record. */
-    static final ConsumerGroup NEW = new ConsumerGroup(new GroupSet(0, 0, 0), ConsumerMembers.NONE);
+    static final ConsumerGroup NEW = new ConsumerGroup(new GroupSet(0, 0, 0), ConsumerMembers.NONE, Migration.NONE);
 
     /** The group as drafted so far; new if there is none. */
     static ConsumerGroup of(GroupDraft draft) {
@@ -69,14 +71,33 @@ record ConsumerGroup(GroupSet status, ConsumerMembers members) implements TypedG
 
     @Override
     public SortedSet<String> topicsOfInterest() {
-        return members.subscribedTopics();
+        return migration.isAt(Migration.Stage.INTERCEPTING)
+                ? new TreeSet<>(migration.topics())
+                : members.subscribedTopics();
+    }
+
+    @Override
+    public int classicMembers() {
+        return members.classic().members();
+    }
+
+    boolean hasModernMembers() {
+        return members.size() > classicMembers();
+    }
+
+    boolean hasOnlyClassicMembers() {
+        return !isEmpty() && !hasModernMembers();
+    }
+
+    ConsumerGroup withMigration(Migration next) {
+        return new ConsumerGroup(status, members, next);
     }
 
     ConsumerGroup withStatus(GroupSet next) {
-        return new ConsumerGroup(next, members);
+        return new ConsumerGroup(next, members, migration);
     }
 
     ConsumerGroup withMembers(ConsumerMembers next) {
-        return new ConsumerGroup(status, next);
+        return new ConsumerGroup(status, next, migration);
     }
 }

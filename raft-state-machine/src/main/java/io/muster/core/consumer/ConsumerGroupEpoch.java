@@ -43,6 +43,26 @@ final class ConsumerGroupEpoch {
         }
     }
 
+    /**
+     * Raises the epoch of a group that was upgraded in the middle of a rebalance, if nothing else has. A static member that changes its
+     * protocol raises none by itself. Costs O(members).
+     */
+    static void raiseIfPartitionsLackATarget(GroupDraft draft, String memberId) {
+        ConsumerGroup group = ConsumerGroup.of(draft);
+        if (group.status().assignedAtMillis() != 0 || group.groupEpoch() != group.assignmentEpoch()) {
+            return;
+        }
+        int targeted = group.members().all().stream()
+                .mapToInt(member -> member.target().size())
+                .sum();
+        if (targeted
+                < draft.group().topicBasis().values().stream()
+                        .mapToInt(TopicInfo::partitions)
+                        .sum()) {
+            raise(draft, Reason.MEMBER_CHANGED, memberId, "the classic group had not assigned all partitions");
+        }
+    }
+
     private static SortedMap<String, TopicInfo> basis(GroupDraft draft, ConsumerGroup group) {
         return KnownTopics.of(draft).existing(group.members().subscribedTopics());
     }

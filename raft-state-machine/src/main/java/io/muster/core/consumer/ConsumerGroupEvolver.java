@@ -30,6 +30,11 @@ record ConsumerGroupEvolver(ConsumerGroup group) implements ConsumerGroupRecord.
     }
 
     @Override
+    public ConsumerGroup on(ConsumerGroupRecord.MigrationSet set) {
+        return group.withMigration(set.migration());
+    }
+
+    @Override
     public ConsumerGroup on(ConsumerGroupRecord.TargetSet set) {
         return group.withMembers(group.members().withTarget(set.memberId(), set.partitions()));
     }

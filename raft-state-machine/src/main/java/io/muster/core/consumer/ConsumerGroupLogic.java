@@ -2,34 +2,43 @@ package io.muster.core.consumer;
 
 import io.muster.core.Arrival;
 import io.muster.core.ClaimRules;
+import io.muster.core.ClassicCommand;
 import io.muster.core.CommitCommand;
 import io.muster.core.ConsumerCommand;
 import io.muster.core.ConsumerGroupRecord;
 import io.muster.core.ConsumerHeartbeat;
 import io.muster.core.DecisionContext;
 import io.muster.core.Group;
+import io.muster.core.GroupCommand;
 import io.muster.core.GroupDescription;
 import io.muster.core.GroupDraft;
 import io.muster.core.GroupError;
 import io.muster.core.GroupType;
+import io.muster.core.HistoryMessages;
 import io.muster.core.Hypothesis;
 import io.muster.core.InternalCommand.TargetComputed;
+import io.muster.core.Migration;
 import io.muster.core.TaskAssignment;
 import io.muster.core.TypedGroup;
 import io.muster.core.group.MemberGroupLogic;
 import io.muster.core.group.OpenHeartbeats;
+import java.util.List;
 import java.util.Optional;
 import java.util.SortedMap;
 
 /** Decides for consumer groups (KIP-848). */
 public final class ConsumerGroupLogic extends MemberGroupLogic<ConsumerCommand, ConsumerGroupRecord> {
     private final ConsumerMembership membership;
+    private final ClassicMembership classicMembership;
+    private final ConsumerSteps steps;
     private final ConsumerHeartbeatAnswers answers;
 
     public ConsumerGroupLogic(ClaimRules claims) {
         super(GroupType.CONSUMER, ConsumerGroupEpoch.REMOVAL);
         this.membership = new ConsumerMembership(claims);
-        this.answers = new ConsumerHeartbeatAnswers(claims);
+        this.classicMembership = new ClassicMembership(claims, membership);
+        this.steps = new ConsumerSteps(claims);
+        this.answers = new ConsumerHeartbeatAnswers(steps);
     }
 
     @Override
@@ -42,11 +51,51 @@ public final class ConsumerGroupLogic extends MemberGroupLogic<ConsumerCommand, 
             }
 
             @Override
+            public GroupDraft on(ClassicCommand classic) {
+                classicMembership.accept(draft, index, arrival, classic);
+                return draft;
+            }
+
+            @Override
             public GroupDraft on(ConsumerCommand.PatternsResolved found) {
                 Patterns.resolved(draft, index, arrival.mayWait(), found);
                 return draft;
             }
         });
+    }
+
+    /** While classic members are being removed upstream, one that left here might stay there. */
+    @Override
+    public void removeMembers(GroupDraft draft, int index, GroupCommand.RemoveMembers command) {
+        Migration migration = ConsumerGroup.of(draft).migration();
+        if (migration.isUnderWay()
+                && !migration.isAt(Migration.Stage.HANDING_BACK)
+                && !draft.memory().claim().locked()) {
+            draft.refuse(index, GroupError.COORDINATOR_LOAD_IN_PROGRESS, "The group is being upgraded.");
+        } else {
+            super.removeMembers(draft, index, command);
+        }
+    }
+
+    @Override
+    public boolean handsBack(GroupDraft draft) {
+        return Downgrade.onRequest(draft);
+    }
+
+    @Override
+    public List<String> waiting(Group group, DecisionContext context) {
+        ConsumerGroup consumers = ConsumerGroup.of(group);
+        return switch (consumers.migration().stage()) {
+            case NONE -> List.of();
+            case INTERCEPTING ->
+                List.of("The upgrade waits for the gateways and the broker to name the classic members.");
+            case TAKING_OVER -> List.of("The upgrade waits for the claim on the brokers, and so do commits.");
+            case HANDING_BACK ->
+                List.of("The downgrade waits for "
+                        + (consumers.isEmpty()
+                                ? "the claim to leave."
+                                : HistoryMessages.ofClassicMembers(consumers.classicMembers()) + " to rejoin."));
+        };
     }
 
     @Override
@@ -65,16 +114,33 @@ public final class ConsumerGroupLogic extends MemberGroupLogic<ConsumerCommand, 
 
     @Override
     protected void answerOpen(GroupDraft draft, SortedMap<Integer, Arrival> accepted) {
+        Downgrade.beginIfDue(draft);
         SortedMap<Integer, Arrival> open = OpenHeartbeats.of(draft, accepted);
-        if (open.isEmpty()) {
-            return;
-        }
-        if (!ConsumerGroup.of(draft).isEmpty()) {
+        if (needsTarget(draft, open)) {
             ConsumerGroupEpoch.raiseIfTopicsChanged(draft);
             ConsumerTargetAssignments.computeIfDue(draft);
         }
-        open.forEach((index, arrival) ->
-                answers.answer(draft, index, arrival, identified((ConsumerHeartbeat) arrival.command(), arrival)));
+        open.forEach((index, arrival) -> {
+            if (arrival.command() instanceof ClassicCommand classic) {
+                new ClassicAnswers(steps, draft, index, arrival).answer(classic);
+            } else {
+                answers.answer(draft, index, arrival, identified((ConsumerHeartbeat) arrival.command(), arrival));
+            }
+        });
+    }
+
+    /** As in Kafka, a classic member's Heartbeat or SyncGroup leaves the target to the next heartbeat of another member, if there is one. */
+    private static boolean needsTarget(GroupDraft draft, SortedMap<Integer, Arrival> open) {
+        ConsumerGroup group = ConsumerGroup.of(draft);
+        if (open.isEmpty() || group.isEmpty() || Downgrade.isUnderWay(draft)) {
+            return false;
+        }
+        return group.classicMembers() == 0
+                || (group.hasOnlyClassicMembers() && !group.migration().isUnderWay())
+                || open.values().stream()
+                        .map(Arrival::command)
+                        .anyMatch(command ->
+                                command instanceof ConsumerHeartbeat || command instanceof ClassicCommand.Join);
     }
 
     @Override

@@ -16,9 +16,14 @@ record ConsumerHandOvers(ClaimRules claims) {
             new Derivation<>((draft, basis) -> basis.values().stream()
                     .collect(Collectors.toUnmodifiableMap(TopicInfo::id, TopicInfo::name, (first, last) -> last)));
 
+    /** The names of the topics in the group's basis, by id. */
+    static Map<UUID, String> topicNames(GroupDraft draft) {
+        return NAMES.of(draft, draft.group().topicBasis());
+    }
+
     /** Tests, by topic id and partition number, whether this member may take a partition. */
     BiPredicate<UUID, Integer> to(GroupDraft draft, String memberId) {
-        Map<UUID, String> names = NAMES.of(draft, draft.group().topicBasis());
+        Map<UUID, String> names = topicNames(draft);
         return (topicId, partition) -> {
             String name = names.get(topicId);
             return name == null || claims.mayHandOver(draft, new TopicPartition(name, partition), memberId);

@@ -1,5 +1,6 @@
 package io.muster.core.consumer;
 
+import io.muster.core.ClassicProfile;
 import io.muster.core.ConsumerGroupRecord.CurrentSet;
 import io.muster.core.ConsumerGroupRecord.MemberRemoved;
 import io.muster.core.ConsumerGroupRecord.MemberSet;
@@ -11,6 +12,7 @@ import io.muster.core.HistoryMessages;
 import io.muster.core.MemberHeartbeat;
 import io.muster.core.MemberShares;
 import io.muster.core.Partitions;
+import java.util.Objects;
 import java.util.Optional;
 import java.util.UUID;
 
@@ -27,6 +29,11 @@ record ConsumerMember(MemberSet profile, CurrentSet current, Partitions<UUID> ta
         return current.memberEpoch() == assignmentEpoch
                 && current.pendingRevocation().isEmpty()
                 && current.assigned().equals(target);
+    }
+
+    /** Only of a member that {@link #isClassic is classic}. */
+    ClassicProfile classic() {
+        return Objects.requireNonNull(profile.classic());
     }
 
     /** Its assigned partitions and those pending revocation. No other member may have them. */

@@ -1,5 +1,6 @@
 package io.muster.core.consumer;
 
+import io.muster.core.ClassicProfile;
 import io.muster.core.ConsumerGroupRecord.MemberSet;
 import io.muster.core.ConsumerHeartbeat;
 import io.muster.core.MemberProfile;
@@ -7,17 +8,30 @@ import io.muster.core.MemberProfile.Details;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.function.Predicate;
+import org.jspecify.annotations.Nullable;
 
 /** Builds member profiles from heartbeats. */
 final class ConsumerMemberProfiles {
     private ConsumerMemberProfiles() {}
 
-    static MemberSet joined(ConsumerHeartbeat heartbeat) {
-        return updated(new MemberSet(Details.of(heartbeat), List.of(), "", null), heartbeat);
+    /**
+     * What a member says of itself in one request.
+     *
+     * @param classic null unless the request is a JoinGroup, for which the heartbeat stands
+     */
+    record Report(ConsumerHeartbeat heartbeat, @Nullable ClassicProfile classic) {
+        String memberId() {
+            return heartbeat.memberId();
+        }
     }
 
-    /** The profile after this heartbeat, under the heartbeat's member id. */
-    static MemberSet updated(MemberSet before, ConsumerHeartbeat heartbeat) {
+    static MemberSet joined(Report report) {
+        return updated(new MemberSet(Details.of(report.heartbeat()), List.of(), "", null), report);
+    }
+
+    /** The profile after this request, under the request's member id. */
+    static MemberSet updated(MemberSet before, Report report) {
+        ConsumerHeartbeat heartbeat = report.heartbeat();
         List<String> names = heartbeat.subscribedTopicNames();
         String regex = heartbeat.subscribedTopicRegex();
         return new MemberSet(
@@ -26,7 +40,8 @@ final class ConsumerMemberProfiles {
                         ? before.subscribedTopicNames()
                         : names.stream().distinct().sorted().toList(),
                 regex == null ? before.subscribedTopicRegex() : regex,
-                MemberProfile.latest(heartbeat.serverAssignor(), before.serverAssignor()));
+                MemberProfile.latest(heartbeat.serverAssignor(), before.serverAssignor()),
+                report.classic());
     }
 
     /** Describes the changes that require a new target; empty if there are none. An unresolved pattern does not count. */

@@ -33,7 +33,8 @@ record ConsumerMembers(
         Counts<String> votes,
         PersistentMap<String, SortedSet<String>> patterns,
         PersistentMap<HeldPartition, String> holders,
-        Counts<Integer> reconciled)
+        Counts<Integer> reconciled,
+        ClassicCounts classic)
         implements GroupMembers<ConsumerMember> {
     /** A partition as a key. */
     record HeldPartition(UUID topicId, int partition) implements Comparable<HeldPartition> {
@@ -51,7 +52,8 @@ record ConsumerMembers(
             Counts.none(),
             PersistentMap.empty(),
             PersistentMap.empty(),
-            Counts.none());
+            Counts.none(),
+            ClassicCounts.NONE);
 
     @Override
     public int size() {
@@ -120,7 +122,8 @@ record ConsumerMembers(
                 others.votes.plus(assignorOf(set)),
                 patterns,
                 holders,
-                recounted(set.memberId(), next));
+                recounted(set.memberId(), next),
+                others.classic.plus(set.classic()));
     }
 
     ConsumerMembers with(CurrentSet set) {
@@ -155,14 +158,15 @@ record ConsumerMembers(
     }
 
     private ConsumerMembers withPatterns(PersistentMap<String, SortedSet<String>> next) {
-        return new ConsumerMembers(index, subscribers, patternUsers, votes, next, holders, reconciled);
+        return new ConsumerMembers(index, subscribers, patternUsers, votes, next, holders, reconciled, classic);
     }
 
     private ConsumerMembers with(
             String changedId,
             MemberIndex<MemberSet, CurrentSet, Partitions<UUID>> next,
             PersistentMap<HeldPartition, String> held) {
-        return new ConsumerMembers(next, subscribers, patternUsers, votes, patterns, held, recounted(changedId, next));
+        return new ConsumerMembers(
+                next, subscribers, patternUsers, votes, patterns, held, recounted(changedId, next), classic);
     }
 
     private Counts<Integer> recounted(String id, MemberIndex<MemberSet, CurrentSet, Partitions<UUID>> next) {
@@ -197,7 +201,8 @@ record ConsumerMembers(
                         votes.minus(assignorOf(profile)),
                         patterns,
                         holders,
-                        reconciled))
+                        reconciled,
+                        classic.minus(profile.classic())))
                 .orElse(this);
     }
 

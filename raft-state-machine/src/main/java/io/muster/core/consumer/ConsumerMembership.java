@@ -14,6 +14,7 @@ import io.muster.core.KnownTopics;
 import io.muster.core.Partitions;
 import io.muster.core.Response.ConsumerHeartbeatAnswer;
 import io.muster.core.Response.Refused;
+import io.muster.core.consumer.ConsumerMemberProfiles.Report;
 import io.muster.core.group.EpochRecords;
 import io.muster.core.group.Freezes;
 import io.muster.core.group.GroupValidation;
@@ -48,10 +49,17 @@ final class ConsumerMembership {
             leave(draft, index, heartbeat);
         } else if (mayGoOn(draft, index, arrival, heartbeat)) {
             if (heartbeat.joins()) {
-                join(draft, index, arrival, heartbeat);
+                join(draft, index, arrival, new Report(heartbeat, null));
             } else {
-                applyChanges(draft, heartbeat);
+                applyChanges(draft, new Report(heartbeat, null));
             }
+        }
+    }
+
+    /** Applies a valid JoinGroup, for which the heartbeat stands. */
+    void acceptClassic(GroupDraft draft, int index, Arrival arrival, Report join) {
+        if (mayGoOn(draft, index, arrival, join.heartbeat())) {
+            join(draft, index, arrival, join);
         }
     }
 
@@ -72,68 +80,70 @@ final class ConsumerMembership {
         return admitted;
     }
 
-    private void join(GroupDraft draft, int index, Arrival arrival, ConsumerHeartbeat heartbeat) {
+    private void join(GroupDraft draft, int index, Arrival arrival, Report report) {
         ConsumerMembers members = ConsumerGroup.of(draft).members();
         Optional<ConsumerMember> predecessor =
-                Optional.ofNullable(heartbeat.instanceId()).flatMap(members::findStatic);
-        if (predecessor.isPresent() && !predecessor.get().id().equals(heartbeat.memberId())) {
-            replace(draft, index, arrival, heartbeat, predecessor.get());
+                Optional.ofNullable(report.heartbeat().instanceId()).flatMap(members::findStatic);
+        if (predecessor.isPresent() && !predecessor.get().id().equals(report.memberId())) {
+            replace(draft, index, arrival, report, predecessor.get());
         } else {
-            enter(draft, heartbeat);
+            enter(draft, report);
         }
     }
 
     /** Adds a new member, or lets a known one rejoin. */
-    private static void enter(GroupDraft draft, ConsumerHeartbeat heartbeat) {
+    private static void enter(GroupDraft draft, Report report) {
         boolean founds = !draft.group().exists();
         boolean wasEmpty = ConsumerGroup.of(draft).isEmpty();
         if (founds) {
             draft.emit(new GroupSet(1, 1, 0));
         }
-        Optional<ConsumerMember> known = ConsumerGroup.of(draft).members().find(heartbeat.memberId());
+        Optional<ConsumerMember> known = ConsumerGroup.of(draft).members().find(report.memberId());
         if (known.isPresent()) {
             if (known.get().epoch() == ConsumerHeartbeat.TEMPORARY_LEAVE_EPOCH) {
                 CurrentSet away = known.get().current();
-                draft.emit(atJoin(heartbeat.memberId(), away, away.assigned()));
-                EpochRecords.noteReturn(draft, heartbeat.memberId());
+                draft.emit(atJoin(report.memberId(), away, away.assigned()));
+                EpochRecords.noteReturn(draft, report.memberId());
             }
             change(
                     draft,
                     known.get().profile(),
-                    ConsumerMemberProfiles.updated(known.get().profile(), heartbeat));
+                    ConsumerMemberProfiles.updated(known.get().profile(), report));
             return;
         }
-        MemberSet profile = ConsumerMemberProfiles.joined(heartbeat);
+        MemberSet profile = ConsumerMemberProfiles.joined(report);
         draft.emit(profile);
-        Freezes.joined(draft, heartbeat.memberId());
+        Freezes.joined(draft, report.memberId());
         if (!profile.subscribedTopicNames().isEmpty()
                 || profile.serverAssignor() != null
                 || Patterns.isResolved(draft, profile.subscribedTopicRegex())) {
             ConsumerGroupEpoch.raise(
-                    draft, Reason.JOINED, heartbeat.memberId(), HistoryMessages.ofFirst(founds, wasEmpty));
+                    draft, Reason.JOINED, report.memberId(), HistoryMessages.ofFirst(founds, wasEmpty));
         } else if (!profile.subscribedTopicRegex().isEmpty()) {
             String detail = "pattern " + profile.subscribedTopicRegex() + " is looked up";
-            EpochRecords.note(draft, Reason.JOINED, heartbeat.memberId(), detail);
+            EpochRecords.note(draft, Reason.JOINED, report.memberId(), detail);
         }
     }
 
     /** Replaces a static member that rejoins under a new member id. It inherits what is safe to hand over. */
-    private void replace(
-            GroupDraft draft, int index, Arrival arrival, ConsumerHeartbeat heartbeat, ConsumerMember predecessor) {
+    private void replace(GroupDraft draft, int index, Arrival arrival, Report report, ConsumerMember predecessor) {
         Partitions<UUID> assigned = predecessor.current().assigned();
-        Partitions<UUID> safe = assigned.filter(handOvers.to(draft, heartbeat.memberId()));
+        Partitions<UUID> safe = assigned.filter(handOvers.to(draft, report.memberId()));
         if (!safe.equals(assigned) && arrival.mayWait()) {
             draft.await(index);
             return;
         }
         MemberSet renamed = predecessor
                 .profile()
-                .withDetails(predecessor.profile().details().withMemberId(heartbeat.memberId()));
+                .withDetails(predecessor.profile().details().withMemberId(report.memberId()));
         MemberRemoval.forget(draft, predecessor);
         draft.emit(renamed);
-        draft.emit(new TargetSet(heartbeat.memberId(), predecessor.target()));
-        draft.emit(atJoin(heartbeat.memberId(), predecessor.current(), safe));
-        change(draft, renamed, ConsumerMemberProfiles.updated(renamed, heartbeat));
+        draft.emit(new TargetSet(report.memberId(), predecessor.target()));
+        draft.emit(atJoin(report.memberId(), predecessor.current(), safe));
+        change(draft, renamed, ConsumerMemberProfiles.updated(renamed, report));
+        if (predecessor.isClassic()) {
+            ConsumerGroupEpoch.raiseIfPartitionsLackATarget(draft, report.memberId());
+        }
     }
 
     /** The assignment of a returning static member that keeps these partitions. */
@@ -141,13 +151,13 @@ final class ConsumerMembership {
         return new CurrentSet(memberId, 0, 0, kept, Partitions.none(), left.heldSince());
     }
 
-    private static void applyChanges(GroupDraft draft, ConsumerHeartbeat heartbeat) {
+    private static void applyChanges(GroupDraft draft, Report report) {
         MemberSet before = ConsumerGroup.of(draft)
                 .members()
-                .find(heartbeat.memberId())
+                .find(report.memberId())
                 .orElseThrow()
                 .profile();
-        change(draft, before, ConsumerMemberProfiles.updated(before, heartbeat));
+        change(draft, before, ConsumerMemberProfiles.updated(before, report));
     }
 
     private static void change(GroupDraft draft, MemberSet before, MemberSet after) {

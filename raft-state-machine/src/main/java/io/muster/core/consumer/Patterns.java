@@ -64,7 +64,9 @@ final class Patterns {
         }
         boolean news = draft.context().topicsCreatedAtMillis()
                 >= draft.memory().patterns().askedAtMillis();
-        return news ? NEWS_INTERVAL_MILLIS : draft.context().config().patternRefreshMillis();
+        return news
+                ? NEWS_INTERVAL_MILLIS
+                : draft.context().config().onlyConsumer().patternRefreshMillis();
     }
 
     /** Applies a gateway's result once the metadata of its topics is known. */

@@ -4,6 +4,7 @@ import io.muster.core.CommitCommand.Admit;
 import io.muster.core.CommitCommand.AdmitFetch;
 import io.muster.core.CommitCommand.Kind;
 import io.muster.core.GroupError;
+import io.muster.core.GroupMember;
 import io.muster.core.TypedGroup;
 import java.util.Optional;
 import java.util.function.BooleanSupplier;
@@ -30,8 +31,12 @@ public final class CommitJudgement {
         if (commit.kind() == Kind.TRANSACTIONAL && isWithoutMember(commit)) {
             return Optional.empty();
         }
-        if (group.find(commit.memberId()).isEmpty()) {
+        Optional<GroupMember> member = group.find(commit.memberId());
+        if (member.isEmpty()) {
             return Optional.of(GroupError.UNKNOWN_MEMBER_ID);
+        }
+        if (member.get().isClassic()) {
+            return isCurrent.getAsBoolean() ? Optional.empty() : Optional.of(GroupError.ILLEGAL_GENERATION);
         }
         if (commit.kind() == Kind.PLAIN && commit.apiVersion() < MEMBER_EPOCH_VERSION) {
             return Optional.of(GroupError.UNSUPPORTED_VERSION);
@@ -47,7 +52,8 @@ public final class CommitJudgement {
         return group.find(fetch.memberId())
                 .map(member -> member.epoch() == fetch.memberEpoch()
                         ? Optional.<GroupError>empty()
-                        : Optional.of(GroupError.STALE_MEMBER_EPOCH))
+                        : Optional.of(
+                                member.isClassic() ? GroupError.ILLEGAL_GENERATION : GroupError.STALE_MEMBER_EPOCH))
                 .orElse(Optional.of(GroupError.UNKNOWN_MEMBER_ID));
     }
 

@@ -11,6 +11,7 @@ import io.muster.core.NoGroup;
 import io.muster.core.Response.Refused;
 import io.muster.core.TypedGroup;
 import java.util.Optional;
+import org.jspecify.annotations.Nullable;
 
 /** Validates a well-formed heartbeat against a group of any type, in the same order as Kafka. */
 public final class GroupValidation {
@@ -22,7 +23,8 @@ public final class GroupValidation {
         if (group.type().filter(type::equals).isPresent()) {
             return heartbeat.joins()
                     ? joinRefusal(draft, heartbeat)
-                    : memberRefusal(draft, heartbeat).or(() -> epochRefusal(group, heartbeat));
+                    : memberRefusal(draft, heartbeat.memberId(), heartbeat.instanceId())
+                            .or(() -> epochRefusal(group, heartbeat));
         }
         String id = draft.group().id();
         if (!(group instanceof NoGroup)) {
@@ -65,15 +67,15 @@ public final class GroupValidation {
 
     private static Optional<Refused> joinRefusal(GroupDraft draft, MemberHeartbeat heartbeat) {
         TypedGroup group = draft.group().typed();
-        return sizeRefusal(draft, heartbeat).or(() -> unreleasedRefusal(group, heartbeat));
-    }
-
-    private static Optional<Refused> sizeRefusal(GroupDraft draft, MemberHeartbeat heartbeat) {
-        TypedGroup group = draft.group().typed();
-        GroupType type = heartbeat.groupType();
-        int limit = draft.context().config().of(type).maxSize();
         boolean isKnown = group.find(heartbeat.memberId()).isPresent()
                 || staticMember(group, heartbeat).isPresent();
+        return sizeRefusal(draft, heartbeat.groupType(), isKnown).or(() -> unreleasedRefusal(group, heartbeat));
+    }
+
+    /** @param isKnown whether the group has the joining member, by its id or its instance id */
+    public static Optional<Refused> sizeRefusal(GroupDraft draft, GroupType type, boolean isKnown) {
+        TypedGroup group = draft.group().typed();
+        int limit = draft.context().config().of(type).maxSize();
         if (isKnown || group.members().size() < limit) {
             return Optional.empty();
         }
@@ -84,7 +86,7 @@ public final class GroupValidation {
 
     private static Optional<Refused> unreleasedRefusal(TypedGroup group, MemberHeartbeat heartbeat) {
         return staticMember(group, heartbeat)
-                .filter(owner -> owner.epoch() != MemberHeartbeat.TEMPORARY_LEAVE_EPOCH)
+                .filter(owner -> owner.epoch() != MemberHeartbeat.TEMPORARY_LEAVE_EPOCH && !owner.isClassic())
                 .map(owner -> new Refused(
                         GroupError.UNRELEASED_INSTANCE_ID,
                         "Static member " + heartbeat.memberId() + " with instance id " + heartbeat.instanceId()
@@ -92,24 +94,23 @@ public final class GroupValidation {
                                 + " member."));
     }
 
-    private static Optional<Refused> memberRefusal(GroupDraft draft, MemberHeartbeat heartbeat) {
+    /** Refuses a sender that is not a member, or no longer the one with its instance id. */
+    public static Optional<Refused> memberRefusal(GroupDraft draft, String memberId, @Nullable String instanceId) {
         TypedGroup group = draft.group().typed();
-        if (heartbeat.instanceId() == null) {
-            return group.find(heartbeat.memberId()).isPresent()
-                    ? Optional.empty()
-                    : Optional.of(unknownMember(draft, heartbeat.memberId()));
+        if (instanceId == null) {
+            return group.find(memberId).isPresent() ? Optional.empty() : Optional.of(unknownMember(draft, memberId));
         }
-        Optional<GroupMember> owner = staticMember(group, heartbeat);
+        Optional<GroupMember> owner = group.findStatic(instanceId);
         if (owner.isEmpty()) {
-            return refused(GroupError.UNKNOWN_MEMBER_ID, "Instance id " + heartbeat.instanceId() + " is unknown.");
+            return refused(GroupError.UNKNOWN_MEMBER_ID, "Instance id " + instanceId + " is unknown.");
         }
-        if (owner.get().id().equals(heartbeat.memberId())) {
+        if (owner.get().id().equals(memberId)) {
             return Optional.empty();
         }
         return refused(
                 GroupError.FENCED_INSTANCE_ID,
-                "Static member " + heartbeat.memberId() + " with instance id " + heartbeat.instanceId()
-                        + " was fenced by member " + owner.get().id() + ".");
+                "Static member " + memberId + " with instance id " + instanceId + " was fenced by member "
+                        + owner.get().id() + ".");
     }
 
     private static Optional<Refused> epochRefusal(TypedGroup group, MemberHeartbeat heartbeat) {

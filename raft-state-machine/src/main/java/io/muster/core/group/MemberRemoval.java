@@ -59,7 +59,7 @@ public record MemberRemoval(EpochRaise epoch) {
     /** Removes the member and its timers, and leaves the group epoch as it is. */
     public static void forget(GroupDraft draft, GroupMember member) {
         draft.emit(member.removal());
-        MemberTimers.cancelAll(draft, member.id());
+        MemberTimers.cancelAll(draft, member);
     }
 
     /**
@@ -143,9 +143,13 @@ public record MemberRemoval(EpochRaise epoch) {
         }
     }
 
-    /** Empty if the member is gone, or has moved to another epoch since the timer was armed. */
+    /** Empty if the member is gone or has moved to another epoch since the timer was armed, or a classic member has just satisfied it. */
     private static Optional<GroupMember> memberOf(GroupDraft draft, TimerFired timer) {
-        return draft.group().typed().find(timer.timer().subject()).filter(member -> member.epoch() == timer.epoch());
+        return draft.group()
+                .typed()
+                .find(timer.timer().subject())
+                .filter(member -> member.epoch() == timer.epoch())
+                .filter(member -> !member.isClassic() || !draft.supersedes(timer.timer()));
     }
 
     private void expire(GroupDraft draft, TimerKey.Kind kind, GroupMember member, List<MemberHeartbeat> heard) {
@@ -163,6 +167,14 @@ public record MemberRemoval(EpochRaise epoch) {
                     Reason.REVOCATION_TIMED_OUT,
                     member.id(),
                     HistoryMessages.ofRevocation(kept, member.profile().rebalanceTimeoutMillis()));
+        } else if ((kind == TimerKey.Kind.JOIN || kind == TimerKey.Kind.SYNC) && member.isClassic()) {
+            String missed = kind == TimerKey.Kind.JOIN ? "JoinGroup" : "SyncGroup";
+            remove(draft, member, Reason.REVOCATION_TIMED_OUT);
+            epoch.raise(
+                    draft,
+                    Reason.REVOCATION_TIMED_OUT,
+                    member.id(),
+                    "no " + missed + " within " + member.profile().rebalanceTimeoutMillis() + " ms");
         }
     }
 }

@@ -11,6 +11,7 @@ import io.muster.core.GroupType;
 import io.muster.core.InternalCommand.MemberSilent;
 import io.muster.core.Response;
 import io.muster.core.TimerKey;
+import io.muster.core.TypedGroup;
 import java.util.Optional;
 
 /** The session and rebalance timeouts of members. */
@@ -22,7 +23,7 @@ public final class MemberTimers {
         if (draft.group().sessionRemainders().find(memberId).isPresent()) {
             draft.emit(new SessionRemainderSet(memberId, 0));
         }
-        armSession(draft, memberId, memberEpoch, sessionTimeoutMillis(draft));
+        armSession(draft, memberId, memberEpoch, sessionTimeoutMillis(draft, memberId));
     }
 
     /** Shortens a session to two heartbeat intervals. A live member's next heartbeat restores the full timeout. */
@@ -43,7 +44,11 @@ public final class MemberTimers {
      */
     static void recordRemainder(GroupDraft draft, MemberSilent silent) {
         if (draft.context().featureLevel() < FeatureLevel.SESSION_REMAINDERS
-                || draft.group().typed().find(silent.memberId()).isEmpty()
+                || draft.group()
+                        .typed()
+                        .find(silent.memberId())
+                        .filter(member -> !member.isClassic())
+                        .isEmpty()
                 || draft.arms(new TimerKey(TimerKey.Kind.SESSION, silent.memberId()))) {
             return;
         }
@@ -68,16 +73,20 @@ public final class MemberTimers {
     public static void armAll(GroupDraft draft) {
         for (GroupMember member : draft.group().typed().members().all()) {
             armSession(draft, member.id(), member.epoch(), remainderMillis(draft, member.id()));
-            if (member.current().isRevoking()) {
+            if (member.current().isRevoking() && !member.isClassic()) {
                 armRebalance(draft, member.profile().rebalanceTimeoutMillis(), member.current());
             }
         }
     }
 
     /** Cancels all timers of a member that is gone. */
-    static void cancelAll(GroupDraft draft, String memberId) {
-        draft.cancel(new TimerKey(TimerKey.Kind.SESSION, memberId));
-        draft.cancel(new TimerKey(TimerKey.Kind.REBALANCE, memberId));
+    static void cancelAll(GroupDraft draft, GroupMember member) {
+        draft.cancel(new TimerKey(TimerKey.Kind.SESSION, member.id()));
+        draft.cancel(new TimerKey(TimerKey.Kind.REBALANCE, member.id()));
+        if (member.isClassic()) {
+            draft.cancel(new TimerKey(TimerKey.Kind.JOIN, member.id()));
+            draft.cancel(new TimerKey(TimerKey.Kind.SYNC, member.id()));
+        }
     }
 
     private static void armSession(GroupDraft draft, String memberId, int memberEpoch, int timeoutMillis) {
@@ -92,9 +101,20 @@ public final class MemberTimers {
     }
 
     private static int remainderMillis(GroupDraft draft, String memberId) {
-        int fullMillis = sessionTimeoutMillis(draft);
+        int fullMillis = sessionTimeoutMillis(draft, memberId);
         return Math.min(
                 fullMillis, draft.group().sessionRemainders().find(memberId).orElse(fullMillis));
+    }
+
+    /** A classic member has its own. */
+    private static int sessionTimeoutMillis(GroupDraft draft, String memberId) {
+        TypedGroup group = draft.group().typed();
+        int ofGroupMillis = sessionTimeoutMillis(draft);
+        return group.classicMembers() == 0
+                ? ofGroupMillis
+                : group.find(memberId)
+                        .map(member -> member.sessionTimeoutMillis(ofGroupMillis))
+                        .orElse(ofGroupMillis);
     }
 
     private static int sessionTimeoutMillis(GroupDraft draft) {

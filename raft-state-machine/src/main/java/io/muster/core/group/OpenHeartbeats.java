@@ -1,12 +1,13 @@
 package io.muster.core.group;
 
 import io.muster.core.Arrival;
+import io.muster.core.ClassicCommand;
 import io.muster.core.GroupDraft;
 import io.muster.core.MemberHeartbeat;
 import java.util.SortedMap;
 import java.util.TreeMap;
 
-/** The heartbeats that a decision still has to answer. */
+/** The heartbeats, and the requests of classic members, that a decision still has to answer. */
 public final class OpenHeartbeats {
     private OpenHeartbeats() {}
 
@@ -14,7 +15,8 @@ public final class OpenHeartbeats {
     public static SortedMap<Integer, Arrival> of(GroupDraft draft, SortedMap<Integer, Arrival> accepted) {
         TreeMap<Integer, Arrival> open = new TreeMap<>();
         accepted.forEach((index, arrival) -> {
-            if (arrival.command() instanceof MemberHeartbeat && draft.isOpen(index)) {
+            if ((arrival.command() instanceof MemberHeartbeat || arrival.command() instanceof ClassicCommand)
+                    && draft.isOpen(index)) {
                 open.put(index, arrival);
             }
         });

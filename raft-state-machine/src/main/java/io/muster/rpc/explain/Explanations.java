@@ -8,6 +8,7 @@ import io.muster.core.FeatureLevel;
 import io.muster.core.GroupState;
 import io.muster.core.GroupType;
 import io.muster.core.HistoryEntry;
+import io.muster.core.MemberOrigin;
 import io.muster.core.TimerKey;
 import io.muster.rpc.proto.AdminWire.Finding;
 import io.muster.rpc.proto.AdminWire.GroupExplanation;
@@ -59,6 +60,7 @@ public final class Explanations {
                     + FeatureLevel.REBALANCE_ENDINGS + ".");
         }
         new Waits(facts).all().forEach(explanation::addWaits);
+        classicMembers(facts).ifPresent(explanation::addFindings);
         return with(with(explanation.build(), new MemberFindings(facts).all()), HistoryFindings.of(facts, rebalances));
     }
 
@@ -85,6 +87,18 @@ public final class Explanations {
                 .sorted(Comparator.comparingInt(Finding::getSeverityValue).reversed())
                 .toList();
         return explanation.toBuilder().clearFindings().addAllFindings(findings).build();
+    }
+
+    private static Optional<Finding.Builder> classicMembers(GroupFacts facts) {
+        List<MemberOrigin> classic = facts.origins(member -> member.member().isClassic());
+        if (classic.isEmpty() || facts.group().typed().migration().isUnderWay()) {
+            return Optional.empty();
+        }
+        return Optional.of(FindingKind.CLASSIC_MEMBERS
+                .info("The classic protocol is still used by " + classic.size() + " of "
+                        + count(facts.members().size(), "member") + ".")
+                .setAdvice("Restart them one by one with group.protocol=consumer.")
+                .addAllMemberIds(FindingKind.ids(classic)));
     }
 
     private static String ofAbsent(List<HistoryEntry> history, long nowMillis) {

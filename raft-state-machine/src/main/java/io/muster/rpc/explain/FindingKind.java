@@ -7,6 +7,7 @@ import java.util.List;
 /** What a finding is about. The names are part of the admin API, and docs/explain.md lists them. */
 enum FindingKind {
     CLAIM,
+    MIGRATION,
     TOPOLOGY,
     TARGET,
     REVOCATION,
@@ -24,6 +25,7 @@ enum FindingKind {
     FREQUENT_REBALANCES,
     SHUTDOWN,
     MISSING_TOPICS,
+    CLASSIC_MEMBERS,
     IDLE,
     OLD_TOPOLOGY,
     TOO_FEW_INSTANCES,

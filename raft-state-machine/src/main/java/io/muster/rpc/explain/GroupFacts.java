@@ -74,7 +74,7 @@ record GroupFacts(LeaderSnapshot leader, GroupInspection inspection, GroupType t
     /** The time since the member's last heartbeat. If this leader has had none, the session timer tells. */
     long silentMillis(MemberFacts member) {
         Long heardMillis = leader.lastHeartbeatMillis().get(member.origin().memberId());
-        int sessionMillis = leader.snapshot().config(GroupConfigs.sessionTimeout(type));
+        int sessionMillis = sessionTimeoutMillis(member);
         return heardMillis != null
                 ? nowMillis() - heardMillis
                 : leftMillis(TimerKey.Kind.SESSION, member.origin().memberId())
@@ -82,9 +82,16 @@ record GroupFacts(LeaderSnapshot leader, GroupInspection inspection, GroupType t
                         .orElse(0L);
     }
 
+    private int sessionTimeoutMillis(MemberFacts member) {
+        return member.member().sessionTimeoutMillis(leader.snapshot().config(GroupConfigs.sessionTimeout(type)));
+    }
+
     /** Whether the member has missed two heartbeats. */
     boolean isSilent(MemberFacts member) {
-        return !member.isAway() && silentMillis(member) > 2L * heartbeatIntervalMillis() + 1_000;
+        // A classic member chooses its own interval, usually at most a third of its session.
+        long intervalMillis =
+                member.member().isClassic() ? sessionTimeoutMillis(member) / 3 : heartbeatIntervalMillis();
+        return !member.isAway() && silentMillis(member) > 2 * intervalMillis + 1_000;
     }
 
     /** As in {@code in 12 s}, or {@code soon} if the timer is not armed yet. */

@@ -28,7 +28,8 @@ final class Rebalances {
         List<HistoryEntry> open = new ArrayList<>();
         int epoch = -1;
         for (HistoryEntry entry : history) {
-            boolean raises = entry.groupEpoch() != epoch && !NOTES.contains(entry.reason());
+            boolean raises = (entry.groupEpoch() != epoch && !NOTES.contains(entry.reason()))
+                    || entry.reason() == Reason.DOWNGRADING;
             epoch = entry.reason() == Reason.DELETED ? -1 : entry.groupEpoch();
             if (raises || !open.isEmpty()) {
                 open.add(entry);
@@ -110,6 +111,9 @@ final class Rebalances {
             case TASKS_CAUGHT_UP -> with("the copies of " + member + " caught up", detail);
             case FROZEN -> with("the group was frozen", detail);
             case THAWED -> with("the freeze ended", detail);
+            case UPGRADING -> with("the group left the classic protocol", detail);
+            case UPGRADED -> with("the upgrade ended", detail);
+            case DOWNGRADING -> with("the group returned to the classic protocol", detail);
             case DELETED -> with("the group was deleted", detail);
         };
     }

@@ -35,6 +35,11 @@ record Waits(GroupFacts facts) {
 
     /** Causes come before their effects. */
     List<Finding.Builder> all() {
+        if (facts.group().typed().migration().isUnderWay()) {
+            return Stream.concat(
+                            facts.inspection().waiting().stream().map(FindingKind.MIGRATION::info), claim().stream())
+                    .toList();
+        }
         if (facts.members().isEmpty()) {
             return vacancies().toList();
         }

@@ -1,8 +1,11 @@
 package io.muster.gateway.coordinator;
 
+import io.muster.core.ClaimOperation;
+import io.muster.core.ClaimOutcome;
 import io.muster.core.Command;
 import io.muster.core.GroupError;
 import io.muster.core.MemberHeartbeat;
+import io.muster.core.ObservedGroup;
 import io.muster.core.Response;
 import io.muster.core.ShardTime;
 import io.muster.gateway.coordinator.PendingRequest.Question;
@@ -44,6 +47,7 @@ public final class ClusterCoordinator implements Coordinator, AutoCloseable {
     private final LeasedTopics topics;
     private final ShardRouting routing = new ShardRouting();
     private final OwnedGroupIds owned = new OwnedGroupIds();
+    private final ObservedGroups observed = new ObservedGroups(System::nanoTime);
     private final HeardTimes times = new HeardTimes();
     private final PresenceExchange presences = new PresenceExchange(routing::hasAllLeaders, System::nanoTime);
     private final AtomicLong lastNumber = new AtomicLong();
@@ -150,6 +154,19 @@ public final class ClusterCoordinator implements Coordinator, AutoCloseable {
     /** Whether this gateway has a session with the leader of every shard. No network. */
     public boolean hasAllLeaders() {
         return routing.hasAllLeaders();
+    }
+
+    @Override
+    public ObservedGroups observedGroups() {
+        return observed;
+    }
+
+    /** The announcement of the group may lag behind the leader's question, so the question itself begins the interception. */
+    private ObservedGroup observe(String groupId, ClaimOperation.AskGateways asked) {
+        if (asked.intercepts() && routing.shards() > 0) {
+            owned.add(routing.shardOf(groupId), groupId);
+        }
+        return asked.intercepts() && !owns(groupId) ? ObservedGroup.UNKNOWN : observed.of(groupId);
     }
 
     @Override
@@ -309,6 +326,10 @@ public final class ClusterCoordinator implements Coordinator, AutoCloseable {
 
         @Override
         public void claim(NodeSession session, RequestedClaim task) {
+            if (task.operation() instanceof ClaimOperation.AskGateways asked) {
+                session.claimReported(task.operationId(), new ClaimOutcome.Observed(observe(task.groupId(), asked)));
+                return;
+            }
             long startedNanos = System.nanoTime();
             long patienceNanos = TimeUnit.MILLISECONDS.toNanos(task.patienceMillis());
             // A later leader knows nothing of this operation: a deferred join would leave a claim without an owner.

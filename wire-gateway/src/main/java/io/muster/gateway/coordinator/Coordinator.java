@@ -31,6 +31,11 @@ public interface Coordinator {
         return true;
     }
 
+    /** Where the gateway notes what it sees of classic groups, so that shard leaders can ask for it. */
+    default ObservedGroups observedGroups() {
+        return new ObservedGroups(System::nanoTime);
+    }
+
     /** The latest logical times that leaders have told this gateway, one of each shard that was heard of. No network. */
     default List<ShardTime> heardTimes() {
         return List.of();

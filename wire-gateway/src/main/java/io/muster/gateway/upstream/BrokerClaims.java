@@ -7,7 +7,9 @@ import io.muster.core.ClaimMarks;
 import io.muster.core.ClaimOperation;
 import io.muster.core.ClaimOutcome;
 import io.muster.core.ClaimOutcome.Occupants;
+import io.muster.core.GroupCommand.MemberKey;
 import io.muster.core.OffsetsDigest;
+import java.util.List;
 import java.util.concurrent.CompletableFuture;
 import java.util.function.Supplier;
 import org.apache.kafka.common.Node;
@@ -85,7 +87,39 @@ final class BrokerClaims {
             public CompletableFuture<ClaimOutcome> on(ClaimOperation.Look look) {
                 return looks.describe(task.groupId()).thenApply(BrokerClaims::presence);
             }
+
+            @Override
+            public CompletableFuture<ClaimOutcome> on(ClaimOperation.AskGateways ask) {
+                throw new IllegalArgumentException("a gateway answers this without a broker");
+            }
+
+            @Override
+            public CompletableFuture<ClaimOutcome> on(ClaimOperation.ReadMembers read) {
+                return looks.describe(task.groupId()).thenCompose(group -> readMembers(task, read, group));
+            }
+
+            @Override
+            public CompletableFuture<ClaimOutcome> on(ClaimOperation.TakeOver takeOver) {
+                return remove(task, takeOver.members())
+                        .thenCompose(
+                                removed -> joinNow(task, new ClaimOperation.Join(takeOver.sessionTimeoutMillis())));
+            }
         });
+    }
+
+    private CompletableFuture<ClaimOutcome> readMembers(
+            ClaimTask task, ClaimOperation.ReadMembers read, DescribedGroup group) {
+        ClassicConversion conversion = new ClassicConversion(group, read);
+        ClaimOutcome outcome = conversion.outcome();
+        return read.asked().intercepts() && outcome instanceof ClaimOutcome.Convertible
+                ? remove(task, conversion.pendingMembers()).thenApply(removed -> outcome)
+                : completedFuture(outcome);
+    }
+
+    private CompletableFuture<?> remove(ClaimTask task, List<MemberKey> members) {
+        return members.isEmpty()
+                ? completedFuture(members)
+                : others.use(connection -> conversation(connection, task).remove(members));
     }
 
     private CompletableFuture<ClaimOutcome> lookAndJoin(ClaimTask task, ClaimOperation.Join join) {

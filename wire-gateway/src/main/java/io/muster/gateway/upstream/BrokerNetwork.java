@@ -57,7 +57,7 @@ final class BrokerNetwork implements Executor, AutoCloseable {
 
     private record NotReady(Node connection, long deadlineNanos, CompletableFuture<Node> ready) {}
 
-    /** @throws KafkaException if the client properties are unusable */
+    /** @throws IllegalArgumentException if the client properties are unusable */
     BrokerNetwork(UpstreamConfig config) {
         this.client = BrokerSession.newClient(
                 config, NO_BACK_OFF, metrics, host -> addresses.getOrDefault(host, new InetAddress[0]));

@@ -5,6 +5,8 @@ import static java.util.concurrent.CompletableFuture.completedFuture;
 import io.muster.core.ClaimIdentity;
 import io.muster.core.ClaimOutcome;
 import io.muster.core.ClaimOutcome.Occupants;
+import io.muster.core.ClassicCommand;
+import io.muster.core.GroupCommand.MemberKey;
 import java.util.List;
 import java.util.OptionalInt;
 import java.util.concurrent.CompletableFuture;
@@ -29,7 +31,7 @@ import org.apache.kafka.common.requests.SyncGroupResponse;
 
 /** Sends the requests of one claim operation on one connection, and translates the answers. Confined to the network's thread. */
 final class ClaimConversation {
-    private static final String PROTOCOL_TYPE = "consumer";
+    private static final String PROTOCOL_TYPE = ClassicCommand.CONSUMER_PROTOCOL;
     private static final int REBALANCE_TIMEOUT_MILLIS = 300_000;
     private static final int FIRST_JOIN_TIMEOUT_MILLIS = REBALANCE_TIMEOUT_MILLIS + 5_000;
     private static final int TIMEOUT_MILLIS = ConnectionPool.TIMEOUT_MILLIS;
@@ -169,6 +171,24 @@ final class ClaimConversation {
                 });
     }
 
+    /** Removes classic members, at least one; those that are gone already do not matter. Fails if the broker refuses the request. */
+    CompletableFuture<Void> remove(List<MemberKey> members) {
+        List<MemberIdentity> leaving = members.stream()
+                .map(member -> new MemberIdentity()
+                        .setMemberId(member.memberId())
+                        .setGroupInstanceId(member.instanceId().isEmpty() ? null : member.instanceId())
+                        .setReason("the group is taken over by " + claimName))
+                .toList();
+        return call(new LeaveGroupRequest.Builder(groupId, leaving), TIMEOUT_MILLIS)
+                .thenCompose(response -> {
+                    Errors error = ((LeaveGroupResponse) response).topLevelError();
+                    return error == Errors.NONE || error == Errors.UNKNOWN_MEMBER_ID
+                            ? completedFuture(null)
+                            : CompletableFuture.failedFuture(new UpstreamException(
+                                    "the classic members cannot be removed (" + error.name() + ")"));
+                });
+    }
+
     private CompletableFuture<AbstractResponse> call(AbstractRequest.Builder<?> request, int timeoutMillis) {
         return task.begin()
                 ? network.call(connection, request, timeoutMillis)
@@ -207,6 +227,11 @@ final class ClaimConversation {
         if (protocolType.isEmpty()) {
             return Occupants.OTHER_TYPE;
         }
-        return protocolType.equals(PROTOCOL_TYPE) ? Occupants.CONSUMERS : Occupants.OTHER_CLASSIC_MEMBERS;
+        if (!protocolType.equals(PROTOCOL_TYPE)) {
+            return Occupants.OTHER_CLASSIC_MEMBERS;
+        }
+        return group.protocolData().startsWith(UpstreamConfig.CLAIM_PREFIX)
+                ? Occupants.CONSUMERS
+                : Occupants.CLASSIC_CONSUMERS;
     }
 }

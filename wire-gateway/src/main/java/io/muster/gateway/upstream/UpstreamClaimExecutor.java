@@ -38,7 +38,7 @@ public final class UpstreamClaimExecutor implements ClaimExecutor, AutoCloseable
      * Opens no connection yet.
      *
      * @param joinConnections the most connections for first joins, per broker; at least 1
-     * @throws org.apache.kafka.common.KafkaException if the client properties are unusable
+     * @throws IllegalArgumentException if the client properties are unusable
      */
     public UpstreamClaimExecutor(UpstreamConfig config, int joinConnections) {
         this.network = new BrokerNetwork(config);

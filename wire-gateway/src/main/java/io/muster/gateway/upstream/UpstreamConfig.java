@@ -22,6 +22,9 @@ public record UpstreamConfig(
         Map<String, String> clientProperties,
         Set<SharedRight> shared,
         BrokerWatchConfig watch) {
+    /** How the protocol names of all Muster clusters begin. */
+    static final String CLAIM_PREFIX = "muster-";
+
     /** What clients may do as Muster's own principal. */
     public enum SharedRight {
         /** Everything: their connections show Muster's certificate to brokers that take it as the principal. */
@@ -93,7 +96,7 @@ public record UpstreamConfig(
 
     /** Both the protocol name, which no other Muster cluster shares, and the static member's instance id. */
     public String claimName() {
-        return "muster-" + clusterName;
+        return CLAIM_PREFIX + clusterName;
     }
 
     /** Leaves out the client properties, which hold passwords. */

@@ -54,7 +54,7 @@ class SessionPatienceTest {
                 withMinSession(streamsMinMillis),
                 kafka.onlyStreams(),
                 kafka.retention(),
-                kafka.patternRefreshMillis(),
+                kafka.onlyConsumer(),
                 kafka.patienceMillis(),
                 kafka.largeTargetSize());
     }

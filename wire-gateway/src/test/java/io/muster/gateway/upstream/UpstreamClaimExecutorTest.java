@@ -24,7 +24,6 @@ import java.util.concurrent.TimeUnit;
 import java.util.concurrent.atomic.AtomicBoolean;
 import java.util.concurrent.atomic.AtomicInteger;
 import java.util.stream.IntStream;
-import org.apache.kafka.common.KafkaException;
 import org.apache.kafka.common.Node;
 import org.apache.kafka.common.message.DescribeGroupsRequestData;
 import org.apache.kafka.common.message.DescribeGroupsResponseData;
@@ -85,7 +84,9 @@ class UpstreamClaimExecutorTest {
         UpstreamConfig unusable =
                 new UpstreamConfig(List.of("127.0.0.1:1"), "test", Map.of("security.protocol", "nonsense"));
 
-        assertThatThrownBy(() -> new UpstreamClaimExecutor(unusable, 1)).isInstanceOf(KafkaException.class);
+        assertThatThrownBy(() -> new UpstreamClaimExecutor(unusable, 1))
+                .isInstanceOf(IllegalArgumentException.class)
+                .hasMessageContaining("security.protocol");
     }
 
     @Test

@@ -25,6 +25,11 @@ final class Answers {
                 : new Response.Refused(GroupError.COORDINATOR_NOT_AVAILABLE, "The coordinator gave no fitting answer.");
     }
 
+    /** Whether the coordinator says that it has no such group. */
+    static boolean isNotFound(Response response) {
+        return response instanceof Response.Refused refused && refused.error() == GroupError.GROUP_ID_NOT_FOUND;
+    }
+
     /** Answers only if the client may READ the group. Otherwise refuses, with a retriable error if the broker does not respond. */
     static CompletableFuture<ApiMessage> forReader(
             ClientSession session,
@@ -38,12 +43,6 @@ final class Answers {
                 .exceptionally(unknown -> Errors.COORDINATOR_NOT_AVAILABLE)
                 .thenCompose(error ->
                         error == Errors.NONE ? answer.get() : CompletableFuture.completedFuture(refusal.apply(error)));
-    }
-
-    /** Refuses with this error, unless the client lacks READ on the group. */
-    static CompletableFuture<ApiMessage> forReader(
-            ClientSession session, String groupId, Errors error, Function<Errors, ApiMessage> refusal) {
-        return forReader(session, groupId, () -> CompletableFuture.completedFuture(refusal.apply(error)), refusal);
     }
 
     static <T> CompletableFuture<List<T>> all(List<CompletableFuture<T>> futures) {

@@ -26,6 +26,7 @@ import org.apache.kafka.common.protocol.ApiKeys;
 
 /** ConsumerGroupDescribe (KIP-848). */
 final class ConsumerGroupDescribeApi implements Api {
+    private static final byte CLASSIC_MEMBER = 0;
     private static final byte MODERN_MEMBER = 1;
 
     private final DescribePipeline<GroupDescription.Consumer> pipeline;
@@ -102,7 +103,7 @@ final class ConsumerGroupDescribeApi implements Api {
                 .setSubscribedTopicRegex(member.subscribedTopicRegex())
                 .setAssignment(assignment(member.assignment(), names))
                 .setTargetAssignment(assignment(member.targetAssignment(), names));
-        return version == 0 ? described : described.setMemberType(MODERN_MEMBER);
+        return version == 0 ? described : described.setMemberType(member.classic() ? CLASSIC_MEMBER : MODERN_MEMBER);
     }
 
     private static Assignment assignment(Partitions<UUID> partitions, SortedMap<UUID, String> names) {

@@ -13,6 +13,7 @@ import io.muster.gateway.kafka.MalformedRequestException;
 import io.muster.gateway.kafka.Route;
 import io.muster.gateway.kafka.order.Concern;
 import java.util.List;
+import java.util.concurrent.CompletableFuture;
 import org.apache.kafka.common.message.LeaveGroupRequestData;
 import org.apache.kafka.common.message.LeaveGroupRequestData.MemberIdentity;
 import org.apache.kafka.common.message.LeaveGroupResponseData;
@@ -54,7 +55,10 @@ final class LeaveGroupApi implements Api {
         return Route.Answer.of(Answers.forReader(
                 session,
                 asked.groupId(),
-                () -> coordinator.submit(command).thenApply(response -> answer(response, request.version())),
+                () -> session.ask(command, request)
+                        .thenCompose(response -> Answers.isNotFound(response)
+                                ? session.upstream().call(key(), request.version(), asked)
+                                : CompletableFuture.completedFuture(answer(response, request.version()))),
                 error -> new LeaveGroupResponseData().setErrorCode(error.code())));
     }
 

@@ -38,8 +38,9 @@ public record Concern(Kind kind, Set<String> groups, String memberId, String ins
         READ,
         /** Any other change: removes members, or changes offsets, configs or the group's existence. */
         WRITE,
-        /** JoinGroup, SyncGroup and Heartbeat of the classic protocol. */
+        /** JoinGroup and SyncGroup of the classic protocol. */
         CLASSIC,
+        CLASSIC_HEARTBEAT,
         /** Adds partitions or a group to a transaction. */
         TRANSACTION_PART,
         /** Ends a transaction, whatever groups it has offsets of. */
@@ -112,8 +113,8 @@ public record Concern(Kind kind, Set<String> groups, String memberId, String ins
             case COMMIT -> commitWaitsFor(earlier);
             case TRANSACTIONAL_COMMIT ->
                 earlier.kind == Kind.TRANSACTION_END ? Wait.UNTIL_BEGUN : commitWaitsFor(earlier);
-            case READ, CLASSIC -> Wait.untilDoneIf(!earlier.isOfTransaction() && (passes || earlier.kind != kind));
-            case WRITE -> Wait.untilDoneIf(!earlier.isOfTransaction());
+            case READ -> Wait.untilDoneIf(!earlier.isOfTransaction() && (passes || earlier.kind != kind));
+            case WRITE, CLASSIC, CLASSIC_HEARTBEAT -> Wait.untilDoneIf(!earlier.isOfTransaction());
             case TRANSACTION_PART -> earlier.kind == Kind.TRANSACTION_END ? Wait.UNTIL_BEGUN : Wait.NOT;
             case TRANSACTION_END -> Wait.untilDoneIf(earlier.kind == Kind.TRANSACTIONAL_COMMIT);
         };
@@ -141,15 +142,12 @@ public record Concern(Kind kind, Set<String> groups, String memberId, String ins
 
     /** Whether this heartbeat renews a session, which would expire if it waited too long. */
     boolean keepsMemberAlive() {
-        return kind == Kind.KEEP_ALIVE
-                || kind == Kind.JOIN
-                || kind == Kind.FOUNDING_JOIN
-                || kind == Kind.ACKNOWLEDGEMENT;
+        return kind == Kind.CLASSIC_HEARTBEAT || (isHeartbeat() && kind != Kind.LEAVE);
     }
 
     /** Whether the request may change its groups or their members, and so the coordinator's verdict on a later commit. */
     public boolean mayChangeGroups() {
-        return isHeartbeat() || kind == Kind.WRITE || kind == Kind.CLASSIC;
+        return isHeartbeat() || kind == Kind.WRITE || kind == Kind.CLASSIC || kind == Kind.CLASSIC_HEARTBEAT;
     }
 
     private boolean isOfTransaction() {
@@ -157,7 +155,11 @@ public record Concern(Kind kind, Set<String> groups, String memberId, String ins
     }
 
     private boolean isHeartbeat() {
-        return keepsMemberAlive() || kind == Kind.LEAVE;
+        return kind == Kind.KEEP_ALIVE
+                || kind == Kind.JOIN
+                || kind == Kind.FOUNDING_JOIN
+                || kind == Kind.ACKNOWLEDGEMENT
+                || kind == Kind.LEAVE;
     }
 
     private boolean isCommit() {

@@ -4,8 +4,7 @@ import static org.assertj.core.api.Assertions.assertThat;
 
 import io.muster.core.Command;
 import io.muster.core.GroupCommand;
-import io.muster.core.GroupDescription;
-import io.muster.core.GroupInspection;
+import io.muster.core.GroupError;
 import io.muster.core.GroupState;
 import io.muster.core.Response;
 import io.muster.gateway.coordinator.Coordinator;
@@ -16,7 +15,6 @@ import io.muster.gateway.kafka.Route;
 import java.nio.ByteBuffer;
 import java.util.ArrayList;
 import java.util.List;
-import java.util.TreeMap;
 import java.util.concurrent.CompletableFuture;
 import org.apache.kafka.common.message.JoinGroupRequestData;
 import org.apache.kafka.common.message.JoinGroupRequestData.JoinGroupRequestProtocol;
@@ -34,7 +32,7 @@ class JoinGroupApiTest {
     private final JoinGroupApi api = new JoinGroupApi(coordinator);
 
     @Test
-    void join_ofAGroupWithMembers_isRefusedAndLetsNobodyInUpstream() throws MalformedRequestException {
+    void join_thatTheCoordinatorRefuses_letsNobodyInUpstream() throws MalformedRequestException {
         // When
         JoinGroupResponseData answer = join("");
 
@@ -107,14 +105,20 @@ class JoinGroupApiTest {
         private boolean released;
 
         @Override
+        public boolean owns(String groupId) {
+            return !released;
+        }
+
+        @Override
         public CompletableFuture<Response> submit(Command command) {
             if (command instanceof GroupCommand.Release) {
                 released = true;
                 return CompletableFuture.completedFuture(new Response.Done());
             }
-            GroupDescription description =
-                    new GroupDescription.Consumer("g", state, 3, 3, "uniform", List.of(), new TreeMap<>());
-            return CompletableFuture.completedFuture(new GroupInspection(description, "", List.of(), List.of()));
+            return CompletableFuture.completedFuture(
+                    state == GroupState.EMPTY
+                            ? new Response.JoinUpstream(true)
+                            : new Response.Refused(GroupError.INCONSISTENT_GROUP_PROTOCOL, "migration is disabled"));
         }
     }
 

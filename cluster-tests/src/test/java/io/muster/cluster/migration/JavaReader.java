@@ -1,0 +1,97 @@
+package io.muster.cluster.migration;
+
+import static org.assertj.core.api.Assertions.assertThat;
+
+import java.time.Duration;
+import java.util.Collection;
+import java.util.HashMap;
+import java.util.List;
+import java.util.Map;
+import java.util.concurrent.CompletableFuture;
+import java.util.concurrent.CopyOnWriteArrayList;
+import org.apache.kafka.clients.consumer.ConsumerRebalanceListener;
+import org.apache.kafka.clients.consumer.KafkaConsumer;
+import org.apache.kafka.common.TopicPartition;
+import org.apache.kafka.common.errors.RebalanceInProgressException;
+import org.apache.kafka.common.serialization.StringDeserializer;
+import org.slf4j.LoggerFactory;
+
+/** A Java consumer on a thread of its own. It commits after each poll, and before it gives partitions up. */
+final class JavaReader implements GroupReader {
+    private static final Duration POLL = Duration.ofMillis(100);
+
+    private final KafkaConsumer<String, String> consumer;
+    private final CompletableFuture<Void> ended = new CompletableFuture<>();
+    private final List<TopicPartition> lost = new CopyOnWriteArrayList<>();
+    private volatile boolean closing;
+
+    private JavaReader(MigratingGroup group, Map<String, Object> config) {
+        this.consumer = new KafkaConsumer<>(config, new StringDeserializer(), new StringDeserializer());
+        new Thread(() -> consume(group), "reader-" + group.id()).start();
+    }
+
+    /** @param settings over the defaults; {@code {place}} in a value stands for the member's place */
+    static Kind with(Map<String, String> settings) {
+        return (group, place) -> {
+            Map<String, Object> config = new HashMap<>(Map.of(
+                    "bootstrap.servers", group.bootstrap(),
+                    "group.id", group.id(),
+                    "auto.offset.reset", "earliest",
+                    "max.poll.records", "100000",
+                    "fetch.min.bytes", "100000",
+                    "fetch.max.wait.ms", "100",
+                    "enable.auto.commit", "false"));
+            settings.forEach((key, value) -> config.put(key, value.replace("{place}", Integer.toString(place))));
+            return new JavaReader(group, config);
+        };
+    }
+
+    @Override
+    public void assertWell() {
+        ended.getNow(null);
+        assertThat(lost).as("lost partitions").isEmpty();
+    }
+
+    @Override
+    public void close() {
+        closing = true;
+        ended.join();
+    }
+
+    private void consume(MigratingGroup group) {
+        try (consumer) {
+            consumer.subscribe(List.of(group.topic()), new Listener());
+            while (!closing) {
+                consumer.poll(POLL).forEach(record -> group.read().add(this, record.partition(), record.offset()));
+                commit();
+            }
+        } catch (RuntimeException e) {
+            ended.completeExceptionally(e);
+        }
+        ended.complete(null);
+    }
+
+    /** A cooperative classic member cannot commit while it rejoins; its next commit makes up for that. */
+    private void commit() {
+        try {
+            consumer.commitSync();
+        } catch (RebalanceInProgressException e) {
+            LoggerFactory.getLogger(JavaReader.class).debug("a commit is put off", e);
+        }
+    }
+
+    private final class Listener implements ConsumerRebalanceListener {
+        @Override
+        public void onPartitionsRevoked(Collection<TopicPartition> partitions) {
+            commit();
+        }
+
+        @Override
+        public void onPartitionsAssigned(Collection<TopicPartition> partitions) {}
+
+        @Override
+        public void onPartitionsLost(Collection<TopicPartition> partitions) {
+            lost.addAll(partitions);
+        }
+    }
+}

@@ -1,0 +1,126 @@
+package io.muster.cluster.migration;
+
+import static org.assertj.core.api.Assertions.assertThat;
+import static org.awaitility.Awaitility.await;
+
+import io.muster.cluster.clients.ConsumingMember;
+import io.muster.cluster.kafka.KafkaSetup;
+import io.muster.cluster.kafka.KafkaVersion;
+import io.muster.cluster.kafka.SharedKafka;
+import io.muster.cluster.migration.MigratingGroup.Protocols;
+import io.muster.cluster.nodes.MusterCluster;
+import io.muster.cluster.nodes.MusterNode;
+import io.muster.rpc.proto.AdminWire.GroupHistoryEntry;
+import io.muster.rpc.proto.AdminWire.GroupRequest;
+import java.time.Duration;
+import java.util.Collection;
+import java.util.List;
+import java.util.Map;
+import java.util.concurrent.ConcurrentHashMap;
+import org.apache.kafka.clients.admin.Admin;
+import org.apache.kafka.clients.admin.MemberDescription;
+import org.junit.jupiter.api.AfterAll;
+import org.junit.jupiter.api.BeforeAll;
+import org.junit.jupiter.api.MethodOrderer;
+import org.junit.jupiter.api.Test;
+import org.junit.jupiter.api.TestMethodOrder;
+import org.junit.jupiter.api.extension.RegisterExtension;
+
+/** Live groups move to the consumer protocol and back, in front of a broker that does not have it. */
+@TestMethodOrder(MethodOrderer.MethodName.class) // for a minute after the kill, the refusal would be retriable
+class LiveMigrationTest {
+    private static final String QUICK_HEARTBEATS =
+            "coordinator: {consumer: {heartbeatInterval: 500ms, minHeartbeatInterval: 500ms}}";
+
+    @RegisterExtension
+    static final SharedKafka KAFKA = new SharedKafka(KafkaSetup.of(KafkaVersion.V3_9));
+
+    private static MusterCluster muster;
+
+    @BeforeAll
+    static void start() {
+        muster = MusterCluster.start(KAFKA.brokers(), QUICK_HEARTBEATS);
+    }
+
+    @AfterAll
+    static void stop() {
+        muster.close();
+    }
+
+    @Test
+    void groups_changeTheirProtocolMemberByMemberAndBack_thoughTheLeaderIsKilled() throws Exception {
+        MusterNode leader = muster.awaitLeader(muster.nodes());
+        MusterNode survivor = muster.others(leader).get(0);
+        try (MigrationRun run =
+                new MigrationRun(KAFKA.brokers(), muster.bootstrap(), "migrated", Protocols.ofJava(500))) {
+            // When
+            run.upgrade(() -> {
+                assertThat(survivor.run("groups describe migrated-range").output())
+                        .contains("(classic)");
+                leader.kill();
+            });
+            run.downgrade();
+
+            // Then
+            run.assertNothingIsLost();
+            for (MigratingGroup group : run.groups()) {
+                assertThat(group.read().repeated())
+                        .as("records that %s read twice", group.id())
+                        .isZero();
+                await().atMost(Duration.ofMinutes(1)).untilAsserted(() -> assertIsClassicAgain(survivor, group.id()));
+            }
+        }
+    }
+
+    @Test
+    void classicMemberThatBypassesTheGateways_isNamedToTheModernOne_andGoesOnUndisturbed() throws Exception {
+        // Given
+        String brokers = KAFKA.brokers().bootstrap();
+        try (MigrationRun run = new MigrationRun(
+                        KAFKA.brokers(),
+                        brokers,
+                        "direct",
+                        Protocols.ofJava(500).subList(0, 1));
+                Admin admin = Admin.create(Map.of("bootstrap.servers", brokers))) {
+            MigratingGroup group = run.groups().get(0);
+            group.startClassic();
+            Collection<MemberDescription> before = members(admin, group.id());
+
+            // When
+            try (ConsumingMember modern =
+                    new ConsumingMember(muster.bootstrap(), group.id(), group.topic(), new ConcurrentHashMap<>())) {
+                await().atMost(Duration.ofMinutes(2)).until(() -> modern.failure() != null);
+
+                // Then
+                before.forEach(member -> assertThat(modern.failure())
+                        .hasMessageContaining("do not use a gateway")
+                        .hasMessageContaining(
+                                member.consumerId() + " (client " + member.clientId() + " at " + member.host()));
+            }
+            assertThat(members(admin, group.id())).containsExactlyInAnyOrderElementsOf(before);
+            run.assertNothingIsLost();
+        }
+    }
+
+    private static void assertIsClassicAgain(MusterNode node, String group) throws Exception {
+        assertThat(node.admin()
+                        .groupHistory(
+                                GroupRequest.newBuilder().setGroupId(group).build())
+                        .getEntriesList())
+                .extracting(GroupHistoryEntry::getReason)
+                .containsSubsequence("UPGRADING", "UPGRADED", "DOWNGRADING", "DELETED")
+                .doesNotContain("FENCED", "SESSION_EXPIRED", "REVOCATION_TIMED_OUT");
+        try (Admin admin =
+                Admin.create(Map.of("bootstrap.servers", KAFKA.brokers().bootstrap()))) {
+            assertThat(members(admin, group)).hasSize(MigratingGroup.MEMBERS);
+        }
+    }
+
+    private static Collection<MemberDescription> members(Admin admin, String group) throws Exception {
+        return admin.describeConsumerGroups(List.of(group))
+                .all()
+                .get()
+                .get(group)
+                .members();
+    }
+}

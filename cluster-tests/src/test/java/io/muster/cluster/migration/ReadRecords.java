@@ -1,0 +1,51 @@
+package io.muster.cluster.migration;
+
+import java.time.Duration;
+import java.util.BitSet;
+import java.util.Collection;
+import java.util.HashMap;
+import java.util.Map;
+import java.util.stream.Collectors;
+
+/** What the members of one group have read, and who read each partition last. Any thread. */
+final class ReadRecords {
+    private final Map<Integer, BitSet> offsets = new HashMap<>();
+    private final Map<Integer, Last> last = new HashMap<>();
+    private long repeated;
+    private long longestPauseNanos;
+
+    private record Last(GroupReader reader, long nanos) {}
+
+    synchronized void add(GroupReader reader, int partition, long offset) {
+        BitSet read = offsets.computeIfAbsent(partition, none -> new BitSet());
+        repeated += read.get((int) offset) ? 1 : 0;
+        read.set((int) offset);
+        long now = System.nanoTime();
+        Last before = last.put(partition, new Last(reader, now));
+        longestPauseNanos = Math.max(longestPauseNanos, before == null ? 0 : now - before.nanos());
+    }
+
+    /** Whether these readers, and no others, have read an equal share of the partitions since this time. */
+    synchronized boolean areSharedBy(Collection<GroupReader> readers, long sinceNanos) {
+        Map<GroupReader, Long> shares = last.values().stream()
+                .filter(one -> one.nanos() - sinceNanos > 0)
+                .collect(Collectors.groupingBy(Last::reader, Collectors.counting()));
+        return readers.stream()
+                .allMatch(reader -> shares.getOrDefault(reader, 0L) == SteadyWriter.PARTITIONS / readers.size());
+    }
+
+    synchronized long distinct() {
+        return offsets.values().stream().mapToLong(BitSet::cardinality).sum();
+    }
+
+    synchronized long repeated() {
+        return repeated;
+    }
+
+    /** The longest time without a record of some partition that has ended since the last call. */
+    synchronized Duration takeLongestPause() {
+        Duration longest = Duration.ofNanos(longestPauseNanos);
+        longestPauseNanos = 0;
+        return longest;
+    }
+}

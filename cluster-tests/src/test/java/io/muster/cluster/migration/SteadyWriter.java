@@ -1,0 +1,64 @@
+package io.muster.cluster.migration;
+
+import static org.awaitility.Awaitility.await;
+
+import io.muster.cluster.clients.NumberedTopic;
+import java.time.Duration;
+import java.util.Map;
+import java.util.concurrent.ExecutionException;
+import java.util.concurrent.Executors;
+import java.util.concurrent.ScheduledExecutorService;
+import java.util.concurrent.TimeUnit;
+import java.util.concurrent.atomic.AtomicLong;
+import org.apache.kafka.clients.producer.KafkaProducer;
+import org.apache.kafka.clients.producer.ProducerRecord;
+import org.apache.kafka.common.serialization.StringSerializer;
+
+/** Writes 2,000 records a second to a new topic, directly on the brokers. */
+final class SteadyWriter implements AutoCloseable {
+    static final int PARTITIONS = 6;
+    private static final int RECORDS_PER_TICK = 100;
+    private static final long TICK_MILLIS = 50;
+
+    private final String topic;
+    private final KafkaProducer<String, String> producer;
+    private final ScheduledExecutorService thread = Executors.newSingleThreadScheduledExecutor();
+    private final AtomicLong acknowledged = new AtomicLong();
+    private int next;
+
+    SteadyWriter(String brokers, String topic) throws ExecutionException, InterruptedException {
+        this.topic = topic;
+        NumberedTopic.create(brokers, topic, PARTITIONS, 1);
+        this.producer = new KafkaProducer<>(
+                Map.of("bootstrap.servers", brokers, "max.in.flight.requests.per.connection", "1"),
+                new StringSerializer(),
+                new StringSerializer());
+        var unused = thread.scheduleAtFixedRate(this::write, 0, TICK_MILLIS, TimeUnit.MILLISECONDS);
+    }
+
+    String topic() {
+        return topic;
+    }
+
+    /** Stops writing; returns how many records the topic has. */
+    long finish() {
+        thread.shutdown();
+        await().atMost(Duration.ofMinutes(1)).until(thread::isTerminated);
+        producer.flush();
+        return acknowledged.get();
+    }
+
+    private void write() {
+        for (int i = 0; i < RECORDS_PER_TICK; i++) {
+            var unused = producer.send(
+                    new ProducerRecord<>(topic, next++ % PARTITIONS, "", ""),
+                    (written, failure) -> acknowledged.addAndGet(failure == null ? 1 : 0));
+        }
+    }
+
+    @Override
+    public void close() {
+        finish();
+        producer.close();
+    }
+}

@@ -1,0 +1,38 @@
+package io.muster.core;
+
+import java.util.List;
+
+/**
+ * Where a consumer group stands on its way from or to the brokers' classic protocol (ADR 41).
+ *
+ * @param sinceMillis when the upgrade or downgrade began, or when the last upgrade ended; milliseconds since 1970
+ * @param generation the classic group's generation, during an upgrade
+ * @param topics the classic members' topics, until the members are stored
+ */
+public record Migration(Stage stage, long sinceMillis, int generation, List<String> topics) {
+    /** Of a group that has never migrated. */
+    public static final Migration NONE = new Migration(Stage.NONE, 0, 0, List.of());
+
+    public Migration {
+        topics = List.copyOf(topics);
+    }
+
+    /** The stored format uses these names. */
+    public enum Stage {
+        NONE,
+        /** The gateways send the classic members' requests to Muster, where they wait. Nothing has changed upstream. */
+        INTERCEPTING,
+        /** The classic members are Muster's. They are being removed upstream, and the claim is being taken. */
+        TAKING_OVER,
+        /** Each classic member is told to rejoin. Once all have asked to, the claim leaves. */
+        HANDING_BACK
+    }
+
+    public boolean isUnderWay() {
+        return stage != Stage.NONE;
+    }
+
+    public boolean isAt(Stage other) {
+        return stage == other;
+    }
+}

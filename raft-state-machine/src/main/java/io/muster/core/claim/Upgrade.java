@@ -1,0 +1,172 @@
+package io.muster.core.claim;
+
+import io.muster.core.ClaimOperation;
+import io.muster.core.ClaimOutcome;
+import io.muster.core.ClaimOutcome.Occupants;
+import io.muster.core.ClassicGroup;
+import io.muster.core.ClientInfo;
+import io.muster.core.ConsumerGroupRecord.GroupSet;
+import io.muster.core.ConsumerGroupRecord.MigrationSet;
+import io.muster.core.ConsumerHeartbeat;
+import io.muster.core.Durations;
+import io.muster.core.FeatureLevel;
+import io.muster.core.GroupCommand.MemberKey;
+import io.muster.core.GroupConfigs;
+import io.muster.core.GroupDraft;
+import io.muster.core.GroupMember;
+import io.muster.core.HistoryEntry;
+import io.muster.core.HistoryMessages;
+import io.muster.core.KnownTopics;
+import io.muster.core.LeaderMemory.ClaimTrouble;
+import io.muster.core.Migration;
+import io.muster.core.Migration.Stage;
+import io.muster.core.ObservedGroup;
+import io.muster.core.TypedGroup;
+import java.util.List;
+import java.util.Optional;
+
+/**
+ * Takes a live classic group over from the brokers (ADR 41). The group is read twice. The first reading changes nothing, and decides
+ * whether it can be converted. The second follows the interception of its requests, and gives the members. They are then removed
+ * upstream, which fences their commits there, and the claim is taken.
+ */
+final class Upgrade {
+    /**
+     * How far the claim's generation may be above the classic group's if nobody else has joined in between: a rebalance that was under
+     * way, the removal of the members, and the claim's own join.
+     */
+    private static final int OWN_GENERATIONS = 3;
+
+    private Upgrade() {}
+
+    /** Whether a consumer that found the group occupied upstream may try to convert it. */
+    static boolean isPossible(GroupDraft draft) {
+        return !draft.group().exists()
+                && Progress.of(draft).trouble().occupants().equals(Optional.of(Occupants.CLASSIC_CONSUMERS))
+                && draft.context().featureLevel() >= FeatureLevel.CLASSIC_MEMBERS
+                && GroupConfigs.migrationPolicy(draft.group(), draft.context().config())
+                        .allowsUpgrade();
+    }
+
+    static void begin(GroupDraft draft, ConsumerHeartbeat join) {
+        ClientInfo client = join.client();
+        String cause = "client " + client.clientId() + " at " + client.clientHost();
+        Progress.start(draft, new ClaimOperation.AskGateways(cause, false));
+    }
+
+    static boolean isUnderWay(GroupDraft draft) {
+        return migration(draft).isAt(Stage.INTERCEPTING) || migration(draft).isAt(Stage.TAKING_OVER);
+    }
+
+    /** Starts the operation that the stored stage needs. */
+    static void goOn(GroupDraft draft) {
+        Migration migration = migration(draft);
+        if (migration.isAt(Stage.TAKING_OVER)) {
+            int sessionTimeoutMillis = draft.context().config().retention().claimSessionTimeoutMillis();
+            Progress.start(draft, new ClaimOperation.TakeOver(sessionTimeoutMillis, classicMembers(draft)));
+        } else if (KnownTopics.of(draft).unknownAmong(migration.topics()).isEmpty()) {
+            Progress.start(draft, new ClaimOperation.AskGateways("", true));
+        }
+    }
+
+    static void observed(GroupDraft draft, ClaimOperation.AskGateways asked, ObservedGroup seen) {
+        if (isDue(draft, asked)) {
+            int maxSize = draft.context().config().consumer().maxSize();
+            Progress.start(draft, new ClaimOperation.ReadMembers(asked, seen, maxSize));
+        }
+    }
+
+    static void read(GroupDraft draft, ClaimOperation.AskGateways asked, ClassicGroup group) {
+        if (!isDue(draft, asked)) {
+            return;
+        }
+        if (!asked.intercepts()) {
+            intercept(draft, asked.cause(), group);
+        } else if (KnownTopics.of(draft).unknownAmong(group.topics()).isEmpty()) {
+            ConvertedMembers.store(draft, group);
+            draft.emit(new MigrationSet(
+                    new Migration(Stage.TAKING_OVER, migration(draft).sinceMillis(), group.generation(), List.of())));
+            Progress.succeeded(draft);
+        } else {
+            failed(draft, "the members have changed their topics");
+        }
+    }
+
+    /** A reading has failed. The next try begins with a join, because the members may have left. */
+    static void failed(GroupDraft draft, String detail) {
+        giveUpUnlessStored(draft, detail);
+        Progress.change(
+                draft,
+                progress -> progress.withTrouble(
+                        ClaimTrouble.NONE.withFailures(progress.trouble().failures(), detail)));
+        Progress.failed(draft, detail);
+    }
+
+    /** Leaves the group to the brokers if nothing has changed there yet. */
+    static void giveUpUnlessStored(GroupDraft draft, String detail) {
+        if (migration(draft).isAt(Stage.INTERCEPTING)) {
+            giveUp(draft, detail);
+        }
+    }
+
+    /** Members that were already removed upstream rejoin there after their next heartbeat. */
+    static void giveUp(GroupDraft draft, String detail) {
+        draft.delete("the upgrade is given up, and the group stays with the brokers: " + detail);
+    }
+
+    /** Whether the group can still go back to the brokers as it was, because no member of the new protocol is in it. */
+    static boolean canBeGivenUp(GroupDraft draft) {
+        TypedGroup group = draft.group().typed();
+        return isUnderWay(draft) && group.classicMembers() == group.members().size();
+    }
+
+    /** Whether others may have joined upstream between the removal of the members and the claim. */
+    static boolean wasInterrupted(GroupDraft draft, ClaimOutcome.Joined joined) {
+        return joined.identity().generation() > migration(draft).generation() + OWN_GENERATIONS;
+    }
+
+    static void claimed(GroupDraft draft) {
+        Migration migration = migration(draft);
+        if (migration.isAt(Stage.TAKING_OVER)) {
+            long nowMillis = draft.clock().wallMillis();
+            draft.emit(new MigrationSet(new Migration(Stage.NONE, nowMillis, 0, List.of())));
+            draft.history(
+                    HistoryEntry.Reason.UPGRADED,
+                    "",
+                    "taken over from the brokers in " + Durations.text(nowMillis - migration.sinceMillis()));
+        }
+    }
+
+    private static void intercept(GroupDraft draft, String cause, ClassicGroup group) {
+        int generation = group.generation();
+        draft.emit(new GroupSet(generation, generation, 0));
+        draft.emit(new MigrationSet(new Migration(
+                Stage.INTERCEPTING, draft.clock().wallMillis(), generation, List.copyOf(group.topics()))));
+        draft.history(
+                HistoryEntry.Reason.UPGRADING,
+                "",
+                cause + " joins a classic group with "
+                        + HistoryMessages.ofClassicMembers(group.members().size()));
+    }
+
+    /** The upgrade may have been given up while the operation was under way. */
+    private static boolean isDue(GroupDraft draft, ClaimOperation.AskGateways asked) {
+        return asked.intercepts()
+                ? migration(draft).isAt(Stage.INTERCEPTING)
+                : !draft.group().exists();
+    }
+
+    /** A static member is named by its instance id alone, because an unanswered join may have given it another member id. */
+    private static List<MemberKey> classicMembers(GroupDraft draft) {
+        return draft.group().typed().members().all().stream()
+                .filter(GroupMember::isClassic)
+                .map(member -> Optional.ofNullable(member.profile().instanceId())
+                        .map(instanceId -> new MemberKey("", instanceId))
+                        .orElseGet(() -> new MemberKey(member.id(), "")))
+                .toList();
+    }
+
+    private static Migration migration(GroupDraft draft) {
+        return draft.group().typed().migration();
+    }
+}

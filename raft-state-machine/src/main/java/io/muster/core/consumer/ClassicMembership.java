@@ -1,0 +1,82 @@
+package io.muster.core.consumer;
+
+import io.muster.core.Arrival;
+import io.muster.core.ClaimRules;
+import io.muster.core.ClassicCommand;
+import io.muster.core.ClassicSubscription;
+import io.muster.core.ConsumerHeartbeat;
+import io.muster.core.GroupDraft;
+import io.muster.core.GroupMember;
+import io.muster.core.GroupType;
+import io.muster.core.MemberHeartbeat;
+import io.muster.core.Response;
+import io.muster.core.TimerKey;
+import io.muster.core.TypedGroup;
+import io.muster.core.group.GroupValidation;
+import io.muster.core.group.MemberRemoval;
+import io.muster.core.group.MemberTimers;
+import java.util.Optional;
+
+/** Validates the requests of classic members, renews their sessions and applies their joins. {@link ClassicAnswers} answers them later. */
+record ClassicMembership(ClaimRules claims, ConsumerMembership membership) {
+    void accept(GroupDraft draft, int index, Arrival arrival, ClassicCommand command) {
+        if (claims.holdsBackClassicRequest(draft, index, arrival)) {
+            return;
+        }
+        TypedGroup group = draft.group().typed();
+        if (!draft.group().exists()) {
+            draft.reply(index, GroupValidation.notFound(draft, GroupType.CONSUMER));
+        } else if (command instanceof ClassicCommand.Join
+                && group.isEmpty()
+                && !group.migration().isUnderWay()) {
+            draft.reply(index, new Response.JoinUpstream(true));
+        } else {
+            command.accept(new ClassicValidation(draft))
+                    .ifPresentOrElse(
+                            refusal -> draft.reply(index, refusal), () -> take(draft, index, arrival, command));
+        }
+    }
+
+    private void take(GroupDraft draft, int index, Arrival arrival, ClassicCommand command) {
+        Optional<GroupMember> known = draft.group().typed().find(command.memberId());
+        known.ifPresent(member -> MemberTimers.armSession(draft, member.id(), member.epoch()));
+        if (command instanceof ClassicCommand.Sync) {
+            draft.cancel(new TimerKey(TimerKey.Kind.SYNC, command.memberId()));
+        } else if (command instanceof ClassicCommand.Join join) {
+            known.ifPresent(member -> draft.cancel(new TimerKey(TimerKey.Kind.JOIN, member.id())));
+            join(draft, index, arrival, join, known.isPresent());
+        }
+    }
+
+    private void join(GroupDraft draft, int index, Arrival arrival, ClassicCommand.Join join, boolean known) {
+        if (!Downgrade.isUnderWay(draft)) {
+            membership.acceptClassic(
+                    draft,
+                    index,
+                    arrival,
+                    new ConsumerMemberProfiles.Report(
+                            asHeartbeat(join, known), join.subscription().profile()));
+        } else if (!known) {
+            // A static member that has restarted will never ask to rejoin under its old id.
+            Optional.ofNullable(join.sender().instanceId())
+                    .flatMap(draft.group().typed()::findStatic)
+                    .ifPresent(predecessor -> MemberRemoval.forget(draft, predecessor));
+            claims.admitsJoin(draft, index, arrival);
+        }
+    }
+
+    /** Only the join of an unknown member has epoch 0, and so needs the claim. */
+    private static ConsumerHeartbeat asHeartbeat(ClassicCommand.Join join, boolean known) {
+        ClassicSubscription subscription = join.subscription();
+        MemberHeartbeat.Sender sender = new MemberHeartbeat.Sender(
+                join.groupId(),
+                join.memberId(),
+                known ? 1 : MemberHeartbeat.JOIN_EPOCH,
+                join.sender().instanceId(),
+                subscription.rackId(),
+                subscription.rebalanceTimeoutMillis(),
+                join.client(),
+                1);
+        return new ConsumerHeartbeat(sender, subscription.topics(), "", null, null);
+    }
+}

@@ -1,0 +1,122 @@
+package io.muster.core.consumer;
+
+import io.muster.core.ClassicCommand;
+import io.muster.core.FeatureLevel;
+import io.muster.core.GroupConfigs;
+import io.muster.core.GroupDraft;
+import io.muster.core.GroupError;
+import io.muster.core.GroupType;
+import io.muster.core.MigrationPolicy;
+import io.muster.core.Response.Refused;
+import io.muster.core.TypedGroup;
+import io.muster.core.group.GroupValidation;
+import java.util.List;
+import java.util.Optional;
+
+/** Validates requests of the classic protocol against a group that exists, in the same order as Kafka. */
+record ClassicValidation(GroupDraft draft) implements ClassicCommand.Handler<Optional<Refused>> {
+    @Override
+    public Optional<Refused> on(ClassicCommand.Join join) {
+        if (Downgrade.isUnderWay(draft)) {
+            return join.isNew() ? Optional.empty() : classicMemberRefusal(join);
+        }
+        return groupRefusal()
+                .or(() -> GroupValidation.sizeRefusal(draft, GroupType.CONSUMER, isKnown(join)))
+                .or(() -> protocolRefusal(join))
+                .or(() -> identityRefusal(join));
+    }
+
+    @Override
+    public Optional<Refused> on(ClassicCommand.Sync sync) {
+        return classicMemberRefusal(sync)
+                .or(() -> generationRefusal(sync, sync.generation()))
+                .or(() -> protocolRefusal(sync));
+    }
+
+    @Override
+    public Optional<Refused> on(ClassicCommand.Heartbeat heartbeat) {
+        return classicMemberRefusal(heartbeat).or(() -> generationRefusal(heartbeat, heartbeat.generation()));
+    }
+
+    private Optional<Refused> groupRefusal() {
+        if (!(draft.group().typed() instanceof ConsumerGroup)) {
+            return inconsistent("Group " + draft.group().id() + " is not a consumer group.");
+        }
+        if (draft.context().featureLevel() < FeatureLevel.CLASSIC_MEMBERS) {
+            return inconsistent("Classic members need feature level " + FeatureLevel.CLASSIC_MEMBERS + ".");
+        }
+        return GroupConfigs.migrationPolicy(draft.group(), draft.context().config()) == MigrationPolicy.DISABLED
+                ? inconsistent("Cannot join the consumer group " + draft.group().id()
+                        + " with the classic protocol because the group migration is disabled.")
+                : Optional.empty();
+    }
+
+    private boolean isKnown(ClassicCommand.Join join) {
+        TypedGroup group = draft.group().typed();
+        return group.find(join.memberId()).isPresent()
+                || Optional.ofNullable(join.sender().instanceId())
+                        .flatMap(group::findStatic)
+                        .isPresent();
+    }
+
+    private Optional<Refused> protocolRefusal(ClassicCommand.Join join) {
+        List<String> protocols = join.subscription().profile().protocols();
+        boolean supported = join.protocolType().equals(ClassicCommand.CONSUMER_PROTOCOL)
+                && ConsumerGroup.of(draft).members().classic().allSupportOneOf(protocols);
+        return supported
+                ? Optional.empty()
+                : inconsistent("Member " + join.memberId() + "'s protocols are not supported.");
+    }
+
+    private Optional<Refused> identityRefusal(ClassicCommand.Join join) {
+        String instanceId = join.sender().instanceId();
+        if (instanceId == null && join.isNew() && join.learnsId()) {
+            return Optional.of(new Refused(GroupError.MEMBER_ID_REQUIRED, "The member must join with its id."));
+        }
+        Optional<Refused> refusal = instanceId == null || join.isNew()
+                ? Optional.empty()
+                : GroupValidation.memberRefusal(draft, join.memberId(), instanceId);
+        return refusal.isEmpty() && join.subscription().profile().version() < 0
+                ? inconsistent("The embedded subscription of member " + join.memberId() + " is malformed.")
+                : refusal;
+    }
+
+    private Optional<Refused> classicMemberRefusal(ClassicCommand command) {
+        Optional<Refused> refusal = draft.group().typed() instanceof ConsumerGroup
+                ? GroupValidation.memberRefusal(
+                        draft, command.memberId(), command.sender().instanceId())
+                : Optional.of(GroupValidation.unknownMember(draft, command.memberId()));
+        if (refusal.isPresent() || member(command).isClassic()) {
+            return refusal;
+        }
+        return Optional.of(new Refused(
+                GroupError.UNKNOWN_MEMBER_ID, "Member " + command.memberId() + " does not use the classic protocol."));
+    }
+
+    private Optional<Refused> generationRefusal(ClassicCommand command, int generation) {
+        int epoch = member(command).epoch();
+        return generation == epoch
+                ? Optional.empty()
+                : Optional.of(new Refused(
+                        GroupError.ILLEGAL_GENERATION,
+                        "The request generation id " + generation + " is not equal to the member epoch " + epoch
+                                + " of member " + command.memberId() + "."));
+    }
+
+    private Optional<Refused> protocolRefusal(ClassicCommand.Sync sync) {
+        String joinedWith = member(sync).classic().protocols().get(0);
+        boolean fits = (sync.protocolType() == null || sync.protocolType().equals(ClassicCommand.CONSUMER_PROTOCOL))
+                && (sync.protocolName() == null || sync.protocolName().equals(joinedWith));
+        return fits
+                ? Optional.empty()
+                : inconsistent("Member " + sync.memberId() + " has joined with the protocol " + joinedWith + ".");
+    }
+
+    private ConsumerMember member(ClassicCommand command) {
+        return ConsumerGroup.of(draft).members().find(command.memberId()).orElseThrow();
+    }
+
+    private static Optional<Refused> inconsistent(String message) {
+        return Optional.of(new Refused(GroupError.INCONSISTENT_GROUP_PROTOCOL, message));
+    }
+}

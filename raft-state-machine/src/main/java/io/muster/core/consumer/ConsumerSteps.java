@@ -1,0 +1,56 @@
+package io.muster.core.consumer;
+
+import io.muster.core.ClaimRules;
+import io.muster.core.GroupDraft;
+import io.muster.core.Partitions;
+import java.util.Set;
+import java.util.UUID;
+import org.jspecify.annotations.Nullable;
+
+/** Works out a member's next step towards its target, whichever protocol it speaks. */
+record ConsumerSteps(ClaimRules claims) {
+    /** @param owned what the member says it owns; null if it did not say */
+    PartitionReconciliation.Step next(GroupDraft draft, ConsumerMember found, @Nullable Partitions<UUID> owned) {
+        ConsumerGroup group = ConsumerGroup.of(draft);
+        ConsumerMember member = due(draft, found);
+        if (member.isReconciledTo(group.assignmentEpoch())) {
+            return new PartitionReconciliation.Step(member.current(), false);
+        }
+        return new PartitionReconciliation(
+                        member.current(),
+                        member.target(),
+                        group.assignmentEpoch(),
+                        owned,
+                        (topic, partition) -> group.members().isHeldByOthers(topic, partition, member.id()),
+                        new ConsumerHandOvers(claims).to(draft, member.id()),
+                        () -> ConsumerTargetAssignments.subscribedTopics(draft.group(), member.profile()))
+                .next();
+    }
+
+    /** The member with its effective target. */
+    ConsumerMember due(GroupDraft draft, ConsumerMember member) {
+        if (!claims.mayKeep(draft)) {
+            return new ConsumerMember(member.profile(), member.current(), Partitions.none());
+        }
+        ConsumerGroup group = ConsumerGroup.of(draft);
+        return group.assignmentEpoch() < group.groupEpoch() || group.members().awaitsPattern(member.profile())
+                ? asSubscribed(draft, member)
+                : member;
+    }
+
+    /** Whether the member was in the group before this decision, and its profile is unchanged. */
+    static boolean hasSameProfileAsBefore(GroupDraft draft, ConsumerMember member) {
+        return ConsumerGroup.of(draft.before())
+                .members()
+                .find(member.id())
+                .filter(old -> old.profile().equals(member.profile()))
+                .isPresent();
+    }
+
+    /** The member with its target limited to its current subscription. */
+    private static ConsumerMember asSubscribed(GroupDraft draft, ConsumerMember member) {
+        Set<UUID> subscribed = ConsumerTargetAssignments.subscribedTopics(draft.group(), member.profile());
+        Partitions<UUID> target = member.target().filter((topic, partition) -> subscribed.contains(topic));
+        return new ConsumerMember(member.profile(), member.current(), target);
+    }
+}

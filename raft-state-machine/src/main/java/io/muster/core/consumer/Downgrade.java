@@ -1,0 +1,59 @@
+package io.muster.core.consumer;
+
+import io.muster.core.ConsumerGroupRecord.MigrationSet;
+import io.muster.core.GroupConfigs;
+import io.muster.core.GroupDraft;
+import io.muster.core.HistoryEntry;
+import io.muster.core.HistoryMessages;
+import io.muster.core.Migration;
+import java.util.List;
+
+/**
+ * Sends the classic members of a group back to the brokers (ADR 41). They go on committing under the claim until each has asked to
+ * rejoin. The claim leaves after the last.
+ */
+final class Downgrade {
+    /** How long a group that was just upgraded waits for the member that asked for it. */
+    private static final long FIRST_MEMBER_MILLIS = 30_000;
+
+    private Downgrade() {}
+
+    /** Begins the downgrade if only classic members are left and the policy allows it. */
+    static void beginIfDue(GroupDraft draft) {
+        ConsumerGroup group = ConsumerGroup.of(draft);
+        if (!group.hasOnlyClassicMembers()
+                || group.migration().isUnderWay()
+                || !GroupConfigs.migrationPolicy(draft.group(), draft.context().config())
+                        .allowsDowngrade()) {
+            return;
+        }
+        if (ConsumerGroup.of(draft.before()).hasModernMembers()) {
+            begin(draft, "the last member of the consumer protocol is gone");
+        } else if (draft.clock().hasPassedSince(group.migration().sinceMillis(), FIRST_MEMBER_MILLIS)) {
+            begin(draft, "no member uses the consumer protocol");
+        }
+    }
+
+    /** Begins the downgrade for an operator, whatever the policy; returns whether one is under way now. */
+    static boolean onRequest(GroupDraft draft) {
+        ConsumerGroup group = ConsumerGroup.of(draft);
+        if (group.hasOnlyClassicMembers() && !group.migration().isUnderWay()) {
+            begin(draft, "released by an operator");
+        }
+        return isUnderWay(draft);
+    }
+
+    static boolean isUnderWay(GroupDraft draft) {
+        return ConsumerGroup.of(draft).migration().isAt(Migration.Stage.HANDING_BACK);
+    }
+
+    private static void begin(GroupDraft draft, String why) {
+        draft.emit(new MigrationSet(
+                new Migration(Migration.Stage.HANDING_BACK, draft.clock().wallMillis(), 0, List.of())));
+        int members = ConsumerGroup.of(draft).classicMembers();
+        draft.history(
+                HistoryEntry.Reason.DOWNGRADING,
+                "",
+                why + "; the group goes back to the brokers with " + HistoryMessages.ofClassicMembers(members));
+    }
+}

@@ -1,0 +1,167 @@
+package io.muster.gateway.coordinator;
+
+import io.muster.core.ClassicSubscription;
+import io.muster.core.ObservedGroup;
+import io.muster.core.Partitions;
+import java.util.HashMap;
+import java.util.LinkedHashMap;
+import java.util.LinkedHashSet;
+import java.util.List;
+import java.util.Map;
+import java.util.concurrent.TimeUnit;
+import java.util.function.LongSupplier;
+import java.util.function.Predicate;
+import org.jspecify.annotations.Nullable;
+
+/**
+ * What this gateway has seen of the members of classic groups, for their upgrade (ADR 41). A member is remembered for its session timeout
+ * after the broker last answered it. Memory is bounded: the members that were heard longest ago go first. Thread-safe.
+ */
+public final class ObservedGroups {
+    /** Members, topics and partitions together; some tens of megabytes at most. */
+    private static final int MOST_WEIGHT = 1_000_000;
+
+    private static final int MEMBER_WEIGHT = 10;
+    private static final int MOST_JOINING_GROUPS = 10_000;
+
+    /** For a member whose session timeout is not known, and for a JoinGroup whose answer may never come. */
+    private static final long DEFAULT_NANOS = TimeUnit.MINUTES.toNanos(1);
+
+    private final LongSupplier nanoClock;
+    private final Map<String, Map<String, Seen>> byGroup = new HashMap<>();
+    private final LinkedHashSet<Seen> oldestFirst = new LinkedHashSet<>();
+    private final LinkedHashMap<String, Joins> joining = new LinkedHashMap<>();
+    private long weight;
+
+    private record Joins(int unanswered, long lastNanos) {}
+
+    /** Compared by identity. */
+    private static final class Seen {
+        private final String groupId;
+        private final ObservedGroup.Member member;
+        private final long untilNanos;
+        private final int weight;
+
+        Seen(String groupId, ObservedGroup.Member member, long untilNanos, int weight) {
+            this.groupId = groupId;
+            this.member = member;
+            this.untilNanos = untilNanos;
+            this.weight = weight;
+        }
+    }
+
+    public ObservedGroups(LongSupplier nanoClock) {
+        this.nanoClock = nanoClock;
+    }
+
+    /** A JoinGroup goes to the broker, which may list its member before it answers. */
+    public synchronized void joinPassed(String groupId) {
+        Joins before = joining.remove(groupId);
+        int earlier = before == null || isLost(before) ? 0 : before.unanswered();
+        joining.put(groupId, new Joins(earlier + 1, nanoClock.getAsLong()));
+        if (joining.size() > MOST_JOINING_GROUPS) {
+            joining.remove(joining.keySet().iterator().next());
+        }
+    }
+
+    /** Ends what {@link #joinPassed} began. The answer's member must be noted before. */
+    public synchronized void joinAnswered(String groupId) {
+        joining.computeIfPresent(
+                groupId,
+                (id, joins) -> joins.unanswered() == 1 ? null : new Joins(joins.unanswered() - 1, joins.lastNanos()));
+    }
+
+    /**
+     * Notes what the broker's answer shows of a member. The test of {@code intercepted} is atomic with {@link #of}, so a client hears
+     * of a generation or an assignment only if Muster does too.
+     *
+     * @return false, with nothing noted, if the group's requests are intercepted by now
+     */
+    public synchronized boolean note(String groupId, ObservedGroup.Member member, Predicate<String> intercepted) {
+        if (intercepted.test(groupId)) {
+            return false;
+        }
+        Seen before = byGroup.getOrDefault(groupId, Map.of()).get(member.memberId());
+        ObservedGroup.Member known = before != null && before.member.generation() == member.generation()
+                ? before.member.plus(member)
+                : withUserDataOf(before, member);
+        int newWeight = before != null && isBare(member) && !isBare(known) ? before.weight : weightOf(known);
+        if (before != null) {
+            remove(before);
+        }
+        Seen seen = new Seen(groupId, known, nanoClock.getAsLong() + sessionNanos(known), newWeight);
+        byGroup.computeIfAbsent(groupId, id -> new HashMap<>()).put(member.memberId(), seen);
+        oldestFirst.add(seen);
+        weight += seen.weight;
+        trim();
+        return true;
+    }
+
+    /** The members of a group that may still be in it. */
+    public synchronized ObservedGroup of(String groupId) {
+        List<ObservedGroup.Member> members = byGroup.getOrDefault(groupId, Map.of()).values().stream()
+                .filter(seen -> !isExpired(seen))
+                .map(seen -> seen.member)
+                .toList();
+        Joins joins = joining.get(groupId);
+        return new ObservedGroup(members, joins == null || isLost(joins));
+    }
+
+    private void trim() {
+        while (!oldestFirst.isEmpty()) {
+            Seen oldest = oldestFirst.iterator().next();
+            if (weight <= MOST_WEIGHT && !isExpired(oldest)) {
+                return;
+            }
+            remove(oldest);
+        }
+    }
+
+    private void remove(Seen seen) {
+        oldestFirst.remove(seen);
+        weight -= seen.weight;
+        byGroup.computeIfPresent(seen.groupId, (id, members) -> {
+            members.remove(seen.member.memberId());
+            return members.isEmpty() ? null : members;
+        });
+    }
+
+    private boolean isExpired(Seen seen) {
+        return nanoClock.getAsLong() - seen.untilNanos > 0;
+    }
+
+    private boolean isLost(Joins joins) {
+        return nanoClock.getAsLong() - joins.lastNanos() > DEFAULT_NANOS;
+    }
+
+    /** The broker renews a session while its member waits in a rebalance, when no answer passes here. */
+    private static long sessionNanos(ObservedGroup.Member member) {
+        ClassicSubscription subscription = member.subscription();
+        return subscription == null
+                ? DEFAULT_NANOS
+                : TimeUnit.MILLISECONDS.toNanos(
+                        (long) subscription.profile().sessionTimeoutMillis() + subscription.rebalanceTimeoutMillis());
+    }
+
+    /** A custom assignor stays in use until an assignment shows otherwise. */
+    private static ObservedGroup.Member withUserDataOf(@Nullable Seen before, ObservedGroup.Member member) {
+        return before != null && before.member.hasUserData() && member.assigned() == null
+                ? new ObservedGroup.Member(member.memberId(), member.generation(), member.subscription(), null, true)
+                : member;
+    }
+
+    /** Whether it tells no more than a heartbeat does. */
+    private static boolean isBare(ObservedGroup.Member member) {
+        return member.subscription() == null && member.assigned() == null;
+    }
+
+    private static int weightOf(ObservedGroup.Member member) {
+        ClassicSubscription subscription = member.subscription();
+        Partitions<String> assigned = member.assigned();
+        return MEMBER_WEIGHT
+                + (subscription == null
+                        ? 0
+                        : subscription.topics().size() + subscription.owned().size())
+                + (assigned == null ? 0 : assigned.size());
+    }
+}

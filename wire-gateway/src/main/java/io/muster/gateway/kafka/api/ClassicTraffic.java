@@ -1,0 +1,171 @@
+package io.muster.gateway.kafka.api;
+
+import io.muster.core.ClassicCommand;
+import io.muster.core.ClassicProfile;
+import io.muster.core.ClassicSubscription;
+import io.muster.core.ObservedGroup;
+import io.muster.core.Response;
+import io.muster.gateway.coordinator.Coordinator;
+import io.muster.gateway.coordinator.ObservedGroups;
+import io.muster.gateway.kafka.ClientSession;
+import io.muster.gateway.kafka.EmbeddedProtocol;
+import io.muster.gateway.kafka.KafkaFrames;
+import io.muster.gateway.kafka.KafkaRequest;
+import io.muster.gateway.kafka.Route;
+import java.util.ArrayList;
+import java.util.Comparator;
+import java.util.List;
+import java.util.Optional;
+import java.util.concurrent.CompletableFuture;
+import java.util.function.Function;
+import org.apache.kafka.common.message.HeartbeatRequestData;
+import org.apache.kafka.common.message.HeartbeatResponseData;
+import org.apache.kafka.common.message.JoinGroupRequestData;
+import org.apache.kafka.common.message.JoinGroupResponseData;
+import org.apache.kafka.common.message.SyncGroupRequestData;
+import org.apache.kafka.common.message.SyncGroupResponseData;
+import org.apache.kafka.common.protocol.ApiKeys;
+import org.apache.kafka.common.protocol.ApiMessage;
+import org.apache.kafka.common.protocol.Errors;
+
+/**
+ * Passes the requests of a classic group's members to the broker, and notes what its answers show of them (ADR 41). An answer that
+ * arrives after Muster has begun to take the group over no longer holds, and the member is told to rejoin, as Kafka tells it.
+ */
+final class ClassicTraffic {
+    private static final short FIRST_JOIN_WITH_NULL_PROTOCOL = 7;
+
+    private final Coordinator coordinator;
+    private final ObservedGroups observed;
+
+    ClassicTraffic(Coordinator coordinator) {
+        this.coordinator = coordinator;
+        this.observed = coordinator.observedGroups();
+    }
+
+    /** A request for the broker, and what turns the broker's answer into another; empty keeps it. */
+    record Passage(
+            ApiKeys api, short version, ApiMessage request, Function<ApiMessage, Optional<ApiMessage>> answered) {
+        /** Passes the client's own frame. */
+        Route route() {
+            return Route.Pass.rewritten(body -> answered.apply(KafkaFrames.readResponse(body, api, version)));
+        }
+
+        /** Sends the request anew, after Muster has found that it is not its own. */
+        CompletableFuture<ApiMessage> send(ClientSession session) {
+            return session.upstream()
+                    .call(api, version, request)
+                    .thenApply(answer -> answered.apply(answer).orElse(answer));
+        }
+    }
+
+    Passage join(JoinGroupRequestData asked, short version) {
+        observed.joinPassed(asked.groupId());
+        return new Passage(ApiKeys.JOIN_GROUP, version, asked, answer -> {
+            Optional<Errors> instead = joined(asked, (JoinGroupResponseData) answer);
+            observed.joinAnswered(asked.groupId());
+            return instead.map(error -> joinRefusal(error, version).setMemberId(asked.memberId()));
+        });
+    }
+
+    Passage sync(SyncGroupRequestData asked, short version) {
+        return new Passage(
+                ApiKeys.SYNC_GROUP,
+                version,
+                asked,
+                answer -> synced(asked, (SyncGroupResponseData) answer)
+                        ? Optional.empty()
+                        : Optional.of(new SyncGroupResponseData().setErrorCode(Errors.REBALANCE_IN_PROGRESS.code())));
+    }
+
+    Passage heartbeat(HeartbeatRequestData asked, short version) {
+        return new Passage(ApiKeys.HEARTBEAT, version, asked, answer -> {
+            Errors error = Errors.forCode(((HeartbeatResponseData) answer).errorCode());
+            if (error == Errors.NONE || error == Errors.REBALANCE_IN_PROGRESS) {
+                note(
+                        asked.groupId(),
+                        new ObservedGroup.Member(asked.memberId(), asked.generationId(), null, null, false));
+            }
+            return error == Errors.UNKNOWN_MEMBER_ID && coordinator.owns(asked.groupId())
+                    ? Optional.of(new HeartbeatResponseData().setErrorCode(Errors.REBALANCE_IN_PROGRESS.code()))
+                    : Optional.empty();
+        });
+    }
+
+    /** Whether the coordinator decides. While nobody can say whose the group is, the broker does: it refuses members of claimed groups. */
+    boolean isForCoordinator(String groupId) {
+        return coordinator.owns(groupId) || (!coordinator.ownershipKnown(groupId) && coordinator.hasLeader(groupId));
+    }
+
+    /** Whether the request is for the broker after all, by the coordinator's answer or for lack of one. */
+    boolean isForBroker(String groupId, Response response) {
+        return Answers.isNotFound(response) || (response instanceof Response.Refused && !coordinator.owns(groupId));
+    }
+
+    /** Asks the coordinator, through a change of leader if the group is known to be Muster's. */
+    CompletableFuture<Response> ask(ClassicCommand command, KafkaRequest request, ClientSession session) {
+        return coordinator.owns(command.groupId())
+                ? session.ask(command, request)
+                : coordinator.submit(command).thenApplyAsync(Function.identity(), session.thread());
+    }
+
+    static JoinGroupResponseData joinRefusal(Errors error, short version) {
+        return new JoinGroupResponseData()
+                .setErrorCode(error.code())
+                .setProtocolName(version < FIRST_JOIN_WITH_NULL_PROTOCOL ? "" : null)
+                .setMemberId("");
+    }
+
+    /** The error to answer instead, if any. */
+    private Optional<Errors> joined(JoinGroupRequestData asked, JoinGroupResponseData answer) {
+        Errors error = Errors.forCode(answer.errorCode());
+        String groupId = asked.groupId();
+        if (error == Errors.NONE || error == Errors.MEMBER_ID_REQUIRED) {
+            boolean holds = !asked.protocolType().equals(ClassicCommand.CONSUMER_PROTOCOL)
+                    || note(groupId, member(asked, answer))
+                    || error == Errors.MEMBER_ID_REQUIRED;
+            return holds ? Optional.empty() : Optional.of(Errors.REBALANCE_IN_PROGRESS);
+        }
+        if (error == Errors.INCONSISTENT_GROUP_PROTOCOL && !coordinator.ownershipKnown(groupId)) {
+            return Optional.of(
+                    Errors.COORDINATOR_NOT_AVAILABLE); // it may be the claim's refusal, which would end the client
+        }
+        boolean mayBeTheClaims = error == Errors.UNKNOWN_MEMBER_ID || error == Errors.INCONSISTENT_GROUP_PROTOCOL;
+        return mayBeTheClaims && coordinator.owns(groupId)
+                ? Optional.of(Errors.REBALANCE_IN_PROGRESS)
+                : Optional.empty();
+    }
+
+    /** The protocol that the broker has chosen goes first, because the member names it in SyncGroup. */
+    private static ObservedGroup.Member member(JoinGroupRequestData asked, JoinGroupResponseData answer) {
+        ClassicSubscription said = EmbeddedProtocol.subscription(asked);
+        ClassicProfile profile = said.profile();
+        List<String> protocols = new ArrayList<>(profile.protocols());
+        protocols.sort(Comparator.comparing(name -> !name.equals(answer.protocolName())));
+        ClassicSubscription subscription = new ClassicSubscription(
+                new ClassicProfile(profile.sessionTimeoutMillis(), protocols, profile.version()),
+                said.rebalanceTimeoutMillis(),
+                said.topics(),
+                said.rackId(),
+                said.owned());
+        return new ObservedGroup.Member(answer.memberId(), answer.generationId(), subscription, null, false);
+    }
+
+    /** Whether the answer holds. */
+    private boolean synced(SyncGroupRequestData asked, SyncGroupResponseData answer) {
+        Errors error = Errors.forCode(answer.errorCode());
+        if (error != Errors.NONE) {
+            return error != Errors.UNKNOWN_MEMBER_ID || !coordinator.owns(asked.groupId());
+        }
+        return EmbeddedProtocol.assignment(answer.assignment())
+                .map(read -> note(
+                        asked.groupId(),
+                        new ObservedGroup.Member(
+                                asked.memberId(), asked.generationId(), null, read.partitions(), read.hasUserData())))
+                .orElse(true);
+    }
+
+    private boolean note(String groupId, ObservedGroup.Member member) {
+        return observed.note(groupId, member, coordinator::owns);
+    }
+}

@@ -1,0 +1,80 @@
+package io.muster.gateway.kafka.api;
+
+import io.muster.core.ClassicCommand;
+import io.muster.core.Response;
+import io.muster.gateway.coordinator.Coordinator;
+import io.muster.gateway.kafka.Api;
+import io.muster.gateway.kafka.ClientSession;
+import io.muster.gateway.kafka.EmbeddedProtocol;
+import io.muster.gateway.kafka.ErrorMapper;
+import io.muster.gateway.kafka.KafkaRequest;
+import io.muster.gateway.kafka.MalformedRequestException;
+import io.muster.gateway.kafka.Route;
+import io.muster.gateway.kafka.order.Concern;
+import java.util.concurrent.CompletableFuture;
+import org.apache.kafka.common.message.SyncGroupRequestData;
+import org.apache.kafka.common.message.SyncGroupResponseData;
+import org.apache.kafka.common.protocol.ApiKeys;
+import org.apache.kafka.common.protocol.ApiMessage;
+import org.apache.kafka.common.protocol.Errors;
+
+/** SyncGroup: gives a classic member of an owned group its assignment, and is passed for any other group. */
+final class SyncGroupApi implements Api {
+    private static final short FIRST_WITH_PROTOCOL = 5;
+
+    private final ClassicTraffic traffic;
+
+    SyncGroupApi(Coordinator coordinator) {
+        this.traffic = new ClassicTraffic(coordinator);
+    }
+
+    @Override
+    public ApiKeys key() {
+        return ApiKeys.SYNC_GROUP;
+    }
+
+    @Override
+    public Concern concern(KafkaRequest request) throws MalformedRequestException {
+        String groupId = request.body(SyncGroupRequestData.class).groupId();
+        return Concern.of(Concern.Kind.CLASSIC, groupId, !traffic.isForCoordinator(groupId));
+    }
+
+    @Override
+    public Route route(KafkaRequest request, ClientSession session) throws MalformedRequestException {
+        SyncGroupRequestData asked = request.body(SyncGroupRequestData.class);
+        boolean lacksProtocol = request.version() >= FIRST_WITH_PROTOCOL
+                && (asked.protocolType() == null || asked.protocolName() == null);
+        if (lacksProtocol || !traffic.isForCoordinator(asked.groupId())) {
+            // The broker refuses a request without a protocol before it looks at the group.
+            return traffic.sync(asked, request.version()).route();
+        }
+        return Route.Answer.of(Answers.forReader(
+                session, asked.groupId(), () -> decide(asked, request, session), SyncGroupApi::refusal));
+    }
+
+    private CompletableFuture<ApiMessage> decide(
+            SyncGroupRequestData asked, KafkaRequest request, ClientSession session) {
+        ClassicCommand command = new ClassicCommand.Sync(
+                new ClassicCommand.Sender(asked.groupId(), asked.memberId(), asked.groupInstanceId()),
+                asked.generationId(),
+                asked.protocolType(),
+                asked.protocolName());
+        return traffic.ask(command, request, session)
+                .thenCompose(response -> traffic.isForBroker(asked.groupId(), response)
+                        ? traffic.sync(asked, request.version()).send(session)
+                        : CompletableFuture.completedFuture(answer(asked, response)));
+    }
+
+    private static ApiMessage answer(SyncGroupRequestData asked, Response response) {
+        return response instanceof Response.ClassicSynced synced
+                ? new SyncGroupResponseData()
+                        .setProtocolType(asked.protocolType())
+                        .setProtocolName(asked.protocolName())
+                        .setAssignment(EmbeddedProtocol.bytesOf(synced.assignment(), synced.version()))
+                : refusal(ErrorMapper.errorOf(Answers.refusal(response).error()));
+    }
+
+    private static ApiMessage refusal(Errors error) {
+        return new SyncGroupResponseData().setErrorCode(error.code());
+    }
+}

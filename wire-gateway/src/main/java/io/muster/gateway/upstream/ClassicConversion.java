@@ -1,0 +1,161 @@
+package io.muster.gateway.upstream;
+
+import io.muster.core.ClaimOperation;
+import io.muster.core.ClaimOutcome;
+import io.muster.core.ClassicCommand;
+import io.muster.core.ClassicGroup;
+import io.muster.core.ClassicProfile;
+import io.muster.core.ClassicSubscription;
+import io.muster.core.ClientInfo;
+import io.muster.core.GroupCommand.MemberKey;
+import io.muster.core.HistoryMessages;
+import io.muster.core.ObservedGroup;
+import io.muster.core.Partitions;
+import io.muster.gateway.kafka.EmbeddedProtocol;
+import java.util.ArrayList;
+import java.util.Comparator;
+import java.util.HashMap;
+import java.util.List;
+import java.util.Map;
+import java.util.Objects;
+import java.util.Optional;
+import java.util.Set;
+import java.util.stream.Collectors;
+import org.apache.kafka.common.message.DescribeGroupsResponseData.DescribedGroup;
+import org.apache.kafka.common.message.DescribeGroupsResponseData.DescribedGroupMember;
+import org.apache.kafka.common.protocol.Errors;
+
+/** Joins a broker's description of a classic group with what the gateways have seen of it, or says why it cannot be upgraded (ADR 41). */
+final class ClassicConversion {
+    private static final String STABLE = "Stable";
+
+    /** The Java consumer's default, for a member whose JoinGroup no live gateway has seen. Its next one corrects this. */
+    private static final int REBALANCE_TIMEOUT_MILLIS = 300_000;
+
+    private static final String MALFORMED = "the embedded consumer protocol is malformed.";
+    private static final String CUSTOM_ASSIGNOR =
+            "an unsupported custom assignor is in use. Please refer to the documentation or"
+                    + " switch to a default assignor before re-attempting the upgrade.";
+
+    private final DescribedGroup group;
+    private final ClaimOperation.ReadMembers asked;
+    private final Map<String, ObservedGroup.Member> observed = new HashMap<>();
+
+    ClassicConversion(DescribedGroup group, ClaimOperation.ReadMembers asked) {
+        this.group = group;
+        this.asked = asked;
+        asked.observed().members().forEach(member -> observed.put(member.memberId(), member));
+    }
+
+    /** {@link ClaimOutcome.Convertible}, {@link ClaimOutcome.OwnedElsewhere}, or {@link ClaimOutcome.Unavailable} if it may change soon. */
+    ClaimOutcome outcome() {
+        if (group.errorCode() != Errors.NONE.code()) {
+            return ClaimConversation.unavailable(group.groupId(), Errors.forCode(group.errorCode()));
+        }
+        if (group.members().isEmpty() || !group.protocolType().equals(ClassicCommand.CONSUMER_PROTOCOL)) {
+            return new ClaimOutcome.Unavailable("the classic members have just left");
+        }
+        if (group.members().size() > asked.maxSize()) {
+            return refusal("the group size exceeds the consumer group maximum size.");
+        }
+        List<DescribedGroupMember> unseen = group.members().stream()
+                .filter(member -> !observed.containsKey(member.memberId()))
+                .toList();
+        if (!unseen.isEmpty()) {
+            return inTheWay(unseen);
+        }
+        return group.groupState().equals(STABLE) ? ofStableGroup() : ofRebalancingGroup();
+    }
+
+    /** The ids that the broker has handed out and does not list yet. It would wait for their joins before it answers the claim's. */
+    List<MemberKey> pendingMembers() {
+        Set<String> listed =
+                group.members().stream().map(DescribedGroupMember::memberId).collect(Collectors.toSet());
+        return asked.observed().members().stream()
+                .filter(member -> member.generation() < 0 && !listed.contains(member.memberId()))
+                .map(member -> new MemberKey(member.memberId(), ""))
+                .toList();
+    }
+
+    private ClaimOutcome inTheWay(List<DescribedGroupMember> unseen) {
+        String who = HistoryMessages.some(unseen.stream()
+                .map(member -> member.memberId() + " (client " + member.clientId() + " at " + member.clientHost() + ")")
+                .toList());
+        return asked.observed().conclusive()
+                ? refusal("these members do not use a gateway of Muster: " + who + ".")
+                : new ClaimOutcome.Unavailable("no gateway has heard from these classic members yet: " + who);
+    }
+
+    private ClaimOutcome ofStableGroup() {
+        List<ClassicGroup.Member> members = new ArrayList<>();
+        for (DescribedGroupMember member : group.members()) {
+            Optional<EmbeddedProtocol.Assignment> assignment = EmbeddedProtocol.assignment(member.memberAssignment());
+            ClassicSubscription subscription = describedSubscription(member);
+            if (assignment.filter(EmbeddedProtocol.Assignment::hasUserData).isPresent()) {
+                return refusal(CUSTOM_ASSIGNOR);
+            }
+            if (assignment.isEmpty() || subscription.profile().version() < 0) {
+                return refusal(MALFORMED);
+            }
+            members.add(converted(member, subscription, assignment.get().partitions()));
+        }
+        return convertible(members);
+    }
+
+    private ClassicSubscription describedSubscription(DescribedGroupMember member) {
+        ClassicSubscription seen = seen(member).subscription();
+        return seen == null
+                ? EmbeddedProtocol.subscription(
+                        member.memberMetadata(),
+                        new ClassicProfile(0, List.of(group.protocolData()), -1),
+                        REBALANCE_TIMEOUT_MILLIS)
+                : EmbeddedProtocol.subscription(member.memberMetadata(), seen.profile(), seen.rebalanceTimeoutMillis());
+    }
+
+    /** A member that has not been sent its new assignment has what it kept while it joined. */
+    private ClaimOutcome ofRebalancingGroup() {
+        List<ClassicGroup.Member> members = new ArrayList<>();
+        for (DescribedGroupMember member : group.members()) {
+            ObservedGroup.Member seen = seen(member);
+            ClassicSubscription subscription = seen.subscription();
+            if (seen.hasUserData()) {
+                return refusal(CUSTOM_ASSIGNOR);
+            }
+            if (subscription == null) {
+                return new ClaimOutcome.Unavailable("the classic group is rebalancing");
+            }
+            if (subscription.profile().version() < 0) {
+                return refusal(MALFORMED);
+            }
+            members.add(
+                    converted(member, subscription, Objects.requireNonNullElse(seen.assigned(), subscription.owned())));
+        }
+        return convertible(members);
+    }
+
+    private ClaimOutcome convertible(List<ClassicGroup.Member> members) {
+        int generation = group.members().stream()
+                .mapToInt(member -> seen(member).generation())
+                .reduce(1, Math::max);
+        members.sort(Comparator.comparing(ClassicGroup.Member::memberId));
+        return new ClaimOutcome.Convertible(new ClassicGroup(generation, members));
+    }
+
+    private ObservedGroup.Member seen(DescribedGroupMember member) {
+        return Objects.requireNonNull(observed.get(member.memberId()));
+    }
+
+    private static ClassicGroup.Member converted(
+            DescribedGroupMember member, ClassicSubscription subscription, Partitions<String> assigned) {
+        return new ClassicGroup.Member(
+                member.memberId(),
+                member.groupInstanceId(),
+                new ClientInfo(member.clientId(), member.clientHost()),
+                subscription,
+                assigned);
+    }
+
+    private static ClaimOutcome refusal(String reason) {
+        return new ClaimOutcome.OwnedElsewhere(ClaimOutcome.Occupants.UNCONVERTIBLE_CONSUMERS, reason);
+    }
+}
