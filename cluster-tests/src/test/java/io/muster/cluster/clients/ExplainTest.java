@@ -37,7 +37,7 @@ class ExplainTest {
     private static final String TOPIC = "explained";
     private static final String CONFIG = """
     coordinator:
-      consumer: {heartbeatInterval: 500ms, minHeartbeatInterval: 500ms}
+      consumer: {heartbeatInterval: 500ms, minHeartbeatInterval: 500ms, migrationPolicy: disabled}
       streams: {heartbeatInterval: 500ms, minHeartbeatInterval: 500ms}
     """;
 

@@ -18,7 +18,10 @@ import java.util.List;
 import java.util.Map;
 import java.util.concurrent.ConcurrentHashMap;
 import org.apache.kafka.clients.admin.Admin;
+import org.apache.kafka.clients.admin.AlterConfigOp;
+import org.apache.kafka.clients.admin.ConfigEntry;
 import org.apache.kafka.clients.admin.MemberDescription;
+import org.apache.kafka.common.config.ConfigResource;
 import org.junit.jupiter.api.AfterAll;
 import org.junit.jupiter.api.BeforeAll;
 import org.junit.jupiter.api.MethodOrderer;
@@ -99,6 +102,36 @@ class LiveMigrationTest {
             }
             assertThat(members(admin, group.id())).containsExactlyInAnyOrderElementsOf(before);
             run.assertNothingIsLost();
+        }
+    }
+
+    @Test
+    void classicMembersThatThePolicyKeeps_goBackOnRelease() throws Exception {
+        MusterNode node = muster.follower();
+        List<Protocols> range = Protocols.ofJava(500).subList(0, 1);
+        try (MigrationRun run = new MigrationRun(KAFKA.brokers(), muster.bootstrap(), "released", range);
+                Admin admin = Admin.create(Map.of("bootstrap.servers", muster.bootstrap()))) {
+            // Given
+            MigratingGroup group = run.groups().get(0);
+            AlterConfigOp upgradeOnly = new AlterConfigOp(
+                    new ConfigEntry("consumer.migration.policy", "upgrade"), AlterConfigOp.OpType.SET);
+            admin.incrementalAlterConfigs(
+                            Map.of(new ConfigResource(ConfigResource.Type.GROUP, group.id()), List.of(upgradeOnly)))
+                    .all()
+                    .get();
+            group.startClassic();
+            group.upgrade(0);
+            assertThat(node.run("groups release " + group.id()).output()).contains("The group is not empty");
+            group.downgrade(0);
+            assertThat(node.run("groups explain " + group.id()).output()).contains("still used by 3 of 3 members");
+
+            // When
+            assertThat(node.run("groups release " + group.id()).output()).contains("is the brokers' again");
+
+            // Then
+            await().atMost(Duration.ofMinutes(1)).untilAsserted(() -> assertIsClassicAgain(node, group.id()));
+            run.assertNothingIsLost();
+            assertThat(group.read().repeated()).isZero();
         }
     }
 

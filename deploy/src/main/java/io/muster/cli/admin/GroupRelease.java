@@ -1,6 +1,7 @@
 package io.muster.cli.admin;
 
 import io.grpc.Deadline;
+import io.grpc.Status;
 import io.grpc.StatusRuntimeException;
 import io.muster.core.GroupError;
 import io.muster.rpc.proto.AdminServiceGrpc.AdminServiceBlockingStub;
@@ -33,7 +34,7 @@ final class GroupRelease {
         while (true) {
             try {
                 var unused = stub.releaseGroup(request);
-                return;
+                break;
             } catch (StatusRuntimeException e) {
                 String reason = ErrorDetails.reasonOf(e);
                 boolean hasMembers = reason.equals(GroupError.NON_EMPTY_GROUP.name());
@@ -46,21 +47,49 @@ final class GroupRelease {
                 }
             }
             report(stub.describeGroup(request));
-            pause(Objects.requireNonNull(stub.getCallOptions().getDeadline()));
+            pause(stub);
+        }
+        awaitClassicMembers(stub);
+    }
+
+    /** A group of classic members is gone once each has asked to rejoin. */
+    private void awaitClassicMembers(AdminServiceBlockingStub stub) {
+        try {
+            for (GroupDetails group = stub.describeGroup(request);
+                    isOnItsWayBack(group);
+                    group = stub.describeGroup(request)) {
+                report(group.getWaiting(0));
+                pause(stub);
+            }
+        } catch (StatusRuntimeException e) {
+            if (e.getStatus().getCode() != Status.Code.NOT_FOUND) {
+                throw e;
+            }
         }
     }
 
+    /** A consumer group waits for nothing but a migration. */
+    private static boolean isOnItsWayBack(GroupDetails group) {
+        return group.getType() == AdminWire.GroupType.GROUP_TYPE_CONSUMER && group.getWaitingCount() > 0;
+    }
+
     private void report(GroupDetails group) {
-        String step = group.getMembersCount() > 0
-                ? "Waiting for " + group.getMembersCount() + " member(s) to leave."
-                : "Waiting for the brokers. The claim: " + group.getClaim().getDetail();
+        report(
+                group.getMembersCount() > 0
+                        ? "Waiting for " + group.getMembersCount() + " member(s) to leave."
+                        : "Waiting for the brokers. The claim: "
+                                + group.getClaim().getDetail());
+    }
+
+    private void report(String step) {
         if (!step.equals(lastStep)) {
             lastStep = step;
             progress.accept(step);
         }
     }
 
-    private void pause(Deadline deadline) {
+    private void pause(AdminServiceBlockingStub stub) {
+        Deadline deadline = Objects.requireNonNull(stub.getCallOptions().getDeadline());
         if (deadline.timeRemaining(TimeUnit.MILLISECONDS) < 2 * PAUSE_MILLIS) {
             throw new AdminFailure("group " + request.getGroupId() + " was not released within --timeout");
         }

@@ -127,7 +127,8 @@ public final class GroupsCommand {
                 "  muster groups release orders --admin muster1:7070",
                 "  muster groups release orders --wait --timeout 120"
             },
-            description = "Gives a group without members back to the brokers, offsets and all.")
+            description =
+                    "Gives a group without members, or with classic ones only, back to the brokers, offsets and all.")
     int release(
             @Mixin AdminOptions options,
             @Parameters(paramLabel = "GROUP") String groupId,
