@@ -9,8 +9,9 @@ import org.jspecify.annotations.Nullable;
  * A live classic group of consumers on the brokers, with all that Muster needs to take it over.
  *
  * @param generation 1 or more
+ * @param rebalancing whether the broker may begin one more generation before the members are removed
  */
-public record ClassicGroup(int generation, List<Member> members) {
+public record ClassicGroup(int generation, boolean rebalancing, List<Member> members) {
     public ClassicGroup {
         members = List.copyOf(members);
     }

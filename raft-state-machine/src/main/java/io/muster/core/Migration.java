@@ -6,7 +6,7 @@ import java.util.List;
  * Where a consumer group stands on its way from or to the brokers' classic protocol (ADR 41).
  *
  * @param sinceMillis when the upgrade or downgrade began, or when the last upgrade ended; milliseconds since 1970
- * @param generation the classic group's generation, during an upgrade
+ * @param generation the last generation that the classic group can reach by itself, during an upgrade
  * @param topics the classic members' topics, until the members are stored
  */
 public record Migration(Stage stage, long sinceMillis, int generation, List<String> topics) {

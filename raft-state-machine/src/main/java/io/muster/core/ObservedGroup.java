@@ -11,16 +11,22 @@ import org.jspecify.annotations.Nullable;
  *
  * @param conclusive whether a member that is missing here must reach the brokers without a gateway. Not if a JoinGroup is unanswered, or a
  *     gateway is silent or has just been lost
+ * @param complete whether every gateway has answered and none has just been lost. If not, a member may have moved on unseen
  */
-public record ObservedGroup(List<Member> members, boolean conclusive) {
+public record ObservedGroup(List<Member> members, boolean conclusive, boolean complete) {
     /** The answer of a gateway that has seen nothing of the group. */
     public static final ObservedGroup NOTHING = new ObservedGroup(List.of(), true);
 
     /** Stands for a gateway that could not tell. */
-    public static final ObservedGroup UNKNOWN = new ObservedGroup(List.of(), false);
+    public static final ObservedGroup UNKNOWN = new ObservedGroup(List.of(), false, false);
 
     public ObservedGroup {
         members = List.copyOf(members);
+    }
+
+    /** The answer of one gateway. */
+    public ObservedGroup(List<Member> members, boolean conclusive) {
+        this(members, conclusive, true);
     }
 
     /**
@@ -56,6 +62,7 @@ public record ObservedGroup(List<Member> members, boolean conclusive) {
         TreeMap<String, Member> byId = new TreeMap<>();
         Stream.concat(members.stream(), other.members.stream())
                 .forEach(member -> byId.merge(member.memberId(), member, Member::plus));
-        return new ObservedGroup(List.copyOf(byId.values()), conclusive && other.conclusive);
+        return new ObservedGroup(
+                List.copyOf(byId.values()), conclusive && other.conclusive, complete && other.complete);
     }
 }

@@ -71,7 +71,9 @@ final class ClassicCodec {
     }
 
     static Wire.ObservedGroup encode(ObservedGroup group) {
-        Wire.ObservedGroup.Builder message = Wire.ObservedGroup.newBuilder().setConclusive(group.conclusive());
+        Wire.ObservedGroup.Builder message = Wire.ObservedGroup.newBuilder()
+                .setConclusive(group.conclusive())
+                .setComplete(group.complete());
         for (ObservedGroup.Member member : group.members()) {
             Wire.ObservedGroup.Member.Builder part = message.addMembersBuilder()
                     .setMemberId(member.memberId())
@@ -93,11 +95,13 @@ final class ClassicCodec {
                                 member.hasAssigned() ? ValueCodec.decodeNames(member.getAssigned()) : null,
                                 member.getHasUserData()))
                         .toList(),
-                message.getConclusive());
+                message.getConclusive(),
+                message.getComplete());
     }
 
     static Wire.ClassicGroup encode(ClassicGroup group) {
-        Wire.ClassicGroup.Builder message = Wire.ClassicGroup.newBuilder().setGeneration(group.generation());
+        Wire.ClassicGroup.Builder message =
+                Wire.ClassicGroup.newBuilder().setGeneration(group.generation()).setRebalancing(group.rebalancing());
         for (ClassicGroup.Member member : group.members()) {
             Wire.ClassicGroup.Member.Builder part = message.addMembersBuilder()
                     .setMemberId(member.memberId())
@@ -112,6 +116,7 @@ final class ClassicCodec {
     static ClassicGroup decode(Wire.ClassicGroup message) {
         return new ClassicGroup(
                 message.getGeneration(),
+                message.getRebalancing(),
                 message.getMembersList().stream()
                         .map(member -> new ClassicGroup.Member(
                                 member.getMemberId(),

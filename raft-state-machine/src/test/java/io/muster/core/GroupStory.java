@@ -53,6 +53,8 @@ public final class GroupStory {
     private int identities;
     private Upstream upstream = Upstream.THERE;
     private boolean open = true;
+    private Optional<ClassicGroup> occupants = Optional.empty();
+    private int claimGeneration = 1;
     private OffsetsDigest offsets = OffsetsDigest.EMPTY;
 
     /** What the upstream cluster does with what is asked of it. */
@@ -102,7 +104,8 @@ public final class GroupStory {
     }
 
     /** {@code away}, {@code back}, {@code locks} (lists our member and leaves its join unanswered) or {@code drops} (what was asked); {@code opens} when it has no member of ours any more, and others commit;
-     * {@code vacant} when the look of an unanswered join finds nobody. */
+     * {@code vacant} when the look of an unanswered join finds nobody. While it is away, {@code answers} answers one operation, and {@code lists-us},
+     * {@code has-others}, {@code cannot-convert} and {@code forgets-us} give it another outcome. */
     public List<Scene> upstream(String what) {
         switch (what) {
             case "away", "back" -> upstreamAway(what.equals("away"));
@@ -113,6 +116,30 @@ public final class GroupStory {
             case "vacant" -> {
                 return report(asked.getFirst(), new ClaimOutcome.Vacant(offsets));
             }
+            case "answers" -> {
+                ClaimOperation operation = asked.removeFirst();
+                return report(operation, outcome(operation));
+            }
+            case "lists-us" -> {
+                occupants = Optional.empty();
+                return report(asked.getFirst(), new ClaimOutcome.Locked());
+            }
+            case "has-others" -> {
+                return report(
+                        asked.removeFirst(),
+                        new ClaimOutcome.OwnedElsewhere(ClaimOutcome.Occupants.CLASSIC_CONSUMERS, "others"));
+            }
+            case "cannot-convert" -> {
+                return report(
+                        asked.removeFirst(),
+                        new ClaimOutcome.OwnedElsewhere(
+                                ClaimOutcome.Occupants.UNCONVERTIBLE_CONSUMERS, "of a reason."));
+            }
+            case "forgets-us" -> {
+                open = true;
+                return report(asked.removeFirst(), new ClaimOutcome.Lost("no member of ours", true));
+            }
+            case "counts-a-generation" -> claimGeneration++;
             case "locks" -> upstream = Upstream.LOCKING;
             case "drops" -> {
                 upstream = Upstream.AWAY;
@@ -122,6 +149,12 @@ public final class GroupStory {
             default -> throw new IllegalArgumentException("upstream does not do this: " + what);
         }
         return hearUpstream();
+    }
+
+    /** Classic consumers live in the group upstream until they are taken over. */
+    public void occupy(ClassicGroup classic) {
+        occupants = Optional.of(classic);
+        claimGeneration = classic.generation() + 2;
     }
 
     /** Decides on the commands together with what waits, then on what upstream says; what waits is offered again. */
@@ -290,6 +323,8 @@ public final class GroupStory {
     private void change(TimerChange change) {
         if (change instanceof TimerChange.Arm arm) {
             timers.put(arm.key(), new Armed(nowMillis + arm.delayMillis(), arm.epoch()));
+        } else if (change instanceof TimerChange.ArmUnlessArmed arm) {
+            timers.putIfAbsent(arm.key(), new Armed(nowMillis + arm.delayMillis(), arm.epoch()));
         } else {
             timers.remove(change.key());
         }
@@ -309,10 +344,19 @@ public final class GroupStory {
             return new ClaimOutcome.HeartbeatOk();
         } else if (operation instanceof ClaimOperation.Look) {
             return new ClaimOutcome.Absent();
+        } else if (operation instanceof ClaimOperation.AskGateways) {
+            return new ClaimOutcome.Observed(ObservedGroup.NOTHING);
+        } else if (operation instanceof ClaimOperation.ReadMembers) {
+            return new ClaimOutcome.Convertible(occupants.orElseThrow());
+        } else if (operation instanceof ClaimOperation.TakeOver takeOver) {
+            occupants = Optional.empty();
+            return outcome(new ClaimOperation.Join(takeOver.sessionTimeoutMillis()));
+        } else if (occupants.isPresent()) {
+            return new ClaimOutcome.OwnedElsewhere(ClaimOutcome.Occupants.CLASSIC_CONSUMERS, "others");
         }
         boolean inPlace = !open;
         open = operation instanceof ClaimOperation.Leave;
-        ClaimIdentity identity = new ClaimIdentity("claim-" + ++identities, 1);
+        ClaimIdentity identity = new ClaimIdentity("claim-" + ++identities, claimGeneration);
         if (operation instanceof ClaimOperation.Join join) {
             return new ClaimOutcome.Joined(identity, join.sessionTimeoutMillis(), inPlace, offsets);
         }

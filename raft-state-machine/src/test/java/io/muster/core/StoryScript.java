@@ -30,6 +30,10 @@ public abstract class StoryScript {
     /** A command that only groups of this type are given; {@link IllegalArgumentException} if there is none. */
     protected abstract Command ownCommand(List<String> words);
 
+    protected final GroupStory story() {
+        return story;
+    }
+
     /** Reads a line that defines something for the steps after it; returns whether it is one. */
     protected boolean define(String line) {
         return false;
@@ -133,12 +137,13 @@ public abstract class StoryScript {
             case "commit" -> commit(words, options);
             case "fetch" -> new CommitCommand.AdmitFetch(group, words.get(1), Integer.parseInt(words.get(2)));
             case "settled" -> new CommitCommand.Settled(group, words.get(1), false);
+            case "release" -> new GroupCommand.Release(group);
             default -> ownCommand(words);
         };
     }
 
     /** The epoch that the member was told last, unless the step says another. */
-    private int epoch(List<String> words, Map<String, String> options) {
+    protected final int epoch(List<String> words, Map<String, String> options) {
         return switch (words.get(0)) {
             case "join" -> MemberHeartbeat.JOIN_EPOCH;
             case "leave" -> MemberHeartbeat.LEAVE_EPOCH;
@@ -148,7 +153,7 @@ public abstract class StoryScript {
         };
     }
 
-    private static Map<String, String> options(List<String> words) {
+    protected static Map<String, String> options(List<String> words) {
         Map<String, String> options = new HashMap<>();
         words.stream()
                 .filter(word -> word.contains("="))

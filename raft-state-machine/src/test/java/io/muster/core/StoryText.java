@@ -75,10 +75,20 @@ public final class StoryText {
 
     private static String timer(TimerChange change) {
         String what = (change.key().kind() + " " + change.key().subject()).strip();
+        if (change instanceof TimerChange.ArmUnlessArmed arm) {
+            return what + " in " + arm.delayMillis() + " ms, unless it runs";
+        }
         return change instanceof TimerChange.Arm arm ? what + " in " + arm.delayMillis() + " ms" : what + " cancelled";
     }
 
     private static String effect(Effect effect) {
+        if (effect instanceof Effect.ClaimUpstream claim
+                && claim.operation() instanceof ClaimOperation.TakeOver takeOver) {
+            return "TakeOver of "
+                    + takeOver.members().stream()
+                            .map(key -> key.memberId() + key.instanceId())
+                            .toList();
+        }
         return effect instanceof Effect.ClaimUpstream claim
                 ? claim.operation().getClass().getSimpleName()
                 : effect.getClass().getSimpleName();
@@ -87,6 +97,9 @@ public final class StoryText {
     private static String sender(Command command) {
         if (command instanceof MemberHeartbeat heartbeat) {
             return heartbeat.memberId();
+        }
+        if (command instanceof ClassicCommand classic) {
+            return classic.memberId();
         }
         if (command instanceof CommitCommand.Admit admit) {
             return "commit " + admit.admissionId();
@@ -143,6 +156,8 @@ public final class StoryText {
                     .toString();
         } else if (response instanceof Response.ConsumerHeartbeatAnswer answer) {
             epochs.put(answer.memberId(), answer.memberEpoch());
+        } else if (response instanceof Response.ClassicJoined joined) {
+            epochs.put(sender(command), joined.generation());
         } else if (response instanceof Response.StreamsHeartbeatAnswer answer) {
             epochs.put(answer.memberId(), answer.memberEpoch());
         }

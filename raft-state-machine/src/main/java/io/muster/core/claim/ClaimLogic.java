@@ -43,8 +43,12 @@ public final class ClaimLogic implements ClaimRules {
         if (servesBeforeClaim(draft)) {
             return true;
         }
+        // The occupants of a group that is being upgraded are on their way out. A classic member waits in any case,
+        // because its gateway would pass a refused join to the brokers, where it would keep the claim out.
         boolean occupied = progress.operation().isEmpty()
-                && arrival.arrivedAtMillis() <= progress.trouble().elsewhereAtMillis();
+                && arrival.arrivedAtMillis() <= progress.trouble().elsewhereAtMillis()
+                && !Upgrade.isUnderWay(draft)
+                && !(arrival.command() instanceof ClassicCommand);
         if (occupied && arrival.command() instanceof ConsumerHeartbeat join && Upgrade.isPossible(draft)) {
             Upgrade.begin(draft, join);
         } else if (occupied) {
@@ -171,9 +175,14 @@ public final class ClaimLogic implements ClaimRules {
         }
     }
 
-    /** The last classic member has asked to rejoin. The claim leaves, and then the group goes. */
+    /**
+     * The last classic member has asked to rejoin. The claim leaves, and then the group goes. A lost claim is taken again first: a failed
+     * try may have left our member upstream, where it would end every classic client that joins.
+     */
     private static void finishHandingBack(GroupDraft draft) {
-        if (!isHeld(draft)) {
+        if (draft.group().claim() instanceof Claim.Lost) {
+            Progress.change(draft, progress -> progress.wanting(Wanted.JOIN));
+        } else if (!isHeld(draft)) {
             long tookMillis = draft.clock().wallMillis()
                     - draft.group().typed().migration().sinceMillis();
             draft.delete("given back to the brokers in " + Durations.text(tookMillis));

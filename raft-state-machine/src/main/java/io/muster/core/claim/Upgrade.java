@@ -32,10 +32,10 @@ import java.util.Optional;
  */
 final class Upgrade {
     /**
-     * How far the claim's generation may be above the classic group's if nobody else has joined in between: a rebalance that was under
-     * way, the removal of the members, and the claim's own join.
+     * How far the claim's generation may be above the classic group's if nobody else has joined in between: the removal of the members,
+     * and the claim's own join.
      */
-    private static final int OWN_GENERATIONS = 3;
+    private static final int OWN_GENERATIONS = 2;
 
     private Upgrade() {}
 
@@ -83,9 +83,13 @@ final class Upgrade {
         if (!asked.intercepts()) {
             intercept(draft, asked.cause(), group);
         } else if (KnownTopics.of(draft).unknownAmong(group.topics()).isEmpty()) {
-            ConvertedMembers.store(draft, group);
+            // The only member that the gateways have seen in the newest generation may have left since the first
+            // reading.
+            int generation = Math.max(group.generation(), migration(draft).generation());
+            ConvertedMembers.store(draft, new ClassicGroup(generation, group.rebalancing(), group.members()));
+            int lastGeneration = generation + (group.rebalancing() ? 1 : 0);
             draft.emit(new MigrationSet(
-                    new Migration(Stage.TAKING_OVER, migration(draft).sinceMillis(), group.generation(), List.of())));
+                    new Migration(Stage.TAKING_OVER, migration(draft).sinceMillis(), lastGeneration, List.of())));
             Progress.succeeded(draft);
         } else {
             failed(draft, "the members have changed their topics");

@@ -41,12 +41,12 @@ record ClassicAnswers(ConsumerSteps steps, GroupDraft draft, int index, Arrival 
     @Override
     public Optional<Response> on(ClassicCommand.Join join) {
         ConsumerMember member = member(join);
-        if (Downgrade.isUnderWay(draft)) {
+        Partitions<UUID> owned = KnownTopics.of(draft).byId(join.subscription().owned());
+        if (Downgrade.isUnderWay(draft) && owned.intersect(member.held()).isEmpty()) {
             MemberRemoval.forget(draft, member);
             return Optional.of(new Response.JoinUpstream(false));
         }
-        PartitionReconciliation.Step step = steps.next(
-                draft, member, KnownTopics.of(draft).byId(join.subscription().owned()));
+        PartitionReconciliation.Step step = steps.next(draft, member, owned);
         if (step.withheld() && arrival.mayWait() && ConsumerSteps.hasSameProfileAsBefore(draft, member)) {
             return Optional.empty();
         }
@@ -62,8 +62,8 @@ record ClassicAnswers(ConsumerSteps steps, GroupDraft draft, int index, Arrival 
     @Override
     public Optional<Response> on(ClassicCommand.Sync sync) {
         ConsumerMember member = member(sync);
-        if (Downgrade.isUnderWay(draft)
-                || (isBehind(member) && !member.current().isRevoking())) {
+        if ((Downgrade.isUnderWay(draft) || isBehind(member))
+                && !member.current().isRevoking()) {
             return Optional.of(toRejoin(member));
         }
         Map<UUID, String> names = ConsumerHandOvers.topicNames(draft);

@@ -49,14 +49,14 @@ record ClassicMembership(ClaimRules claims, ConsumerMembership membership) {
     }
 
     private void join(GroupDraft draft, int index, Arrival arrival, ClassicCommand.Join join, boolean known) {
-        if (!Downgrade.isUnderWay(draft)) {
+        if (known || !Downgrade.isUnderWay(draft)) {
             membership.acceptClassic(
                     draft,
                     index,
                     arrival,
                     new ConsumerMemberProfiles.Report(
                             asHeartbeat(join, known), join.subscription().profile()));
-        } else if (!known) {
+        } else {
             // A static member that has restarted will never ask to rejoin under its old id.
             Optional.ofNullable(join.sender().instanceId())
                     .flatMap(draft.group().typed()::findStatic)

@@ -23,7 +23,8 @@ record ClassicValidation(GroupDraft draft) implements ClassicCommand.Handler<Opt
         return groupRefusal()
                 .or(() -> GroupValidation.sizeRefusal(draft, GroupType.CONSUMER, isKnown(join)))
                 .or(() -> protocolRefusal(join))
-                .or(() -> identityRefusal(join));
+                .or(() -> identityRefusal(join))
+                .or(() -> formerMemberRefusal(join));
     }
 
     @Override
@@ -70,7 +71,11 @@ record ClassicValidation(GroupDraft draft) implements ClassicCommand.Handler<Opt
 
     private Optional<Refused> identityRefusal(ClassicCommand.Join join) {
         String instanceId = join.sender().instanceId();
-        if (instanceId == null && join.isNew() && join.learnsId()) {
+        // A new member that names partitions would be taken for a former one at its second join.
+        if (instanceId == null
+                && join.isNew()
+                && join.learnsId()
+                && join.subscription().owned().isEmpty()) {
             return Optional.of(new Refused(GroupError.MEMBER_ID_REQUIRED, "The member must join with its id."));
         }
         Optional<Refused> refusal = instanceId == null || join.isNew()
@@ -79,6 +84,16 @@ record ClassicValidation(GroupDraft draft) implements ClassicCommand.Handler<Opt
         return refusal.isEmpty() && join.subscription().profile().version() < 0
                 ? inconsistent("The embedded subscription of member " + join.memberId() + " is malformed.")
                 : refusal;
+    }
+
+    /**
+     * Stricter than Kafka, which takes a removed member in again. It would go on from its old positions, and commit them over those of
+     * the partitions' later owners. This answer makes it drop its partitions first.
+     */
+    private Optional<Refused> formerMemberRefusal(ClassicCommand.Join join) {
+        return join.isNew() || isKnown(join) || join.subscription().owned().isEmpty()
+                ? Optional.empty()
+                : Optional.of(GroupValidation.unknownMember(draft, join.memberId()));
     }
 
     private Optional<Refused> classicMemberRefusal(ClassicCommand command) {

@@ -29,7 +29,7 @@ record ConsumerSteps(ClaimRules claims) {
 
     /** The member with its effective target. */
     ConsumerMember due(GroupDraft draft, ConsumerMember member) {
-        if (!claims.mayKeep(draft)) {
+        if (!claims.mayKeep(draft) || Downgrade.isUnderWay(draft)) {
             return new ConsumerMember(member.profile(), member.current(), Partitions.none());
         }
         ConsumerGroup group = ConsumerGroup.of(draft);

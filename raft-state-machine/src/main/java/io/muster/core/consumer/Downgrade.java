@@ -9,8 +9,8 @@ import io.muster.core.Migration;
 import java.util.List;
 
 /**
- * Sends the classic members of a group back to the brokers (ADR 41). They go on committing under the claim until each has asked to
- * rejoin. The claim leaves after the last.
+ * Sends the classic members of a group back to the brokers (ADR 41). They go on committing under the claim until each has given up its
+ * partitions and asked to rejoin. The claim leaves after the last.
  */
 final class Downgrade {
     /** How long a group that was just upgraded waits for the member that asked for it. */
@@ -18,11 +18,12 @@ final class Downgrade {
 
     private Downgrade() {}
 
-    /** Begins the downgrade if only classic members are left and the policy allows it. */
+    /** Begins the downgrade if only classic members are left, the group is not frozen, and the policy allows it. */
     static void beginIfDue(GroupDraft draft) {
         ConsumerGroup group = ConsumerGroup.of(draft);
         if (!group.hasOnlyClassicMembers()
                 || group.migration().isUnderWay()
+                || draft.group().freeze().isFrozen()
                 || !GroupConfigs.migrationPolicy(draft.group(), draft.context().config())
                         .allowsDowngrade()) {
             return;

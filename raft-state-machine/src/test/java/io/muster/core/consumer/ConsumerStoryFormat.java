@@ -23,7 +23,12 @@ final class ConsumerStoryFormat implements StoryText.TypeFormat {
             return Optional.of("group: epoch " + set.groupEpoch() + ", assignment epoch " + set.assignmentEpoch());
         } else if (record instanceof ConsumerGroupRecord.MemberSet set) {
             return Optional.of("member: " + set.memberId() + (set.instanceId() == null ? "" : " as " + set.instanceId())
-                    + " reads " + set.subscribedTopicNames());
+                    + " reads " + set.subscribedTopicNames()
+                    + (set.classic() == null ? "" : ", classic " + set.classic().protocols()));
+        } else if (record instanceof ConsumerGroupRecord.MigrationSet set) {
+            int generation = set.migration().generation();
+            return Optional.of(
+                    "migration: " + set.migration().stage() + (generation == 0 ? "" : " at generation " + generation));
         } else if (record instanceof ConsumerGroupRecord.TargetSet set) {
             return Optional.of("target: " + set.memberId() + " " + partitions(set.partitions()));
         } else if (record instanceof ConsumerGroupRecord.CurrentSet set) {
@@ -42,6 +47,13 @@ final class ConsumerStoryFormat implements StoryText.TypeFormat {
             String toResolve = answer.patternsToResolve().isEmpty() ? "" : ", resolve " + answer.patternsToResolve();
             return Optional.of("epoch " + answer.memberEpoch()
                     + (assignment == null ? "" : ", " + partitions(assignment)) + toResolve);
+        }
+        if (response instanceof Response.ClassicJoined joined) {
+            return Optional.of("generation " + joined.generation());
+        } else if (response instanceof Response.ClassicSynced synced) {
+            return Optional.of("assignment " + synced.assignment().byKey());
+        } else if (response instanceof Response.JoinUpstream upstream) {
+            return Optional.of(upstream.groupIsEmpty() ? "to the brokers after a release" : "to the brokers");
         }
         return response instanceof GroupDescription.Consumer description
                 ? Optional.of(description(description))

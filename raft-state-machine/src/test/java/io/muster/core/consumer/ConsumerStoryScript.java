@@ -1,5 +1,6 @@
 package io.muster.core.consumer;
 
+import io.muster.core.ClassicGroup;
 import io.muster.core.ClientInfo;
 import io.muster.core.Command;
 import io.muster.core.ConsumerCommand;
@@ -9,13 +10,13 @@ import io.muster.core.GroupType;
 import io.muster.core.MemberHeartbeat.Sender;
 import io.muster.core.Partitions;
 import io.muster.core.StoryScript;
-import java.util.ArrayList;
 import java.util.List;
 import java.util.Map;
 import java.util.SortedSet;
 import java.util.TreeMap;
 import java.util.TreeSet;
 import java.util.UUID;
+import java.util.stream.Stream;
 import org.jspecify.annotations.Nullable;
 
 /**
@@ -32,7 +33,26 @@ final class ConsumerStoryScript extends StoryScript {
         if (words.get(0).equals("matches")) {
             return matches(words);
         }
-        throw new IllegalArgumentException("no such step: " + words);
+        Map<String, String> options = options(words);
+        return ClassicSteps.command(words, options, epoch(words, options));
+    }
+
+    /** {@code brokers GENERATION [rebalancing] | MEMBER has=foo:0 | ...} puts a classic group upstream. */
+    @Override
+    protected boolean define(String line) {
+        if (!line.startsWith("brokers ")) {
+            return false;
+        }
+        List<List<String>> parts = Stream.of(line.split(" \\| "))
+                .map(part -> List.of(part.split(" ")))
+                .toList();
+        List<ClassicGroup.Member> members = parts.stream()
+                .skip(1)
+                .map(words -> ClassicSteps.member(words.get(0), options(words)))
+                .toList();
+        story().occupy(new ClassicGroup(
+                Integer.parseInt(parts.get(0).get(1)), parts.get(0).contains("rebalancing"), members));
+        return true;
     }
 
     /** {@code matches PATTERN foo,bar} is what a gateway found for a pattern. */
@@ -69,15 +89,10 @@ final class ConsumerStoryScript extends StoryScript {
         if (words == null) {
             return null;
         }
-        TreeMap<UUID, List<Integer>> partitions = new TreeMap<>();
-        for (String part : words.equals("none") ? new String[0] : words.split(";")) {
-            String[] topicAndNumbers = part.split(":");
-            List<Integer> numbers = new ArrayList<>();
-            for (String number : topicAndNumbers[1].split(",")) {
-                numbers.add(Integer.valueOf(number));
-            }
-            partitions.put(GroupStory.idOf(topicAndNumbers[0]), numbers);
-        }
+        Map<UUID, SortedSet<Integer>> partitions = new TreeMap<>();
+        ClassicSteps.partitions(words)
+                .byKey()
+                .forEach((topic, numbers) -> partitions.put(GroupStory.idOf(topic), numbers));
         return Partitions.copyOf(partitions);
     }
 }

@@ -2,6 +2,7 @@ package io.muster.gateway.coordinator;
 
 import io.muster.core.ClaimOperation;
 import io.muster.core.ClaimOutcome;
+import io.muster.core.ClassicCommand;
 import io.muster.core.Command;
 import io.muster.core.GroupError;
 import io.muster.core.MemberHeartbeat;
@@ -124,6 +125,10 @@ public final class ClusterCoordinator implements Coordinator, AutoCloseable {
     private void complete(Command command, Response response, CompletableFuture<Response> decided) {
         if (isLive(response)) {
             owned.add(routing.shardOf(command.groupId()), command.groupId());
+        } else if (command instanceof ClassicCommand
+                && response instanceof Response.Refused refused
+                && refused.error() == GroupError.GROUP_ID_NOT_FOUND) {
+            owned.notFound(routing.shardOf(command.groupId()), command.groupId());
         }
         decided.complete(response);
     }
@@ -321,6 +326,7 @@ public final class ClusterCoordinator implements Coordinator, AutoCloseable {
 
         @Override
         public void ownedGroups(NodeSession session, OwnedChange change) {
+            change.removed().forEach(observed::released);
             owned.accept(session, change);
         }
 

@@ -27,10 +27,14 @@ public final class ObservedGroups {
     /** For a member whose session timeout is not known, and for a JoinGroup whose answer may never come. */
     private static final long DEFAULT_NANOS = TimeUnit.MINUTES.toNanos(1);
 
+    private static final int MOST_RELEASED_GROUPS = 10_000;
+    private static final long RELEASE_NANOS = TimeUnit.SECONDS.toNanos(5);
+
     private final LongSupplier nanoClock;
     private final Map<String, Map<String, Seen>> byGroup = new HashMap<>();
     private final LinkedHashSet<Seen> oldestFirst = new LinkedHashSet<>();
     private final LinkedHashMap<String, Joins> joining = new LinkedHashMap<>();
+    private final LinkedHashMap<String, Long> releasedAtNanos = new LinkedHashMap<>();
     private long weight;
 
     private record Joins(int unanswered, long lastNanos) {}
@@ -95,6 +99,24 @@ public final class ObservedGroups {
         weight += seen.weight;
         trim();
         return true;
+    }
+
+    /** Muster has given the group up. */
+    public synchronized void released(String groupId) {
+        releasedAtNanos.remove(groupId);
+        releasedAtNanos.put(groupId, nanoClock.getAsLong());
+        if (releasedAtNanos.size() > MOST_RELEASED_GROUPS) {
+            releasedAtNanos.remove(releasedAtNanos.keySet().iterator().next());
+        }
+    }
+
+    /**
+     * Whether Muster gave the group up within the last five seconds. A member of the consumer protocol that was refused during the
+     * downgrade may claim it again, just while the classic members rejoin, and before this gateway hears of it.
+     */
+    public synchronized boolean wasJustReleased(String groupId) {
+        Long at = releasedAtNanos.get(groupId);
+        return at != null && nanoClock.getAsLong() - at < RELEASE_NANOS;
     }
 
     /** The members of a group that may still be in it. */

@@ -12,13 +12,15 @@ final class OwnedGroupIds {
     private final Map<Integer, Shard> shards = new ConcurrentHashMap<>();
     private final Map<Source, Set<String>> incomplete = new HashMap<>();
 
-    private record Shard(long term, Set<String> groupIds) {}
+    /** @param presumed groups that were not announced yet when an answer or a question showed them; they may be gone already */
+    private record Shard(long term, Set<String> groupIds, Set<String> presumed) {}
 
     private record Source(NodeSession session, int shard) {}
 
     boolean contains(int shard, String groupId) {
         Shard known = shards.get(shard);
-        return known != null && known.groupIds().contains(groupId);
+        return known != null
+                && (known.groupIds().contains(groupId) || known.presumed().contains(groupId));
     }
 
     /** Whether the leader of this term, or a later one, has told which groups the shard owns. */
@@ -27,11 +29,19 @@ final class OwnedGroupIds {
         return known != null && known.term() >= term;
     }
 
-    /** A group that was just answered as a live one. */
+    /** A group that was just answered as a live one, or is being upgraded. */
     void add(int shard, String groupId) {
         Shard known = shards.get(shard);
         if (known != null && !known.groupIds().contains(groupId)) {
-            known.groupIds().add(groupId);
+            known.presumed().add(groupId);
+        }
+    }
+
+    /** The leader does not know the group. Only an announcement ends what an announcement began. */
+    void notFound(int shard, String groupId) {
+        Shard known = shards.get(shard);
+        if (known != null) {
+            known.presumed().remove(groupId);
         }
     }
 
@@ -43,7 +53,9 @@ final class OwnedGroupIds {
         if (!news.snapshot()) {
             if (known != null && news.term() == known.term()) {
                 known.groupIds().addAll(news.added());
+                news.added().forEach(known.presumed()::remove);
                 news.removed().forEach(known.groupIds()::remove);
+                news.removed().forEach(known.presumed()::remove);
             }
             return;
         }
@@ -60,7 +72,7 @@ final class OwnedGroupIds {
             incomplete.remove(source);
             Set<String> complete = ConcurrentHashMap.newKeySet();
             complete.addAll(groupIds);
-            shards.put(news.shard(), new Shard(news.term(), complete));
+            shards.put(news.shard(), new Shard(news.term(), complete, ConcurrentHashMap.newKeySet()));
         }
     }
 

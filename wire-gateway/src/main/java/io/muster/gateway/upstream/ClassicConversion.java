@@ -112,8 +112,12 @@ final class ClassicConversion {
                 : EmbeddedProtocol.subscription(member.memberMetadata(), seen.profile(), seen.rebalanceTimeoutMillis());
     }
 
-    /** A member that has not been sent its new assignment has what it kept while it joined. */
+    /**
+     * A member that has not been sent its new assignment has what it kept while it joined. Only the gateways know this, so what they
+     * have seen must be the latest: an older assignment may name partitions that another member reads by now.
+     */
     private ClaimOutcome ofRebalancingGroup() {
+        int generation = generation();
         List<ClassicGroup.Member> members = new ArrayList<>();
         for (DescribedGroupMember member : group.members()) {
             ObservedGroup.Member seen = seen(member);
@@ -121,7 +125,9 @@ final class ClassicConversion {
             if (seen.hasUserData()) {
                 return refusal(CUSTOM_ASSIGNOR);
             }
-            if (subscription == null) {
+            boolean isOutdated =
+                    !asked.observed().complete() || (seen.generation() >= 0 && seen.generation() < generation);
+            if (subscription == null || isOutdated) {
                 return new ClaimOutcome.Unavailable("the classic group is rebalancing");
             }
             if (subscription.profile().version() < 0) {
@@ -133,12 +139,16 @@ final class ClassicConversion {
         return convertible(members);
     }
 
-    private ClaimOutcome convertible(List<ClassicGroup.Member> members) {
-        int generation = group.members().stream()
+    private int generation() {
+        return group.members().stream()
                 .mapToInt(member -> seen(member).generation())
                 .reduce(1, Math::max);
+    }
+
+    private ClaimOutcome convertible(List<ClassicGroup.Member> members) {
         members.sort(Comparator.comparing(ClassicGroup.Member::memberId));
-        return new ClaimOutcome.Convertible(new ClassicGroup(generation, members));
+        return new ClaimOutcome.Convertible(
+                new ClassicGroup(generation(), !group.groupState().equals(STABLE), members));
     }
 
     private ObservedGroup.Member seen(DescribedGroupMember member) {

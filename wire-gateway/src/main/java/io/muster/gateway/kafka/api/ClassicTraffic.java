@@ -126,9 +126,10 @@ final class ClassicTraffic {
                     || error == Errors.MEMBER_ID_REQUIRED;
             return holds ? Optional.empty() : Optional.of(Errors.REBALANCE_IN_PROGRESS);
         }
-        if (error == Errors.INCONSISTENT_GROUP_PROTOCOL && !coordinator.ownershipKnown(groupId)) {
-            return Optional.of(
-                    Errors.COORDINATOR_NOT_AVAILABLE); // it may be the claim's refusal, which would end the client
+        if (error == Errors.INCONSISTENT_GROUP_PROTOCOL
+                && (!coordinator.ownershipKnown(groupId) || observed.wasJustReleased(groupId))) {
+            // It may be the claim's refusal, which would end the client.
+            return Optional.of(Errors.COORDINATOR_NOT_AVAILABLE);
         }
         boolean mayBeTheClaims = error == Errors.UNKNOWN_MEMBER_ID || error == Errors.INCONSISTENT_GROUP_PROTOCOL;
         return mayBeTheClaims && coordinator.owns(groupId)

@@ -102,9 +102,7 @@ final class JoinGroupApi implements Api {
 
         private CompletableFuture<ApiMessage> decided(ClassicCommand.Join command, Response response) {
             if (response instanceof Response.JoinUpstream upstream) {
-                return upstream.groupIsEmpty()
-                        ? joinEmptyGroup()
-                        : new Join(traffic, asked.duplicate().setMemberId(""), request, session).decide();
+                return upstream.groupIsEmpty() ? joinEmptyGroup() : joinAnew();
             }
             return traffic.isForBroker(asked.groupId(), response)
                     ? pass()
@@ -122,6 +120,17 @@ final class JoinGroupApi implements Api {
             }
             Errors error = ErrorMapper.errorOf(Answers.refusal(response).error());
             return refusal(error).setMemberId(error == Errors.MEMBER_ID_REQUIRED ? command.memberId() : "");
+        }
+
+        /**
+         * A static member must drop its old id itself. Otherwise it would repeat an unanswered join with that id, and the broker would
+         * end it with FENCED_INSTANCE_ID.
+         */
+        private CompletableFuture<ApiMessage> joinAnew() {
+            return asked.groupInstanceId() == null || isNew()
+                    ? new Join(traffic, asked.duplicate().setMemberId(""), request, session).decide()
+                    : CompletableFuture.completedFuture(
+                            refusal(Errors.UNKNOWN_MEMBER_ID).setMemberId(asked.memberId()));
         }
 
         private CompletableFuture<ApiMessage> joinEmptyGroup() {

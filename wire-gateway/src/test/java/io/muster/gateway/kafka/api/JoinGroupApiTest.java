@@ -22,6 +22,7 @@ import org.apache.kafka.common.message.JoinGroupResponseData;
 import org.apache.kafka.common.protocol.ApiKeys;
 import org.apache.kafka.common.protocol.ApiMessage;
 import org.apache.kafka.common.protocol.Errors;
+import org.jspecify.annotations.Nullable;
 import org.junit.jupiter.api.Test;
 
 class JoinGroupApiTest {
@@ -86,10 +87,28 @@ class JoinGroupApiTest {
         assertThat(coordinator.released).isFalse();
     }
 
+    @Test
+    void join_ofAStaticMemberThatIsHandedBack_makesItDropItsId() throws MalformedRequestException {
+        // Given
+        coordinator.handsBack = true;
+
+        // When
+        JoinGroupResponseData answer = join("m", "instance");
+
+        // Then
+        assertThat(Errors.forCode(answer.errorCode())).isEqualTo(Errors.UNKNOWN_MEMBER_ID);
+        assertThat(session.sent).allSatisfy(sent -> assertThat(sent.protocols()).isEmpty());
+    }
+
     private JoinGroupResponseData join(String memberId) throws MalformedRequestException {
+        return join(memberId, null);
+    }
+
+    private JoinGroupResponseData join(String memberId, @Nullable String instanceId) throws MalformedRequestException {
         JoinGroupRequestData request = new JoinGroupRequestData()
                 .setGroupId("g")
                 .setMemberId(memberId)
+                .setGroupInstanceId(instanceId)
                 .setSessionTimeoutMs(10_000)
                 .setProtocolType("consumer");
         request.protocols().add(new JoinGroupRequestProtocol().setName("range").setMetadata(new byte[] {0}));
@@ -103,6 +122,7 @@ class JoinGroupApiTest {
     private static final class OneGroup extends GroupOwner {
         private GroupState state = GroupState.STABLE;
         private boolean released;
+        private boolean handsBack;
 
         @Override
         public boolean owns(String groupId) {
@@ -111,6 +131,10 @@ class JoinGroupApiTest {
 
         @Override
         public CompletableFuture<Response> submit(Command command) {
+            if (handsBack) {
+                handsBack = false;
+                return CompletableFuture.completedFuture(new Response.JoinUpstream(false));
+            }
             if (command instanceof GroupCommand.Release) {
                 released = true;
                 return CompletableFuture.completedFuture(new Response.Done());
