@@ -25,7 +25,9 @@ final class BrokersGroup {
         COMPLETING,
         STABLE,
         /** Others live here. */
-        OTHERS
+        OTHERS,
+        /** Classic consumers of the simulation live here. */
+        CLASSIC
     }
 
     /**
@@ -143,6 +145,18 @@ final class BrokersGroup {
         state = State.EMPTY;
         member = null;
         generation++;
+    }
+
+    int generation() {
+        return generation;
+    }
+
+    int nextGeneration() {
+        return ++generation;
+    }
+
+    void classic() {
+        state = State.CLASSIC;
     }
 
     void others() {

@@ -21,14 +21,16 @@ final class Checks {
     private final ElectionChecks elections;
     private final ClaimChecks claims = new ClaimChecks();
 
+    private final MigrationChecks migrations;
     private int installs;
     private int joins;
 
     Checks(VirtualTime time, SimulatedTopics topics, long sessionTimeoutMillis) {
         this.elections = new ElectionChecks(time);
-        this.groups = new GroupChecks(time, topics, claims);
-        this.log = new LogChecks(groups);
         this.sessions = new SessionChecks(time, sessionTimeoutMillis);
+        this.migrations = new MigrationChecks(sessions);
+        this.groups = new GroupChecks(time, topics, claims, migrations);
+        this.log = new LogChecks(groups);
         this.offsets = new OffsetChecks(groups);
         this.requests = new RequestChecks(time);
     }
@@ -59,6 +61,10 @@ final class Checks {
 
     ElectionChecks elections() {
         return elections;
+    }
+
+    MigrationChecks migrations() {
+        return migrations;
     }
 
     ClaimChecks claims() {

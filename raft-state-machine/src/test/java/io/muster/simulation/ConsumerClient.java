@@ -1,6 +1,7 @@
 package io.muster.simulation;
 
 import io.muster.core.ClientInfo;
+import io.muster.core.CommitCommand.TopicPartition;
 import io.muster.core.ConsumerHeartbeat;
 import io.muster.core.GroupError;
 import io.muster.core.MemberHeartbeat.Sender;
@@ -8,6 +9,7 @@ import io.muster.core.Partitions;
 import io.muster.core.Response;
 import io.muster.core.Response.ConsumerHeartbeatAnswer;
 import java.util.List;
+import java.util.Set;
 import java.util.UUID;
 import org.jspecify.annotations.Nullable;
 
@@ -17,6 +19,7 @@ import org.jspecify.annotations.Nullable;
  */
 final class ConsumerClient {
     private final String groupId;
+    private final String name;
     private final @Nullable String instanceId;
     private final VirtualTime time;
     private final SimulatedCluster cluster;
@@ -30,11 +33,14 @@ final class ConsumerClient {
     private Partitions<UUID> owned = Partitions.none();
     private boolean tellAll = true;
     private boolean gone;
+    private boolean stopped;
 
-    /** @param name its member id, and if static its instance id: it then has another member id at each start */
-    ConsumerClient(String groupId, String name, boolean isStatic, SimulatedCluster cluster, List<String> topics) {
+    /** @param name its member id; a static member has another one at each restart */
+    ConsumerClient(
+            String groupId, String name, @Nullable String instanceId, SimulatedCluster cluster, List<String> topics) {
         this.groupId = groupId;
-        this.instanceId = isStatic ? name : null;
+        this.name = name;
+        this.instanceId = instanceId;
         this.time = cluster.time();
         this.cluster = cluster;
         this.topics = topics;
@@ -44,6 +50,20 @@ final class ConsumerClient {
         this.silencePercent = 1 + time.pick(3);
         time.after(time.pick(2_000), this::live);
         cluster.prompts().add(groupId, this::commitIfMember);
+    }
+
+    Set<TopicPartition> reading() {
+        return cluster.topics().partitions(owned);
+    }
+
+    /** Leaves for good. */
+    void stop() {
+        stopped = true;
+        if (gone) {
+            return;
+        }
+        commitIfMember();
+        leave();
     }
 
     private void commitIfMember() {
@@ -76,6 +96,9 @@ final class ConsumerClient {
     }
 
     private void comeBack() {
+        if (stopped) {
+            return;
+        }
         gone = false;
         if (instanceId != null && time.chance(50)) {
             restart();
@@ -85,7 +108,7 @@ final class ConsumerClient {
 
     /** A static member's process starts again: another member id, the same instance id. */
     private void restart() {
-        memberId = instanceId + "-" + ++starts;
+        memberId = name + "-" + ++starts;
         offsets = new OffsetPositions(groupId, memberId, transactional, time, cluster);
         forget();
     }

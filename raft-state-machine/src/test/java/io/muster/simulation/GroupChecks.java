@@ -8,6 +8,7 @@ import io.muster.core.ConsumerGroupRecord;
 import io.muster.core.Group;
 import io.muster.core.GroupDescription;
 import io.muster.core.GroupRecord;
+import io.muster.core.Migration;
 import io.muster.core.StreamsGroupRecord;
 import io.muster.runtime.RecordBatch;
 import java.util.ArrayList;
@@ -38,11 +39,13 @@ final class GroupChecks {
     private final VirtualTime time;
     private final SimulatedTopics topics;
     private final ClaimChecks claims;
+    private final MigrationChecks migrations;
     private int deletions;
     private int historiesForgotten;
     private int expirations;
 
-    GroupChecks(VirtualTime time, SimulatedTopics topics, ClaimChecks claims) {
+    GroupChecks(VirtualTime time, SimulatedTopics topics, ClaimChecks claims, MigrationChecks migrations) {
+        this.migrations = migrations;
         this.time = time;
         this.topics = topics;
         this.claims = claims;
@@ -65,7 +68,7 @@ final class GroupChecks {
         return owners.getOrDefault(groupId, Map.of()).get(partition);
     }
 
-    /** When the group was deleted last, virtual milliseconds; before all time if it never was. */
+    /** When the group was deleted last, virtual milliseconds; before all time if it never was. The end of a migration does not count. */
     long deletedAt(String groupId) {
         return deletedAt.getOrDefault(groupId, -1L);
     }
@@ -89,15 +92,18 @@ final class GroupChecks {
 
     /** A batch was applied for the first time; this is the group after it. */
     void applied(long index, RecordBatch batch, Group group) {
+        boolean converts = migrations.stageOf(group.id()) == Migration.Stage.INTERCEPTING;
         for (GroupRecord record : batch.records()) {
             follow(batch.groupId(), record);
             claims.applied(index, batch.groupId(), record);
+            migrations.applied(batch.groupId(), record);
         }
         List<Holder> holders = holders(group);
         states.computeIfAbsent(batch.groupId(), id -> new TreeMap<>()).put(index, holders);
-        if (holders.stream()
-                .flatMap(holder -> holder.held().stream())
-                .anyMatch(partition -> ownerOf(group.id(), partition) == null)) {
+        if (!converts
+                && holders.stream()
+                        .flatMap(holder -> holder.held().stream())
+                        .anyMatch(partition -> ownerOf(group.id(), partition) == null)) {
             claims.partitionGiven(index, group.id());
         }
         oneOwnerEach(group.id(), holders);
@@ -106,7 +112,9 @@ final class GroupChecks {
     private void follow(String groupId, GroupRecord record) {
         if (record instanceof CommonRecord.GroupDeleted) {
             groupEpochs.remove(groupId);
-            deletedAt.put(groupId, time.now());
+            if (migrations.stageOf(groupId) == Migration.Stage.NONE) {
+                deletedAt.put(groupId, time.now());
+            }
             deletions++;
         } else if (record instanceof CommonRecord.HistoryForgotten) {
             historiesForgotten++;

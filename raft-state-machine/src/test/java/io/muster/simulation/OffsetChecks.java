@@ -5,6 +5,7 @@ import static org.assertj.core.api.Assertions.assertThat;
 import io.muster.core.CommitCommand.TopicPartition;
 import io.muster.simulation.BrokersGroup.Offset;
 import io.muster.simulation.BrokersGroup.Stored;
+import java.util.HashMap;
 import java.util.Map;
 import org.jspecify.annotations.Nullable;
 
@@ -14,6 +15,9 @@ import org.jspecify.annotations.Nullable;
  */
 final class OffsetChecks {
     private final GroupChecks groups;
+    /** By group and member id: the process of a classic member. */
+    private final Map<String, String> writers = new HashMap<>();
+
     private int stored;
     private int othersCame;
 
@@ -49,12 +53,26 @@ final class OffsetChecks {
                 return;
             }
             String owner = groups.ownerOf(groupId, partition);
-            assertThat(owner == null || owner.equals(offset.writer()))
+            assertThat(owner == null
+                            || writers.getOrDefault(groupId + "/" + owner, owner)
+                                    .equals(offset.writer()))
                     .as(
                             "a commit of %s by %s was taken though %s owns it in group %s",
                             partition, offset.writer(), owner, groupId)
                     .isTrue();
         });
+    }
+
+    /** A classic client has learnt its member id. */
+    void commitsAs(String groupId, String memberId, String writer) {
+        writers.put(groupId + "/" + memberId, writer);
+    }
+
+    /** A broker stored a classic member's own commit. It does not keep the commits of one member in order across connections. */
+    void storedWithoutClaim(String groupId, TopicPartition partition, @Nullable Stored before, Offset offset) {
+        if (before == null || !before.offset().writer().equals(offset.writer())) {
+            stored(groupId, partition, before, offset);
+        }
     }
 
     /** A broker stored an offset. */

@@ -92,6 +92,15 @@ final class OffsetPositions {
 
     /** Processes a while, then commits what is processed. */
     void commit(int memberEpoch) {
+        commit(new CommitCommand.Committer(memberId, "", memberEpoch), false);
+    }
+
+    /** The same for a classic member, whose id changes while its process runs. */
+    void commitAsClassic(String currentId, int generation) {
+        commit(new CommitCommand.Committer(currentId, "", generation), true);
+    }
+
+    private void commit(CommitCommand.Committer committer, boolean classic) {
         if (positions.isEmpty() || inTransaction) {
             return;
         }
@@ -105,13 +114,13 @@ final class OffsetPositions {
                         cluster.upstream().nextOrder(),
                         position.readAt(),
                         position.readAtMillis())));
-        String producer = transactional ? memberId + "/" + ++lastTransaction : "";
+        String producer = transactional ? groupId + "/" + memberId + "/" + ++lastTransaction : "";
         inTransaction = transactional;
-        time.trace("%s of %s commits %s at epoch %d", memberId, groupId, offsets, memberEpoch);
+        time.trace("%s of %s commits %s at epoch %d", memberId, groupId, offsets, committer.memberEpoch());
         int number = ++unanswered;
         SimulatedGateway.Connection used = connection;
         connection.commit(new SimulatedGateway.Commit(
-                groupId, none -> producer, admission(memberEpoch, offsets.keySet()), offsets, done -> {
+                groupId, classic, none -> producer, admission(committer, offsets.keySet()), offsets, done -> {
                     if (number == unanswered) {
                         unanswered = 0;
                     }
@@ -134,18 +143,12 @@ final class OffsetPositions {
     }
 
     private Function<SimulatedGateway.Asking, CommitCommand.Admit> admission(
-            int memberEpoch, Set<TopicPartition> partitions) {
+            CommitCommand.Committer committer, Set<TopicPartition> partitions) {
         Set<TopicPartition> copy = Set.copyOf(partitions);
         CommitCommand.Kind kind = transactional ? CommitCommand.Kind.TRANSACTIONAL : CommitCommand.Kind.PLAIN;
         int version = transactional ? 5 : 9;
         return asking -> new CommitCommand.Admit(
-                groupId,
-                asking.admissionId(),
-                asking.connection(),
-                new CommitCommand.Committer(memberId, "", memberEpoch),
-                kind,
-                version,
-                copy);
+                groupId, asking.admissionId(), asking.connection(), committer, kind, version, copy);
     }
 
     /** Whoever aborts begins again from what is committed. */

@@ -44,11 +44,11 @@ final class ShardLife {
     private void run() {
         List<String> topics = SimulatedTopics.LASTING;
         List<String> all = List.of(topics.get(0), topics.get(1), SimulatedTopics.PASSING);
-        new ConsumerClient("consumers-0", "a", false, cluster, topics);
-        new ConsumerClient("consumers-0", "b", false, cluster, topics.subList(0, 1));
-        new ConsumerClient("consumers-0", "s", true, cluster, topics);
-        new ConsumerClient("consumers-1", "c", false, cluster, all);
-        new ConsumerClient("consumers-1", "d", false, cluster, topics);
+        new ConsumerClient("consumers-0", "a", null, cluster, topics);
+        new ConsumerClient("consumers-0", "b", null, cluster, topics.subList(0, 1));
+        new ConsumerClient("consumers-0", "s", "s", cluster, topics);
+        new ConsumerClient("consumers-1", "c", null, cluster, all);
+        new ConsumerClient("consumers-1", "d", null, cluster, topics);
         new StreamsClient("streams-0", "e", true, cluster);
         new StreamsClient("streams-0", "f", true, cluster);
         new StreamsClient("streams-1", "g", false, cluster);

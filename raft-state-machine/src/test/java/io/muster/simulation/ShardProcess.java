@@ -384,13 +384,19 @@ final class ShardProcess implements ReplicatedLog, TimerService, ShardAnnounceme
     // ---- what gateways are told
 
     @Override
-    public void ownedAtStart(int shardNumber, long term, SortedSet<String> groupIds) {}
+    public void ownedAtStart(int shardNumber, long term, SortedSet<String> groupIds) {
+        cluster.gateways().forEach(gateway -> gateway.classic().announceAll(term, groupIds));
+    }
 
     @Override
-    public void owned(int shardNumber, long term, String groupId) {}
+    public void owned(int shardNumber, long term, String groupId) {
+        cluster.gateways().forEach(gateway -> gateway.classic().announce(term, groupId, true));
+    }
 
     @Override
-    public void disowned(int shardNumber, long term, String groupId) {}
+    public void disowned(int shardNumber, long term, String groupId) {
+        cluster.gateways().forEach(gateway -> gateway.classic().announce(term, groupId, false));
+    }
 
     @Override
     public void connectionRecorded(ShardTime recorded) {

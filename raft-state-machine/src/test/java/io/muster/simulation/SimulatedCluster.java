@@ -6,6 +6,7 @@ import io.muster.core.Command;
 import io.muster.core.CoordinatorConfig;
 import io.muster.core.Group;
 import io.muster.core.GroupEngine;
+import io.muster.core.GroupError;
 import io.muster.core.Response;
 import io.muster.core.ShardTime;
 import io.muster.core.claim.ClaimLogic;
@@ -40,6 +41,7 @@ final class SimulatedCluster {
     private final Network network;
     private final CommitPrompts prompts = new CommitPrompts();
     private final UpstreamCoordinator upstream;
+    private final ClassicReadings readings;
     private final List<SimulatedNode> nodes = new ArrayList<>();
     private final List<SimulatedGateway> gateways = new ArrayList<>();
     private final List<String> groupIds;
@@ -55,7 +57,8 @@ final class SimulatedCluster {
         this.topics = new SimulatedTopics(time);
         this.checks = new Checks(time, topics, config.consumer().sessionTimeoutMillis());
         this.network = new Network(time);
-        this.upstream = new UpstreamCoordinator(time, checks.offsets(), checks.claims(), prompts);
+        this.upstream = new UpstreamCoordinator(time, checks, topics, prompts);
+        this.readings = new ClassicReadings(time, gateways);
         for (int id = 0; id < NODES; id++) {
             nodes.add(new SimulatedNode(id, this, time, directory.resolve("node-" + id)));
         }
@@ -98,6 +101,10 @@ final class SimulatedCluster {
         return upstream;
     }
 
+    ClassicReadings readings() {
+        return readings;
+    }
+
     SimulatedNode node(int id) {
         return nodes.get(id);
     }
@@ -124,10 +131,13 @@ final class SimulatedCluster {
     }
 
     void startClaim(ShardProcess process, String groupId, ClaimOperation operation, Consumer<ClaimOutcome> report) {
-        process.after(
-                1,
-                () -> upstream.start(
-                        groupId, operation, outcome -> process.after(1 + time.pick(3), () -> report.accept(outcome))));
+        checks.migrations().started(groupId, operation);
+        Consumer<ClaimOutcome> back = outcome -> process.after(1 + time.pick(3), () -> report.accept(outcome));
+        if (operation instanceof ClaimOperation.AskGateways asked) {
+            readings.askGateways(groupId, asked, back);
+        } else {
+            process.after(1, () -> upstream.start(groupId, operation, back));
+        }
     }
 
     /** A gateway hears of it soon, late, or, when the node dies with it, never. */
@@ -180,7 +190,8 @@ final class SimulatedCluster {
             checks.sessions().sign(command.groupId(), memberId);
         }
         CompletableFuture<Void> unused = to.submit(command).thenAccept(response -> {
-            if (!(response instanceof Response.Refused)) {
+            if (!(response instanceof Response.Refused refused)
+                    || refused.error() == GroupError.REBALANCE_IN_PROGRESS) {
                 checks.sessions().sign(command.groupId(), memberId);
             }
             time.after(0, () -> hear.accept(applied, response));

@@ -25,6 +25,7 @@ final class SimulatedGateway {
 
     private final VirtualTime time;
     private final SimulatedCluster cluster;
+    private final ClassicGateway classic;
     private long stoppedUntil;
     private int lastAdmission;
     private int lastConnection;
@@ -35,6 +36,15 @@ final class SimulatedGateway {
         this.id = id;
         this.time = time;
         this.cluster = cluster;
+        this.classic = new ClassicGateway(this, time, cluster);
+    }
+
+    int id() {
+        return id;
+    }
+
+    ClassicGateway classic() {
+        return classic;
     }
 
     /** The process stands still, with whatever it has in hand. */
@@ -42,7 +52,8 @@ final class SimulatedGateway {
         stoppedUntil = Math.max(stoppedUntil, time.now() + millis);
     }
 
-    private void after(long delayMillis, Runnable task) {
+    /** Runs the task after the delay, or when the process goes on after that. */
+    void after(long delayMillis, Runnable task) {
         time.after(delayMillis, () -> {
             if (time.now() < stoppedUntil) {
                 after(stoppedUntil - time.now(), task);
@@ -79,9 +90,11 @@ final class SimulatedGateway {
      * A commit as its client sends it.
      *
      * @param asked what to ask the coordinator
+     * @param ofClassicMember whether the brokers may know its member
      */
     record Commit(
             String groupId,
+            boolean ofClassicMember,
             UnaryOperator<String> producer,
             Function<Asking, CommitCommand.Admit> asked,
             Map<CommitCommand.TopicPartition, BrokersGroup.Offset> offsets,
@@ -134,6 +147,10 @@ final class SimulatedGateway {
             CommitCommand.Admit admit = commit.asked()
                     .apply(new Asking(
                             admission, new CommitCommand.Connection(connectionId, time.now() - openedAt, heardBefore)));
+            if (commit.ofClassicMember() && !classic.owns(commit.groupId())) {
+                pass(commit, admit);
+                return;
+            }
             time.trace("gateway %d asks for %s of %s by %s", id, admission, commit.groupId(), connectionId);
             JoinStage stage = cluster.upstream().group(commit.groupId()).joinStage();
             cluster.ask(admit, response -> {
@@ -142,14 +159,32 @@ final class SimulatedGateway {
             });
         }
 
+        private void pass(Commit commit, CommitCommand.Admit admit) {
+            after(
+                    time.chance(4) ? time.pick(15_000) : time.pick(10),
+                    () -> end(
+                            commit,
+                            cluster.upstream()
+                                    .commitAsMember(admit, commit.producer().apply(""), commit.offsets())));
+        }
+
         private void judged(Commit commit, CommitCommand.Admit admit, Response response, int tries) {
             time.trace("gateway %d hears of %s: %s", id, admit.admissionId(), response);
             if (response instanceof Response.CommitAdmitted admitted) {
+                if (commit.ofClassicMember()) {
+                    cluster.checks()
+                            .migrations()
+                            .count(MigrationChecks.Reached.COMMITS_OF_CLASSIC_MEMBERS_UNDER_THE_CLAIM);
+                }
                 boolean stands = admit.kind() == CommitCommand.Kind.PLAIN && time.chance(30);
                 sendSoon(
                         commit,
                         new Admission(admit, admitted.identity(), stands ? time.now() + STANDING_MILLIS : 0),
                         tries);
+            } else if (commit.ofClassicMember()
+                    && response instanceof Response.CommitRefused refused
+                    && !refused.claimed()) {
+                pass(commit, admit);
             } else if (Retries.passes(response) && tries > 1) {
                 after(RETRY_MILLIS, () -> ask(commit, tries - 1));
             } else {

@@ -3,7 +3,10 @@ package io.muster.simulation;
 import io.muster.core.ClaimIdentity;
 import io.muster.core.ClaimOperation;
 import io.muster.core.ClaimOutcome;
+import io.muster.core.ClassicCommand;
+import io.muster.core.CommitCommand;
 import io.muster.core.CommitCommand.TopicPartition;
+import io.muster.core.GroupError;
 import io.muster.core.OffsetsDigest;
 import io.muster.simulation.BrokersGroup.Offset;
 import io.muster.simulation.BrokersGroup.State;
@@ -37,15 +40,20 @@ final class UpstreamCoordinator {
     private final Map<String, BrokersGroup> groups = new TreeMap<>();
     private final Set<String> endedTransactions = new HashSet<>();
     private final Map<String, Runnable> deferredJoins = new TreeMap<>();
+    private final Map<String, ClassicCoordinator> classicGroups = new TreeMap<>();
+    private final MigrationChecks migrations;
+    private final SimulatedTopics topics;
     private long awayUntil;
     private int lastMember;
     private long lastOrder;
     private long lastStored;
 
-    UpstreamCoordinator(VirtualTime time, OffsetChecks checks, ClaimChecks claims, CommitPrompts prompts) {
+    UpstreamCoordinator(VirtualTime time, Checks checks, SimulatedTopics topics, CommitPrompts prompts) {
         this.time = time;
-        this.checks = checks;
-        this.claims = claims;
+        this.checks = checks.offsets();
+        this.claims = checks.claims();
+        this.migrations = checks.migrations();
+        this.topics = topics;
         this.prompts = prompts;
         this.initialDelayMillis = time.pick(2) == 0 ? 3_000 : 0;
         time.after(3_000 + time.pick(10_000), this::disturb);
@@ -66,6 +74,76 @@ final class UpstreamCoordinator {
 
     private boolean isAway() {
         return !time.isCalm() && time.now() < awayUntil;
+    }
+
+    void goAway(long millis) {
+        awayUntil = time.now() + millis;
+    }
+
+    // ---- classic consumers
+
+    ClassicCoordinator classic(String groupId) {
+        BrokersGroup group = group(groupId);
+        return classicGroups.computeIfAbsent(
+                groupId, id -> new ClassicCoordinator(time, group, topics, initialDelayMillis));
+    }
+
+    void serve(ClassicCommand command, Consumer<ClassicAnswer> answer) {
+        time.after(1 + time.pick(10), () -> {
+            if (isAway()) {
+                answer.accept(ClassicAnswer.refusal(GroupError.COORDINATOR_NOT_AVAILABLE));
+            } else {
+                classic(command.groupId()).serve(command, answer);
+            }
+        });
+    }
+
+    /** Commits under the member's own id and generation; returns whether the broker took it.
+     *
+     * @param producer empty unless the commit is part of a transaction */
+    boolean commitAsMember(CommitCommand.Admit commit, String producer, Map<TopicPartition, Offset> offsets) {
+        if (isAway()
+                || endedTransactions.contains(producer)
+                || !classic(commit.groupId()).takesCommit(commit)) {
+            return false;
+        }
+        BrokersGroup group = group(commit.groupId());
+        time.trace("upstream %s gets %s from %s", group.id(), offsets, commit.committer());
+        migrations.count(MigrationChecks.Reached.COMMITS_OF_CLASSIC_MEMBERS_ON_THE_BROKERS);
+        if (producer.isEmpty()) {
+            offsets.forEach((partition, offset) -> {
+                checks.storedWithoutClaim(group.id(), partition, group.offsets().get(partition), offset);
+                group.offsets().put(partition, new Stored(offset, ++lastStored));
+            });
+        } else {
+            group.pending().computeIfAbsent(producer, key -> new TreeMap<>()).putAll(offsets);
+        }
+        return true;
+    }
+
+    private void takeOver(BrokersGroup group, ClaimOperation.TakeOver takeOver, Once report) {
+        classic(group.id()).remove(takeOver.members());
+        migrations.begins(group.id(), MigrationChecks.Step.CLAIM_AFTER_THE_REMOVAL);
+        if (time.chance(10)) {
+            maybeOthersCome(group);
+        }
+        time.after(1 + time.pick(20), () -> {
+            if (isAway() || time.chance(10)) {
+                report.end(answerDelay(), new ClaimOutcome.Unavailable("failed after the removal"));
+            } else {
+                join(group, new ClaimOperation.Join(takeOver.sessionTimeoutMillis()), report);
+            }
+        });
+    }
+
+    private ClaimOutcome readMembers(BrokersGroup group, ClaimOperation.ReadMembers read) {
+        ClaimOutcome outcome = ClassicReadings.readMembers(classic(group.id()), read.observed());
+        if (read.asked().intercepts()
+                && outcome instanceof ClaimOutcome.Convertible found
+                && found.group().rebalancing()) {
+            migrations.count(MigrationChecks.Reached.UPGRADES_OF_A_REBALANCING_GROUP);
+        }
+        return outcome;
     }
 
     // ---- claim operations
@@ -111,6 +189,10 @@ final class UpstreamCoordinator {
             report.end(answerDelay(), beat(group, heartbeat.identity()));
         } else if (operation instanceof ClaimOperation.Leave leave) {
             report.end(answerDelay(), leave(group, leave.identity()));
+        } else if (operation instanceof ClaimOperation.ReadMembers read) {
+            report.end(answerDelay(), readMembers(group, read));
+        } else if (operation instanceof ClaimOperation.TakeOver takeOver) {
+            takeOver(group, takeOver, report);
         } else {
             boolean absent = group.state() == State.EMPTY && group.offsets().isEmpty();
             report.end(answerDelay(), absent ? new ClaimOutcome.Absent() : new ClaimOutcome.Present());
@@ -179,6 +261,10 @@ final class UpstreamCoordinator {
         switch (group.state()) {
             case OTHERS ->
                 report.end(answerDelay(), new ClaimOutcome.OwnedElsewhere(ClaimOutcome.Occupants.CONSUMERS, OCCUPIED));
+            case CLASSIC ->
+                report.end(
+                        answerDelay(),
+                        new ClaimOutcome.OwnedElsewhere(ClaimOutcome.Occupants.CLASSIC_CONSUMERS, OCCUPIED));
             case STABLE -> {
                 ClaimIdentity identity = group.rename(nextMember());
                 group.alive(time.now());
@@ -344,7 +430,7 @@ final class UpstreamCoordinator {
         if (!time.isCalm()) {
             int what = time.pick(100);
             if (what < 25) {
-                awayUntil = time.now() + time.pick(8_000);
+                goAway(time.pick(8_000));
             } else if (what < 45) {
                 restart();
             } else if (what < 70) {
