@@ -87,7 +87,11 @@ final class ExplainOutput {
                 case OUTCOME_EMPTY -> "(empty)";
                 case OUTCOME_NOT_RECORDED, OUTCOME_UNSPECIFIED, UNRECOGNIZED -> "-";
             };
-            table.row(RefusalOutput.toSeconds(each.getStartedAtMillis()), each.getGroupEpoch(), took, each.getCause());
+            table.row(
+                    RefusalOutput.toSeconds(each.getStartedAtMillis()),
+                    each.getGroupEpoch(),
+                    took,
+                    RefusalOutput.printable(each.getCause()));
         }
         return table.toString();
     }
