@@ -63,8 +63,10 @@ final class ClassicReadings {
                 listed.stream().map(member -> seen.get(member.memberId())).toList();
         int generation =
                 views.stream().mapToInt(ObservedGroup.Member::generation).reduce(1, Math::max);
-        if (!group.isStable()
-                && !(observed.complete() && views.stream().allMatch(view -> isLatest(view, generation)))) {
+        boolean isCurrent = observed.complete()
+                && views.stream().anyMatch(view -> view.generation() >= 0)
+                && views.stream().allMatch(view -> isLatest(view, generation));
+        if (!group.isStable() && !isCurrent) {
             return new ClaimOutcome.Unavailable("the classic group is rebalancing");
         }
         List<ClassicGroup.Member> members = listed.stream()

@@ -118,6 +118,10 @@ final class ClassicConversion {
      */
     private ClaimOutcome ofRebalancingGroup() {
         int generation = generation();
+        if (generation < 0) {
+            // The broker counts on from the group's earlier lives, so the claim's generation could not be judged.
+            return new ClaimOutcome.Unavailable("the classic group is in its first rebalance");
+        }
         List<ClassicGroup.Member> members = new ArrayList<>();
         for (DescribedGroupMember member : group.members()) {
             ObservedGroup.Member seen = seen(member);
@@ -139,16 +143,17 @@ final class ClassicConversion {
         return convertible(members);
     }
 
+    /** The newest generation in which a member was seen; -1 if there is none. */
     private int generation() {
         return group.members().stream()
                 .mapToInt(member -> seen(member).generation())
-                .reduce(1, Math::max);
+                .reduce(-1, Math::max);
     }
 
     private ClaimOutcome convertible(List<ClassicGroup.Member> members) {
         members.sort(Comparator.comparing(ClassicGroup.Member::memberId));
         return new ClaimOutcome.Convertible(
-                new ClassicGroup(generation(), !group.groupState().equals(STABLE), members));
+                new ClassicGroup(Math.max(1, generation()), !group.groupState().equals(STABLE), members));
     }
 
     private ObservedGroup.Member seen(DescribedGroupMember member) {
