@@ -1,6 +1,7 @@
-<!-- One line an event, to stdout; -Dmuster.loglevel=DEBUG says more. -->
+<!-- One line an event, to stdout unless that carries a command's answer; -Dmuster.loglevel=DEBUG says more. -->
 <configuration>
   <appender name="stdout" class="ch.qos.logback.core.ConsoleAppender">
+    <target>${muster.logtarget:-System.out}</target>
     <encoder>
       <!-- Values may come from clients: a line break in one must not forge a line. -->
       <pattern>%d{yyyy-MM-dd'T'HH:mm:ss.SSSX} %-5level [%thread] %logger{20} %msg %replace(%kvp){'[\x00-\x1f]', '?'}%n</pattern>

@@ -1,5 +1,6 @@
 package io.muster.cli.server;
 
+import org.slf4j.bridge.SLF4JBridgeHandler;
 import io.muster.cli.config.ConfigException;
 import io.muster.cli.config.ConfigFile;
 import io.muster.cli.config.MusterConfig;
@@ -35,6 +36,9 @@ public final class NodeMain {
             if (config.monitoring().jsonLogs()) {
                 JsonLogLayout.install();
             }
+            // gRPC logs through java.util.logging, which would print its own format on standard error.
+            SLF4JBridgeHandler.removeHandlersForRootLogger();
+            SLF4JBridgeHandler.install();
             TermSignal.exitWithZero();
             MusterServer server = new MusterServer(config, skippedEntries);
             server.start();
