@@ -6,7 +6,6 @@ import static org.assertj.core.api.Assertions.assertThatThrownBy;
 import io.muster.cluster.kafka.KafkaSetup;
 import io.muster.cluster.kafka.KafkaVersion;
 import io.muster.cluster.kafka.SharedKafka;
-import io.muster.cluster.nodes.AdminRun;
 import io.muster.cluster.nodes.MusterCluster;
 import io.muster.cluster.nodes.MusterNode;
 import java.nio.file.Path;
@@ -160,8 +159,7 @@ class ExplainTest {
     }
 
     private static String run(MusterNode node, String command) {
-        return AdminRun.of(List.of((command + " --admin " + node.adminAddress()).split(" ")))
-                .output();
+        return node.run(command).output();
     }
 
     private static ConditionFactory await() {

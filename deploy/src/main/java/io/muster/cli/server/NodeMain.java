@@ -1,6 +1,5 @@
 package io.muster.cli.server;
 
-import org.slf4j.bridge.SLF4JBridgeHandler;
 import io.muster.cli.config.ConfigException;
 import io.muster.cli.config.ConfigFile;
 import io.muster.cli.config.MusterConfig;
@@ -11,6 +10,7 @@ import java.io.PrintWriter;
 import java.nio.charset.StandardCharsets;
 import java.nio.file.Path;
 import java.util.Set;
+import org.slf4j.bridge.SLF4JBridgeHandler;
 
 /** A node without the command line's parser, which takes a third of its start: for nodes that Muster starts itself. */
 public final class NodeMain {
