@@ -53,7 +53,15 @@ public record ObservedGroup(List<Member> members, boolean conclusive, boolean co
                     generation,
                     MemberProfile.latest(other.subscription, subscription),
                     MemberProfile.latest(other.assigned, assigned),
-                    hasUserData || other.hasUserData);
+                    hasUserDataWith(other));
+        }
+
+        /** A view without an assignment only remembers an earlier generation's. */
+        private boolean hasUserDataWith(Member other) {
+            if (other.assigned != null) {
+                return other.hasUserData;
+            }
+            return hasUserData || (assigned == null && other.hasUserData);
         }
     }
 

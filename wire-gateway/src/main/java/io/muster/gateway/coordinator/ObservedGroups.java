@@ -24,11 +24,12 @@ public final class ObservedGroups {
     private static final int MEMBER_WEIGHT = 10;
     private static final int MOST_JOINING_GROUPS = 10_000;
 
-    /** For a member whose session timeout is not known, and for a JoinGroup whose answer may never come. */
+    /** For a member whose session timeout is not known, and the least for a JoinGroup whose answer may never come. */
     private static final long DEFAULT_NANOS = TimeUnit.MINUTES.toNanos(1);
 
     private static final int MOST_RELEASED_GROUPS = 10_000;
     private static final long RELEASE_NANOS = TimeUnit.SECONDS.toNanos(5);
+    private static final long LONGEST_JOIN_NANOS = TimeUnit.MINUTES.toNanos(30);
 
     private final LongSupplier nanoClock;
     private final Map<String, Map<String, Seen>> byGroup = new HashMap<>();
@@ -37,7 +38,7 @@ public final class ObservedGroups {
     private final LinkedHashMap<String, Long> releasedAtNanos = new LinkedHashMap<>();
     private long weight;
 
-    private record Joins(int unanswered, long lastNanos) {}
+    private record Joins(int unanswered, long untilNanos) {}
 
     /** Compared by identity. */
     private static final class Seen {
@@ -58,11 +59,12 @@ public final class ObservedGroups {
         this.nanoClock = nanoClock;
     }
 
-    /** A JoinGroup goes to the broker, which may list its member before it answers. */
-    public synchronized void joinPassed(String groupId) {
+    /** A JoinGroup goes to the broker, which may list its member for a whole rebalance timeout before it answers. */
+    public synchronized void joinPassed(String groupId, int rebalanceTimeoutMillis) {
+        long waitNanos = Math.min(TimeUnit.MILLISECONDS.toNanos(rebalanceTimeoutMillis), LONGEST_JOIN_NANOS);
         Joins before = joining.remove(groupId);
         int earlier = before == null || isLost(before) ? 0 : before.unanswered();
-        joining.put(groupId, new Joins(earlier + 1, nanoClock.getAsLong()));
+        joining.put(groupId, new Joins(earlier + 1, nanoClock.getAsLong() + Math.max(DEFAULT_NANOS, waitNanos)));
         if (joining.size() > MOST_JOINING_GROUPS) {
             joining.remove(joining.keySet().iterator().next());
         }
@@ -72,7 +74,7 @@ public final class ObservedGroups {
     public synchronized void joinAnswered(String groupId) {
         joining.computeIfPresent(
                 groupId,
-                (id, joins) -> joins.unanswered() == 1 ? null : new Joins(joins.unanswered() - 1, joins.lastNanos()));
+                (id, joins) -> joins.unanswered() == 1 ? null : new Joins(joins.unanswered() - 1, joins.untilNanos()));
     }
 
     /**
@@ -153,7 +155,7 @@ public final class ObservedGroups {
     }
 
     private boolean isLost(Joins joins) {
-        return nanoClock.getAsLong() - joins.lastNanos() > DEFAULT_NANOS;
+        return nanoClock.getAsLong() - joins.untilNanos() > 0;
     }
 
     /** The broker renews a session while its member waits in a rebalance, when no answer passes here. */

@@ -60,7 +60,7 @@ final class ClassicTraffic {
     }
 
     Passage join(JoinGroupRequestData asked, short version) {
-        observed.joinPassed(asked.groupId());
+        observed.joinPassed(asked.groupId(), asked.rebalanceTimeoutMs());
         return new Passage(ApiKeys.JOIN_GROUP, version, asked, answer -> {
             Optional<Errors> instead = joined(asked, (JoinGroupResponseData) answer);
             observed.joinAnswered(asked.groupId());

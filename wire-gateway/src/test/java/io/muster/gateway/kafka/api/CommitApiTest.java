@@ -25,7 +25,10 @@ import org.apache.kafka.common.message.OffsetCommitResponseData.OffsetCommitResp
 import org.apache.kafka.common.protocol.ApiKeys;
 import org.apache.kafka.common.protocol.ApiMessage;
 import org.apache.kafka.common.protocol.Errors;
+import org.apache.kafka.common.protocol.MessageUtil;
 import org.junit.jupiter.api.Test;
+import org.junit.jupiter.params.ParameterizedTest;
+import org.junit.jupiter.params.provider.CsvSource;
 
 class CommitApiTest {
     private final Shard coordinator = new Shard();
@@ -83,7 +86,37 @@ class CommitApiTest {
         assertThat(commit()).isEqualTo(Errors.COORDINATOR_NOT_AVAILABLE);
     }
 
+    @ParameterizedTest
+    @CsvSource({
+        "UNKNOWN_MEMBER_ID, COORDINATOR_NOT_AVAILABLE",
+        "ILLEGAL_GENERATION, COORDINATOR_NOT_AVAILABLE",
+        "TOPIC_AUTHORIZATION_FAILED, TOPIC_AUTHORIZATION_FAILED",
+        "NONE, NONE"
+    })
+    void commit_thatAnUpgradeOvertook_isTriedAgainIfTheFenceRefusedIt(Errors ofBroker, Errors told)
+            throws MalformedRequestException {
+        // Given
+        coordinator.isMusters = false;
+        Route.ResponseRewrite rewrite = ((Route.Pass) route()).rewrite().orElseThrow();
+        ByteBuffer body =
+                MessageUtil.toByteBufferAccessor(answer(ofBroker), (short) 9).buffer();
+        assertThat(rewrite.concerns(new ByteBuffer[] {body})).isFalse();
+
+        // When
+        coordinator.isMusters = true;
+
+        // Then
+        assertThat(rewrite.concerns(new ByteBuffer[] {body})).isTrue();
+        assertThat(rewrite.rewrite(body)).contains(answer(told));
+    }
+
     private Errors commit() throws MalformedRequestException {
+        OffsetCommitResponseData answer =
+                (OffsetCommitResponseData) ((Route.Answer) route()).message().join();
+        return Errors.forCode(answer.topics().get(0).partitions().get(0).errorCode());
+    }
+
+    private Route route() throws MalformedRequestException {
         OffsetCommitRequestData request = new OffsetCommitRequestData()
                 .setGroupId("g")
                 .setMemberId("m")
@@ -92,21 +125,26 @@ class CommitApiTest {
                         .setName("t")
                         .setPartitions(List.of(new OffsetCommitRequestPartition().setCommittedOffset(1)))));
         ByteBuffer frame = KafkaFrames.request(ApiKeys.OFFSET_COMMIT, (short) 9, "client", 1, request);
-        Route route = new OffsetCommitApi(coordinator)
+        return new OffsetCommitApi(coordinator)
                 .route(KafkaRequest.parse(frame.position(KafkaFrames.LENGTH_BYTES)), session);
-        OffsetCommitResponseData answer =
-                (OffsetCommitResponseData) ((Route.Answer) route).message().join();
-        return Errors.forCode(answer.topics().get(0).partitions().get(0).errorCode());
+    }
+
+    private static OffsetCommitResponseData answer(Errors error) {
+        return new OffsetCommitResponseData()
+                .setTopics(List.of(new OffsetCommitResponseTopic()
+                        .setName("t")
+                        .setPartitions(List.of(new OffsetCommitResponsePartition().setErrorCode(error.code())))));
     }
 
     /** Admits every commit, if it can be reached. */
     private static final class Shard extends GroupOwner {
         private final List<Command> admitted = new ArrayList<>();
         private boolean isReachable = true;
+        private boolean isMusters = true;
 
         @Override
         public boolean owns(String groupId) {
-            return isReachable;
+            return isReachable && isMusters;
         }
 
         @Override
@@ -151,12 +189,7 @@ class CommitApiTest {
                 return CompletableFuture.completedFuture(new HeartbeatResponseData().setErrorCode(read.code()));
             }
             commits.add((OffsetCommitRequestData) request);
-            OffsetCommitResponseData answer = new OffsetCommitResponseData();
-            answer.topics()
-                    .add(new OffsetCommitResponseTopic()
-                            .setName("t")
-                            .setPartitions(List.of(new OffsetCommitResponsePartition().setErrorCode(stored.code()))));
-            return CompletableFuture.completedFuture(answer);
+            return CompletableFuture.completedFuture(answer(stored));
         }
     }
 }
