@@ -28,6 +28,7 @@ import org.apache.kafka.common.protocol.Errors;
 /** Joins a broker's description of a classic group with what the gateways have seen of it, or says why it cannot be upgraded (ADR 41). */
 final class ClassicConversion {
     private static final String STABLE = "Stable";
+    private static final String AWAITING_SYNC = "CompletingRebalance";
 
     /** The Java consumer's default, for a member whose JoinGroup no live gateway has seen. Its next one corrects this. */
     private static final int REBALANCE_TIMEOUT_MILLIS = 300_000;
@@ -63,6 +64,10 @@ final class ClassicConversion {
                 .toList();
         if (!unseen.isEmpty()) {
             return inTheWay(unseen);
+        }
+        if (group.groupState().equals(AWAITING_SYNC) && group.members().size() > 1) {
+            // A broker never answers the waiting SyncGroup of a member that it removes.
+            return new ClaimOutcome.Unavailable("the classic members wait for their leader's assignment");
         }
         return group.groupState().equals(STABLE) ? ofStableGroup() : ofRebalancingGroup();
     }
