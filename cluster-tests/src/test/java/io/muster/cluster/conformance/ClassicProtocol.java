@@ -2,10 +2,12 @@ package io.muster.cluster.conformance;
 
 import com.fasterxml.jackson.databind.JsonNode;
 import com.fasterxml.jackson.databind.ObjectMapper;
+import com.fasterxml.jackson.databind.node.IntNode;
 import com.fasterxml.jackson.databind.node.TextNode;
 import java.io.IOException;
 import java.io.UncheckedIOException;
 import java.nio.ByteBuffer;
+import java.nio.charset.StandardCharsets;
 import java.util.ArrayList;
 import java.util.Base64;
 import java.util.List;
@@ -22,13 +24,13 @@ import org.apache.kafka.common.protocol.MessageUtil;
  * What members of classic consumer groups tell each other in bytes, from and to short texts.
  *
  * @param topicName from the name in the script, the topic's own
- * @param generation the generation that a script calls by a name
+ * @param captured the text of what a script has captured under a name: a generation, or an assignment in base 64
  */
-record ClassicProtocol(UnaryOperator<String> topicName, UnaryOperator<String> generation) {
+record ClassicProtocol(UnaryOperator<String> topicName, UnaryOperator<String> captured) {
     private static final ObjectMapper JSON = new ObjectMapper();
     private static final short NEWEST = 3;
 
-    /** In base 64: {@code foo,bar;v=3;owned=foo=0.1;gen=@e1;rack=r}. */
+    /** In base 64: {@code foo,bar;v=3;owned=foo=0.1;gen=@e1;rack=r}; {@code owned=@a1} names a captured assignment. */
     String subscription(String text) {
         String[] parts = text.split(";");
         ConsumerProtocolSubscription subscription = new ConsumerProtocolSubscription();
@@ -53,10 +55,14 @@ record ClassicProtocol(UnaryOperator<String> topicName, UnaryOperator<String> ge
         return base64(MessageUtil.toVersionPrefixedBytes(version, subscription));
     }
 
-    /** In base 64: {@code foo=0.1,bar=2}. */
+    /** In base 64: {@code foo=0.1,bar=2}, followed by {@code ;data=x} for a custom assignor's user data. */
     String assignment(String text) {
         ConsumerProtocolAssignment assignment = new ConsumerProtocolAssignment();
-        partitions(text)
+        String[] parts = text.split(";data=", 2);
+        if (parts.length > 1) {
+            assignment.setUserData(StandardCharsets.UTF_8.encode(parts[1]));
+        }
+        partitions(parts[0])
                 .forEach((topic, partitions) -> assignment
                         .assignedPartitions()
                         .add(new ConsumerProtocolAssignment.TopicPartition()
@@ -68,7 +74,7 @@ record ClassicProtocol(UnaryOperator<String> topicName, UnaryOperator<String> ge
     /**
      * Bytes as readable JSON.
      *
-     * @param kind {@code consumerAssignment} or {@code consumerSubscription}
+     * @param kind {@code consumerAssignment}, {@code consumerSubscription}, or {@code version} for that of either
      */
     static JsonNode decode(JsonNode bytes, String kind) {
         byte[] content = binary(bytes);
@@ -84,6 +90,7 @@ record ClassicProtocol(UnaryOperator<String> topicName, UnaryOperator<String> ge
                 JSON.valueToTree(ConsumerProtocol.deserializeSubscription(buffer).topics().stream()
                         .sorted()
                         .toList());
+            case "version" -> IntNode.valueOf(ConsumerProtocol.deserializeVersion(buffer));
             default -> throw new IllegalArgumentException("unknown decoder " + kind);
         };
     }
@@ -106,7 +113,7 @@ record ClassicProtocol(UnaryOperator<String> topicName, UnaryOperator<String> ge
     }
 
     private int generation(String text) {
-        return Integer.parseInt(text.startsWith("@") ? generation.apply(text.substring(1)) : text);
+        return Integer.parseInt(text.startsWith("@") ? captured.apply(text.substring(1)) : text);
     }
 
     private void own(ConsumerProtocolSubscription subscription, String text) {
@@ -119,6 +126,11 @@ record ClassicProtocol(UnaryOperator<String> topicName, UnaryOperator<String> ge
     }
 
     private Map<String, List<Integer>> partitions(String text) {
+        if (text.startsWith("@")) {
+            byte[] bytes = Base64.getDecoder().decode(captured.apply(text.substring(1)));
+            return byTopic(ConsumerProtocol.deserializeAssignment(ByteBuffer.wrap(bytes))
+                    .partitions());
+        }
         Map<String, List<Integer>> partitions = new TreeMap<>();
         for (String topic : text.split(",")) {
             if (!topic.isEmpty()) {

@@ -2,6 +2,8 @@ package io.muster.cluster.conformance;
 
 import com.fasterxml.jackson.databind.JsonNode;
 import com.fasterxml.jackson.databind.ObjectMapper;
+import com.fasterxml.jackson.databind.node.MissingNode;
+import com.fasterxml.jackson.databind.node.ObjectNode;
 import com.fasterxml.jackson.dataformat.yaml.YAMLFactory;
 import java.io.IOException;
 import java.io.UncheckedIOException;
@@ -17,7 +19,7 @@ import java.util.Optional;
  *
  * @param name begins with the area: {@code consumer-}, {@code streams-}, {@code classic-} and so on
  * @param script what to set up and the steps
- * @param expected Kafka's transcript
+ * @param expected Kafka's transcript; a missing node until it has been recorded
  * @param ownOfMuster Muster's, where it means to answer otherwise
  */
 record ConformanceCase(String name, JsonNode script, JsonNode expected, Optional<JsonNode> ownOfMuster) {
@@ -38,13 +40,23 @@ record ConformanceCase(String name, JsonNode script, JsonNode expected, Optional
                     .map(name -> new ConformanceCase(
                             name,
                             read(YAML, cases.resolve(name + SUFFIX)),
-                            read(JSON, expected.resolve(name + ".json")),
-                            Optional.of(own.resolve(name + ".json"))
-                                    .filter(Files::exists)
-                                    .map(file -> read(JSON, file))))
+                            transcript(expected, name).orElse(MissingNode.getInstance()),
+                            transcript(own, name)))
                     .toList();
         } catch (IOException e) {
             throw new UncheckedIOException(e);
+        }
+    }
+
+    /**
+     * Writes a transcript into the module's sources, and to where {@link #all} reads it.
+     *
+     * @param folder {@code expected} for Kafka's, {@code muster} for Muster's
+     */
+    void record(String folder, JsonNode transcript) throws IOException {
+        ObjectNode named = JSON.createObjectNode().put("case", name).set("steps", transcript.path("steps"));
+        for (Path root : List.of(Path.of("src/test/resources/conformance"), folder("/conformance"))) {
+            Files.writeString(root.resolve(folder).resolve(name + ".json"), named.toPrettyString() + "\n");
         }
     }
 
@@ -68,6 +80,10 @@ record ConformanceCase(String name, JsonNode script, JsonNode expected, Optional
     @Override
     public String toString() {
         return name;
+    }
+
+    private static Optional<JsonNode> transcript(Path folder, String name) {
+        return Optional.of(folder.resolve(name + ".json")).filter(Files::exists).map(file -> read(JSON, file));
     }
 
     private static JsonNode read(ObjectMapper format, Path file) {

@@ -8,6 +8,7 @@ import io.muster.cluster.kafka.KafkaSetup;
 import io.muster.cluster.kafka.KafkaVersion;
 import io.muster.cluster.kafka.SharedKafka;
 import io.muster.cluster.nodes.MusterCluster;
+import java.io.IOException;
 import java.util.List;
 import java.util.Set;
 import java.util.concurrent.ExecutionException;
@@ -25,7 +26,7 @@ import org.junit.jupiter.params.provider.MethodSource;
 /**
  * Each case is run against a live Kafka 4.4.0, which must answer as expected, and through a gateway of a Muster cluster, which must
  * answer alike, or have a reason to answer otherwise and answer as is written for it. The system property {@code conformance.only} names the cases to run, as a regular
- * expression.
+ * expression. With {@code conformance.record}, their transcripts are written first.
  */
 class ConformanceTest {
     /** Kafka's look at empty groups every ten minutes would remove those that a case is about. */
@@ -33,9 +34,8 @@ class ConformanceTest {
             KafkaSetup.of(KafkaVersion.V4_4).property("offsets.retention.check.interval.ms", "3600000");
 
     private static final Pattern ONLY = Pattern.compile(System.getProperty("conformance.only", ".*"));
-    private static final List<ConformanceCase> CASES = ConformanceCase.all().stream()
-            .filter(each -> ONLY.matcher(each.name()).matches())
-            .toList();
+    private static final boolean RECORDS = Boolean.getBoolean("conformance.record");
+    private static final List<ConformanceCase> CASES = chosen();
 
     @RegisterExtension
     static final SharedKafka UPSTREAM = new SharedKafka(KafkaSetup.withoutModernGroups(KafkaVersion.V4_4));
@@ -46,11 +46,23 @@ class ConformanceTest {
     private static CaseRuns throughMuster;
 
     @BeforeAll
-    static void start() {
+    static void start() throws ExecutionException, InterruptedException, TimeoutException, IOException {
         stock = KafkaBrokers.start(STOCK);
         muster = MusterCluster.startOne(UPSTREAM.brokers());
         onKafka = CaseRuns.start(CASES, Target.firstOf(stock.bootstrap()));
         throughMuster = CaseRuns.start(CASES, Target.firstOf(muster.bootstrap()));
+        if (RECORDS) {
+            record();
+        }
+    }
+
+    private static void record() throws ExecutionException, InterruptedException, TimeoutException, IOException {
+        for (ConformanceCase script : CASES) {
+            script.record("expected", onKafka.transcript(script));
+            if (IntendedDifferences.all().containsKey(script.name())) {
+                script.record("muster", throughMuster.transcript(script));
+            }
+        }
     }
 
     @AfterAll
@@ -104,6 +116,12 @@ class ConformanceTest {
     }
 
     static Stream<ConformanceCase> cases() {
-        return CASES.stream();
+        return RECORDS ? chosen().stream() : CASES.stream();
+    }
+
+    private static List<ConformanceCase> chosen() {
+        return ConformanceCase.all().stream()
+                .filter(each -> ONLY.matcher(each.name()).matches())
+                .toList();
     }
 }

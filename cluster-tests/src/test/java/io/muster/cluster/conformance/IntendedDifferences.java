@@ -4,8 +4,12 @@ import java.util.Map;
 
 /** The cases in which Muster means to answer otherwise than Kafka 4.4.0, each with the reason. */
 final class IntendedDifferences {
-    private static final String LIVE_MIGRATION =
-            "a live classic group is not turned into a consumer group; the claim keeps the two apart";
+    private static final String DOWNGRADE =
+            "a broker cannot be given a group: after a downgrade its members join there anew, and get new ids";
+    private static final String PARKED_SYNC =
+            "a broker never answers the SyncGroup of a member that it removes, so an upgrade waits for the leader's assignment";
+    private static final String OLD_POSITIONS =
+            "a cooperative member that may have missed an owner of its partitions drops them first, or its commits would move offsets back";
     private static final String QUIRK =
             "Kafka's answer looks like a defect: Muster answers with a status or a clear error";
     private static final String LOST_ANSWER =
@@ -25,9 +29,11 @@ final class IntendedDifferences {
     private static final Map<String, String> REASONS = Map.ofEntries(
             Map.entry("offsets-consumer-fetch-pending-unstable", STABLE),
             Map.entry("offsets-streams-fetch-pending-unstable", STABLE),
-            Map.entry("classic-migration-static-classic-member", LIVE_MIGRATION),
-            Map.entry("classic-upgrade-stable-to-consumer", LIVE_MIGRATION),
-            Map.entry("classic-upgrade-while-rebalancing", LIVE_MIGRATION),
+            Map.entry("classic-downgrade-by-static-member", DOWNGRADE),
+            Map.entry("classic-downgrade-member-ids", DOWNGRADE),
+            Map.entry("classic-downgrade-cooperative", OLD_POSITIONS),
+            Map.entry("classic-mixed-removed-member-rejoins", OLD_POSITIONS),
+            Map.entry("classic-upgrade-parked-sync", PARKED_SYNC),
             Map.entry("streams-copartition-bad-index", QUIRK),
             Map.entry("streams-duplicate-changelog-topics", QUIRK),
             Map.entry("streams-duplicate-client-tags", QUIRK),

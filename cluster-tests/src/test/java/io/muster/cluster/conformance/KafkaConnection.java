@@ -107,6 +107,11 @@ final class KafkaConnection implements Closeable {
         return decode(request.api(), request.version(), frame);
     }
 
+    /** Whether an answer has begun to arrive. */
+    boolean hasAnswer() throws IOException {
+        return in.available() > 0;
+    }
+
     byte[] readFrame(int timeoutMillis) throws IOException {
         socket.setSoTimeout(timeoutMillis);
         int length = in.readInt();

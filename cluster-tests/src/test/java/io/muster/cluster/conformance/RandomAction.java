@@ -36,5 +36,7 @@ enum RandomAction {
     TAGS,
     TASK_OFFSETS,
     METADATA,
-    UNKNOWN_TASKS
+    UNKNOWN_TASKS,
+    SYNC,
+    SETTLE
 }

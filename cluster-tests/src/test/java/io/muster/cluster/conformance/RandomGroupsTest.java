@@ -20,8 +20,7 @@ import org.junit.jupiter.params.provider.EnumSource;
  * {@code random.kinds}, which kinds, separated by commas; {@code random.trace}, whether every step is printed.
  */
 class RandomGroupsTest {
-    private static final int SEQUENCES = Integer.getInteger("random.sequences", 20);
-    private static final String KINDS = System.getProperty("random.kinds", "CONSUMER,STREAMS");
+    private static final String KINDS = System.getProperty("random.kinds", "CONSUMER,STREAMS,MIXED");
     private static final int STEPS = 40;
 
     @RegisterExtension
@@ -43,12 +42,13 @@ class RandomGroupsTest {
     }
 
     @ParameterizedTest
-    @EnumSource(names = {"CONSUMER", "STREAMS"})
+    @EnumSource(names = {"CONSUMER", "STREAMS", "MIXED"})
     void randomMembers_areAnsweredAsByKafka(RandomKind kind) throws Exception {
         assumeTrue(KINDS.contains(kind.name()), "not among random.kinds");
+        int sequences = Integer.getInteger("random.sequences", kind == RandomKind.MIXED ? 8 : 20);
 
         // Then
-        assertThat(new RandomRun(kind, SEQUENCES, STEPS).differences(kafka, muster))
+        assertThat(new RandomRun(kind, sequences, STEPS).differences(kafka, muster))
                 .isEmpty();
     }
 }

@@ -28,6 +28,17 @@ enum RandomKind {
             return new RandomStreams(target, RandomTopology.of(seed));
         }
     },
+    MIXED {
+        @Override
+        Map<RandomAction, Integer> weights() {
+            return MixedGroup.WEIGHTS;
+        }
+
+        @Override
+        RandomGroup open(RandomTarget target, long seed) throws IOException {
+            return new MixedGroup(target, seed % 2 == 0);
+        }
+    },
     PIPELINED_CONSUMER {
         @Override
         Map<RandomAction, Integer> weights() {

@@ -44,7 +44,7 @@ final class RandomTarget implements AutoCloseable {
 
     /** The id that a member has in each run. */
     String memberId(String name) {
-        return variables.text(TextNode.valueOf("${u." + name + "}"));
+        return variable("u." + name);
     }
 
     /** What is the same in each run in place of a member's or topic's id. */
@@ -54,7 +54,17 @@ final class RandomTarget implements AutoCloseable {
 
     /** The id of a topic that was created under this name. */
     String topicId(String name) {
-        return variables.text(TextNode.valueOf("${id." + name + "}"));
+        return variable("id." + name);
+    }
+
+    /** The value of a script's variable, as in {@code sub:foo;v=3}. */
+    String variable(String name) {
+        return variables.text(TextNode.valueOf("${" + name + "}"));
+    }
+
+    /** A connection of this name to the group's coordinator, for a request that may wait. */
+    KafkaConnection connection(String name) throws IOException {
+        return connections.to(name, connections.coordinator(unique("g")));
     }
 
     /** The beginning of a request about the group. */

@@ -34,8 +34,7 @@ final class Variables {
     Variables(String suffix, Normaliser normaliser) {
         this.suffix = suffix;
         this.normaliser = normaliser;
-        this.classic =
-                new ClassicProtocol(this::unique, name -> values.get(name).asText());
+        this.classic = new ClassicProtocol(this::unique, name -> value(name).asText());
     }
 
     void set(String name, JsonNode value) {

@@ -35,6 +35,7 @@ final class Requests {
         TransactionQuestions.addTo(ASKED);
         PatternQuestions.addTo(ASKED);
         ClassicQuestions.addTo(ASKED);
+        MixedGroupQuestions.addTo(ASKED);
     }
 
     private final int port;

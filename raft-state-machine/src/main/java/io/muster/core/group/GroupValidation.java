@@ -48,6 +48,7 @@ public final class GroupValidation {
         Optional<M> sender = instanceId == null ? members.find(heartbeat.memberId()) : members.findStatic(instanceId);
         return sender.filter(member -> member.id().equals(heartbeat.memberId())
                 && member.epoch() == heartbeat.memberEpoch()
+                && !member.isClassic()
                 && member.profile().client().equals(heartbeat.client()));
     }
 

@@ -1,0 +1,231 @@
+package io.muster.cluster.conformance;
+
+import com.fasterxml.jackson.databind.JsonNode;
+import com.fasterxml.jackson.databind.node.ArrayNode;
+import com.fasterxml.jackson.databind.node.ObjectNode;
+import java.util.List;
+import java.util.SortedSet;
+import java.util.TreeSet;
+import org.apache.kafka.common.protocol.Errors;
+import org.jspecify.annotations.Nullable;
+
+/**
+ * A consumer that speaks either protocol: what it keeps between two requests, and the requests that it makes of it. Its name begins its
+ * member ids and is its instance id, so the range assignor puts members into the same order on every target. Partitions are written as
+ * in {@code foo=0}.
+ */
+final class MixedMember {
+    static final List<String> TOPICS = List.of("bar", "foo");
+
+    private static final List<List<String>> SUBSCRIPTIONS = List.of(List.of("foo"), TOPICS, List.of("bar"));
+    private static final int SESSION_MILLIS = 300_000;
+
+    private final RandomTarget target;
+    private final String name;
+    private final @Nullable String instanceId;
+    private final boolean cooperative;
+    private List<String> topics = SUBSCRIPTIONS.get(0);
+    private boolean classic;
+    private boolean in;
+    private int lives;
+    private String id = "";
+    private int epoch;
+    private SortedSet<String> assigned = new TreeSet<>();
+    private SortedSet<String> before = new TreeSet<>();
+
+    MixedMember(RandomTarget target, int number, boolean classic) {
+        this.target = target;
+        this.name = "m" + number;
+        this.instanceId = number >= RandomMembers.STATIC_FROM ? name : null;
+        this.cooperative = number % 2 == 0;
+        restart(classic);
+    }
+
+    String name() {
+        return name;
+    }
+
+    boolean isClassic() {
+        return classic;
+    }
+
+    boolean isStatic() {
+        return instanceId != null;
+    }
+
+    /** Whether the group has it, or its predecessor with the same instance id. */
+    boolean isIn() {
+        return in;
+    }
+
+    String id() {
+        return id;
+    }
+
+    /** Its member epoch or generation; 0 until it has heard one. */
+    int epoch() {
+        return epoch;
+    }
+
+    List<String> topics() {
+        return topics;
+    }
+
+    SortedSet<String> assigned() {
+        return assigned;
+    }
+
+    /** What it had before it was last told of an assignment. */
+    SortedSet<String> before() {
+        return before;
+    }
+
+    void subscribe(int choice) {
+        topics = SUBSCRIPTIONS.get(choice % SUBSCRIPTIONS.size());
+    }
+
+    /** Another process begins. Only a static classic one leaves it to the coordinator to make up its id. */
+    void restart(boolean asClassic) {
+        classic = asClassic;
+        lives++;
+        id = classic && isStatic() ? "" : name + "-" + lives;
+        epoch = 0;
+        assigned = new TreeSet<>();
+        before = assigned;
+    }
+
+    void entered() {
+        in = true;
+    }
+
+    void left() {
+        in = false;
+        restart(classic);
+    }
+
+    /** Its next JoinGroup asks for an id. */
+    void forgetId() {
+        id = "";
+    }
+
+    ObjectNode join(SortedSet<String> owned) {
+        ObjectNode body = sender().put("protocolType", "consumer").put("sessionTimeoutMs", SESSION_MILLIS);
+        String kept = cooperative ? String.join(",", owned) : "";
+        body.putArray("protocols")
+                .addObject()
+                .put("name", "range")
+                .put("metadata", target.variable("sub:" + String.join(",", topics) + ";owned=" + kept));
+        return body.put("rebalanceTimeoutMs", RandomMember.REBALANCE_MILLIS);
+    }
+
+    /** The body of Heartbeat. */
+    ObjectNode ofGeneration(int generation) {
+        return sender().put("generationId", generation);
+    }
+
+    ObjectNode sync(int generation) {
+        return ofGeneration(generation).put("protocolType", "consumer").put("protocolName", "range");
+    }
+
+    /** Its entry in LeaveGroup. */
+    ObjectNode identity() {
+        return RandomTarget.NODES
+                .objectNode()
+                .put("memberId", isStatic() ? "" : id)
+                .put("groupInstanceId", instanceId);
+    }
+
+    /** A ConsumerGroupHeartbeat that says no more than who sends it. */
+    ObjectNode heartbeat(int memberEpoch) {
+        return target.groupBody()
+                .put("memberId", id)
+                .put("instanceId", instanceId)
+                .put("memberEpoch", memberEpoch);
+    }
+
+    /** A ConsumerGroupHeartbeat that says everything; a join if the member has no epoch. */
+    ObjectNode full(SortedSet<String> owned) {
+        ObjectNode body = heartbeat(epoch)
+                .put("serverAssignor", "range")
+                .put("rebalanceTimeoutMs", RandomMember.REBALANCE_MILLIS);
+        ArrayNode names = body.putArray("subscribedTopicNames");
+        topics.forEach(topic -> names.add(target.unique(topic)));
+        ArrayNode partitions = body.putArray("topicPartitions");
+        for (String topic : TOPICS) {
+            List<Integer> numbers = numbers(owned, topic);
+            if (epoch > 0 && !numbers.isEmpty()) {
+                numbers.forEach(partitions
+                        .addObject()
+                        .put("topicId", target.topicId(topic))
+                        .putArray("partitions")::add);
+            }
+        }
+        return body;
+    }
+
+    static List<Integer> numbers(SortedSet<String> partitions, String topic) {
+        return partitions.stream()
+                .filter(partition -> partition.startsWith(topic + "="))
+                .map(partition -> Integer.valueOf(partition.substring(topic.length() + 1)))
+                .toList();
+    }
+
+    /** Takes the answer to a JoinGroup. */
+    void joined(JsonNode answer) {
+        if (errorOf(answer) == Errors.NONE) {
+            id = answer.path("memberId").asText();
+            epoch = answer.path("generationId").asInt();
+        } else if (errorOf(answer) == Errors.UNKNOWN_MEMBER_ID || errorOf(answer) == Errors.FENCED_INSTANCE_ID) {
+            forgetId();
+        }
+    }
+
+    /** Takes the answer to a SyncGroup. */
+    void synced(JsonNode answer) {
+        if (errorOf(answer) == Errors.NONE) {
+            TreeSet<String> partitions = new TreeSet<>();
+            ClassicProtocol.decode(answer.path("assignment"), "consumerAssignment")
+                    .properties()
+                    .forEach(topic -> topic.getValue()
+                            .forEach(number -> partitions.add(target.plain(topic.getKey()) + "=" + number)));
+            assign(partitions);
+        }
+    }
+
+    /** Takes the answer to a ConsumerGroupHeartbeat. */
+    void heard(JsonNode answer) {
+        if (errorOf(answer) == Errors.FENCED_MEMBER_EPOCH) {
+            epoch = 0;
+        } else if (errorOf(answer) == Errors.NONE) {
+            epoch = answer.path("memberEpoch").asInt();
+            if (answer.path("assignment").isObject()) {
+                assign(partitions(answer.path("assignment")));
+            }
+        }
+    }
+
+    /** The partitions of an assignment in the consumer protocol. */
+    SortedSet<String> partitions(JsonNode assignment) {
+        TreeSet<String> partitions = new TreeSet<>();
+        for (JsonNode topic : assignment.path("topicPartitions")) {
+            TOPICS.stream()
+                    .filter(each ->
+                            target.topicId(each).equals(topic.path("topicId").asText()))
+                    .forEach(each -> topic.path("partitions").forEach(number -> partitions.add(each + "=" + number)));
+        }
+        return partitions;
+    }
+
+    static Errors errorOf(JsonNode answer) {
+        return Errors.forCode(answer.path("errorCode").shortValue());
+    }
+
+    private void assign(SortedSet<String> partitions) {
+        before = assigned;
+        assigned = partitions;
+    }
+
+    private ObjectNode sender() {
+        return target.groupBody().put("memberId", id).put("groupInstanceId", instanceId);
+    }
+}

@@ -1,0 +1,56 @@
+# A cooperative member rejoins with its partitions after the last modern member has left.
+topics: {foo: 2, bar: 1}
+groupConfigs: {a: {consumer.assignment.interval.ms: 0}}
+steps:
+- id: modern
+  api: ConsumerGroupHeartbeat
+  v: 1
+  body: {groupId: '${g.a}', memberId: '${u.n1}', memberEpoch: 0, rebalanceTimeoutMs: 60000, subscribedTopicNames: ['${t.bar}'], topicPartitions: []}
+  capture: {n1e: /memberEpoch, n1a: /assignment/topicPartitions}
+  counts: [/assignment/topicPartitions/*/partitions]
+- id: c1-id
+  api: JoinGroup
+  v: 9
+  body: {groupId: '${g.a}', sessionTimeoutMs: 45000, rebalanceTimeoutMs: 60000, memberId: '', protocolType: consumer, protocols: [{name: cooperative-sticky, metadata: '${sub:foo}'}]}
+  capture: {c1: /memberId}
+  captureOnError: true
+- id: c1-join
+  api: JoinGroup
+  v: 9
+  body: {groupId: '${g.a}', sessionTimeoutMs: 45000, rebalanceTimeoutMs: 60000, memberId: '${c1}', protocolType: consumer, protocols: [{name: cooperative-sticky, metadata: '${sub:foo}'}]}
+  capture: {c1: /memberId, c1g: /generationId}
+- id: c1-sync
+  api: SyncGroup
+  v: 5
+  body: {groupId: '${g.a}', generationId: '${c1g}', memberId: '${c1}', protocolType: consumer, protocolName: cooperative-sticky, assignments: []}
+  capture: {c1a: /assignment}
+  counts: [/assignment/*]
+  decode: {/assignment: consumerAssignment}
+- id: last-leaves
+  api: ConsumerGroupHeartbeat
+  v: 1
+  body: {groupId: '${g.a}', memberId: '${u.n1}', memberEpoch: -1}
+- id: told
+  api: Heartbeat
+  v: 4
+  body: {groupId: '${g.a}', generationId: '${c1g}', memberId: '${c1}'}
+- id: owns-both
+  api: JoinGroup
+  v: 9
+  body: {groupId: '${g.a}', sessionTimeoutMs: 45000, rebalanceTimeoutMs: 60000, memberId: '${c1}', protocolType: consumer, protocols: [{name: cooperative-sticky, metadata: '${sub:foo;owned=@c1a}'}]}
+  capture: {c1: /memberId, c1g: /generationId}
+  decode: {/members/*/metadata: consumerSubscription}
+- id: synced
+  api: SyncGroup
+  v: 5
+  body: {groupId: '${g.a}', generationId: '${c1g}', memberId: '${c1}', protocolType: consumer, protocolName: cooperative-sticky, assignments: [{memberId: '${c1}', assignment: '${asg:foo=0.1}'}]}
+  capture: {c1a: /assignment}
+  decode: {/assignment: consumerAssignment}
+- id: commit
+  api: OffsetCommit
+  v: 9
+  body: {groupId: '${g.a}', generationIdOrMemberEpoch: '${c1g}', memberId: '${c1}', topics: [{name: '${t.foo}', partitions: [{partitionIndex: 0, committedOffset: 1}, {partitionIndex: 1, committedOffset: 1}]}]}
+- id: after
+  api: Heartbeat
+  v: 4
+  body: {groupId: '${g.a}', generationId: '${c1g}', memberId: '${c1}'}

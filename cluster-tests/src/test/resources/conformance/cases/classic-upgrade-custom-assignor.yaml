@@ -1,0 +1,67 @@
+# A group whose assignor adds user data is not upgraded until it stops doing so.
+topics: {foo: 2}
+groupConfigs: {a: {consumer.assignment.interval.ms: 0}}
+steps:
+- id: c1-id
+  api: JoinGroup
+  v: 9
+  body: {groupId: '${g.a}', sessionTimeoutMs: 45000, rebalanceTimeoutMs: 60000, memberId: '', protocolType: consumer, protocols: [{name: range, metadata: '${sub:foo}'}]}
+  capture: {c1: /memberId}
+  captureOnError: true
+- id: c1-join
+  api: JoinGroup
+  v: 9
+  body: {groupId: '${g.a}', sessionTimeoutMs: 45000, rebalanceTimeoutMs: 60000, memberId: '${c1}', protocolType: consumer, protocols: [{name: range, metadata: '${sub:foo}'}]}
+  capture: {c1: /memberId, c1g: /generationId}
+  decode: {/members/*/metadata: consumerSubscription}
+- id: c1-sync
+  api: SyncGroup
+  v: 5
+  body: {groupId: '${g.a}', generationId: '${c1g}', memberId: '${c1}', protocolType: consumer, protocolName: range, assignments: [{memberId: '${c1}', assignment: '${asg:foo=0.1;data=x}'}]}
+  capture: {c1a: /assignment}
+  decode: {/assignment: consumerAssignment}
+- id: refused
+  api: ConsumerGroupHeartbeat
+  v: 1
+  body: {groupId: '${g.a}', memberId: '${u.n1}', memberEpoch: 0, rebalanceTimeoutMs: 60000, subscribedTopicNames: ['${t.foo}'], topicPartitions: []}
+  capture: {n1e: /memberEpoch, n1a: /assignment/topicPartitions}
+  counts: [/assignment/topicPartitions/*/partitions]
+  strictMessages: true
+- id: undisturbed
+  api: Heartbeat
+  v: 4
+  body: {groupId: '${g.a}', generationId: '${c1g}', memberId: '${c1}'}
+- id: commit
+  api: OffsetCommit
+  v: 9
+  body: {groupId: '${g.a}', generationIdOrMemberEpoch: '${c1g}', memberId: '${c1}', topics: [{name: '${t.foo}', partitions: [{partitionIndex: 0, committedOffset: 1}]}]}
+- id: rejoin
+  api: JoinGroup
+  v: 9
+  body: {groupId: '${g.a}', sessionTimeoutMs: 45000, rebalanceTimeoutMs: 60000, memberId: '${c1}', protocolType: consumer, protocols: [{name: range, metadata: '${sub:foo}'}]}
+  capture: {c1: /memberId, c1g: /generationId}
+  decode: {/members/*/metadata: consumerSubscription}
+- id: refused-while-rebalancing
+  api: ConsumerGroupHeartbeat
+  v: 1
+  body: {groupId: '${g.a}', memberId: '${u.n1}', memberEpoch: 0, rebalanceTimeoutMs: 60000, subscribedTopicNames: ['${t.foo}'], topicPartitions: []}
+  capture: {n1e: /memberEpoch, n1a: /assignment/topicPartitions}
+  counts: [/assignment/topicPartitions/*/partitions]
+  strictMessages: true
+- id: without-data
+  api: SyncGroup
+  v: 5
+  body: {groupId: '${g.a}', generationId: '${c1g}', memberId: '${c1}', protocolType: consumer, protocolName: range, assignments: [{memberId: '${c1}', assignment: '${asg:foo=0.1}'}]}
+  capture: {c1a: /assignment}
+  decode: {/assignment: consumerAssignment}
+- id: accepted
+  api: ConsumerGroupHeartbeat
+  v: 1
+  body: {groupId: '${g.a}', memberId: '${u.n1}', memberEpoch: 0, rebalanceTimeoutMs: 60000, subscribedTopicNames: ['${t.foo}'], topicPartitions: []}
+  capture: {n1e: /memberEpoch, n1a: /assignment/topicPartitions}
+  counts: [/assignment/topicPartitions/*/partitions]
+- id: upgraded
+  api: ConsumerGroupDescribe
+  v: 1
+  body: {groupIds: ['${g.a}']}
+  counts: [/groups/*/members/*/assignment/topicPartitions/*/partitions, /groups/*/members/*/targetAssignment/topicPartitions/*/partitions]
