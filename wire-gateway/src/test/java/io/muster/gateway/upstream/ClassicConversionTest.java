@@ -92,13 +92,13 @@ class ClassicConversionTest {
     }
 
     @Test
-    void group_inItsFirstRebalance_hasGenerationOne() {
+    void group_inItsFirstRebalance_isWaitedFor() {
         // Given
         rebalancing("a");
         observed.add(new Member("a", -1, subscription(PROFILE), null, false));
 
         // Then
-        assertThat(converted().generation()).isEqualTo(1);
+        assertThat(conversion().outcome()).isInstanceOf(ClaimOutcome.Unavailable.class);
     }
 
     @Test

@@ -6,7 +6,6 @@ import io.muster.core.ClassicSubscription;
 import io.muster.core.ObservedGroup;
 import io.muster.core.Response;
 import io.muster.gateway.coordinator.Coordinator;
-import io.muster.gateway.coordinator.ObservedGroups;
 import io.muster.gateway.kafka.ClientSession;
 import io.muster.gateway.kafka.EmbeddedProtocol;
 import io.muster.gateway.kafka.KafkaFrames;
@@ -36,11 +35,9 @@ final class ClassicTraffic {
     private static final short FIRST_JOIN_WITH_NULL_PROTOCOL = 7;
 
     private final Coordinator coordinator;
-    private final ObservedGroups observed;
 
     ClassicTraffic(Coordinator coordinator) {
         this.coordinator = coordinator;
-        this.observed = coordinator.observedGroups();
     }
 
     /** A request for the broker, and what turns the broker's answer into another; empty keeps it. */
@@ -60,10 +57,10 @@ final class ClassicTraffic {
     }
 
     Passage join(JoinGroupRequestData asked, short version) {
-        observed.joinPassed(asked.groupId(), asked.rebalanceTimeoutMs());
+        coordinator.observedGroups().joinPassed(asked.groupId(), asked.rebalanceTimeoutMs());
         return new Passage(ApiKeys.JOIN_GROUP, version, asked, answer -> {
             Optional<Errors> instead = joined(asked, (JoinGroupResponseData) answer);
-            observed.joinAnswered(asked.groupId());
+            coordinator.observedGroups().joinAnswered(asked.groupId());
             return instead.map(error -> joinRefusal(error, version).setMemberId(asked.memberId()));
         });
     }
@@ -127,7 +124,8 @@ final class ClassicTraffic {
             return holds ? Optional.empty() : Optional.of(Errors.REBALANCE_IN_PROGRESS);
         }
         if (error == Errors.INCONSISTENT_GROUP_PROTOCOL
-                && (!coordinator.ownershipKnown(groupId) || observed.wasJustReleased(groupId))) {
+                && (!coordinator.ownershipKnown(groupId)
+                        || coordinator.observedGroups().wasJustReleased(groupId))) {
             // It may be the claim's refusal, which would end the client.
             return Optional.of(Errors.COORDINATOR_NOT_AVAILABLE);
         }
@@ -167,6 +165,6 @@ final class ClassicTraffic {
     }
 
     private boolean note(String groupId, ObservedGroup.Member member) {
-        return observed.note(groupId, member, coordinator::owns);
+        return coordinator.observedGroups().note(groupId, member, coordinator::owns);
     }
 }
