@@ -32,6 +32,7 @@ class ClassicConversionTest {
             .setProtocolData("range");
     private final List<Member> observed = new ArrayList<>();
     private boolean conclusive = true;
+    private boolean complete = true;
 
     @Test
     void stableGroup_hasTheBrokersAssignments_andTheGatewaysGenerationAndTimeouts() {
@@ -96,6 +97,20 @@ class ClassicConversionTest {
         // Given
         rebalancing("a");
         observed.add(new Member("a", -1, subscription(PROFILE), null, false));
+
+        // Then
+        assertThat(conversion().outcome()).isInstanceOf(ClaimOutcome.Unavailable.class);
+    }
+
+    @Test
+    void rebalancingGroup_isWaitedFor_whileAGatewayIsSilent() {
+        // Given
+        rebalancing("a");
+        observed.add(new Member("a", 3, OWNS_ONE, null, false));
+        assertThat(converted().rebalancing()).isTrue();
+
+        // When
+        complete = false;
 
         // Then
         assertThat(conversion().outcome()).isInstanceOf(ClaimOutcome.Unavailable.class);
@@ -228,7 +243,7 @@ class ClassicConversionTest {
     private ClassicConversion conversion() {
         ClaimOperation.AskGateways asked = new ClaimOperation.AskGateways("", true);
         return new ClassicConversion(
-                group, new ClaimOperation.ReadMembers(asked, new ObservedGroup(observed, conclusive), 3));
+                group, new ClaimOperation.ReadMembers(asked, new ObservedGroup(observed, conclusive, complete), 3));
     }
 
     private ClassicGroup converted() {

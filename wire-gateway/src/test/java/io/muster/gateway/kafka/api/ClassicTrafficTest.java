@@ -155,6 +155,16 @@ class ClassicTrafficTest {
                 .contains(joined(Errors.COORDINATOR_NOT_AVAILABLE));
     }
 
+    @Test
+    void join_thatANewClaimMayHaveRefused_justAfterADowngrade_isTriedAgain() {
+        // Given
+        coordinator.observed.released("g");
+
+        // Then
+        assertThat(join("consumer").answered().apply(joined(Errors.INCONSISTENT_GROUP_PROTOCOL)))
+                .contains(joined(Errors.COORDINATOR_NOT_AVAILABLE));
+    }
+
     private ObservedGroup seen() {
         return coordinator.observedGroups().of("g");
     }
