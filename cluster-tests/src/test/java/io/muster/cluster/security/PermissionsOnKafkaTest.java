@@ -69,9 +69,14 @@ class PermissionsOnKafkaTest {
         throughMuster.found();
     }
 
-    /** Without an end of their sessions clients need not say again who they are, and may not. */
+    /**
+     * Without an end of their sessions clients need not say again who they are, and may not. The members that found the groups send no heartbeats,
+     * so their sessions outlast the test.
+     */
     private static KafkaSetup withSessions(KafkaSetup setup) {
-        return setup.property("connections.max.reauth.ms", "3600000");
+        return setup.property("connections.max.reauth.ms", "3600000")
+                .property("group.consumer.session.timeout.ms", "1200000")
+                .property("group.consumer.max.session.timeout.ms", "1200000");
     }
 
     @AfterAll

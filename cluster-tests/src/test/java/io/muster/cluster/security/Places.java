@@ -83,6 +83,9 @@ final class Places {
     static String musterConfig(Users users) {
         return users.upstreamProperties(MUSTER) + """
                 coordinator:
+                  consumer:
+                    sessionTimeout: 20m
+                    maxSessionTimeout: 20m
                   streams:
                     initialRebalanceDelay: 0ms
                 """;

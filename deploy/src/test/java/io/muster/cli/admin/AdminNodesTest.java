@@ -54,7 +54,8 @@ class AdminNodesTest {
 
         CommandRun.of("groups release g --admin 127.0.0.1:1 --admin %s", both).assertSucceeded();
 
-        assertThat(asked).containsExactly("first", "second");
+        // The last call looks whether classic members are still on their way back.
+        assertThat(asked).containsExactly("first", "second", "second");
     }
 
     @Test

@@ -138,6 +138,7 @@ class RequestOrderTest {
         "WRITE, COMMIT",
         "WRITE, WRITE",
         "CLASSIC, COMMIT",
+        "CLASSIC, CLASSIC",
         "TRANSACTIONAL_COMMIT, READ",
         "TRANSACTIONAL_COMMIT, TRANSACTION_END"
     })
@@ -153,13 +154,7 @@ class RequestOrderTest {
     }
 
     @ParameterizedTest
-    @CsvSource({
-        "COMMIT, COMMIT",
-        "COMMIT, TRANSACTIONAL_COMMIT",
-        "READ, READ",
-        "CLASSIC, CLASSIC",
-        "COMMIT, TRANSACTION_END"
-    })
+    @CsvSource({"COMMIT, COMMIT", "COMMIT, TRANSACTIONAL_COMMIT", "READ, READ", "COMMIT, TRANSACTION_END"})
     void later_goesBesideEarlier(Kind earlier, Kind later) {
         // Given
         requests.enter("earlier", Concern.of(earlier, "g", false));
