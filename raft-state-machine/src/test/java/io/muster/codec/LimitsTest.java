@@ -3,9 +3,14 @@ package io.muster.codec;
 import static org.assertj.core.api.Assertions.assertThat;
 import static org.assertj.core.api.Assertions.assertThatThrownBy;
 
+import io.muster.core.ClassicGroup;
+import io.muster.core.ClassicProfile;
+import io.muster.core.ClassicSubscription;
+import io.muster.core.ClientInfo;
 import io.muster.core.ConsumerGroupRecord;
 import io.muster.core.GroupRecord;
 import io.muster.core.Limits;
+import io.muster.core.MemberProfile;
 import io.muster.core.Partitions;
 import io.muster.runtime.LogEntry;
 import io.muster.runtime.RecordBatch;
@@ -15,7 +20,10 @@ import java.util.List;
 import java.util.Map;
 import java.util.TreeMap;
 import java.util.UUID;
+import java.util.stream.IntStream;
 import org.junit.jupiter.api.Test;
+import org.junit.jupiter.params.ParameterizedTest;
+import org.junit.jupiter.params.provider.CsvSource;
 
 /** What is large and legal fits. */
 final class LimitsTest {
@@ -50,6 +58,44 @@ final class LimitsTest {
 
         // Then
         assertThat(bytes.length).isLessThan(Limits.DEFAULT.entryBytes());
+    }
+
+    @ParameterizedTest
+    @CsvSource({"0, 0", "1, 1", "500, 1", "1, 50000"})
+    void convertedMember_needsNoMoreThanItsEstimate(int topicCount, int partitionCount) {
+        // Given
+        Map<String, List<Integer>> byName = new TreeMap<>();
+        Map<UUID, List<Integer>> byId = new TreeMap<>();
+        List<Integer> numbers = IntStream.range(0, partitionCount)
+                .map(n -> 1_000_000 + n)
+                .boxed()
+                .toList();
+        for (int topic = 0; topic < topicCount; topic++) {
+            byName.put("topic-" + topic, numbers);
+            byId.put(new UUID(-1, -1 - topic), numbers);
+        }
+        String id = "m".repeat(200);
+        List<String> topics = List.copyOf(byName.keySet());
+        ClientInfo client = new ClientInfo("é".repeat(100), "/10.0.0.1");
+        ClassicProfile profile = new ClassicProfile(45_000, List.of("range", "cooperative-sticky"), 3);
+        ClassicSubscription subscription = new ClassicSubscription(profile, 300_000, topics, "rack", Partitions.none());
+        ClassicGroup group = new ClassicGroup(
+                1,
+                false,
+                List.of(new ClassicGroup.Member(id, "instance", client, subscription, Partitions.copyOf(byName))));
+
+        // When
+        Partitions<UUID> own = Partitions.copyOf(byId);
+        List<GroupRecord> records = List.of(
+                new ConsumerGroupRecord.MemberSet(
+                        new MemberProfile.Details(id, "instance", "rack", client, 300_000), topics, "", null, profile),
+                new ConsumerGroupRecord.TargetSet(id, own),
+                new ConsumerGroupRecord.CurrentSet(
+                        id, 1, 1, own, Partitions.none(), new TreeMap<>(own.isEmpty() ? Map.of() : Map.of(1, own))));
+        byte[] bytes = LogEntryCodec.encode(new LogEntry(1, 1, List.of(new RecordBatch("g", Token.NONE, records))));
+
+        // Then
+        assertThat(group.storedBytesAtMost()).isGreaterThan(bytes.length);
     }
 
     @Test

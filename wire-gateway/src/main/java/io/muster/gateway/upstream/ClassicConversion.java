@@ -9,6 +9,7 @@ import io.muster.core.ClassicSubscription;
 import io.muster.core.ClientInfo;
 import io.muster.core.GroupCommand.MemberKey;
 import io.muster.core.HistoryMessages;
+import io.muster.core.Limits;
 import io.muster.core.ObservedGroup;
 import io.muster.core.Partitions;
 import io.muster.gateway.kafka.EmbeddedProtocol;
@@ -157,8 +158,11 @@ final class ClassicConversion {
 
     private ClaimOutcome convertible(List<ClassicGroup.Member> members) {
         members.sort(Comparator.comparing(ClassicGroup.Member::memberId));
-        return new ClaimOutcome.Convertible(
-                new ClassicGroup(Math.max(1, generation()), !group.groupState().equals(STABLE), members));
+        ClassicGroup converted =
+                new ClassicGroup(Math.max(1, generation()), !group.groupState().equals(STABLE), members);
+        return converted.storedBytesAtMost() > Limits.DEFAULT.entryBytes()
+                ? refusal("its subscriptions and assignments are too large to be taken over at once.")
+                : new ClaimOutcome.Convertible(converted);
     }
 
     private ObservedGroup.Member seen(DescribedGroupMember member) {

@@ -15,6 +15,7 @@ import io.muster.core.Partitions;
 import io.muster.gateway.kafka.EmbeddedBytes;
 import java.util.ArrayList;
 import java.util.List;
+import java.util.stream.IntStream;
 import org.apache.kafka.common.message.DescribeGroupsResponseData.DescribedGroup;
 import org.apache.kafka.common.message.DescribeGroupsResponseData.DescribedGroupMember;
 import org.apache.kafka.common.protocol.Errors;
@@ -194,6 +195,20 @@ class ClassicConversionTest {
 
         // Then
         assertThat(refusal()).contains("maximum size");
+    }
+
+    @Test
+    void group_thatNoLogEntryHolds_isRefused() {
+        // Given
+        List<String> topics =
+                IntStream.range(0, 30_000).mapToObj("%0249d"::formatted).toList();
+        ClassicSubscription large = new ClassicSubscription(PROFILE, 20_000, topics, null, Partitions.none());
+        rebalancing("a", "b");
+        observed.add(new Member("a", 1, large, null, false));
+        observed.add(new Member("b", 1, large, null, false));
+
+        // Then
+        assertThat(refusal()).contains("too large");
     }
 
     @Test
