@@ -34,6 +34,14 @@ class NodeFaultsTest {
     private static final int FILLING_GROUPS = 700;
     private static final int FILLING_RACK_CHARACTERS = 30_000;
 
+    /** No member sends heartbeats. While hundreds of sessions end one by one, the stores are never equal at the time they are read. */
+    private static final String LONG_SESSIONS = """
+            coordinator:
+              consumer:
+                sessionTimeout: 1h
+                maxSessionTimeout: 1h
+            """;
+
     @RegisterExtension
     static final SharedKafka KAFKA = new SharedKafka(KafkaSetup.withoutModernGroups(KafkaVersion.V4_4));
 
@@ -41,7 +49,7 @@ class NodeFaultsTest {
 
     @BeforeAll
     void start() {
-        muster = MusterCluster.start(KAFKA.brokers(), "");
+        muster = MusterCluster.start(KAFKA.brokers(), LONG_SESSIONS);
         join("nodes-first", muster.nodes().get(0));
     }
 
