@@ -9,6 +9,7 @@ import java.util.List;
 import java.util.Map;
 import java.util.concurrent.CompletableFuture;
 import java.util.concurrent.CopyOnWriteArrayList;
+import org.apache.kafka.clients.consumer.CommitFailedException;
 import org.apache.kafka.clients.consumer.ConsumerRebalanceListener;
 import org.apache.kafka.clients.consumer.KafkaConsumer;
 import org.apache.kafka.common.TopicPartition;
@@ -60,10 +61,10 @@ final class JavaReader implements GroupReader {
 
     private void consume(MigratingGroup group) {
         try (consumer) {
-            consumer.subscribe(List.of(group.topic()), new Listener());
+            consumer.subscribe(List.of(group.topic()), new Listener(group));
             while (!closing) {
                 consumer.poll(POLL).forEach(record -> group.read().add(this, record.partition(), record.offset()));
-                commit();
+                commit(group);
             }
         } catch (RuntimeException e) {
             ended.completeExceptionally(e);
@@ -72,18 +73,28 @@ final class JavaReader implements GroupReader {
     }
 
     /** A cooperative classic member cannot commit while it rejoins; its next commit makes up for that. */
-    private void commit() {
+    private void commit(MigratingGroup group) {
         try {
             consumer.commitSync();
         } catch (RebalanceInProgressException e) {
             LoggerFactory.getLogger(JavaReader.class).debug("a commit is put off", e);
+        } catch (CommitFailedException e) {
+            if (!group.commitsMayFail()) {
+                throw e;
+            }
         }
     }
 
     private final class Listener implements ConsumerRebalanceListener {
+        private final MigratingGroup group;
+
+        Listener(MigratingGroup group) {
+            this.group = group;
+        }
+
         @Override
         public void onPartitionsRevoked(Collection<TopicPartition> partitions) {
-            commit();
+            commit(group);
         }
 
         @Override

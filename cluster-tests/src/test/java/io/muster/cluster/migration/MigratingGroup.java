@@ -24,6 +24,7 @@ final class MigratingGroup implements AutoCloseable {
     private final Protocols protocols;
     private final ReadRecords read = new ReadRecords();
     private final List<GroupReader> members = new ArrayList<>();
+    private volatile boolean commitsMayFail;
 
     /** How the members start with each protocol. */
     record Protocols(String name, GroupReader.Kind classic, GroupReader.Kind modern) {
@@ -88,6 +89,15 @@ final class MigratingGroup implements AutoCloseable {
 
     ReadRecords read() {
         return read;
+    }
+
+    /** Kafka's own downgrade gives the group a generation that some members do not have yet, and refuses their commits. */
+    void letCommitsFail() {
+        commitsMayFail = true;
+    }
+
+    boolean commitsMayFail() {
+        return commitsMayFail;
     }
 
     void startClassic() {

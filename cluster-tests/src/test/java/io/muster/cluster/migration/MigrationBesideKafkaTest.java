@@ -25,6 +25,9 @@ class MigrationBesideKafkaTest {
     private static final String DELAY = "group.initial.rebalance.delay.ms";
     private static final String DELAY_MILLIS = System.getProperty("soak.initialDelay", "3000");
 
+    /** With one broker, a client knows only one gateway, and older clients never ask another. */
+    private static final int BROKERS = 3;
+
     /** The script of this client cannot leave its group. */
     private static final List<OtherClient> OTHERS = OtherClient.installed().stream()
             .filter(client -> !client.name().equals("platformatic"))
@@ -32,8 +35,8 @@ class MigrationBesideKafkaTest {
 
     @Test
     void groups_onKafkaItself_loseNothing() throws Exception {
-        try (KafkaBrokers brokers =
-                KafkaBrokers.start(KafkaSetup.of(KafkaVersion.V4_4).property(DELAY, DELAY_MILLIS))) {
+        try (KafkaBrokers brokers = KafkaBrokers.start(
+                KafkaSetup.of(KafkaVersion.V4_4).brokers(BROKERS).property(DELAY, DELAY_MILLIS))) {
             migrate(brokers, brokers.bootstrap(), "kafka", () -> {});
         }
     }
@@ -41,8 +44,9 @@ class MigrationBesideKafkaTest {
     @ParameterizedTest
     @EnumSource(names = {"V4_4", "V3_9"})
     void groups_throughMuster_loseNothing_thoughANodeIsKilled(KafkaVersion version) throws Exception {
-        try (KafkaBrokers brokers = KafkaBrokers.start(
-                        KafkaSetup.withoutModernGroups(version).property(DELAY, DELAY_MILLIS));
+        KafkaSetup setup =
+                version == KafkaVersion.V4_4 ? KafkaSetup.withoutModernGroups(version) : KafkaSetup.of(version);
+        try (KafkaBrokers brokers = KafkaBrokers.start(setup.brokers(BROKERS).property(DELAY, DELAY_MILLIS));
                 MusterCluster muster = MusterCluster.start(brokers, "")) {
             migrate(
                     brokers,
@@ -56,6 +60,9 @@ class MigrationBesideKafkaTest {
         List<Protocols> kinds = new ArrayList<>(Protocols.ofJava(3_000));
         OTHERS.forEach(client -> kinds.add(Protocols.of(client)));
         try (MigrationRun run = new MigrationRun(brokers, bootstrap, name, kinds)) {
+            if (bootstrap.equals(brokers.bootstrap())) {
+                run.groups().forEach(MigratingGroup::letCommitsFail);
+            }
             run.upgrade(midway);
             LOG.warn("longest pauses of the upgrade: {}", run.takeLongestPauses());
             run.downgrade();
