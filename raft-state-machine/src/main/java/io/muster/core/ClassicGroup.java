@@ -1,6 +1,5 @@
 package io.muster.core;
 
-import java.nio.charset.StandardCharsets;
 import java.util.Collection;
 import java.util.List;
 import java.util.SortedSet;
@@ -73,7 +72,10 @@ public record ClassicGroup(int generation, boolean rebalancing, List<Member> mem
         return names.stream().mapToLong(ClassicGroup::bytes).sum();
     }
 
+    /** UTF-8 needs at most three bytes for a character beyond ASCII. */
     private static long bytes(@Nullable String name) {
-        return name == null ? 0 : NAME_BYTES + name.getBytes(StandardCharsets.UTF_8).length;
+        return name == null
+                ? 0
+                : NAME_BYTES + name.chars().map(c -> c < 0x80 ? 1 : 3).sum();
     }
 }
