@@ -14,6 +14,7 @@ import io.muster.security.ClusterTls;
 import io.muster.session.NodeIdentity;
 import java.io.IOException;
 import java.time.Duration;
+import java.util.ArrayList;
 import java.util.List;
 import java.util.Optional;
 import java.util.concurrent.Executors;
@@ -87,7 +88,8 @@ public final class ClusterMembership implements AutoCloseable {
     }
 
     /**
-     * Asks the other nodes for their identities. A node that already belongs to a cluster continues whatever they answer.
+     * Asks the other nodes for their identities. A node that already belongs to a cluster continues whatever they answer, so it does
+     * not wait for them.
      *
      * @param peers the rpc addresses of all nodes; this node's own is skipped
      * @throws StartException if this node has not joined a cluster yet and a peer belongs to a different one
@@ -97,28 +99,40 @@ public final class ClusterMembership implements AutoCloseable {
                 .filter(peer -> !peer.nodeId().equals(config.nodeId()))
                 .toList();
         Duration patience = credentials instanceof ClusterTls ? TLS_GREETING_PATIENCE : GREETING_PATIENCE;
-        for (PeerGreetings.Answer answer : new PeerGreetings(identity, others, credentials).greetAll(patience)) {
-            if (answer instanceof PeerGreetings.Answer.Silent silent) {
+        PeerGreetings greetings = new PeerGreetings(identity, others, credentials);
+        if (!incarnation().isEmpty()) {
+            timer.execute(() -> strangers(greetings.greetAll(patience))
+                    .forEach(stranger -> LOG.atError()
+                            .addKeyValue("peerId", stranger.nodeId())
+                            .addKeyValue("reason", stranger.reason())
+                            .log("a node is of another cluster")));
+            return;
+        }
+        List<PeerGreetings.Answer.Stranger> strangers = strangers(greetings.greetAll(patience));
+        if (!strangers.isEmpty()) {
+            throw new StartException(
+                    "node " + strangers.get(0).nodeId() + " is of another cluster: "
+                            + strangers.get(0).reason()
+                            + ". A new node of a running cluster needs 'muster nodes add' first",
+                    null);
+        }
+    }
+
+    /** Also logs the peers that were silent. */
+    private static List<PeerGreetings.Answer.Stranger> strangers(List<PeerGreetings.Answer> answers) {
+        List<PeerGreetings.Answer.Stranger> strangers = new ArrayList<>();
+        for (PeerGreetings.Answer answer : answers) {
+            if (answer instanceof PeerGreetings.Answer.Stranger stranger) {
+                strangers.add(stranger);
+            } else if (answer instanceof PeerGreetings.Answer.Silent silent) {
                 LOG.atInfo()
                         .addKeyValue("peerId", silent.nodeId())
                         .addKeyValue(
                                 "reason", silent.reason().lines().findFirst().orElse(""))
                         .log("a node does not answer the greeting");
             }
-            if (!(answer instanceof PeerGreetings.Answer.Stranger stranger)) {
-                continue;
-            }
-            if (incarnation().isEmpty()) {
-                throw new StartException(
-                        "node " + stranger.nodeId() + " is of another cluster: " + stranger.reason()
-                                + ". A new node of a running cluster needs 'muster nodes add' first",
-                        null);
-            }
-            LOG.atError()
-                    .addKeyValue("peerId", stranger.nodeId())
-                    .addKeyValue("reason", stranger.reason())
-                    .log("a node is of another cluster");
         }
+        return strangers;
     }
 
     /**

@@ -149,8 +149,7 @@ final class FastFailover implements AutoCloseable {
 
     /** Whether this node votes, and one majority decides. */
     private boolean hasPlainVote() {
-        return !ShardVoters.isJoint(division)
-                && ShardVoters.of(division).contains(division.getId().toString());
+        return !ShardVoters.isJoint(division) && ShardVoters.includesSelf(division);
     }
 
     /** Followers do not talk to each other otherwise, so an election would begin by connecting and loading classes. */

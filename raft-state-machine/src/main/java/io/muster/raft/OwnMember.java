@@ -21,7 +21,7 @@ final class OwnMember {
 
     private static final long PERIOD_MILLIS = 500;
 
-    /** The first call of a process is slow, above all with TLS. Only a silent peer costs all of this time. */
+    /** The first call of a process is slow, above all with TLS. This time passes only if no peer answers. */
     private static final Duration PATIENCE = Duration.ofSeconds(4);
 
     private final RaftMember self;

@@ -17,6 +17,7 @@ import java.util.concurrent.ConcurrentHashMap;
 import java.util.concurrent.ConcurrentSkipListMap;
 import java.util.concurrent.ExecutorService;
 import java.util.concurrent.Executors;
+import java.util.concurrent.TimeUnit;
 import java.util.function.Consumer;
 import java.util.function.Supplier;
 import java.util.stream.Collectors;
@@ -26,6 +27,7 @@ import org.slf4j.LoggerFactory;
 /** Muster's own connections to the Raft ports of the nodes in the directory. Thread-safe. */
 final class RaftPeers implements AutoCloseable {
     private static final Logger LOG = LoggerFactory.getLogger(RaftPeers.class);
+    private static final long GRACE_MILLIS = 1_000;
 
     private final RaftConfig config;
     private final KnownNodes nodes;
@@ -95,11 +97,14 @@ final class RaftPeers implements AutoCloseable {
     /** Asks these members at once, and waits for all. Those that do not answer are left out. */
     <A> Map<String, A> askAll(Set<String> memberIds, Question<A> question) {
         Map<String, A> answers = new ConcurrentSkipListMap<>();
-        CompletableFuture.allOf(memberIds.stream()
-                        .map(id -> CompletableFuture.runAsync(() -> ask(id, question, answers), threads))
-                        .toArray(CompletableFuture<?>[]::new))
-                .join();
+        asking(memberIds, question, answers).join();
         return answers;
+    }
+
+    private <A> CompletableFuture<Void> asking(Set<String> memberIds, Question<A> question, Map<String, A> answers) {
+        return CompletableFuture.allOf(memberIds.stream()
+                .map(id -> CompletableFuture.runAsync(() -> ask(id, question, answers), threads))
+                .toArray(CompletableFuture<?>[]::new));
     }
 
     private <A> void ask(String memberId, Question<A> question, Map<String, A> answers) {
@@ -110,13 +115,23 @@ final class RaftPeers implements AutoCloseable {
         }
     }
 
-    /** Asks all other nodes for their directories, and adopts the newest. Blocks for up to {@code patience}. */
+    /**
+     * Asks all other nodes for their directories, and adopts the newest. Blocks for up to {@code patience}, and for a second at most after
+     * the first answer, which shows that this process is no longer the slow one. A later answer is adopted, but not returned.
+     */
     Collection<NodesView> compareDirectories(Duration patience) {
         UUID group = RatisNode.groupId(config.cluster().name(), 0).getUuid();
-        Collection<NodesView> views = askAll(othersIn(nodes.current()), peer -> peer.nodes(group, patience))
-                .values();
-        views.forEach(view -> nodes.offer(view.directory()));
-        return views;
+        Map<String, NodesView> views = new ConcurrentSkipListMap<>();
+        CompletableFuture<?> grace = new CompletableFuture<>();
+        Question<NodesView> question = peer -> {
+            NodesView view = peer.nodes(group, patience);
+            nodes.offer(view.directory());
+            var unused = grace.completeOnTimeout(null, GRACE_MILLIS, TimeUnit.MILLISECONDS);
+            return view;
+        };
+        CompletableFuture.anyOf(asking(othersIn(nodes.current()), question, views), grace)
+                .join();
+        return List.copyOf(views.values());
     }
 
     @Override

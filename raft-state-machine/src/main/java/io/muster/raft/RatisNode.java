@@ -79,6 +79,7 @@ public final class RatisNode implements AutoCloseable {
     private final List<CatchUp> catchUps = new ArrayList<>();
     private final Map<Integer, LongConsumer> commitObservers = new ConcurrentHashMap<>();
     private final Map<RaftGroupId, FastFailover> failovers = new ConcurrentHashMap<>();
+    private final Candidacies candidacies = new Candidacies();
     private final LeaderStreams leaderStreams = new LeaderStreams(
             group -> Optional.ofNullable(failovers.get(group)).ifPresent(FastFailover::streamDropped));
 
@@ -153,7 +154,8 @@ public final class RatisNode implements AutoCloseable {
         RaftPortGuard guard =
                 new RaftPortGuard(config.cluster().credentials(), config.self().id(), this::presentedIncarnation);
         return new RaftServices(
-                        List.of(leaderStreams, new MemberGuard(memberId, nodes), guard), List.of(joins.definition()))
+                        List.of(candidacies, leaderStreams, new MemberGuard(memberId, nodes), guard),
+                        List.of(joins.definition()))
                 .parameters(peers.transport());
     }
 
@@ -305,6 +307,7 @@ public final class RatisNode implements AutoCloseable {
                         RaftGroup.valueOf(groupOf(shard), voters),
                         false)),
                 "shard " + shard + " cannot be opened");
+        candidacies.watch(division(shard));
     }
 
     /** What other members ask. */

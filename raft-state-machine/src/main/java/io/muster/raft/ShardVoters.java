@@ -45,6 +45,12 @@ final class ShardVoters {
                 .collect(Collectors.toCollection(TreeSet::new));
     }
 
+    /** Whether this node is among {@link #of the voters}. */
+    static boolean includesSelf(RaftServer.Division division) {
+        return division.getRaftConf().getCurrentPeers().stream()
+                .anyMatch(peer -> peer.getId().equals(division.getId()));
+    }
+
     /** Whether decisions need a majority of the old voters as well as one of the new. */
     static boolean isJoint(RaftServer.Division division) {
         return !division.getRaftConf().getPreviousPeers().isEmpty();

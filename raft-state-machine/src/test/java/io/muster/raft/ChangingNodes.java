@@ -80,18 +80,22 @@ final class ChangingNodes implements AutoCloseable {
                     .distinct()
                     .map(addresses::get)
                     .toList();
-            RaftConfig config = new RaftConfig(
-                    new RaftConfig.Cluster("test", SHARDS, null, listed),
-                    new RaftConfig.Self(id, Files.createDirectories(dir.resolve(id)), ""),
-                    new RaftConfig.Pace(500, 1_000, true, false, false, 5),
-                    Set.of());
-            RatisNode node = RatisNode.start(config, (reason, cause) -> fatal.add(id + ": " + reason + ": " + cause));
+            RatisNode node = RatisNode.start(
+                    config(id, listed), (reason, cause) -> fatal.add(id + ": " + reason + ": " + cause));
             removals.remove(id);
             running.put(id, node);
             node.changes().start(new TestHost(id, node));
         } catch (IOException e) {
             throw new UncheckedIOException(e);
         }
+    }
+
+    RaftConfig config(String id, List<RaftMember> listed) throws IOException {
+        return new RaftConfig(
+                new RaftConfig.Cluster("test", SHARDS, null, listed),
+                new RaftConfig.Self(id, Files.createDirectories(dir.resolve(id)), ""),
+                new RaftConfig.Pace(500, 1_000, true, false, false, 5),
+                Set.of());
     }
 
     private final class TestHost implements NodeChanges.Host {

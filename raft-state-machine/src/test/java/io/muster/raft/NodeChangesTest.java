@@ -3,11 +3,16 @@ package io.muster.raft;
 import static org.assertj.core.api.Assertions.assertThat;
 import static org.assertj.core.api.Assertions.assertThatThrownBy;
 import static org.awaitility.Awaitility.await;
+import static org.junit.jupiter.api.Assertions.assertTimeoutPreemptively;
 
+import io.muster.runtime.KnownNodes;
 import io.muster.runtime.NodeDirectory;
 import java.io.IOException;
+import java.net.InetAddress;
+import java.net.ServerSocket;
 import java.nio.file.Path;
 import java.time.Duration;
+import java.util.Collection;
 import java.util.List;
 import java.util.concurrent.CompletableFuture;
 import org.junit.jupiter.api.Tag;
@@ -136,6 +141,59 @@ final class NodeChangesTest {
             nodes.stop("n2");
             nodes.start("n2");
             nodes.awaitVoters("n2~1");
+        }
+    }
+
+    @Test
+    void joiningNode_whoseLeaderDiesAtItsPromotion_votesButDoesNotStand_andIsPromotedByTheNext() throws Exception {
+        try (ChangingNodes nodes = new ChangingNodes(dir, "n1")) {
+            // Given a leader in a later term, whose steps the test takes
+            String address = nodes.move("n2");
+            nodes.change(directory -> directory.adding("n2", address, ""));
+            nodes.stop("n1");
+            nodes.start("n1");
+            nodes.node("n1").changes().close();
+            nodes.start("n2");
+            try (RaftMessages toNew = new RaftMessages("n1", "n2~1", address);
+                    RaftMessages toOld = new RaftMessages("n2~1", "n1", nodes.address("n1"))) {
+                // When shard 0 has counted it as caught up, shard 1 not yet, and no entry follows
+                toNew.heartbeat(0, nodes.node("n2").status(0).term(), false);
+                toNew.heartbeat(1, nodes.node("n2").status(1).term(), true);
+                await("the election timeout")
+                        .atMost(ChangingNodes.PATIENCE)
+                        .until(() -> nodes.node("n2").division(0).getInfo().isCandidate());
+
+                // Then
+                for (int shard = 0; shard < ChangingNodes.SHARDS; shard++) {
+                    assertThat(toNew.preVote(shard, 100).getServerReply().getSuccess())
+                            .isTrue();
+                    assertThat(toOld.preVote(shard, 0).getShouldShutdown()).isFalse();
+                }
+            }
+            nodes.stop("n1");
+            nodes.start("n1");
+            nodes.awaitVoters("n1", "n2~1");
+        }
+    }
+
+    @Test
+    void directories_areCompared_withoutWaitingOutAPeerThatHangs() throws IOException {
+        try (ChangingNodes nodes = new ChangingNodes(dir, "n1");
+                ServerSocket hung = new ServerSocket(0, 1, InetAddress.getLoopbackAddress())) {
+            // Given
+            List<RaftMember> members = List.of(
+                    new RaftMember("n1", nodes.address("n1")),
+                    new RaftMember("n2", "127.0.0.1:" + hung.getLocalPort()),
+                    new RaftMember("n3", nodes.move("n3")));
+            try (RaftPeers peers =
+                    new RaftPeers(nodes.config("n3", members), KnownNodes.of(RaftMember.directoryOf(members)))) {
+                // When
+                Collection<NodesView> views = assertTimeoutPreemptively(
+                        Duration.ofSeconds(30), () -> peers.compareDirectories(Duration.ofMinutes(1)));
+
+                // Then
+                assertThat(views).hasSize(1);
+            }
         }
     }
 

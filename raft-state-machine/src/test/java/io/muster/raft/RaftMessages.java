@@ -1,0 +1,64 @@
+package io.muster.raft;
+
+import org.apache.ratis.proto.RaftProtos.AppendEntriesRequestProto;
+import org.apache.ratis.proto.RaftProtos.RaftGroupIdProto;
+import org.apache.ratis.proto.RaftProtos.RaftRpcRequestProto;
+import org.apache.ratis.proto.RaftProtos.RequestVoteReplyProto;
+import org.apache.ratis.proto.RaftProtos.RequestVoteRequestProto;
+import org.apache.ratis.proto.grpc.RaftServerProtocolServiceGrpc;
+import org.apache.ratis.server.protocol.TermIndex;
+import org.apache.ratis.thirdparty.com.google.protobuf.ByteString;
+import org.apache.ratis.thirdparty.io.grpc.CallOptions;
+import org.apache.ratis.thirdparty.io.grpc.ManagedChannel;
+import org.apache.ratis.thirdparty.io.grpc.StatusException;
+import org.apache.ratis.thirdparty.io.grpc.stub.ClientCalls;
+
+/** Sends single messages of Ratis's protocol to a node of {@link ChangingNodes}, in the name of another member. */
+final class RaftMessages implements AutoCloseable {
+    private final String from;
+    private final String to;
+    private final ManagedChannel channel;
+
+    RaftMessages(String from, String to, String address) {
+        this.from = from;
+        this.to = to;
+        this.channel = new RaftTransport(null).channelTo(address);
+    }
+
+    /** @param initializing whether the leader does not count the receiver yet */
+    void heartbeat(int shard, long term, boolean initializing) throws InterruptedException, StatusException {
+        var call = ClientCalls.blockingBidiStreamingCall(
+                channel, RaftServerProtocolServiceGrpc.getAppendEntriesMethod(), CallOptions.DEFAULT);
+        call.write(AppendEntriesRequestProto.newBuilder()
+                .setServerRequest(header(shard))
+                .setLeaderTerm(term)
+                .setInitializing(initializing)
+                .build());
+        call.read();
+        call.halfClose();
+    }
+
+    /** @param last both term and index of the candidate's last entry */
+    RequestVoteReplyProto preVote(int shard, long last) {
+        return RaftServerProtocolServiceGrpc.newBlockingStub(channel)
+                .requestVote(RequestVoteRequestProto.newBuilder()
+                        .setServerRequest(header(shard))
+                        .setPreVote(true)
+                        .setCandidateLastEntry(TermIndex.valueOf(last, last).toProto())
+                        .build());
+    }
+
+    private RaftRpcRequestProto header(int shard) {
+        return RaftRpcRequestProto.newBuilder()
+                .setRequestorId(ByteString.copyFromUtf8(from))
+                .setReplyId(ByteString.copyFromUtf8(to))
+                .setRaftGroupId(RaftGroupIdProto.newBuilder()
+                        .setId(RatisNode.groupId("test", shard).toByteString()))
+                .build();
+    }
+
+    @Override
+    public void close() {
+        channel.shutdownNow();
+    }
+}
