@@ -56,9 +56,9 @@ public final class LeaderSpread implements AutoCloseable {
     }
 
     private void check(int shard) throws IOException {
-        String preferred = raft.preferredLeader(shard);
+        String preferred = raft.transfers(shard).preferredLeader();
         boolean ready = shards.leadership(shard).here()
-                && raft.readySuccessor(shard, preferred).isPresent();
+                && raft.transfers(shard).readySuccessor(preferred).isPresent();
         passed[shard] = ready ? passed[shard] + 1 : 0;
         if (passed[shard] == CHECKS) {
             passed[shard] = 0;

@@ -265,16 +265,16 @@ public final class NodeShards implements LocalShards, LocalNode, AutoCloseable {
     /** Ratis fails all proposals during a transfer, so the shard is drained first, unless the transfer may take long. */
     @Override
     public synchronized void transferLeadership(int shard, String toNodeId) throws IOException {
-        Optional<String> successor = raft.readySuccessor(shard, toNodeId);
+        Optional<String> successor = raft.transfers(shard).readySuccessor(toNodeId);
         if (successor.isEmpty()) {
-            raft.transferLeadership(shard, toNodeId);
+            raft.transfers(shard).moveTo(toNodeId);
             return;
         }
         leaving = shard;
         try {
             gateways.announce(shard);
             drain(leaders.get(shard));
-            raft.transferLeadership(shard, successor.get());
+            raft.transfers(shard).moveTo(successor.get());
         } finally {
             leaving = NO_SHARD;
             if (leaderships.get(shard).here()) {
@@ -285,7 +285,7 @@ public final class NodeShards implements LocalShards, LocalNode, AutoCloseable {
 
     /** Transfers every shard that this node leads, so that the other nodes need not detect its stop. Failures are only logged. */
     public void handOverAll() {
-        if (raft.isAlone()) {
+        if (raft.transfers(0).isAlone()) {
             return;
         }
         for (int shard : led()) {

@@ -96,7 +96,7 @@ final class Candidacies implements ServerInterceptor {
                     ? LeaderElectionManagementRequest.newResume(clientId, division.getId(), group, callId)
                     : LeaderElectionManagementRequest.newPause(clientId, division.getId(), group, callId);
             try {
-                RatisNode.require(division.getRaftServer().leaderElectionManagement(request), "Ratis refused");
+                RatisReplies.require(division.getRaftServer().leaderElectionManagement(request), "Ratis refused");
                 stands = voter;
             } catch (IOException e) {
                 LOG.debug("the elections of {} stay as they are until the leader's next message", group, e);

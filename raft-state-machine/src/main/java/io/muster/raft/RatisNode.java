@@ -35,7 +35,6 @@ import org.apache.ratis.protocol.RaftGroupId;
 import org.apache.ratis.protocol.RaftPeer;
 import org.apache.ratis.protocol.RaftPeerId;
 import org.apache.ratis.protocol.SnapshotManagementRequest;
-import org.apache.ratis.protocol.TransferLeadershipRequest;
 import org.apache.ratis.rpc.CallId;
 import org.apache.ratis.server.DivisionInfo;
 import org.apache.ratis.server.RaftServer;
@@ -48,11 +47,7 @@ import org.slf4j.LoggerFactory;
 /** One node of the Raft cluster: one server, one Raft group a shard. */
 public final class RatisNode implements AutoCloseable {
     private static final Logger LOG = LoggerFactory.getLogger(RatisNode.class);
-    private static final long TRANSFER_TIMEOUT_MILLIS = 5_000;
     private static final long SNAPSHOT_TIMEOUT_MILLIS = 60_000;
-
-    /** Entries that a healthy follower may lack under load. */
-    private static final long CAUGHT_UP_LAG = 100;
 
     private static final long TRIM_PERIOD_MILLIS = 250;
 
@@ -232,14 +227,14 @@ public final class RatisNode implements AutoCloseable {
         }
     }
 
+    /** Moves a shard's leadership, and finds where to. */
+    public LeaderTransfers transfers(int shard) {
+        return new LeaderTransfers(shard, division(shard), nodes, joining);
+    }
+
     /** Adds and removes nodes, once it is started. */
     public NodeChanges changes() {
         return Objects.requireNonNull(changes, "the node is not open");
-    }
-
-    /** Whether no other node could lead. */
-    public boolean isAlone() {
-        return otherVoters(0).isEmpty();
     }
 
     private void watch(int shard) {
@@ -299,7 +294,7 @@ public final class RatisNode implements AutoCloseable {
                 .filter(node -> node.state() != NodeDirectory.State.JOINING)
                 .map(ShardVoters::peerOf)
                 .toList();
-        require(
+        RatisReplies.require(
                 server.groupManagement(GroupManagementRequest.newAdd(
                         clientId,
                         server.getId(),
@@ -449,68 +444,6 @@ public final class RatisNode implements AutoCloseable {
         return machineOf(shard).store().digest();
     }
 
-    /**
-     * Moves a shard's leadership; only on its leader.
-     *
-     * @param toId the new leader, or empty for any other member
-     * @throws IOException if it did not move within 5 s
-     */
-    public void transferLeadership(int shard, String toId) throws IOException {
-        String target = toId.isEmpty() ? bestFollower(shard, otherVoters(shard)) : votingMember(toId);
-        RaftClientReply reply = server.transferLeadership(new TransferLeadershipRequest(
-                clientId,
-                server.getId(),
-                groupOf(shard),
-                CallId.getAndIncrement(),
-                RaftPeerId.valueOf(target),
-                TRANSFER_TIMEOUT_MILLIS));
-        // Ratis may complain about a leadership that moved while it was asked: what counts is who leads now.
-        if (!NodeDirectory.nodeIdOf(target).equals(status(shard).leaderId())) {
-            require(reply, "leadership of shard " + shard + " cannot be moved to " + target);
-        }
-    }
-
-    private String votingMember(String nodeId) throws IOException {
-        return nodes.current()
-                .staying(nodeId)
-                .filter(node -> node.state() == NodeDirectory.State.VOTING)
-                .orElseThrow(() -> new IOException("node " + nodeId + " is not a voting node"))
-                .memberId();
-    }
-
-    /** Joining and leaving nodes are not asked to lead. */
-    private Succession succession(int shard) {
-        return Succession.of(
-                shard,
-                nodes.current().in(NodeDirectory.State.VOTING).stream()
-                        .map(NodeDirectory.Node::memberId)
-                        .toList());
-    }
-
-    private List<String> otherVoters(int shard) {
-        return succession(shard).memberIds().stream()
-                .filter(id -> !id.equals(memberId))
-                .toList();
-    }
-
-    /** The follower whose log is the longest: it takes over without having to catch up. */
-    private String bestFollower(int shard, List<String> candidates) throws IOException {
-        RaftServer.Division division = division(shard);
-        String best = "";
-        long bestIndex = -1;
-        for (var commit : division.getCommitInfos()) {
-            String id = RaftPeerId.valueOf(commit.getServer().getId()).toString();
-            if (candidates.contains(id) && commit.getCommitIndex() > bestIndex) {
-                best = id;
-                bestIndex = commit.getCommitIndex();
-            }
-        }
-        if (best.isEmpty()) {
-            throw new IOException("shard " + shard + " has no other member to lead it");
-        }
-        return best;
-    }
-
     /** Takes a snapshot of a shard on this node; returns its log index. */
     public long takeSnapshot(int shard) throws IOException {
         ShardStateMachine machine = machineOf(shard);
@@ -518,44 +451,10 @@ public final class RatisNode implements AutoCloseable {
         try {
             RaftClientReply reply = server.snapshotManagement(SnapshotManagementRequest.newCreate(
                     clientId, server.getId(), groupOf(shard), CallId.getAndIncrement(), SNAPSHOT_TIMEOUT_MILLIS, 1));
-            require(reply, "no snapshot of shard " + shard);
+            RatisReplies.require(reply, "no snapshot of shard " + shard);
             return reply.getLogIndex();
         } finally {
             machine.demandSnapshot(false);
-        }
-    }
-
-    /** The member that leads a shard when leaders are spread evenly. */
-    public String preferredLeader(int shard) {
-        return NodeDirectory.nodeIdOf(succession(shard).memberIds().get(0));
-    }
-
-    /**
-     * Finds a follower that answers now and has caught up, so that a transfer to it is short. Blocks for up to 300 ms per follower.
-     *
-     * @param wantedId the only follower to consider, or empty for any
-     */
-    public Optional<String> readySuccessor(int shard, String wantedId) {
-        return otherVoters(shard).stream()
-                .filter(id -> wantedId.isEmpty() || NodeDirectory.nodeIdOf(id).equals(wantedId))
-                .filter(id -> hasCaughtUp(shard, id))
-                .map(NodeDirectory::nodeIdOf)
-                .findFirst();
-    }
-
-    private boolean hasCaughtUp(int shard, String id) {
-        ShardStatus own = status(shard);
-        MemberView view = joining.views(List.of(id), groupOf(shard).getUuid()).get(id);
-        return view != null
-                && view.lastEntry().getTerm() == own.term()
-                && view.lastEntry().getIndex() >= own.commitIndex() - CAUGHT_UP_LAG;
-    }
-
-    static void require(RaftClientReply reply, String complaint) throws IOException {
-        if (!reply.isSuccess()) {
-            String reason =
-                    String.valueOf(reply.getException()).lines().findFirst().orElse("no reason given");
-            throw new IOException(complaint + ": " + reason, reply.getException());
         }
     }
 

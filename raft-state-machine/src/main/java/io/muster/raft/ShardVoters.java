@@ -136,6 +136,6 @@ final class ShardVoters {
                         division.getMemberId().getGroupId(),
                         CallId.getAndIncrement(),
                         voters));
-        RatisNode.require(reply, "the voters were not changed");
+        RatisReplies.require(reply, "the voters were not changed");
     }
 }

@@ -71,7 +71,7 @@ final class LeaderSpreadTest {
         // When
         stopSecondNodeDuringATransferToIt();
         await().atMost(PATIENCE).until(() -> led("n1").contains(1) || led("n3").contains(1));
-        assertThat(nodes.get("n1").raft().readySuccessor(0, "n2")).isEmpty();
+        assertThat(nodes.get("n1").raft().transfers(0).readySuccessor("n2")).isEmpty();
         start("n2", members);
 
         // Then

@@ -109,7 +109,7 @@ final class ChangingNodes implements AutoCloseable {
 
         @Override
         public void handOver(int shard) throws IOException {
-            node.transferLeadership(shard, "");
+            node.transfers(shard).moveTo("");
         }
 
         @Override

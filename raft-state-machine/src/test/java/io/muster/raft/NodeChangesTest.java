@@ -96,7 +96,7 @@ final class NodeChangesTest {
             nodes.change(directory -> directory.adding("n4", first, ""));
             String leader = nodes.leader(0);
             if (nodes.leader(1).equals(leader)) {
-                nodes.node(leader).transferLeadership(1, "");
+                nodes.node(leader).transfers(1).moveTo("");
             }
             String stalled = nodes.leader(1);
             nodes.node(stalled).changes().close();

@@ -3,6 +3,8 @@ package io.muster.raft;
 import static org.assertj.core.api.Assertions.assertThat;
 import static org.awaitility.Awaitility.await;
 
+import io.muster.core.CommonRecord;
+import io.muster.disk.DiskLimits;
 import io.muster.runtime.LogEntry;
 import io.muster.runtime.ProposalOutcome.Judged;
 import io.muster.runtime.ProposalOutcome.Verdict;
@@ -12,6 +14,8 @@ import java.nio.file.Files;
 import java.nio.file.Path;
 import java.time.Duration;
 import java.util.List;
+import java.util.Map;
+import java.util.TreeMap;
 import java.util.concurrent.CompletableFuture;
 import java.util.stream.Stream;
 import org.junit.jupiter.api.AfterEach;
@@ -53,7 +57,7 @@ final class RatisNodeTest {
         nodes.awaitEqualStores();
 
         // And one loses its disk after a snapshot; a new term begins a new segment, and the old one can be purged
-        nodes.node(nodes.leader()).transferLeadership(0, "");
+        nodes.node(nodes.leader()).transfers(0).moveTo("");
         nodes.write(2);
         String wiped = nodes.follower();
         nodes.stop(wiped);
@@ -178,7 +182,7 @@ final class RatisNodeTest {
     void nodes_killedAfterAFlushAndALeaderChange_comeBack() throws IOException {
         // Given stores that are ahead of the last snapshot by entries of two terms
         nodes.write(1);
-        nodes.node(nodes.leader()).transferLeadership(0, "");
+        nodes.node(nodes.leader()).transfers(0).moveTo("");
         nodes.write(2);
         nodes.awaitEqualStores();
 
@@ -209,7 +213,7 @@ final class RatisNodeTest {
         long oldTerm = nodes.term(before);
 
         // When
-        nodes.node(before).transferLeadership(0, "");
+        nodes.node(before).transfers(0).moveTo("");
         String after = nodes.leader();
 
         // Then
@@ -243,8 +247,8 @@ final class RatisNodeTest {
             Files.move(dir.resolve(id + "-before"), dir.resolve(id));
         }
         CompletableFuture.allOf(nodes.starting("n2"), nodes.starting("n3")).join();
-        nodes.node(nodes.leader()).transferLeadership(0, "");
-        nodes.node(nodes.leader()).transferLeadership(0, "");
+        nodes.node(nodes.leader()).transfers(0).moveTo("");
+        nodes.node(nodes.leader()).transfers(0).moveTo("");
         nodes.write(12);
 
         // When
@@ -258,6 +262,53 @@ final class RatisNodeTest {
         nodes.awaitEqualStores();
         assertThat(dir.resolve("n1").resolve("set-aside")).isNotEmptyDirectory();
         nodes.write(13);
+        nodes.awaitEqualStores();
+    }
+
+    @Test
+    void fewLargeEntries_areTrimmed_thoughAMemberIsAway() throws IOException {
+        // Given
+        String away = nodes.follower();
+        nodes.write(1);
+        nodes.stop(away);
+        List<String> live = nodes.ids().stream().filter(id -> !id.equals(away)).toList();
+        live.forEach(id -> nodes.node(id).limitLogs(DiskLimits.SMALLEST_LOG_BYTES));
+
+        // When fewer entries than the snapshot threshold exceed the limit
+        for (int i = 0; i < 12; i++) {
+            nodes.write(new CommonRecord.ConfigsSet(new TreeMap<>(Map.of("large" + i, "x".repeat(3 << 20)))));
+        }
+
+        // Then
+        await().atMost(Duration.ofSeconds(60))
+                .untilAsserted(() -> assertThat(live).allSatisfy(id -> {
+                    assertThat(nodes.node(id).sizes(0).logBytes()).isBetween(1L, DiskLimits.SMALLEST_LOG_BYTES);
+                    assertThat(nodes.node(id).sizes(0).snapshotBytes()).isPositive();
+                }));
+        nodes.start(away);
+        nodes.awaitEqualStores();
+    }
+
+    /** The leader no longer has the entry that precedes the first one that it must send. */
+    @Test
+    void member_whoseLogEndsWhereTheLeadersBegins_catchesUp() throws IOException {
+        // Given a new term, which begins a new segment
+        nodes.write(1);
+        nodes.awaitEqualStores();
+        String away = nodes.leader();
+        nodes.kill(away);
+        nodes.write(2);
+        nodes.write(3);
+        nodes.write(4);
+
+        // When
+        RatisNode leader = nodes.node(nodes.leader());
+        leader.takeSnapshot(0);
+        await().atMost(Duration.ofSeconds(60))
+                .until(() -> leader.division(0).getRaftLog().getStartIndex() > 0);
+        nodes.start(away);
+
+        // Then
         nodes.awaitEqualStores();
     }
 

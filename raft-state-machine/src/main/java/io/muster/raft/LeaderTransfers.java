@@ -1,0 +1,129 @@
+package io.muster.raft;
+
+import io.muster.runtime.KnownNodes;
+import io.muster.runtime.NodeDirectory;
+import java.io.IOException;
+import java.util.List;
+import java.util.Optional;
+import org.apache.ratis.protocol.ClientId;
+import org.apache.ratis.protocol.RaftClientReply;
+import org.apache.ratis.protocol.RaftPeerId;
+import org.apache.ratis.protocol.TransferLeadershipRequest;
+import org.apache.ratis.rpc.CallId;
+import org.apache.ratis.server.RaftServer;
+
+/** Chooses the node that should lead one shard, and hands the leadership over to it. Any thread. */
+public final class LeaderTransfers {
+    private static final long TRANSFER_TIMEOUT_MILLIS = 5_000;
+
+    /** Entries that a healthy follower may lack under load. */
+    private static final long CAUGHT_UP_LAG = 100;
+
+    private final int shard;
+    private final RaftServer.Division division;
+    private final KnownNodes nodes;
+    private final Joining joining;
+
+    LeaderTransfers(int shard, RaftServer.Division division, KnownNodes nodes, Joining joining) {
+        this.shard = shard;
+        this.division = division;
+        this.nodes = nodes;
+        this.joining = joining;
+    }
+
+    /** Whether no other node could lead. */
+    public boolean isAlone() {
+        return otherVoters().isEmpty();
+    }
+
+    /** The member that leads the shard when leaders are spread evenly. */
+    public String preferredLeader() {
+        return NodeDirectory.nodeIdOf(succession().memberIds().get(0));
+    }
+
+    /**
+     * Finds a follower that answers now and has caught up, so that a transfer to it is short. Blocks for up to 300 ms per follower.
+     *
+     * @param wantedId the only follower to consider, or empty for any
+     */
+    public Optional<String> readySuccessor(String wantedId) {
+        return otherVoters().stream()
+                .filter(id -> wantedId.isEmpty() || NodeDirectory.nodeIdOf(id).equals(wantedId))
+                .filter(this::hasCaughtUp)
+                .map(NodeDirectory::nodeIdOf)
+                .findFirst();
+    }
+
+    private boolean hasCaughtUp(String id) {
+        long term = division.getInfo().getCurrentTerm();
+        long commitIndex = division.getRaftLog().getLastCommittedIndex();
+        MemberView view = joining.views(
+                        List.of(id), division.getMemberId().getGroupId().getUuid())
+                .get(id);
+        return view != null
+                && view.lastEntry().getTerm() == term
+                && view.lastEntry().getIndex() >= commitIndex - CAUGHT_UP_LAG;
+    }
+
+    /**
+     * Moves the shard's leadership; only on its leader.
+     *
+     * @param toId the new leader, or empty for any other member
+     * @throws IOException if it did not move within 5 s
+     */
+    public void moveTo(String toId) throws IOException {
+        String target = toId.isEmpty() ? bestFollower(otherVoters()) : votingMember(toId);
+        RaftClientReply reply = division.getRaftServer()
+                .transferLeadership(new TransferLeadershipRequest(
+                        ClientId.randomId(),
+                        division.getId(),
+                        division.getMemberId().getGroupId(),
+                        CallId.getAndIncrement(),
+                        RaftPeerId.valueOf(target),
+                        TRANSFER_TIMEOUT_MILLIS));
+        // Ratis may complain about a leadership that moved while it was asked: what counts is who leads now.
+        if (!RaftPeerId.valueOf(target).equals(division.getInfo().getLeaderId())) {
+            RatisReplies.require(reply, "leadership of shard " + shard + " cannot be moved to " + target);
+        }
+    }
+
+    private String votingMember(String nodeId) throws IOException {
+        return nodes.current()
+                .staying(nodeId)
+                .filter(node -> node.state() == NodeDirectory.State.VOTING)
+                .orElseThrow(() -> new IOException("node " + nodeId + " is not a voting node"))
+                .memberId();
+    }
+
+    /** Joining and leaving nodes are not asked to lead. */
+    private Succession succession() {
+        return Succession.of(
+                shard,
+                nodes.current().in(NodeDirectory.State.VOTING).stream()
+                        .map(NodeDirectory.Node::memberId)
+                        .toList());
+    }
+
+    private List<String> otherVoters() {
+        return succession().memberIds().stream()
+                .filter(id -> !id.equals(division.getId().toString()))
+                .toList();
+    }
+
+    /** The follower whose log is the longest: it takes over without having to catch up. */
+    private String bestFollower(List<String> candidates) throws IOException {
+        String best = "";
+        long bestIndex = -1;
+        for (var commit : division.getCommitInfos()) {
+            String id = RaftPeerId.valueOf(commit.getServer().getId()).toString();
+            if (candidates.contains(id) && commit.getCommitIndex() > bestIndex) {
+                best = id;
+                bestIndex = commit.getCommitIndex();
+            }
+        }
+        if (best.isEmpty()) {
+            throw new IOException("shard " + shard + " has no other member to lead it");
+        }
+        return best;
+    }
+}
