@@ -59,6 +59,7 @@ class ExplainTest {
                 awaitOutput(
                         muster.follower(), "groups what-if copier --add 1", "With sticky, 6 of 12 tasks would move");
             }
+            brokersRefusal_ofAClassicGroup_isFound(muster);
             freezeAndRefusals_outliveTheLeader(muster);
         }
     }
@@ -75,6 +76,14 @@ class ExplainTest {
                     slow.poll(POLL) != null && run(asked, "groups explain slow").contains("left and came back"));
             awaitOutput(asked, "groups explain slow -o json", "FLAPPING", "max.poll.interval.ms", "durationMillis");
         }
+    }
+
+    private void brokersRefusal_ofAClassicGroup_isFound(MusterCluster muster) {
+        Map<String, Object> config = Map.of("group.protocol", "classic", "session.timeout.ms", Integer.MAX_VALUE);
+        try (KafkaConsumer<String, String> classic = consumer(muster, "legacy", config)) {
+            assertThatThrownBy(() -> classic.poll(Duration.ofMinutes(1))).hasMessageContaining("session timeout");
+        }
+        awaitOutput(muster.follower(), "groups explain legacy", "got INVALID_SESSION_TIMEOUT for JoinGroup");
     }
 
     private void freezeAndRefusals_outliveTheLeader(MusterCluster muster) {

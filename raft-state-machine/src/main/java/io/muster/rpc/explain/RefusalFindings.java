@@ -46,7 +46,10 @@ final class RefusalFindings {
             entry("FENCED_INSTANCE_ID", SAME_INSTANCE),
             entry(
                     "INCONSISTENT_GROUP_PROTOCOL",
-                    "A client with group.protocol=classic uses this group id. All members must speak the same protocol."),
+                    "A client with group.protocol=classic uses this group id, and the group cannot take it: the members speak another protocol, or share no partition.assignment.strategy with it."),
+            entry(
+                    "INVALID_SESSION_TIMEOUT",
+                    "Set session.timeout.ms between the brokers' group.min.session.timeout.ms and group.max.session.timeout.ms."),
             entry(
                     "GROUP_ID_NOT_FOUND",
                     "The group was deleted, is of another type, or still has members directly on the brokers. A group changes its protocol only while it is empty."),

@@ -23,9 +23,6 @@ final class ConnectionRefusals {
             Errors.UNSTABLE_OFFSET_COMMIT,
             Errors.REQUEST_TIMED_OUT);
 
-    /** Ordinary steps of the classic protocol. */
-    private static final Set<Errors> STEPS = EnumSet.of(Errors.MEMBER_ID_REQUIRED, Errors.REBALANCE_IN_PROGRESS);
-
     private final Coordinator coordinator;
     private final String host;
     private final List<GroupErrors.Found> found = new ArrayList<>(0);
@@ -43,7 +40,7 @@ final class ConnectionRefusals {
             errors.find(asked, response);
         }
         if (!found.isEmpty()) {
-            found.stream().filter(each -> !STEPS.contains(each.error())).forEach(each -> report(request, each));
+            found.forEach(each -> report(request, each));
             found.clear();
         }
     }

@@ -76,6 +76,20 @@ public final class GroupErrors {
         }
     }
 
+    /** Whether an answer to JoinGroup, SyncGroup or Heartbeat has an error that is not a step of the protocol. */
+    static boolean refusesClassicMember(ApiMessage response) {
+        if (response instanceof HeartbeatResponseData answer) {
+            return isRefusal(answer.errorCode());
+        }
+        return response instanceof JoinGroupResponseData join
+                ? isRefusal(join.errorCode())
+                : isRefusal(((SyncGroupResponseData) response).errorCode());
+    }
+
+    private static boolean isRefusal(short code) {
+        return code != 0 && !EXPECTED.contains(Errors.forCode(code));
+    }
+
     private void findInOffsets(ApiMessage request, ApiMessage response) {
         if (request instanceof OffsetCommitRequestData asked && response instanceof OffsetCommitResponseData answer) {
             PartitionErrors errors = new PartitionErrors(asked.groupId(), asked.memberId());
@@ -178,7 +192,7 @@ public final class GroupErrors {
     }
 
     private void add(String groupId, @Nullable String memberId, short code, @Nullable String message) {
-        if (code != 0 && !EXPECTED.contains(Errors.forCode(code))) {
+        if (isRefusal(code)) {
             sink.accept(new Found(
                     groupId,
                     Objects.requireNonNullElse(memberId, ""),
