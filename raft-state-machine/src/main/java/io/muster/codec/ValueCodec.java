@@ -16,6 +16,7 @@ import io.muster.core.TaskOffset;
 import io.muster.core.TopicInfo;
 import io.muster.runtime.ClusterIdentity;
 import java.util.List;
+import java.util.Optional;
 import java.util.SortedMap;
 import java.util.SortedSet;
 import java.util.TreeMap;
@@ -198,8 +199,14 @@ public final class ValueCodec {
 
     /** Encodes a history entry. */
     public static Values.HistoryEntry encode(HistoryEntry entry) {
-        return Values.HistoryEntry.newBuilder()
-                .setSequence(entry.sequence())
+        Values.HistoryEntry.Builder message = Values.HistoryEntry.newBuilder();
+        entry.start()
+                .ifPresent(start -> message.getStartBuilder()
+                        .setSequence(start.sequence())
+                        .setAtMillis(start.atMillis())
+                        .setReason(start.reason().name())
+                        .setMemberId(start.memberId()));
+        return message.setSequence(entry.sequence())
                 .setAtMillis(entry.atMillis())
                 .setGroupEpoch(entry.groupEpoch())
                 .setReason(entry.reason().name())
@@ -222,7 +229,13 @@ public final class ValueCodec {
                 reason(message.getReason()),
                 message.getMemberId(),
                 message.getDetail(),
-                new HistoryEntry.Ending(ending(message.getEnding()), message.getEndedAtMillis()));
+                new HistoryEntry.Ending(ending(message.getEnding()), message.getEndedAtMillis()),
+                message.hasStart() ? Optional.of(start(message.getStart())) : Optional.empty());
+    }
+
+    private static HistoryEntry.Start start(Values.HistoryEntry first) {
+        return new HistoryEntry.Start(
+                first.getSequence(), first.getAtMillis(), reason(first.getReason()), first.getMemberId());
     }
 
     /** An ending decides nothing, so an unknown one is as good as none. */

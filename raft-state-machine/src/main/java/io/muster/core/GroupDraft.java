@@ -167,7 +167,8 @@ public final class GroupDraft {
                 reason,
                 memberId,
                 HistoryMessages.cut(detail, HistoryMessages.MAX_DETAIL_LENGTH),
-                ending)));
+                ending,
+                group.history().last().flatMap(HistoryEntry::openRebalance))));
     }
 
     /** Adds the ending to the last history entry if this decision has brought the group to rest. It never causes a write by itself. */

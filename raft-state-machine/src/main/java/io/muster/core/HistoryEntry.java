@@ -1,5 +1,7 @@
 package io.muster.core;
 
+import java.util.Optional;
+
 /**
  * Why a group's epoch changed, or why the group is gone.
  *
@@ -8,16 +10,27 @@ package io.muster.core;
  * @param memberId the member that caused it, empty if none did
  * @param detail free text, for example the topics that changed; may be empty
  * @param ending whether the group came to rest after this entry and before the next
+ * @param start the first entry of the rebalance that was under way already, which the history may have dropped since
  */
 public record HistoryEntry(
-        long sequence, long atMillis, int groupEpoch, Reason reason, String memberId, String detail, Ending ending) {
+        long sequence,
+        long atMillis,
+        int groupEpoch,
+        Reason reason,
+        String memberId,
+        String detail,
+        Ending ending,
+        Optional<Start> start) {
     /** How many entries a group keeps. */
     public static final int LIMIT = 100;
 
     /** An entry as it is written below {@link FeatureLevel#REBALANCE_ENDINGS}. */
     public HistoryEntry(long sequence, long atMillis, int groupEpoch, Reason reason, String memberId, String detail) {
-        this(sequence, atMillis, groupEpoch, reason, memberId, detail, Ending.NOT_RECORDED);
+        this(sequence, atMillis, groupEpoch, reason, memberId, detail, Ending.NOT_RECORDED, Optional.empty());
     }
+
+    /** What later entries of a rebalance repeat of its first. */
+    public record Start(long sequence, long atMillis, Reason reason, String memberId) {}
 
     /**
      * How and when a rebalance ended.
@@ -43,7 +56,14 @@ public record HistoryEntry(
     }
 
     HistoryEntry withEnding(Ending next) {
-        return new HistoryEntry(sequence, atMillis, groupEpoch, reason, memberId, detail, next);
+        return new HistoryEntry(sequence, atMillis, groupEpoch, reason, memberId, detail, next, start);
+    }
+
+    /** The start of the rebalance that goes on after this entry, if any. */
+    Optional<Start> openRebalance() {
+        return ending.equals(Ending.OPEN) && reason != Reason.DELETED
+                ? start.or(() -> Optional.of(new Start(sequence, atMillis, reason, memberId)))
+                : Optional.empty();
     }
 
     /** The causes of a new group epoch, and of the group's end. */

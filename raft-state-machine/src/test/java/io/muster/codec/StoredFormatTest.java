@@ -44,6 +44,7 @@ import java.util.ArrayList;
 import java.util.HexFormat;
 import java.util.List;
 import java.util.Map;
+import java.util.Optional;
 import java.util.Set;
 import java.util.TreeMap;
 import java.util.TreeSet;
@@ -182,8 +183,15 @@ final class StoredFormatTest {
         HistoryEntry.Ending stable = new HistoryEntry.Ending(HistoryEntry.Ending.Kind.STABLE, 1_700_000_003_000L);
         TaskAssignment share = new TaskAssignment(Partitions.of("0", 1), Partitions.of("0", 2), Partitions.none());
         return List.of(
-                new CommonRecord.HistoryAppended(
-                        new HistoryEntry(7, 1_700_000_000_000L, 9, HistoryEntry.Reason.THAWED, "", "", stable)),
+                new CommonRecord.HistoryAppended(new HistoryEntry(
+                        7,
+                        1_700_000_000_000L,
+                        9,
+                        HistoryEntry.Reason.THAWED,
+                        "",
+                        "",
+                        stable,
+                        Optional.of(new HistoryEntry.Start(5, 1_699_999_999_000L, HistoryEntry.Reason.JOINED, "m")))),
                 new CommonRecord.FreezeSet(new FreezeState.Terms(1_700_000_000_000L, 600_000, true, "note")),
                 new CommonRecord.FreezeEnded(),
                 new CommonRecord.VacancySet(new FreezeState.Vacancy(

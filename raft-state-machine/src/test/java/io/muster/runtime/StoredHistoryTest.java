@@ -8,6 +8,7 @@ import io.muster.core.GroupInspection;
 import io.muster.core.HistoryEntry;
 import io.muster.core.HistoryTail;
 import io.muster.core.Response;
+import io.muster.rpc.explain.Explanations;
 import java.util.List;
 import java.util.Optional;
 import org.junit.jupiter.api.BeforeEach;
@@ -32,6 +33,30 @@ final class StoredHistoryTest {
         assertThat(shown).hasSize(HistoryEntry.LIMIT);
         assertThat(shard.leader().settledGroup("g").orElseThrow().history())
                 .isEqualTo(new HistoryTail(Optional.of(shown.get(HistoryEntry.LIMIT - 1)), Optional.empty()));
+    }
+
+    @Test
+    void rebalance_withMoreCausesThanTheHistoryHolds_keepsItsStart_throughAChangeOfLeader() {
+        // Given a rebalance that began with the second member, and that nobody confirms
+        HistoryEntry first = shard.history("g").get(1);
+        shard.leader().leaderLost();
+        shard.lead();
+
+        // When
+        for (int i = 1; i <= 20; i++) {
+            shard.joined("g", "late" + i);
+        }
+
+        // Then
+        var snapshot = shard.leader().snapshot("g");
+        shard.run(5);
+        assertThat(Explanations.of(snapshot.getNow(Optional.empty()).orElseThrow())
+                        .getRebalancesList())
+                .singleElement()
+                .satisfies(rebalance -> {
+                    assertThat(rebalance.getStartedAtMillis()).isEqualTo(first.atMillis());
+                    assertThat(rebalance.getCause()).isEqualTo("member m2 joined, followed by 118 more changes");
+                });
     }
 
     @Test

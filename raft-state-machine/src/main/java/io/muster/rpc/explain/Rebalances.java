@@ -29,24 +29,34 @@ final class Rebalances {
         int epoch = -1;
         for (HistoryEntry entry : history) {
             boolean raises = (entry.groupEpoch() != epoch && !NOTES.contains(entry.reason()))
-                    || entry.reason() == Reason.DOWNGRADING;
+                    || entry.reason() == Reason.DOWNGRADING
+                    || (entry.equals(history.get(0)) && entry.start().isPresent());
             epoch = entry.reason() == Reason.DELETED ? -1 : entry.groupEpoch();
             if (raises || !open.isEmpty()) {
                 open.add(entry);
             }
             if (!open.isEmpty() && (!entry.ending().equals(Ending.OPEN) || entry.reason() == Reason.DELETED)) {
-                rebalances.add(rebalance(open, nowMillis));
+                rebalances.add(rebalance(firstOf(open, history), open, nowMillis));
                 open = new ArrayList<>();
             }
         }
         if (!open.isEmpty()) {
-            rebalances.add(rebalance(open, nowMillis));
+            rebalances.add(rebalance(firstOf(open, history), open, nowMillis));
         }
         return rebalances;
     }
 
-    private static Rebalance rebalance(List<HistoryEntry> entries, long nowMillis) {
-        HistoryEntry first = entries.get(0);
+    /** A rebalance's first entry. If the history has dropped it, it is rebuilt without its detail. */
+    private static HistoryEntry firstOf(List<HistoryEntry> entries, List<HistoryEntry> history) {
+        HistoryEntry kept = entries.get(0);
+        return kept.start()
+                .filter(start -> start.sequence() < history.get(0).sequence())
+                .map(start ->
+                        new HistoryEntry(start.sequence(), start.atMillis(), 0, start.reason(), start.memberId(), ""))
+                .orElse(kept);
+    }
+
+    private static Rebalance rebalance(HistoryEntry first, List<HistoryEntry> entries, long nowMillis) {
         HistoryEntry last = entries.get(entries.size() - 1);
         Ending ending =
                 last.reason() == Reason.DELETED ? new Ending(Ending.Kind.EMPTY, last.atMillis()) : last.ending();
@@ -55,7 +65,7 @@ final class Rebalances {
                 .setGroupEpoch(last.groupEpoch())
                 .setReason(first.reason().name())
                 .setMemberId(first.memberId())
-                .setCause(causes(entries))
+                .setCause(causes(first, entries))
                 .addAllEntries(AdminGroupCodec.encode(entries));
         long tookMillis = Math.max(0, (ending.equals(Ending.OPEN) ? nowMillis : ending.atMillis()) - first.atMillis());
         return switch (ending.kind()) {
@@ -79,12 +89,11 @@ final class Rebalances {
         };
     }
 
-    private static String causes(List<HistoryEntry> entries) {
-        int shown = entries.size() > MOST_CAUSES ? 1 : entries.size();
-        String first = entries.stream().limit(shown).map(Rebalances::cause).collect(Collectors.joining(", then "));
-        return shown == entries.size()
-                ? first
-                : first + ", followed by " + count(entries.size() - shown, "more change");
+    private static String causes(HistoryEntry first, List<HistoryEntry> entries) {
+        long later = entries.get(entries.size() - 1).sequence() - first.sequence();
+        return later < MOST_CAUSES && first.equals(entries.get(0))
+                ? entries.stream().map(Rebalances::cause).collect(Collectors.joining(", then "))
+                : cause(first) + ", followed by " + count(later, "more change");
     }
 
     /** A clause that can follow "because". */

@@ -11,6 +11,7 @@ import java.io.IOException;
 import java.nio.file.Files;
 import java.nio.file.Path;
 import java.util.List;
+import java.util.Optional;
 import java.util.stream.Stream;
 import org.junit.jupiter.api.Test;
 
@@ -58,7 +59,7 @@ final class ExplanationsTest {
         List<HistoryEntry> history = List.of(
                 new HistoryEntry(1, 100, 2, Reason.JOINED, "a", ""),
                 new HistoryEntry(2, 200, 3, Reason.JOINED, "b", ""),
-                new HistoryEntry(3, 300, 4, Reason.LEFT, "a", "", HistoryEntry.Ending.OPEN));
+                new HistoryEntry(3, 300, 4, Reason.LEFT, "a", "", HistoryEntry.Ending.OPEN, Optional.empty()));
 
         assertThat(Rebalances.of(history, 1_000))
                 .extracting(each -> each.getOutcome() + " " + each.getDurationMillis())
