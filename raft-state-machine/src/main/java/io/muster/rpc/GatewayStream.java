@@ -19,6 +19,7 @@ import io.muster.session.ConnectedGateways;
 import io.muster.session.CoordinatorAnswer;
 import io.muster.session.CoordinatorSession;
 import io.muster.session.GatewayPresence;
+import io.muster.session.GatewaySilence;
 import io.muster.session.LocalShards;
 import io.muster.session.NodeIdentity;
 import io.muster.session.ShardLeadership;
@@ -70,6 +71,7 @@ final class GatewayStream implements StreamObserver<Wire.GatewayFrame>, Connecte
     private final SendQueue<OwnedChange> newGroups;
     private final Consumer<NodeDirectory> nodesFollower = this::nodesChanged;
     private final RefusalLog unknown = new RefusalLog("a message of a newer gateway is refused; finish the upgrade");
+    private final GatewaySilence silence;
     private String gatewayId = "";
     private volatile String version = "";
     private volatile int supportedFeatureLevel;
@@ -93,6 +95,7 @@ final class GatewayStream implements StreamObserver<Wire.GatewayFrame>, Connecte
         this.node = node;
         this.answered = new SendQueue<>(sender, this::sendReplies);
         this.newGroups = new SendQueue<>(sender, this::writeNewGroups);
+        this.silence = gateways.watchSilence(this::closeIfSilent);
         out.disableAutoRequest();
         out.setOnReadyHandler(this::readyAgain);
         out.setOnCancelHandler(() -> close(null));
@@ -117,6 +120,11 @@ final class GatewayStream implements StreamObserver<Wire.GatewayFrame>, Connecte
     @Override
     public boolean isReady() {
         return out.isReady();
+    }
+
+    @Override
+    public boolean isQuiet() {
+        return silence.isQuiet();
     }
 
     @Override
@@ -199,6 +207,7 @@ final class GatewayStream implements StreamObserver<Wire.GatewayFrame>, Connecte
 
     @Override
     public void onNext(Wire.GatewayFrame frame) {
+        silence.heard();
         try {
             accept(frame);
         } catch (InvalidFrameException | IllegalArgumentException e) {
@@ -219,6 +228,17 @@ final class GatewayStream implements StreamObserver<Wire.GatewayFrame>, Connecte
         close(Status.OK);
     }
 
+    /** Frees the gateway's work for others. A gateway that this node does not read at the moment is not to blame. */
+    private void closeIfSilent() {
+        synchronized (this) {
+            if (readOwed) {
+                return;
+            }
+        }
+        LOG.atWarn().addKeyValue("gatewayId", gatewayId).log("closing the stream of a gateway that has fallen silent");
+        close(Status.UNAVAILABLE.withDescription("the gateway has sent nothing for too long"));
+    }
+
     /** Ends the stream, with this status unless it is cancelled already. */
     private void close(@Nullable Status status) {
         synchronized (this) {
@@ -226,6 +246,7 @@ final class GatewayStream implements StreamObserver<Wire.GatewayFrame>, Connecte
                 return;
             }
             closed = true;
+            silence.close();
             node.nodes().unfollow(nodesFollower);
             if (status != null && status.isOk()) {
                 out.onCompleted();
@@ -249,6 +270,9 @@ final class GatewayStream implements StreamObserver<Wire.GatewayFrame>, Connecte
             throw new InvalidFrameException("the first frame must be a hello");
         }
         frame.getRefusalsList().forEach(tally -> opened.refused(RefusalCodec.decode(tally)));
+        if (frame.hasPresence() || frame.getPulse()) {
+            silence.expectPulses();
+        }
         switch (frame.getFrameCase()) {
             case REQUESTS -> frame.getRequests().getRequestsList().forEach(request -> request(opened, request));
             case CLAIM_REPORT -> {

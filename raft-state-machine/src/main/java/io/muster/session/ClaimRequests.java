@@ -195,11 +195,12 @@ final class ClaimRequests implements UpstreamClaims {
                 .forEach(gateway -> gateway.claim(task));
     }
 
-    /** Prefers gateways that keep up, then those with less to do. */
+    /** Prefers gateways that were heard lately and keep up, then those with less to do. */
     private Optional<ConnectedGateway> choose() {
         return gateways.stream()
                 .filter(ConnectedGateway::isReady)
-                .min(Comparator.comparing(this::isSlow)
+                .min(Comparator.comparing(ConnectedGateway::isQuiet)
+                        .thenComparing(this::isSlow)
                         .thenComparing(this::load)
                         .thenComparing(ConnectedGateway::gatewayId));
     }

@@ -28,6 +28,11 @@ public interface ConnectedGateway {
     /** Whether the gateway can take more messages without queueing. */
     boolean isReady();
 
+    /** Whether the gateway's pulse is overdue, so that its process may have stopped. It gets work only if no other can take it. */
+    default boolean isQuiet() {
+        return false;
+    }
+
     /** Who leads a shard: for every shard at the start, then on each change. */
     void leadership(ShardLeadership leadership);
 

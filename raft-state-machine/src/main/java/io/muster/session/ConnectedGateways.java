@@ -31,6 +31,7 @@ public final class ConnectedGateways implements ShardAnnouncements {
 
     private final RefusalTable refusals = new RefusalTable();
     private final LocalShards shards;
+    private final ScheduledExecutorService timer;
     private final OwnedGroups owned;
     private final ClaimRequests claims;
     private final TopicLeases topics;
@@ -38,9 +39,15 @@ public final class ConnectedGateways implements ShardAnnouncements {
 
     public ConnectedGateways(LocalShards shards, ScheduledExecutorService timer) {
         this.shards = shards;
+        this.timer = timer;
         this.owned = new OwnedGroups();
         this.claims = new ClaimRequests(connected, timer, shards);
         this.topics = new TopicLeases(connected, shards);
+    }
+
+    /** @param whenLost called after every 5 s in which a gateway has sent nothing; must not block */
+    public GatewaySilence watchSilence(Runnable whenLost) {
+        return new GatewaySilence(timer, whenLost);
     }
 
     /** The port by which shard leaders act on their claims. */

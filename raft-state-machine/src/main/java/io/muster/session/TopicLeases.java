@@ -43,13 +43,27 @@ final class TopicLeases {
         lease.sentNames.stream().filter(name -> !names.contains(name)).forEach(lease.dropped::add);
         lease.version++;
         lease.sent = false;
+        ConnectedGateway holder = lease.holder;
+        if (holder != null
+                && holder.isQuiet()
+                && gateways.stream().anyMatch(other -> other.isReady() && !other.isQuiet())) {
+            revoke(shard, lease);
+        }
         send(shard, lease);
     }
 
     synchronized void end(int shard) {
         Lease lease = leases.remove(shard);
-        if (lease != null && lease.holder != null) {
-            lease.holder.topics(new LeasedWatch(shard, lease.number, 0, Set.of(), Set.of(), true));
+        if (lease != null) {
+            revoke(shard, lease);
+        }
+    }
+
+    private static void revoke(int shard, Lease lease) {
+        ConnectedGateway holder = lease.holder;
+        lease.holder = null;
+        if (holder != null) {
+            holder.topics(new LeasedWatch(shard, lease.number, 0, Set.of(), Set.of(), true));
         }
     }
 
@@ -104,6 +118,7 @@ final class TopicLeases {
         if (lease.holder == null) {
             lease.holder = gateways.stream()
                     .min(Comparator.comparing((ConnectedGateway gateway) -> !gateway.isReady())
+                            .thenComparing(ConnectedGateway::isQuiet)
                             .thenComparing(ConnectedGateway::gatewayId))
                     .orElse(null);
             lease.number = ++lastLease;

@@ -21,6 +21,11 @@ public final class RecordedFrames extends ServerCallStreamObserver<Wire.NodeFram
         return stream;
     }
 
+    /** Lets a gateway that {@link #gateway} has made send one more frame. */
+    public static void receive(ConnectedGateway gateway, Wire.GatewayFrame frame) {
+        ((GatewayStream) gateway).onNext(frame);
+    }
+
     @Override
     public void onNext(Wire.NodeFrame frame) {
         frames.add(frame);

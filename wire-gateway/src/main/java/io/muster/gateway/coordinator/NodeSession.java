@@ -44,6 +44,9 @@ interface NodeSession {
     /** Announces where this gateway takes clients. The node answers with {@link Events#liveGateways}. */
     void presence(GatewayPresence presence);
 
+    /** Shows the node that this process runs. A gateway that announces its presence need not. */
+    default void pulse() {}
+
     /** Told of what happens on the sessions: of one session one call after the other, except for answers and owned groups. */
     interface Events {
         /**

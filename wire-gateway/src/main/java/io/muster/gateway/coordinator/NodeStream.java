@@ -189,6 +189,15 @@ final class NodeStream implements NodeSession, ClientResponseObserver<Wire.Gatew
                 .build());
     }
 
+    /** The empty batch makes it a kind of frame that older nodes accept. */
+    @Override
+    public void pulse() {
+        send(Wire.GatewayFrame.newBuilder()
+                .setRequests(Wire.Requests.getDefaultInstance())
+                .setPulse(true)
+                .build());
+    }
+
     /** Begins the conversation. */
     void hello(Wire.Hello hello) {
         send(Wire.GatewayFrame.newBuilder().setHello(hello).build());

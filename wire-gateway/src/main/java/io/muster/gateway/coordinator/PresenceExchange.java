@@ -40,9 +40,10 @@ final class PresenceExchange {
         announce();
     }
 
-    /** Must be called every {@link GatewayPresence#INTERVAL}. Also drops the answers of silent nodes. */
+    /** Must be called every {@link GatewayPresence#INTERVAL}. Also drops the answers of silent nodes. Without a presence, sends a pulse. */
     synchronized void announce() {
         if (own == null) {
+            answers.keySet().forEach(NodeSession::pulse);
             return;
         }
         long nowNanos = nanoClock.getAsLong();

@@ -13,6 +13,13 @@ final class ListeningNode implements NodeSession {
     final List<GatewayPresence> heard = new ArrayList<>();
     final List<List<RefusalTally>> refusals = new ArrayList<>();
 
+    int pulses;
+
+    @Override
+    public void pulse() {
+        pulses++;
+    }
+
     @Override
     public void presence(GatewayPresence presence) {
         heard.add(presence);

@@ -39,6 +39,16 @@ class PresenceExchangeTest {
     }
 
     @Test
+    void gateway_withoutAPresence_sendsAPulseInstead() {
+        PresenceExchange unadvertised = new PresenceExchange(() -> led, () -> nowNanos);
+        unadvertised.opened(one);
+
+        unadvertised.announce();
+
+        assertThat(one.pulses).isOne();
+    }
+
+    @Test
     void answer_ofASilentNode_expires() {
         exchange.answered(two, List.of(A, B));
         nowNanos += GatewayPresence.LIFETIME.toNanos();

@@ -1,0 +1,63 @@
+package io.muster.session;
+
+import java.util.concurrent.ScheduledExecutorService;
+import java.util.concurrent.ScheduledFuture;
+import java.util.concurrent.TimeUnit;
+import java.util.concurrent.atomic.AtomicInteger;
+import org.jspecify.annotations.Nullable;
+
+/**
+ * Measures how long a remote gateway has sent nothing. A stopped process keeps its connections, and gRPC's pings take 13 s to notice it.
+ * The time is counted in ticks of this node, so a pause of the node blames no gateway. Thread-safe.
+ */
+public final class GatewaySilence implements AutoCloseable {
+    static final long TICK_MILLIS = 125;
+
+    /** 625 to 750 ms: a pulse is overdue. That is less than an election timeout, so a new leader knows it of its predecessor's gateway. */
+    static final int QUIET_TICKS = 6;
+
+    /** 5 s. */
+    static final int LOST_TICKS = 40;
+
+    private final ScheduledExecutorService timer;
+    private final Runnable whenLost;
+    private final AtomicInteger ticks = new AtomicInteger();
+    private @Nullable ScheduledFuture<?> ticking;
+    private boolean closed;
+
+    GatewaySilence(ScheduledExecutorService timer, Runnable whenLost) {
+        this.timer = timer;
+        this.whenLost = whenLost;
+    }
+
+    /** Begins to measure, because the gateway has shown that it sends something every {@link GatewayPresence#INTERVAL}. Older ones may not. */
+    public synchronized void expectPulses() {
+        if (ticking == null && !closed) {
+            ticking = timer.scheduleWithFixedDelay(this::tick, TICK_MILLIS, TICK_MILLIS, TimeUnit.MILLISECONDS);
+        }
+    }
+
+    /** Starts the silence anew. */
+    public void heard() {
+        ticks.set(0);
+    }
+
+    /** See {@link ConnectedGateway#isQuiet}. */
+    public boolean isQuiet() {
+        return ticks.get() >= QUIET_TICKS;
+    }
+
+    private void tick() {
+        if (ticks.incrementAndGet() % LOST_TICKS == 0) {
+            whenLost.run();
+        }
+    }
+
+    @Override
+    public synchronized void close() {
+        closed = true;
+        if (ticking != null) {
+            ticking.cancel(false);
+        }
+    }
+}

@@ -1,0 +1,127 @@
+package io.muster.session;
+
+import static org.assertj.core.api.Assertions.assertThat;
+
+import io.muster.core.ClaimOperation;
+import io.muster.core.ClaimOutcome;
+import io.muster.rpc.RecordedFrames;
+import io.muster.rpc.proto.Wire;
+import io.muster.wire.PresenceCodec;
+import java.util.ArrayList;
+import java.util.List;
+import java.util.Set;
+import java.util.concurrent.ScheduledFuture;
+import java.util.concurrent.ScheduledThreadPoolExecutor;
+import java.util.concurrent.TimeUnit;
+import org.junit.jupiter.api.AfterEach;
+import org.junit.jupiter.api.Test;
+
+/** Two gateways, of which the first by id stops with its stream open. */
+class GatewaySilenceTest {
+    private static final Wire.GatewayFrame PULSE = Wire.GatewayFrame.newBuilder()
+            .setRequests(Wire.Requests.getDefaultInstance())
+            .setPulse(true)
+            .build();
+    private static final Wire.GatewayFrame PRESENCE = Wire.GatewayFrame.newBuilder()
+            .setPresence(PresenceCodec.encode(new GatewayPresence("a", 100, Set.of(1), false)))
+            .build();
+    private static final ClaimOperation JOIN = new ClaimOperation.Join(1_000, true);
+
+    private final List<Runnable> tickers = new ArrayList<>();
+    private final ScheduledThreadPoolExecutor timer = new ScheduledThreadPoolExecutor(1) {
+        @Override
+        public ScheduledFuture<?> scheduleWithFixedDelay(Runnable task, long first, long delay, TimeUnit unit) {
+            tickers.add(task);
+            return schedule(() -> {}, 1, TimeUnit.DAYS);
+        }
+    };
+    private final OneShard shard = new OneShard();
+    private final ConnectedGateways gateways = new ConnectedGateways(shard, timer);
+    private final RecordedFrames stopped = new RecordedFrames();
+    private final RecordedFrames live = new RecordedFrames();
+    private final ConnectedGateway liveStream = live.gateway(gateways, shard, OneShard.hello("b"), PULSE);
+    private final List<ClaimOutcome> reported = new ArrayList<>();
+
+    @AfterEach
+    void stop() {
+        timer.shutdownNow();
+    }
+
+    @Test
+    void quietGateway_getsNoNewWork() {
+        // Given
+        stopped.gateway(gateways, shard, OneShard.hello("a"), PRESENCE);
+        pass(GatewaySilence.QUIET_TICKS);
+
+        // When
+        gateways.topicWatch(0).watch(Set.of("t"));
+        gateways.upstreamClaims().start("g1", JOIN, reported::add);
+        gateways.upstreamClaims().start("g2", JOIN, reported::add);
+
+        // Then
+        assertThat(stopped.frames).noneMatch(frame -> frame.hasClaimRequest() || frame.hasTopicLease());
+        assertThat(live.frames).filteredOn(Wire.NodeFrame::hasClaimRequest).hasSize(2);
+        assertThat(watched(live)).containsExactly("t");
+    }
+
+    @Test
+    void lease_leavesAQuietGateway_whenTheTopicsChange() {
+        // Given
+        stopped.gateway(gateways, shard, OneShard.hello("a"), PULSE);
+        gateways.topicWatch(0).watch(Set.of("t"));
+        pass(GatewaySilence.QUIET_TICKS);
+
+        // When
+        gateways.topicWatch(0).watch(Set.of("t", "u"));
+
+        // Then
+        assertThat(watched(stopped)).containsExactly("t");
+        assertThat(stopped.frames.get(stopped.frames.size() - 1).getTopicLease().getEnded())
+                .isTrue();
+        assertThat(watched(live)).containsExactlyInAnyOrder("t", "u");
+    }
+
+    @Test
+    void gateway_thatStaysSilent_losesItsStreamAndItsWork() {
+        // Given
+        stopped.gateway(gateways, shard, OneShard.hello("a"), PULSE);
+        gateways.topicWatch(0).watch(Set.of("t"));
+        gateways.upstreamClaims().start("g", JOIN, reported::add);
+
+        // When
+        pass(GatewaySilence.LOST_TICKS);
+
+        // Then
+        assertThat(gateways.versions()).containsOnlyKeys("b");
+        assertThat(reported).singleElement().isInstanceOf(ClaimOutcome.Unavailable.class);
+        assertThat(watched(live)).containsExactly("t");
+    }
+
+    @Test
+    void gateway_thatNeverPulsed_orThatTheNodeDoesNotRead_keepsItsStream() {
+        // Given
+        stopped.gateway(gateways, shard, OneShard.hello("older"));
+        RecordedFrames behind = new RecordedFrames();
+        behind.ready = false;
+        behind.gateway(gateways, shard, OneShard.hello("unread"), PULSE);
+
+        // When
+        pass(GatewaySilence.LOST_TICKS);
+
+        // Then
+        assertThat(gateways.versions()).containsOnlyKeys("b", "older", "unread");
+    }
+
+    private void pass(int ticks) {
+        for (int i = 0; i < ticks; i++) {
+            tickers.forEach(Runnable::run);
+            RecordedFrames.receive(liveStream, PULSE);
+        }
+    }
+
+    private static List<String> watched(RecordedFrames gateway) {
+        return gateway.frames.stream()
+                .flatMap(frame -> frame.getTopicLease().getAddedList().stream())
+                .toList();
+    }
+}
