@@ -8,6 +8,7 @@ import java.io.PrintStream;
 import java.nio.charset.StandardCharsets;
 import java.nio.file.Files;
 import java.nio.file.Path;
+import java.util.stream.Stream;
 import org.junit.jupiter.api.AfterEach;
 import org.junit.jupiter.api.BeforeEach;
 import org.junit.jupiter.api.Test;
@@ -16,6 +17,7 @@ import org.junit.jupiter.api.io.TempDir;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.CsvSource;
 import org.junit.jupiter.params.provider.ValueSource;
+import picocli.CommandLine;
 
 /** What the command line says when it is used wrongly or cannot reach anybody. */
 class MainTest {
@@ -38,6 +40,18 @@ class MainTest {
         assertThat(Main.execute("groups", "--help")).isZero();
         assertThat(Main.execute("groups", "describe", "--help")).isZero();
         assertThat(Main.execute("quickstart", "--help")).isZero();
+    }
+
+    @Test
+    void everyCommand_hasAnExampleAndItsExitCodes() {
+        assertThat(leaves(new CommandLine(Main.class)))
+                .allSatisfy(command -> assertThat(command.getUsageMessage()).contains("Example", "Exit codes"));
+    }
+
+    private static Stream<CommandLine> leaves(CommandLine command) {
+        return command.getSubcommands().isEmpty()
+                ? Stream.of(command)
+                : command.getSubcommands().values().stream().flatMap(MainTest::leaves);
     }
 
     @ParameterizedTest
