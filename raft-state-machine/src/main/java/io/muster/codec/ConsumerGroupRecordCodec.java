@@ -81,7 +81,8 @@ final class ConsumerGroupRecordCodec implements ConsumerGroupRecord.Handler<Stor
                         .setStage(migration.stage().name())
                         .setSinceMillis(migration.sinceMillis())
                         .setGeneration(migration.generation())
-                        .addAllTopics(migration.topics())));
+                        .addAllTopics(migration.topics())
+                        .setReturning(ValueCodec.encode(migration.returning()))));
     }
 
     static ConsumerGroupRecord decode(Records.ConsumerMigrationSet message) {
@@ -89,7 +90,8 @@ final class ConsumerGroupRecordCodec implements ConsumerGroupRecord.Handler<Stor
                 Migration.Stage.valueOf(message.getStage()),
                 message.getSinceMillis(),
                 message.getGeneration(),
-                message.getTopicsList()));
+                message.getTopicsList(),
+                ValueCodec.decode(message.getReturning())));
     }
 
     private static Records.ConsumerMemberSet encode(ConsumerGroupRecord.MemberSet set) {

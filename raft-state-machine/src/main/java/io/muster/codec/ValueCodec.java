@@ -4,6 +4,7 @@ import com.google.protobuf.ByteString;
 import io.muster.codec.proto.Values;
 import io.muster.core.Bytes;
 import io.muster.core.ClaimIdentity;
+import io.muster.core.ClassicMembers;
 import io.muster.core.ClassicProfile;
 import io.muster.core.ClientInfo;
 import io.muster.core.Endpoint;
@@ -155,6 +156,17 @@ public final class ValueCodec {
 
     public static ClaimIdentity decode(Values.ClaimIdentity message) {
         return new ClaimIdentity(message.getMemberId(), message.getGeneration());
+    }
+
+    public static Values.ClassicMembers encode(ClassicMembers members) {
+        return Values.ClassicMembers.newBuilder()
+                .setCount(members.count())
+                .addAllProtocols(members.protocols())
+                .build();
+    }
+
+    public static ClassicMembers decode(Values.ClassicMembers message) {
+        return new ClassicMembers(message.getCount(), message.getProtocolsList());
     }
 
     public static Values.ShardTime encode(ShardTime time) {

@@ -28,7 +28,7 @@ public sealed interface ClaimOperation {
     /** Calls the handler's method for this operation. */
     <T> T accept(Handler<T> handler);
 
-    /** Whether it enters a group anew, and so waits for the broker's initial rebalance delay. */
+    /** Whether it enters a group anew, and so may wait for the broker's initial rebalance delay. */
     default boolean isFirstJoin() {
         return this instanceof Join || this instanceof TakeOver;
     }
@@ -79,8 +79,17 @@ public sealed interface ClaimOperation {
         }
     }
 
-    /** Leaves the upstream group. */
-    record Leave(ClaimIdentity identity) implements ClaimOperation {
+    /**
+     * Leaves the upstream group.
+     *
+     * @param successors the classic members that wait to join it
+     */
+    record Leave(ClaimIdentity identity, ClassicMembers successors) implements ClaimOperation {
+        /** Leaves the group empty. */
+        public Leave(ClaimIdentity identity) {
+            this(identity, ClassicMembers.NONE);
+        }
+
         @Override
         public <T> T accept(Handler<T> handler) {
             return handler.on(this);
@@ -126,10 +135,17 @@ public sealed interface ClaimOperation {
         }
     }
 
-    /** Removes these classic members upstream, and goes on as a {@link Join} that members wait for. */
-    record TakeOver(int sessionTimeoutMillis, List<GroupCommand.MemberKey> members) implements ClaimOperation {
+    /**
+     * Removes these classic members upstream, and goes on as a {@link Join} that members wait for. It reports
+     * {@link ClaimOutcome.Locked} only if it has to wait for the broker's initial rebalance delay.
+     *
+     * @param protocols the assignors of one of the members
+     */
+    record TakeOver(int sessionTimeoutMillis, List<GroupCommand.MemberKey> members, List<String> protocols)
+            implements ClaimOperation {
         public TakeOver {
             members = List.copyOf(members);
+            protocols = List.copyOf(protocols);
         }
 
         @Override

@@ -8,13 +8,19 @@ import java.util.List;
  * @param sinceMillis when the upgrade or downgrade began, or when the last upgrade ended; milliseconds since 1970
  * @param generation the last generation that the classic group can reach by itself, during an upgrade
  * @param topics the classic members' topics, until the members are stored
+ * @param returning the members that go back to the brokers, during a downgrade
  */
-public record Migration(Stage stage, long sinceMillis, int generation, List<String> topics) {
+public record Migration(Stage stage, long sinceMillis, int generation, List<String> topics, ClassicMembers returning) {
     /** Of a group that has never migrated. */
     public static final Migration NONE = new Migration(Stage.NONE, 0, 0, List.of());
 
     public Migration {
         topics = List.copyOf(topics);
+    }
+
+    /** Of a group that is not being downgraded. */
+    public Migration(Stage stage, long sinceMillis, int generation, List<String> topics) {
+        this(stage, sinceMillis, generation, topics, ClassicMembers.NONE);
     }
 
     /** The stored format uses these names. */

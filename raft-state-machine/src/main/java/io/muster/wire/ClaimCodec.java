@@ -49,8 +49,9 @@ public final class ClaimCodec {
 
         @Override
         public Wire.ClaimOperation.Builder on(ClaimOperation.Leave leave) {
-            return message.setLeave(
-                    Wire.ClaimOperation.Leave.newBuilder().setIdentity(ValueCodec.encode(leave.identity())));
+            return message.setLeave(Wire.ClaimOperation.Leave.newBuilder()
+                    .setIdentity(ValueCodec.encode(leave.identity()))
+                    .setSuccessors(ValueCodec.encode(leave.successors())));
         }
 
         @Override
@@ -75,6 +76,7 @@ public final class ClaimCodec {
         public Wire.ClaimOperation.Builder on(ClaimOperation.TakeOver takeOver) {
             return message.setTakeOver(Wire.ClaimOperation.TakeOver.newBuilder()
                     .setSessionTimeoutMillis(takeOver.sessionTimeoutMillis())
+                    .addAllProtocols(takeOver.protocols())
                     .addAllMembers(takeOver.members().stream()
                             .map(ResponseCodec::encode)
                             .toList()));
@@ -104,7 +106,9 @@ public final class ClaimCodec {
                 new ClaimOperation.Heartbeat(
                         ValueCodec.decode(message.getHeartbeat().getIdentity()));
             case LEAVE ->
-                new ClaimOperation.Leave(ValueCodec.decode(message.getLeave().getIdentity()));
+                new ClaimOperation.Leave(
+                        ValueCodec.decode(message.getLeave().getIdentity()),
+                        ValueCodec.decode(message.getLeave().getSuccessors()));
             case LOOK -> new ClaimOperation.Look(message.getLook().getAskedAtMillis());
             case ASK_GATEWAYS -> decode(message.getAskGateways());
             case READ_MEMBERS ->
@@ -117,7 +121,8 @@ public final class ClaimCodec {
                         message.getTakeOver().getSessionTimeoutMillis(),
                         message.getTakeOver().getMembersList().stream()
                                 .map(ResponseCodec::decode)
-                                .toList());
+                                .toList(),
+                        message.getTakeOver().getProtocolsList());
             case OPERATION_NOT_SET -> throw new InvalidFrameException("unknown claim operation");
         };
     }

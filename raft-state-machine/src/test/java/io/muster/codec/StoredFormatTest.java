@@ -5,6 +5,7 @@ import static org.assertj.core.api.Assertions.assertThat;
 import io.muster.core.Bytes;
 import io.muster.core.Claim;
 import io.muster.core.ClaimIdentity;
+import io.muster.core.ClassicMembers;
 import io.muster.core.ClassicProfile;
 import io.muster.core.ClientInfo;
 import io.muster.core.CommitConnection;
@@ -212,8 +213,8 @@ final class StoredFormatTest {
                 new ConsumerGroupRecord.MemberRemoved("m"),
                 new ConsumerGroupRecord.PatternResolved("x.*", new TreeSet<>(Set.of("x1", "x2"))),
                 new ConsumerGroupRecord.PatternForgotten("x.*"),
-                new ConsumerGroupRecord.MigrationSet(
-                        new Migration(Migration.Stage.INTERCEPTING, 1_000, 7, List.of("t"))),
+                new ConsumerGroupRecord.MigrationSet(new Migration(
+                        Migration.Stage.INTERCEPTING, 1_000, 7, List.of("t"), new ClassicMembers(3, List.of("range")))),
                 new ConsumerGroupRecord.MemberSet(
                         new MemberProfile.Details("c", null, null, new ClientInfo("client", "/10.0.0.1"), 300_000),
                         List.of("t"),

@@ -11,18 +11,21 @@ import java.util.concurrent.CompletableFuture;
 import java.util.function.Consumer;
 import java.util.stream.IntStream;
 import org.apache.kafka.clients.consumer.CooperativeStickyAssignor;
+import org.slf4j.Logger;
+import org.slf4j.LoggerFactory;
 
 /** A group whose members are restarted one by one with the other protocol, as a rolling deployment does. */
 final class MigratingGroup implements AutoCloseable {
     static final int MEMBERS = 3;
 
+    private static final Logger LOG = LoggerFactory.getLogger(MigratingGroup.class);
     private static final Duration LIMIT = Duration.ofMinutes(3);
 
     private final String id;
     private final String bootstrap;
     private final String topic;
     private final Protocols protocols;
-    private final ReadRecords read = new ReadRecords();
+    private final ReadRecords read;
     private final List<GroupReader> members = new ArrayList<>();
     private volatile boolean commitsMayFail;
 
@@ -61,6 +64,7 @@ final class MigratingGroup implements AutoCloseable {
     /** Starts no member yet. */
     MigratingGroup(String bootstrap, String topic, Protocols protocols) {
         this.id = topic + "-" + protocols.name();
+        this.read = new ReadRecords(id);
         this.bootstrap = bootstrap;
         this.topic = topic;
         this.protocols = protocols;
@@ -125,6 +129,7 @@ final class MigratingGroup implements AutoCloseable {
 
     private void restart(int place, GroupReader.Kind kind) {
         members.get(place).assertWell();
+        LOG.info("{} restarts member {}", id, place);
         members.get(place).close();
         members.set(place, kind.start(this, place));
         awaitShared();

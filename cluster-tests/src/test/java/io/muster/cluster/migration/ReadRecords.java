@@ -6,9 +6,15 @@ import java.util.Collection;
 import java.util.HashMap;
 import java.util.Map;
 import java.util.stream.Collectors;
+import org.slf4j.Logger;
+import org.slf4j.LoggerFactory;
 
 /** What the members of one group have read, and who read each partition last. Any thread. */
 final class ReadRecords {
+    private static final Logger LOG = LoggerFactory.getLogger(ReadRecords.class);
+    private static final Duration NOTABLE = Duration.ofSeconds(2);
+
+    private final String groupId;
     private final Map<Integer, BitSet> offsets = new HashMap<>();
     private final Map<Integer, Last> last = new HashMap<>();
     private long repeated;
@@ -16,13 +22,21 @@ final class ReadRecords {
 
     private record Last(GroupReader reader, long nanos) {}
 
+    ReadRecords(String groupId) {
+        this.groupId = groupId;
+    }
+
     synchronized void add(GroupReader reader, int partition, long offset) {
         BitSet read = offsets.computeIfAbsent(partition, none -> new BitSet());
         repeated += read.get((int) offset) ? 1 : 0;
         read.set((int) offset);
         long now = System.nanoTime();
         Last before = last.put(partition, new Last(reader, now));
-        longestPauseNanos = Math.max(longestPauseNanos, before == null ? 0 : now - before.nanos());
+        long pauseNanos = before == null ? 0 : now - before.nanos();
+        longestPauseNanos = Math.max(longestPauseNanos, pauseNanos);
+        if (pauseNanos > NOTABLE.toNanos()) {
+            LOG.info("{} has paused partition {} for {} ms", groupId, partition, pauseNanos / 1_000_000);
+        }
     }
 
     /** Whether these readers, and no others, have read an equal share of the partitions since this time. */

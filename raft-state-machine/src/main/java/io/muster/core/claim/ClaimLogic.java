@@ -5,6 +5,7 @@ import io.muster.core.Claim;
 import io.muster.core.ClaimOperation;
 import io.muster.core.ClaimRules;
 import io.muster.core.ClassicCommand;
+import io.muster.core.ClassicMembers;
 import io.muster.core.CommitCommand;
 import io.muster.core.CommitCommand.TopicPartition;
 import io.muster.core.ConsumerHeartbeat;
@@ -211,7 +212,8 @@ public final class ClaimLogic implements ClaimRules {
         }
         OptionalLong newest = Ledger.newestAt(draft);
         if (wanted == Wanted.LEAVE && newest.isEmpty()) {
-            Progress.start(draft, new ClaimOperation.Leave(held.identity()));
+            ClassicMembers successors = draft.group().typed().migration().returning();
+            Progress.start(draft, new ClaimOperation.Leave(held.identity(), successors));
         } else if (wanted == Wanted.FENCE
                 || (wanted == Wanted.LEAVE && Settlement.isGraceOver(draft, newest.getAsLong()))) {
             Progress.start(draft, new ClaimOperation.Fence(held.identity(), held.sessionTimeoutMillis()));

@@ -4,6 +4,7 @@ import io.muster.core.ClaimOperation;
 import io.muster.core.ClaimOutcome;
 import io.muster.core.ClaimOutcome.Occupants;
 import io.muster.core.ClassicGroup;
+import io.muster.core.ClassicMembers;
 import io.muster.core.ClientInfo;
 import io.muster.core.ConsumerGroupRecord.GroupSet;
 import io.muster.core.ConsumerGroupRecord.MigrationSet;
@@ -63,7 +64,8 @@ final class Upgrade {
         Migration migration = migration(draft);
         if (migration.isAt(Stage.TAKING_OVER)) {
             int sessionTimeoutMillis = draft.context().config().retention().claimSessionTimeoutMillis();
-            Progress.start(draft, new ClaimOperation.TakeOver(sessionTimeoutMillis, classicMembers(draft)));
+            List<String> protocols = ClassicMembers.of(draft.group().typed()).protocols();
+            Progress.start(draft, new ClaimOperation.TakeOver(sessionTimeoutMillis, classicMembers(draft), protocols));
         } else if (KnownTopics.of(draft).unknownAmong(migration.topics()).isEmpty()) {
             Progress.start(draft, new ClaimOperation.AskGateways("", true));
         }

@@ -1,5 +1,6 @@
 package io.muster.core.consumer;
 
+import io.muster.core.ClassicMembers;
 import io.muster.core.ConsumerGroupRecord.MigrationSet;
 import io.muster.core.GroupConfigs;
 import io.muster.core.GroupDraft;
@@ -49,12 +50,12 @@ final class Downgrade {
     }
 
     private static void begin(GroupDraft draft, String why) {
+        ClassicMembers members = ClassicMembers.of(ConsumerGroup.of(draft));
         draft.emit(new MigrationSet(
-                new Migration(Migration.Stage.HANDING_BACK, draft.clock().wallMillis(), 0, List.of())));
-        int members = ConsumerGroup.of(draft).classicMembers();
+                new Migration(Migration.Stage.HANDING_BACK, draft.clock().wallMillis(), 0, List.of(), members)));
         draft.history(
                 HistoryEntry.Reason.DOWNGRADING,
                 "",
-                why + "; the group goes back to the brokers with " + HistoryMessages.ofClassicMembers(members));
+                why + "; the group goes back to the brokers with " + HistoryMessages.ofClassicMembers(members.count()));
     }
 }

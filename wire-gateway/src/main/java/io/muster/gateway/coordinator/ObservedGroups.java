@@ -28,7 +28,7 @@ public final class ObservedGroups {
     private static final long DEFAULT_NANOS = TimeUnit.MINUTES.toNanos(1);
 
     private static final int MOST_RELEASED_GROUPS = 10_000;
-    private static final long RELEASE_NANOS = TimeUnit.SECONDS.toNanos(5);
+    private static final long RELEASE_NANOS = TimeUnit.SECONDS.toNanos(30);
     private static final long LONGEST_JOIN_NANOS = TimeUnit.MINUTES.toNanos(30);
 
     private final LongSupplier nanoClock;
@@ -113,8 +113,9 @@ public final class ObservedGroups {
     }
 
     /**
-     * Whether Muster gave the group up within the last five seconds. A member of the consumer protocol that was refused during the
-     * downgrade may claim it again, just while the classic members rejoin, and before this gateway hears of it.
+     * Whether Muster gave the group up within the last 30 seconds. A member of the consumer protocol that was refused during the
+     * downgrade may claim it again, just while the classic members rejoin, and before this gateway hears of it. And a broker that
+     * loads the group just then refuses them until the session of the placeholder has ended (ADR 42).
      */
     public synchronized boolean wasJustReleased(String groupId) {
         Long at = releasedAtNanos.get(groupId);

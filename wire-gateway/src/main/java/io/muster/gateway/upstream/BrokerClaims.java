@@ -9,6 +9,7 @@ import io.muster.core.ClaimOutcome;
 import io.muster.core.ClaimOutcome.Occupants;
 import io.muster.core.GroupCommand.MemberKey;
 import io.muster.core.OffsetsDigest;
+import java.util.ArrayList;
 import java.util.List;
 import java.util.concurrent.CompletableFuture;
 import java.util.function.Supplier;
@@ -23,8 +24,6 @@ import org.apache.kafka.common.protocol.Errors;
 final class BrokerClaims {
 
     private static final int OTHER_CONNECTIONS = 32;
-    private static final long FIRST_LOCK_POLL_MILLIS = 2;
-    private static final long LONGEST_LOCK_POLL_MILLIS = 100;
 
     /** Up to this many deferred joins at once are never a burst of new groups. */
     private static final int BURST_JOINS = 16;
@@ -42,6 +41,9 @@ final class BrokerClaims {
      * @param joinConnections the most connections for first joins, per broker
      */
     record Shared(BrokerNetwork network, String claimName, SessionTimeouts timeouts, int joinConnections) {}
+
+    /** The ways to one broker. */
+    record Connections(ConnectionPool joins, ConnectionPool others, GroupLooks looks) {}
 
     /** Opens no connection yet. */
     BrokerClaims(Node broker, Shared shared) {
@@ -80,7 +82,7 @@ final class BrokerClaims {
 
             @Override
             public CompletableFuture<ClaimOutcome> on(ClaimOperation.Leave leave) {
-                return others.use(connection -> conversation(connection, task).leave(leave.identity()));
+                return leave.successors().count() == 0 ? leave(task, leave) : handBack(task, leave);
             }
 
             @Override
@@ -100,9 +102,7 @@ final class BrokerClaims {
 
             @Override
             public CompletableFuture<ClaimOutcome> on(ClaimOperation.TakeOver takeOver) {
-                return remove(task, takeOver.members())
-                        .thenCompose(
-                                removed -> joinNow(task, new ClaimOperation.Join(takeOver.sessionTimeoutMillis())));
+                return takeOver(task, takeOver);
             }
         });
     }
@@ -114,6 +114,60 @@ final class BrokerClaims {
         return read.asked().intercepts() && outcome instanceof ClaimOutcome.Convertible
                 ? remove(task, conversion.pendingMembers()).thenApply(removed -> outcome)
                 : completedFuture(outcome);
+    }
+
+    private CompletableFuture<ClaimOutcome> takeOver(ClaimTask task, ClaimOperation.TakeOver takeOver) {
+        ClaimOperation.Join join = new ClaimOperation.Join(takeOver.sessionTimeoutMillis());
+        PlaceholderMember placeholder = placeholder(task);
+        return placeholder.enterBeside(takeOver.members(), takeOver.protocols()).thenCompose(entered -> {
+            if (entered) {
+                return remove(task, takeOver.members())
+                        .thenCompose(removed -> placeholder.leftAlone())
+                        .thenCompose(alone -> joinThen(task, join, () -> {
+                            var unused = placeholder.leave();
+                        }))
+                        .thenCompose(outcome -> outcome instanceof ClaimOutcome.OwnedElsewhere
+                                ? placeholder.leave().thenApply(left -> outcome)
+                                : completedFuture(outcome));
+            }
+            List<MemberKey> members = new ArrayList<>(takeOver.members());
+            members.add(placeholder.key());
+            return remove(task, members).thenCompose(removed -> joinNow(task, join));
+        });
+    }
+
+    private CompletableFuture<ClaimOutcome> leave(ClaimTask task, ClaimOperation.Leave leave) {
+        return others.use(connection -> conversation(connection, task).leave(leave.identity()));
+    }
+
+    /**
+     * Ends once the broker has stored the group without the claim, which a change of its coordinator would otherwise bring back. The
+     * placeholder then stays for the successors, so that one rebalance serves them all.
+     */
+    private CompletableFuture<ClaimOutcome> handBack(ClaimTask task, ClaimOperation.Leave leave) {
+        PlaceholderMember placeholder = placeholder(task);
+        List<MemberKey> claim = List.of(new MemberKey(leave.identity().memberId(), ""));
+        return placeholder
+                .enterBeside(claim, leave.successors().protocols())
+                .thenCompose(entered -> leave(task, leave)
+                        .thenCompose(outcome -> entered && outcome instanceof ClaimOutcome.Left
+                                ? keepForSuccessors(placeholder, leave).thenApply(kept -> outcome)
+                                : placeholder.leave().thenApply(left -> outcome)));
+    }
+
+    private static CompletableFuture<Void> keepForSuccessors(
+            PlaceholderMember placeholder, ClaimOperation.Leave leave) {
+        return placeholder.leftAlone().thenCompose(stored -> {
+            if (stored != Errors.NONE) {
+                return placeholder.leave();
+            }
+            var unused = placeholder.leaveFor(leave.successors().count());
+            return completedFuture(null);
+        });
+    }
+
+    private PlaceholderMember placeholder(ClaimTask task) {
+        return new PlaceholderMember(shared, new Connections(joins, others, looks), task);
     }
 
     private CompletableFuture<?> remove(ClaimTask task, List<MemberKey> members) {
@@ -170,9 +224,19 @@ final class BrokerClaims {
                         : conversation(connection, task).join(join.sessionTimeoutMillis()));
     }
 
+    /** Reports when the broker lists our member, though it has not answered the join: from then on nobody else gets in. */
     private CompletableFuture<ClaimOutcome> joinNow(ClaimTask task, ClaimOperation.Join join) {
+        return joinThen(task, join, () -> task.progress(new ClaimOutcome.Locked()));
+    }
+
+    private CompletableFuture<ClaimOutcome> joinThen(ClaimTask task, ClaimOperation.Join join, Runnable whenListed) {
         return joins.use(connection -> unlessStranger(task, "", () -> {
-            watchLock(task, FIRST_LOCK_POLL_MILLIS);
+            var unused = looks.await(task.groupId(), this::hasOurMember, task::hasEnded)
+                    .thenAccept(listed -> {
+                        if (listed) {
+                            whenListed.run();
+                        }
+                    });
             return conversation(connection, task).join(join.sessionTimeoutMillis());
         }));
     }
@@ -199,24 +263,8 @@ final class BrokerClaims {
                         + "): give this one another cluster.name, or see cluster.takeOverClaims");
     }
 
-    /** Reports when the broker lists our member, though it has not answered the join: from then on nobody else gets in. */
-    private void watchLock(ClaimTask task, long delayMillis) {
-        shared.network().schedule(delayMillis, () -> {
-            if (task.hasEnded()) {
-                return;
-            }
-            var unused = looks.describe(task.groupId()).whenComplete((group, failure) -> {
-                if (failure == null && hasOurMember(group)) {
-                    task.progress(new ClaimOutcome.Locked());
-                } else {
-                    watchLock(task, Math.min(2 * delayMillis, LONGEST_LOCK_POLL_MILLIS));
-                }
-            });
-        });
-    }
-
     private boolean hasOurMember(DescribedGroup group) {
-        return group.members().stream().anyMatch(member -> shared.claimName().equals(member.groupInstanceId()));
+        return GroupLooks.lists(group, shared.claimName());
     }
 
     /** A group of which offsets are left stands there as an empty classic one. */

@@ -86,6 +86,27 @@ final class ClaimConversation {
         });
     }
 
+    /**
+     * Joins as another static member, which prefers the claim's protocol and also supports these. If it is the only member of its
+     * generation it syncs, and the broker then stores the group.
+     */
+    CompletableFuture<Errors> joinBeside(
+            String instanceId,
+            int sessionTimeoutMillis,
+            List<JoinGroupRequestData.JoinGroupRequestProtocol> protocols) {
+        JoinGroupRequestData request = joinRequest(sessionTimeoutMillis).setGroupInstanceId(instanceId);
+        request.protocols().addAll(protocols);
+        return call(new JoinGroupRequest.Builder(request), TIMEOUT_MILLIS).thenCompose(response -> {
+            JoinGroupResponseData joined = ((JoinGroupResponse) response).data();
+            if (joined.errorCode() != Errors.NONE.code()) {
+                return completedFuture(Errors.forCode(joined.errorCode()));
+            }
+            return joined.members().size() == 1
+                    ? sync(new ClaimIdentity(joined.memberId(), joined.generationId()), instanceId, true)
+                    : completedFuture(Errors.REBALANCE_IN_PROGRESS);
+        });
+    }
+
     /** How a JoinGroup, and the SyncGroup that may have to follow, ended; the rest counts without an error only. */
     private record Entry(Errors error, ClaimIdentity identity, boolean inPlace) {}
 
@@ -104,11 +125,17 @@ final class ClaimConversation {
             return completedFuture(new Entry(error, identity, joined.skipAssignment()));
         }
         if (joined.members().size() > 1) {
-            return completedFuture(new Entry(Errors.GROUP_MAX_SIZE_REACHED, identity, false));
+            // The placeholder of an operation that failed does not rejoin, and so is gone from the next generation.
+            long others = joined.members().stream()
+                            .filter(member -> !PlaceholderMember.isOne(member.groupInstanceId()))
+                            .count()
+                    - 1;
+            return completedFuture(new Entry(
+                    others > 0 ? Errors.GROUP_MAX_SIZE_REACHED : Errors.REBALANCE_IN_PROGRESS, identity, false));
         }
         // A leader's place is taken over without a rebalance only: the leader is told to be the one that went.
         boolean inPlace = !joined.leader().equals(joined.memberId());
-        return sync(identity, !inPlace).thenApply(synced -> new Entry(synced, identity, inPlace));
+        return sync(identity, claimName, !inPlace).thenApply(synced -> new Entry(synced, identity, inPlace));
     }
 
     private JoinGroupRequestData joinRequest(int sessionTimeoutMillis) {
@@ -127,12 +154,12 @@ final class ClaimConversation {
                 .setRebalanceTimeoutMs(REBALANCE_TIMEOUT_MILLIS);
     }
 
-    private CompletableFuture<Errors> sync(ClaimIdentity identity, boolean leader) {
+    private CompletableFuture<Errors> sync(ClaimIdentity identity, String instanceId, boolean leader) {
         SyncGroupRequestData data = new SyncGroupRequestData()
                 .setGroupId(groupId)
                 .setGenerationId(identity.generation())
                 .setMemberId(identity.memberId())
-                .setGroupInstanceId(claimName)
+                .setGroupInstanceId(instanceId)
                 .setProtocolType(PROTOCOL_TYPE)
                 .setProtocolName(claimName);
         if (leader) {
@@ -171,7 +198,7 @@ final class ClaimConversation {
                 });
     }
 
-    /** Removes classic members, at least one; those that are gone already do not matter. Fails if the broker refuses the request. */
+    /** Removes members, at least one; those that are gone already do not matter. Fails if the broker refuses the request. */
     CompletableFuture<Void> remove(List<MemberKey> members) {
         List<MemberIdentity> leaving = members.stream()
                 .map(member -> new MemberIdentity()

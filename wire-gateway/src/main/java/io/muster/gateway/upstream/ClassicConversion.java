@@ -57,6 +57,9 @@ final class ClassicConversion {
         if (group.members().isEmpty() || !group.protocolType().equals(ClassicCommand.CONSUMER_PROTOCOL)) {
             return new ClaimOutcome.Unavailable("the classic members have just left");
         }
+        if (group.members().stream().anyMatch(member -> PlaceholderMember.isOne(member.groupInstanceId()))) {
+            return new ClaimOutcome.Unavailable("the classic members have just returned to the brokers");
+        }
         if (group.members().size() > asked.maxSize()) {
             return refusal("the group size exceeds the consumer group maximum size.");
         }

@@ -6,6 +6,8 @@ import java.util.List;
 import java.util.Map;
 import java.util.UUID;
 import java.util.concurrent.CompletableFuture;
+import java.util.function.BooleanSupplier;
+import java.util.function.Predicate;
 import java.util.stream.Collectors;
 import org.apache.kafka.common.Node;
 import org.apache.kafka.common.message.DescribeGroupsRequestData;
@@ -23,14 +25,18 @@ import org.apache.kafka.common.requests.OffsetFetchResponse;
 final class GroupLooks {
     private static final int DESCRIPTIONS_PER_REQUEST = 500;
     private static final int OFFSETS_PER_REQUEST = 100;
+    private static final long FIRST_POLL_MILLIS = 2;
+    private static final long LONGEST_POLL_MILLIS = 100;
     private static final String DEAD = "Dead";
     private static final String EMPTY = "Empty";
 
+    private final BrokerNetwork network;
     private final ConnectionPool connections;
     private final BatchedQuery<DescribedGroup> descriptions;
     private final BatchedQuery<OffsetFetchResponseGroup> offsets;
 
     GroupLooks(BrokerNetwork network, Node broker) {
+        this.network = network;
         this.connections = new ConnectionPool(network, broker, 2);
         this.descriptions = new BatchedQuery<>(network, DESCRIPTIONS_PER_REQUEST, this::describeAll);
         this.offsets = new BatchedQuery<>(network, OFFSETS_PER_REQUEST, this::fetchAll);
@@ -38,6 +44,41 @@ final class GroupLooks {
 
     CompletableFuture<DescribedGroup> describe(String groupId) {
         return descriptions.ask(groupId);
+    }
+
+    /**
+     * Describes the group again and again, because a broker says nothing of a join until it answers it. Never fails.
+     *
+     * @return true once the description passes the test, or false once {@code over} holds
+     */
+    CompletableFuture<Boolean> await(String groupId, Predicate<DescribedGroup> test, BooleanSupplier over) {
+        Watch watch = new Watch(groupId, test, over, new CompletableFuture<>());
+        poll(watch, FIRST_POLL_MILLIS);
+        return watch.passed();
+    }
+
+    private record Watch(
+            String groupId, Predicate<DescribedGroup> test, BooleanSupplier over, CompletableFuture<Boolean> passed) {}
+
+    private void poll(Watch watch, long delayMillis) {
+        network.schedule(delayMillis, () -> {
+            if (watch.over().getAsBoolean()) {
+                watch.passed().complete(false);
+                return;
+            }
+            var unused = describe(watch.groupId()).whenComplete((group, failure) -> {
+                if (failure == null && watch.test().test(group)) {
+                    watch.passed().complete(true);
+                } else {
+                    poll(watch, Math.min(2 * delayMillis, LONGEST_POLL_MILLIS));
+                }
+            });
+        });
+    }
+
+    /** Whether the broker lists a static member with this instance id. */
+    static boolean lists(DescribedGroup group, String instanceId) {
+        return group.members().stream().anyMatch(member -> instanceId.equals(member.groupInstanceId()));
     }
 
     /** The digest of all offsets that the group has now. */

@@ -1,0 +1,62 @@
+package io.muster.cluster.claim;
+
+import static org.assertj.core.api.Assertions.assertThat;
+
+import io.muster.cluster.kafka.RawKafka;
+import io.muster.core.ClaimIdentity;
+import java.util.List;
+import org.apache.kafka.common.message.DescribeGroupsRequestData;
+import org.apache.kafka.common.message.DescribeGroupsResponseData;
+import org.apache.kafka.common.message.JoinGroupRequestData;
+import org.apache.kafka.common.message.JoinGroupResponseData;
+import org.apache.kafka.common.message.SyncGroupRequestData;
+import org.apache.kafka.common.message.SyncGroupResponseData;
+import org.apache.kafka.common.protocol.ApiKeys;
+import org.apache.kafka.common.protocol.Errors;
+
+/** A static member of the classic protocol that is alone in its group, word by word. */
+final class ClassicMember {
+    static final List<String> PROTOCOLS = List.of("range");
+
+    private ClassicMember() {}
+
+    /** Joins and syncs with one protocol, and returns the identity under which it commits. */
+    static ClaimIdentity enter(RawKafka broker, String groupId, String instanceId, String protocol) {
+        JoinGroupRequestData join = new JoinGroupRequestData()
+                .setGroupId(groupId)
+                .setGroupInstanceId(instanceId)
+                .setMemberId("")
+                .setProtocolType("consumer")
+                .setSessionTimeoutMs(300_000)
+                .setRebalanceTimeoutMs(300_000);
+        join.protocols()
+                .add(new JoinGroupRequestData.JoinGroupRequestProtocol()
+                        .setName(protocol)
+                        .setMetadata(new byte[] {0}));
+        JoinGroupResponseData joined = broker.call(ApiKeys.JOIN_GROUP, 5, join, JoinGroupResponseData.class);
+        assertThat(Errors.forCode(joined.errorCode())).isEqualTo(Errors.NONE);
+        assertThat(joined.members()).hasSize(1);
+        SyncGroupRequestData sync = new SyncGroupRequestData()
+                .setGroupId(groupId)
+                .setGroupInstanceId(instanceId)
+                .setMemberId(joined.memberId())
+                .setGenerationId(joined.generationId());
+        assertThat(broker.call(ApiKeys.SYNC_GROUP, 3, sync, SyncGroupResponseData.class)
+                        .errorCode())
+                .isZero();
+        return new ClaimIdentity(joined.memberId(), joined.generationId());
+    }
+
+    /** The instance ids of the group's members. */
+    static List<String> instancesIn(RawKafka broker, String groupId) {
+        DescribeGroupsRequestData describe = new DescribeGroupsRequestData().setGroups(List.of(groupId));
+        return broker
+                .call(ApiKeys.DESCRIBE_GROUPS, 4, describe, DescribeGroupsResponseData.class)
+                .groups()
+                .get(0)
+                .members()
+                .stream()
+                .map(member -> member.groupInstanceId())
+                .toList();
+    }
+}
