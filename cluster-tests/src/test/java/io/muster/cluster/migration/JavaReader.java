@@ -19,7 +19,7 @@ import org.slf4j.LoggerFactory;
 
 /** A Java consumer on a thread of its own. It commits after each poll, and before it gives partitions up. */
 final class JavaReader implements GroupReader {
-    private static final Duration POLL = Duration.ofMillis(100);
+    private static final Duration POLL = Duration.ofMillis(250);
 
     private final KafkaConsumer<String, String> consumer;
     private final CompletableFuture<Void> ended = new CompletableFuture<>();
@@ -40,7 +40,7 @@ final class JavaReader implements GroupReader {
                     "auto.offset.reset", "earliest",
                     "max.poll.records", "100000",
                     "fetch.min.bytes", "100000",
-                    "fetch.max.wait.ms", "100",
+                    "fetch.max.wait.ms", "250",
                     "enable.auto.commit", "false"));
             settings.forEach((key, value) -> config.put(key, value.replace("{place}", Integer.toString(place))));
             return new JavaReader(group, config);

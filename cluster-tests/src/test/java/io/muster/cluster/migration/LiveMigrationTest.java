@@ -55,7 +55,7 @@ class LiveMigrationTest {
         MusterNode leader = muster.awaitLeader(muster.nodes());
         MusterNode survivor = muster.others(leader).get(0);
         try (MigrationRun run =
-                new MigrationRun(KAFKA.brokers(), muster.bootstrap(), "migrated", Protocols.ofJava(500))) {
+                MigrationRun.onNewTopic(KAFKA.brokers(), muster.bootstrap(), "migrated", Protocols.ofJava(500))) {
             // When
             run.upgrade(() -> {
                 assertThat(survivor.run("groups describe migrated-range").output())
@@ -79,7 +79,7 @@ class LiveMigrationTest {
     void classicMemberThatBypassesTheGateways_isNamedToTheModernOne_andGoesOnUndisturbed() throws Exception {
         // Given
         String brokers = KAFKA.brokers().bootstrap();
-        try (MigrationRun run = new MigrationRun(
+        try (MigrationRun run = MigrationRun.onNewTopic(
                         KAFKA.brokers(),
                         brokers,
                         "direct",
@@ -109,7 +109,7 @@ class LiveMigrationTest {
     void classicMembersThatThePolicyKeeps_goBackOnRelease() throws Exception {
         MusterNode node = muster.follower();
         List<Protocols> range = Protocols.ofJava(500).subList(0, 1);
-        try (MigrationRun run = new MigrationRun(KAFKA.brokers(), muster.bootstrap(), "released", range);
+        try (MigrationRun run = MigrationRun.onNewTopic(KAFKA.brokers(), muster.bootstrap(), "released", range);
                 Admin admin = Admin.create(Map.of("bootstrap.servers", muster.bootstrap()))) {
             // Given
             MigratingGroup group = run.groups().get(0);

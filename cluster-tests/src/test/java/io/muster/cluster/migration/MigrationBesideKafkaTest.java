@@ -1,5 +1,6 @@
 package io.muster.cluster.migration;
 
+import io.muster.cluster.clients.NumberedTopic;
 import io.muster.cluster.clients.OtherClient;
 import io.muster.cluster.kafka.KafkaBrokers;
 import io.muster.cluster.kafka.KafkaSetup;
@@ -8,66 +9,108 @@ import io.muster.cluster.migration.MigratingGroup.Protocols;
 import io.muster.cluster.nodes.MusterCluster;
 import java.util.ArrayList;
 import java.util.List;
+import java.util.Map;
+import java.util.Objects;
+import java.util.stream.Collectors;
+import java.util.stream.IntStream;
+import java.util.stream.Stream;
+import org.apache.kafka.clients.admin.Admin;
+import org.apache.kafka.clients.admin.NewTopic;
+import org.apache.kafka.common.internals.Topic;
+import org.jspecify.annotations.Nullable;
 import org.junit.jupiter.api.Tag;
-import org.junit.jupiter.api.Test;
 import org.junit.jupiter.params.ParameterizedTest;
-import org.junit.jupiter.params.provider.EnumSource;
+import org.junit.jupiter.params.provider.MethodSource;
 import org.slf4j.Logger;
 import org.slf4j.LoggerFactory;
 
 /**
- * The same groups migrate on Kafka 4.4 and through Muster, with the default settings of clients and brokers. Muster also loses a node. The
- * longest pauses of a partition are logged side by side.
+ * The same groups migrate on Kafka 4.4 and through Muster, with the default settings of clients and brokers. Each side runs once undisturbed,
+ * and once with a kill of the process that coordinates the groups. The longest pauses of a partition are logged.
  */
 @Tag("soak")
 class MigrationBesideKafkaTest {
     private static final Logger LOG = LoggerFactory.getLogger(MigrationBesideKafkaTest.class);
-    private static final String DELAY = "group.initial.rebalance.delay.ms";
-    private static final String DELAY_MILLIS = System.getProperty("soak.initialDelay", "3000");
+    private static final String TOPIC = "migrated";
 
     /** With one broker, a client knows only one gateway, and older clients never ask another. */
     private static final int BROKERS = 3;
+
+    /** On Kafka itself, this broker coordinates all groups. It is no controller, and has none of the records. */
+    private static final int COORDINATOR = 2;
 
     /** The script of this client cannot leave its group. */
     private static final List<OtherClient> OTHERS = OtherClient.installed().stream()
             .filter(client -> !client.name().equals("platformatic"))
             .toList();
 
-    @Test
-    void groups_onKafkaItself_loseNothing() throws Exception {
-        try (KafkaBrokers brokers = KafkaBrokers.start(
-                KafkaSetup.of(KafkaVersion.V4_4).brokers(BROKERS).property(DELAY, DELAY_MILLIS))) {
-            migrate(brokers, brokers.bootstrap(), "kafka", () -> {});
+    /** Both kinds of run, unless {@code -Dsoak.kill} names one. */
+    static Stream<Boolean> kills() {
+        return Stream.of(System.getProperty("soak.kill", "false,true").split(","))
+                .map(Boolean::valueOf);
+    }
+
+    @ParameterizedTest
+    @MethodSource("kills")
+    void groups_onKafkaItself_loseNothing(boolean kill) throws Exception {
+        try (KafkaBrokers brokers = start(KafkaSetup.of(KafkaVersion.V4_4))) {
+            keepRecordsAndGroupsApart(brokers);
+            migrate(brokers, brokers.bootstrap(), "Kafka 4.4", kill ? () -> brokers.kill(COORDINATOR) : null);
         }
     }
 
     @ParameterizedTest
-    @EnumSource(names = {"V4_4", "V3_9"})
-    void groups_throughMuster_loseNothing_thoughANodeIsKilled(KafkaVersion version) throws Exception {
-        KafkaSetup setup =
-                version == KafkaVersion.V4_4 ? KafkaSetup.withoutModernGroups(version) : KafkaSetup.of(version);
-        try (KafkaBrokers brokers = KafkaBrokers.start(setup.brokers(BROKERS).property(DELAY, DELAY_MILLIS));
+    @MethodSource("kills")
+    void groups_throughMusterOnKafka44_loseNothing(boolean kill) throws Exception {
+        migrateThroughMuster(KafkaSetup.withoutModernGroups(KafkaVersion.V4_4), kill);
+    }
+
+    @ParameterizedTest
+    @MethodSource("kills")
+    void groups_throughMusterOnKafka39_loseNothing(boolean kill) throws Exception {
+        migrateThroughMuster(KafkaSetup.of(KafkaVersion.V3_9), kill);
+    }
+
+    private static void migrateThroughMuster(KafkaSetup setup, boolean kill) throws Exception {
+        try (KafkaBrokers brokers = start(setup);
                 MusterCluster muster = MusterCluster.start(brokers, "")) {
-            migrate(
-                    brokers,
-                    muster.bootstrap(),
-                    "muster-" + version,
-                    () -> muster.awaitLeader(muster.nodes()).kill());
+            NumberedTopic.create(brokers.bootstrap(), TOPIC, SteadyWriter.PARTITIONS, 1);
+            Runnable killLeader = () -> muster.awaitLeader(muster.nodes()).kill();
+            migrate(brokers, muster.bootstrap(), "Muster on " + setup.version(), kill ? killLeader : null);
         }
     }
 
-    private static void migrate(KafkaBrokers brokers, String bootstrap, String name, Runnable midway) throws Exception {
+    private static KafkaBrokers start(KafkaSetup setup) {
+        return KafkaBrokers.start(setup.brokers(BROKERS).property("group.initial.rebalance.delay.ms", "3000"));
+    }
+
+    private static void keepRecordsAndGroupsApart(KafkaBrokers brokers) throws Exception {
+        Map<Integer, List<Integer>> records = IntStream.range(0, SteadyWriter.PARTITIONS)
+                .boxed()
+                .collect(Collectors.toMap(partition -> partition, partition -> List.of(partition % COORDINATOR)));
+        NewTopic offsets = new NewTopic(Topic.GROUP_METADATA_TOPIC_NAME, Map.of(0, List.of(COORDINATOR, 1, 0)))
+                .configs(Map.of("cleanup.policy", "compact"));
+        try (Admin admin = Admin.create(Map.of("bootstrap.servers", brokers.bootstrap()))) {
+            admin.createTopics(List.of(new NewTopic(TOPIC, records), offsets))
+                    .all()
+                    .get();
+        }
+    }
+
+    private static void migrate(KafkaBrokers brokers, String bootstrap, String side, @Nullable Runnable kill) {
+        String name = side + (kill == null ? ", undisturbed" : ", killed");
         List<Protocols> kinds = new ArrayList<>(Protocols.ofJava(3_000));
         OTHERS.forEach(client -> kinds.add(Protocols.of(client)));
-        try (MigrationRun run = new MigrationRun(brokers, bootstrap, name, kinds)) {
+        kinds.removeIf(kind -> !kind.name().matches(System.getProperty("soak.groups", ".*")));
+        try (MigrationRun run = new MigrationRun(brokers, bootstrap, TOPIC, kinds)) {
             if (bootstrap.equals(brokers.bootstrap())) {
                 run.groups().forEach(MigratingGroup::letCommitsFail);
             }
-            run.upgrade(midway);
-            LOG.warn("longest pauses of the upgrade: {}", run.takeLongestPauses());
+            run.upgrade(Objects.requireNonNullElse(kill, () -> {}));
+            LOG.warn("{}: longest pauses of the upgrade: {}", name, run.takeLongestPauses());
             run.downgrade();
             run.assertNothingIsLost();
-            LOG.warn("longest pauses of the downgrade: {}", run.takeLongestPauses());
+            LOG.warn("{}: longest pauses of the downgrade: {}", name, run.takeLongestPauses());
             run.groups()
                     .forEach(group -> LOG.warn(
                             "{} read {} records twice", group.id(), group.read().repeated()));

@@ -1,5 +1,6 @@
 package io.muster.cluster.migration;
 
+import io.muster.cluster.clients.NumberedTopic;
 import io.muster.cluster.kafka.KafkaBrokers;
 import io.muster.cluster.soak.OffsetWatch;
 import io.muster.cluster.soak.Violations;
@@ -17,9 +18,16 @@ final class MigrationRun implements AutoCloseable {
     private final Violations violations = new Violations();
     private final OffsetWatch offsets;
 
-    /** @param bootstrap where the groups' members connect */
-    MigrationRun(KafkaBrokers brokers, String bootstrap, String topic, List<MigratingGroup.Protocols> kinds)
+    /** Creates the topic on all brokers, and begins to write. */
+    static MigrationRun onNewTopic(
+            KafkaBrokers brokers, String bootstrap, String topic, List<MigratingGroup.Protocols> kinds)
             throws ExecutionException, InterruptedException {
+        NumberedTopic.create(brokers.bootstrap(), topic, SteadyWriter.PARTITIONS, 1);
+        return new MigrationRun(brokers, bootstrap, topic, kinds);
+    }
+
+    /** @param bootstrap where the groups' members connect */
+    MigrationRun(KafkaBrokers brokers, String bootstrap, String topic, List<MigratingGroup.Protocols> kinds) {
         this.writer = new SteadyWriter(brokers.bootstrap(), topic);
         this.groups = kinds.stream()
                 .map(kind -> new MigratingGroup(bootstrap, topic, kind))

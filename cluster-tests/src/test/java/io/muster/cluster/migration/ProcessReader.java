@@ -56,8 +56,10 @@ final class ProcessReader implements GroupReader {
 
     private void readOutput(ReadRecords read) {
         process.inputReader(StandardCharsets.UTF_8).lines().forEach(line -> {
-            assertThat(line).as("what the client has polled").matches("\\d+ \\d+");
             String[] words = line.split(" ");
+            if (words.length != 2) {
+                throw new AssertionError("the client has polled no record but " + line);
+            }
             read.add(this, Integer.parseInt(words[0]), Long.parseLong(words[1]));
         });
     }

@@ -2,10 +2,8 @@ package io.muster.cluster.migration;
 
 import static org.awaitility.Awaitility.await;
 
-import io.muster.cluster.clients.NumberedTopic;
 import java.time.Duration;
 import java.util.Map;
-import java.util.concurrent.ExecutionException;
 import java.util.concurrent.Executors;
 import java.util.concurrent.ScheduledExecutorService;
 import java.util.concurrent.TimeUnit;
@@ -14,11 +12,11 @@ import org.apache.kafka.clients.producer.KafkaProducer;
 import org.apache.kafka.clients.producer.ProducerRecord;
 import org.apache.kafka.common.serialization.StringSerializer;
 
-/** Writes 2,000 records a second to a new topic, directly on the brokers. */
+/** Writes 2,000 records a second to a topic of {@link #PARTITIONS} partitions, directly on the brokers. */
 final class SteadyWriter implements AutoCloseable {
     static final int PARTITIONS = 6;
-    private static final int RECORDS_PER_TICK = 100;
-    private static final long TICK_MILLIS = 50;
+    private static final int RECORDS_PER_TICK = 200;
+    private static final long TICK_MILLIS = 100;
 
     private final String topic;
     private final KafkaProducer<String, String> producer;
@@ -26,9 +24,8 @@ final class SteadyWriter implements AutoCloseable {
     private final AtomicLong acknowledged = new AtomicLong();
     private int next;
 
-    SteadyWriter(String brokers, String topic) throws ExecutionException, InterruptedException {
+    SteadyWriter(String brokers, String topic) {
         this.topic = topic;
-        NumberedTopic.create(brokers, topic, PARTITIONS, 1);
         this.producer = new KafkaProducer<>(
                 Map.of("bootstrap.servers", brokers, "max.in.flight.requests.per.connection", "1"),
                 new StringSerializer(),
