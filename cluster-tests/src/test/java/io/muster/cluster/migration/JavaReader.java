@@ -102,7 +102,9 @@ final class JavaReader implements GroupReader {
 
         @Override
         public void onPartitionsLost(Collection<TopicPartition> partitions) {
-            lost.addAll(partitions);
+            if (!group.commitsMayFail()) {
+                lost.addAll(partitions);
+            }
         }
     }
 }

@@ -95,7 +95,7 @@ final class MigratingGroup implements AutoCloseable {
         return read;
     }
 
-    /** Kafka's own downgrade gives the group a generation that some members do not have yet, and refuses their commits. */
+    /** Kafka's own downgrade gives the group a generation that some members do not have yet, and refuses their commits. They then lose their partitions. */
     void letCommitsFail() {
         commitsMayFail = true;
     }

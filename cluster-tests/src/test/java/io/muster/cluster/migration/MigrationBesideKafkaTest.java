@@ -53,7 +53,8 @@ class MigrationBesideKafkaTest {
     @ParameterizedTest
     @MethodSource("kills")
     void groups_onKafkaItself_loseNothing(boolean kill) throws Exception {
-        try (KafkaBrokers brokers = start(KafkaSetup.of(KafkaVersion.V4_4))) {
+        try (KafkaBrokers brokers =
+                start(KafkaSetup.of(KafkaVersion.V4_4).property("offsets.topic.num.partitions", "1"))) {
             keepRecordsAndGroupsApart(brokers);
             migrate(brokers, brokers.bootstrap(), "Kafka 4.4", kill ? () -> brokers.kill(COORDINATOR) : null);
         }
@@ -97,15 +98,23 @@ class MigrationBesideKafkaTest {
         }
     }
 
-    private static void migrate(KafkaBrokers brokers, String bootstrap, String side, @Nullable Runnable kill) {
+    /** A process runs the code of its first migration cold. With seven processes on two cores, that alone takes ten seconds. */
+    private static void warmUp(KafkaBrokers brokers, String bootstrap) throws Exception {
+        try (MigrationRun run = MigrationRun.onNewTopic(brokers, bootstrap, "warm-up", Protocols.ofJava(500))) {
+            run.upgrade(() -> {});
+            LOG.warn("longest pauses of the first upgrade: {}", run.takeLongestPauses());
+            run.downgrade();
+        }
+    }
+
+    private static void migrate(KafkaBrokers brokers, String bootstrap, String side, @Nullable Runnable kill)
+            throws Exception {
+        warmUp(brokers, bootstrap);
         String name = side + (kill == null ? ", undisturbed" : ", killed");
         List<Protocols> kinds = new ArrayList<>(Protocols.ofJava(3_000));
         OTHERS.forEach(client -> kinds.add(Protocols.of(client)));
         kinds.removeIf(kind -> !kind.name().matches(System.getProperty("soak.groups", ".*")));
         try (MigrationRun run = new MigrationRun(brokers, bootstrap, TOPIC, kinds)) {
-            if (bootstrap.equals(brokers.bootstrap())) {
-                run.groups().forEach(MigratingGroup::letCommitsFail);
-            }
             run.upgrade(Objects.requireNonNullElse(kill, () -> {}));
             LOG.warn("{}: longest pauses of the upgrade: {}", name, run.takeLongestPauses());
             run.downgrade();

@@ -32,6 +32,9 @@ final class MigrationRun implements AutoCloseable {
         this.groups = kinds.stream()
                 .map(kind -> new MigratingGroup(bootstrap, topic, kind))
                 .toList();
+        if (bootstrap.equals(brokers.bootstrap())) {
+            groups.forEach(MigratingGroup::letCommitsFail);
+        }
         this.offsets = new OffsetWatch(
                 brokers.bootstrap(), groups.stream().map(MigratingGroup::id).toList(), violations);
     }
