@@ -71,6 +71,8 @@
       <properties>
         <distribution>${project.build.directory}/muster-${project.version}/muster-${project.version}</distribution>
         <packages>${project.build.directory}/packages</packages>
+        <!-- The project has no mail address. A packager gives their own (docs/releasing.md). -->
+        <deb.maintainer>The Muster authors &lt;muster@example.invalid&gt;</deb.maintainer>
       </properties>
       <build>
         <plugins>

@@ -12,9 +12,12 @@ import io.muster.cli.certs.CertsCommand;
 import io.muster.cli.quickstart.QuickstartCommand;
 import io.muster.cli.server.ServerCommand;
 import io.muster.version.MusterVersion;
+import java.io.PrintWriter;
 import picocli.CommandLine;
 import picocli.CommandLine.Command;
+import picocli.CommandLine.ParameterException;
 import picocli.CommandLine.ScopeType;
+import picocli.CommandLine.UnmatchedArgumentException;
 
 /** The {@code muster} command. Exit codes: 0 done, 1 refused or failed, 2 wrong usage, 3 an unhealthy cluster, 70 a node that must not go on. */
 @Command(
@@ -57,6 +60,23 @@ public final class Main {
 
     /** Runs a command; returns its exit code. */
     public static int execute(String... arguments) {
-        return new CommandLine(new Main()).execute(arguments);
+        return new CommandLine(new Main())
+                .setParameterExceptionHandler(Main::complain)
+                .execute(arguments);
+    }
+
+    /** The whole help would push the complaint off the screen, so it follows only where it lists the missing command. */
+    private static int complain(ParameterException wrong, String[] arguments) {
+        CommandLine command = wrong.getCommandLine();
+        PrintWriter err = command.getErr();
+        err.println(wrong.getMessage());
+        boolean suggested = UnmatchedArgumentException.printSuggestions(wrong, err);
+        if (command.getSubcommands().isEmpty() || suggested) {
+            err.println("See '" + command.getCommandSpec().qualifiedName() + " --help'.");
+        } else {
+            command.usage(err);
+        }
+        err.flush();
+        return command.getCommandSpec().exitCodeOnInvalidInput();
     }
 }

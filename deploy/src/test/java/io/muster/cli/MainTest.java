@@ -71,6 +71,28 @@ class MainTest {
         assertThat(said()).startsWith("--timeout must be 1 or more, but is 0");
     }
 
+    @ParameterizedTest
+    @CsvSource({"5, 1", "5s, 1", "2m, 1", "1500ms, 2", "-1, 2", "soon, 2"})
+    void timeout_isWholeSeconds_withOrWithoutAUnit(String timeout, int exit) {
+        assertThat(Main.execute("groups", "list", "--admin", "127.0.0.1:1", "--timeout=" + timeout))
+                .isEqualTo(exit);
+    }
+
+    @Test
+    void wrongUsage_pointsToTheHelp_insteadOfPrintingIt() {
+        int exit = Main.execute("groups", "describe");
+
+        assertThat(exit).isEqualTo(2);
+        assertThat(said().lines())
+                .containsExactly("Missing required parameter: 'GROUP'", "See 'muster groups describe --help'.");
+    }
+
+    @Test
+    void missingCommand_getsTheListOfCommands() {
+        assertThat(Main.execute("groups")).isEqualTo(2);
+        assertThat(said()).contains("explain", "release");
+    }
+
     @Test
     void memberToRemove_whoIsNotNamed_isWrongUsage() {
         int exit = Main.execute("members", "remove", "group", "--admin", "127.0.0.1:1");

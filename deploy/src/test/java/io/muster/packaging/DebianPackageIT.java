@@ -128,6 +128,7 @@ class DebianPackageIT {
         assertThat(machine.run("ls /usr/share/muster/lib")).doesNotContain("storage-0.0.1.jar");
         assertThat(machine.run("dpkg-query -W -f '${Version}' muster"))
                 .isEqualTo(Built.VERSION.replace("-SNAPSHOT", "~snapshot"));
+        assertThat(machine.run("dpkg-query -W -f '${Maintainer}' muster")).matches(".+ <.+@.+>");
         assertThat(machine.run("muster --version")).isEqualTo("Muster " + Built.VERSION);
         assertThat(machine.attempt("muster cluster status --admin muster1:7070 --tls-directory /tmp/certs/alice"
                                 + " --connect-timeout 20")

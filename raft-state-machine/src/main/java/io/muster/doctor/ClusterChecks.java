@@ -32,6 +32,8 @@ final class ClusterChecks {
             results.note(
                     "a cluster of " + nodes + " has no node to spare",
                     "Groups can neither rebalance nor commit while a node restarts. Run three nodes.");
+        } else if (nodes % 2 == 0) {
+            results.note(nodes + " nodes survive no more failures than " + (nodes - 1), "Add a node, or remove one.");
         }
         results.otherwise("all " + nodes + " nodes answer, and every shard has a leader");
     }
@@ -78,7 +80,10 @@ final class ClusterChecks {
                 }
             }
         }
-        results.otherwise("no node that answers is more than " + most + " entries behind");
+        results.otherwise(
+                most == 0
+                        ? "all nodes that answer are caught up"
+                        : "the slowest node that answers is " + most + (most == 1 ? " entry" : " entries") + " behind");
     }
 
     static void claims(Examination examination, CheckResults results) {

@@ -84,6 +84,14 @@ class DiagnosisTest {
     }
 
     @Test
+    void evenNumberOfNodes_hasANote() {
+        nodes.put("d", nodes.get("c").clone().setNodeId("d"));
+        facts.put("d", facts.get("c"));
+
+        assertThat(remarks()).containsExactly("NOTE quorum: 4 nodes survive no more failures than 3");
+    }
+
+    @Test
     void lostQuorum_isAProblem() {
         for (String id : List.of("a", "b")) {
             nodes.get(id).setReachable(false).setTrouble("refused").clearShards();

@@ -1,12 +1,12 @@
 package io.muster.cli.admin;
 
+import io.muster.cli.config.ConfigDurations;
 import io.muster.cli.config.ConfigException;
 import io.muster.cli.config.MusterConfig.Address;
 import io.muster.cli.config.SecretFile;
 import io.muster.cli.config.TlsDirectory;
 import io.muster.rpc.proto.AdminServiceGrpc.AdminServiceBlockingStub;
 import io.muster.security.ClusterCredentials;
-import java.io.PrintWriter;
 import java.net.URI;
 import java.net.URISyntaxException;
 import java.nio.file.Path;
@@ -20,6 +20,7 @@ import java.util.logging.Level;
 import java.util.logging.Logger;
 import java.util.stream.Stream;
 import org.jspecify.annotations.Nullable;
+import picocli.CommandLine.Mixin;
 import picocli.CommandLine.Model.CommandSpec;
 import picocli.CommandLine.Option;
 import picocli.CommandLine.ParameterException;
@@ -29,8 +30,6 @@ import picocli.CommandLine.Spec;
 /** Options common to all admin commands: the node to ask and the output format. */
 @SuppressWarnings("NullAway.Init") // picocli sets the fields
 final class AdminOptions {
-    private static final int FAILED = 1;
-
     /**
      * Would log a stack trace for errors that the command prints in one line. Held here because java.util.logging drops unreferenced
      * loggers.
@@ -62,41 +61,31 @@ final class AdminOptions {
             description = "Your directory from muster certs, if the cluster uses TLS. Default: MUSTER_TLS_DIRECTORY.")
     private @Nullable Path tlsDirectory;
 
-    @Option(
-            names = {"-o", "--output"},
-            defaultValue = "table",
-            paramLabel = "FORMAT",
-            description = "table (default) or json.")
-    private Format format;
+    @Mixin
+    private OutputOptions output;
 
     @Option(
             names = "--timeout",
             defaultValue = "20",
             paramLabel = "SECONDS",
-            description = "How long to wait for the answer. Default 20.")
-    private int timeoutSeconds;
+            description = "How long to wait for the answer; also as 90s or 5m. Default 20.")
+    private String timeout;
 
     @Option(
             names = "--connect-timeout",
             defaultValue = "${env:MUSTER_CONNECT_TIMEOUT:-1}",
             paramLabel = "SECONDS",
             description = "How long to wait for a node's first sign of life. Default: MUSTER_CONNECT_TIMEOUT, or 1.")
-    private int connectTimeoutSeconds;
-
-    /** How an answer is shown. */
-    enum Format {
-        table,
-        json
-    }
+    private String connectTimeout;
 
     /** Sends a change request once and prints the answer with {@code show}; returns the exit code. */
     int ask(Function<AdminServiceBlockingStub, Shown> show) {
-        return run(nodes -> print(nodes.change(show)));
+        return run(nodes -> output.print(nodes.change(show)));
     }
 
     /** Sends a read-only request, retrying while there is no leader; returns the exit code. */
     int look(Function<AdminServiceBlockingStub, Shown> show) {
-        return run(nodes -> print(nodes.read(show)));
+        return run(nodes -> output.print(nodes.read(show)));
     }
 
     /**
@@ -117,24 +106,22 @@ final class AdminOptions {
 
     /** Runs a command that makes its own calls, and prints its answer; returns the exit code. */
     int with(Function<AdminNodes, Shown> command) {
-        return run(nodes -> print(command.apply(nodes)));
+        return run(nodes -> output.print(command.apply(nodes)));
     }
 
     /** Prints the updates of a stream until the process is stopped, the output is closed, or no node answers; returns the exit code. */
     <T> int watch(
             Function<AdminServiceBlockingStub, Iterator<T>> open, BiFunction<AdminServiceBlockingStub, T, Shown> show) {
-        WatchOutput output = new WatchOutput(spec.commandLine().getOut(), format);
+        WatchOutput updates = output.watch();
         return run(nodes -> {
-            nodes.follow(open, (stub, update) -> output.print(show.apply(stub, update)));
+            nodes.follow(open, (stub, update) -> updates.print(show.apply(stub, update)));
             return 0;
         });
     }
 
     /** Prints a line to standard error, where it does not disturb JSON. */
     void progress(String line) {
-        PrintWriter err = spec.commandLine().getErr();
-        err.println(line);
-        err.flush();
+        output.progress(line);
     }
 
     /** The exception for wrong usage: its message is printed before the usage, and the exit code is 2. */
@@ -145,29 +132,25 @@ final class AdminOptions {
     private int run(ToIntFunction<AdminNodes> command) {
         GRPC_LOG.setLevel(Level.OFF);
         AdminConnection.Settings settings = new AdminConnection.Settings(
-                credentials(),
-                seconds("--connect-timeout", connectTimeoutSeconds),
-                seconds("--timeout", timeoutSeconds));
+                credentials(), seconds("--connect-timeout", connectTimeout), seconds("--timeout", timeout));
         try {
             return command.applyAsInt(new AdminNodes(addresses(), settings));
         } catch (AdminFailure e) {
-            progress("muster: " + e.getMessage());
-            return FAILED;
+            return output.fail(e.getMessage());
         }
     }
 
-    private int print(Shown shown) {
-        PrintWriter out = spec.commandLine().getOut();
-        out.println(format == Format.json ? shown.json() : shown.text());
-        out.flush();
-        return shown.exitCode();
-    }
-
-    private Duration seconds(String option, int value) {
-        if (value < 1) {
-            throw wrongUsage(option + " must be 1 or more, but is " + value);
+    /** A number without a unit counts as seconds. */
+    private Duration seconds(String option, String text) {
+        Duration time = ConfigDurations.parse(text)
+                .or(() -> ConfigDurations.parse(text + "s"))
+                .filter(given -> given.toMillisPart() == 0)
+                .orElseThrow(() ->
+                        wrongUsage(option + " must be whole seconds, such as 20, 90s or 5m, but is '" + text + "'"));
+        if (time.isZero()) {
+            throw wrongUsage(option + " must be 1 or more, but is " + text);
         }
-        return Duration.ofSeconds(value);
+        return time;
     }
 
     private List<Address> addresses() {

@@ -1,16 +1,15 @@
 package io.muster.cli.admin;
 
+import io.muster.cli.admin.AdminOptions.Shown;
 import io.muster.cli.config.ConfigCheck;
-import java.io.PrintWriter;
 import java.nio.file.Path;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.concurrent.Callable;
 import picocli.CommandLine.Command;
-import picocli.CommandLine.Model.CommandSpec;
+import picocli.CommandLine.Mixin;
 import picocli.CommandLine.Option;
 import picocli.CommandLine.Parameters;
-import picocli.CommandLine.Spec;
 
 /** {@code muster check-config}. */
 @Command(
@@ -30,28 +29,22 @@ import picocli.CommandLine.Spec;
         })
 @SuppressWarnings("NullAway.Init") // picocli sets the fields
 public final class CheckConfigCommand implements Callable<Integer> {
-    @Spec
-    private CommandSpec spec;
-
     @Parameters(paramLabel = "FILE", description = "The node's configuration (YAML).")
     private Path file;
 
     @Option(names = "--offline", description = "Does not connect to the brokers.")
     private boolean offline;
 
-    @Option(
-            names = {"-o", "--output"},
-            defaultValue = "table",
-            paramLabel = "FORMAT",
-            description = "table (default) or json.")
-    private AdminOptions.Format format;
+    @Mixin
+    private OutputOptions output;
 
     @Override
     public Integer call() {
         ConfigCheck check = ConfigCheck.of(file, !offline);
-        PrintWriter out = spec.commandLine().getOut();
-        out.println(format == AdminOptions.Format.json ? Json.write(check) : text(check));
-        out.flush();
+        return output.print(new Shown(text(check), Json.write(check), exitCode(check)));
+    }
+
+    private static int exitCode(ConfigCheck check) {
         if (!check.faults().isEmpty()) {
             return 1;
         }

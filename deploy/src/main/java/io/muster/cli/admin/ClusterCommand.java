@@ -122,11 +122,20 @@ public final class ClusterCommand {
 
     static Shown show(AdminWire.ClusterStatusResponse status) {
         Table table = new Table(
-                "NODE", "ADDRESS", "SHARD", "ROLE", "LEADER", "TERM", "APPLIED", "COMMITTED", "SNAPSHOT", "STORE");
+                "NODE",
+                "ADDRESS",
+                "SHARD",
+                "ROLE",
+                "LEADER",
+                "TERM",
+                "APPLIED",
+                "COMMITTED",
+                "SNAPSHOT",
+                hasDigests(status) ? "DIGEST" : "");
         List<Map<String, Object>> nodes = new ArrayList<>();
         for (AdminWire.NodeState node : status.getNodesList()) {
             if (!node.getReachable()) {
-                table.row(node.getNodeId(), node.getRpcAddress(), "-", "unreachable", "-", "-", "-", "-", "-", "-");
+                table.row(node.getNodeId(), node.getRpcAddress(), "-", "unreachable", "-", "-", "-", "-", "-", "");
             }
             List<Map<String, Object>> shards = new ArrayList<>();
             node.getShardsList().forEach(shard -> {
@@ -139,16 +148,16 @@ public final class ClusterCommand {
                         shard.getTerm(),
                         shard.getAppliedIndex(),
                         shard.getCommitIndex(),
-                        shard.getSnapshotIndex(),
+                        shard.getSnapshotIndex() < 0 ? "-" : shard.getSnapshotIndex(),
                         shortened(shard.getStoreDigest()));
                 shards.add(json(shard));
             });
             nodes.add(json(node, shards));
         }
         ClusterHealth health = ClusterHealth.of(status);
-        String text =
-                "Cluster " + status.getClusterName() + ", " + status.getShards() + " shard(s)" + System.lineSeparator()
-                        + table + DiskText.table(status) + claims(status) + troubles(status) + health.text();
+        String text = "Cluster " + status.getClusterName() + ", " + status.getShards() + " shard(s)"
+                + System.lineSeparator() + table + DiskText.table(status) + System.lineSeparator() + claims(status)
+                + troubles(status) + health.text();
         Map<String, Object> json = new LinkedHashMap<>();
         json.put("clusterName", status.getClusterName());
         json.put("shards", status.getShards());
@@ -182,8 +191,14 @@ public final class ClusterCommand {
                 .collect(Collectors.joining());
     }
 
+    private static boolean hasDigests(AdminWire.ClusterStatusResponse status) {
+        return status.getNodesList().stream()
+                .flatMap(node -> node.getShardsList().stream())
+                .anyMatch(shard -> !shard.getStoreDigest().isEmpty());
+    }
+
     private static String shortened(String digest) {
-        return digest.isEmpty() ? "-" : digest.substring(0, Math.min(DIGEST_LETTERS, digest.length()));
+        return digest.substring(0, Math.min(DIGEST_LETTERS, digest.length()));
     }
 
     private static Map<String, Object> json(AdminWire.NodeState node, List<Map<String, Object>> shards) {

@@ -13,7 +13,7 @@ import java.util.function.ToLongFunction;
 final class DiskText {
     private DiskText() {}
 
-    /** A table after a line break, with one row for each node that reports its disk; empty if none does. */
+    /** A table after an empty line, with one row for each node that reports its disk; empty if none does. */
     static String table(AdminWire.ClusterStatusResponse status) {
         List<NodeState> nodes =
                 status.getNodesList().stream().filter(NodeState::hasDisk).toList();
@@ -26,7 +26,7 @@ final class DiskText {
                 sum(node, AdminWire.ShardState::getLogBytes),
                 sum(node, AdminWire.ShardState::getSnapshotBytes),
                 sum(node, AdminWire.ShardState::getStoreBytes)));
-        return nodes.isEmpty() ? "" : System.lineSeparator() + table;
+        return nodes.isEmpty() ? "" : System.lineSeparator().repeat(2) + table;
     }
 
     /** What makes the cluster unhealthy. A disk that is only low does not. */

@@ -1,5 +1,6 @@
 package io.muster.cli.admin;
 
+import io.muster.cli.admin.AdminOptions.Shown;
 import io.muster.cli.config.ConfigException;
 import io.muster.cli.config.ConfigFile;
 import io.muster.cli.server.NodeRecovery;
@@ -11,9 +12,8 @@ import java.util.List;
 import java.util.Map;
 import java.util.concurrent.Callable;
 import picocli.CommandLine.Command;
-import picocli.CommandLine.Model.CommandSpec;
+import picocli.CommandLine.Mixin;
 import picocli.CommandLine.Option;
-import picocli.CommandLine.Spec;
 
 /** {@code muster nodes recover}. */
 @Command(
@@ -32,9 +32,6 @@ final class RecoverCommand implements Callable<Integer> {
             Kept: these groups with their configs, topologies and history. Committed offsets are in Kafka and do not change.
             Lost: whatever the other nodes agreed on after these entries. All members of all groups rejoin.""";
 
-    @Spec
-    private CommandSpec spec;
-
     @Option(
             names = "--config",
             required = true,
@@ -47,24 +44,16 @@ final class RecoverCommand implements Callable<Integer> {
             description = "Carries the recovery out. The other nodes' data can never be used again.")
     private boolean confirmed;
 
-    @Option(
-            names = {"-o", "--output"},
-            defaultValue = "table",
-            paramLabel = "FORMAT",
-            description = "table (default) or json.")
-    private AdminOptions.Format format;
+    @Mixin
+    private OutputOptions output;
 
     @Override
     public Integer call() {
         try {
             NodeRecovery.Report report = NodeRecovery.run(ConfigFile.read(configFile), confirmed);
-            spec.commandLine().getOut().println(format == AdminOptions.Format.json ? json(report) : text(report));
-            spec.commandLine().getOut().flush();
-            return 0;
+            return output.print(new Shown(text(report), json(report)));
         } catch (ConfigException | StartException e) {
-            spec.commandLine().getErr().println("muster: " + e.getMessage());
-            spec.commandLine().getErr().flush();
-            return 1;
+            return output.fail(e.getMessage());
         }
     }
 

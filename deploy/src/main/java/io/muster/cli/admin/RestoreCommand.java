@@ -16,6 +16,7 @@ import java.util.Map;
 import java.util.concurrent.Callable;
 import org.jspecify.annotations.Nullable;
 import picocli.CommandLine.Command;
+import picocli.CommandLine.Mixin;
 import picocli.CommandLine.Model.CommandSpec;
 import picocli.CommandLine.Option;
 import picocli.CommandLine.ParameterException;
@@ -47,12 +48,8 @@ public final class RestoreCommand implements Callable<Integer> {
     @Option(names = "--check", description = "Instead of --config: only checks the file and shows what it holds.")
     private boolean check;
 
-    @Option(
-            names = {"-o", "--output"},
-            defaultValue = "table",
-            paramLabel = "FORMAT",
-            description = "table (default) or json.")
-    private AdminOptions.Format format;
+    @Mixin
+    private OutputOptions output;
 
     @Override
     public Integer call() {
@@ -60,14 +57,11 @@ public final class RestoreCommand implements Callable<Integer> {
             throw new ParameterException(spec.commandLine(), "give either --config FILE or --check");
         }
         try {
-            Shown shown = configFile == null ? checked() : restored(ConfigFile.read(configFile));
-            spec.commandLine().getOut().println(format == AdminOptions.Format.json ? shown.json() : shown.text());
-            spec.commandLine().getOut().flush();
-            return 0;
+            return output.print(configFile == null ? checked() : restored(ConfigFile.read(configFile)));
         } catch (BackupException | ConfigException | StartException e) {
-            return failed(e.getMessage());
+            return output.fail(e.getMessage());
         } catch (IOException e) {
-            return failed(file + " was not restored: " + BackupText.reason(e));
+            return output.fail(file + " was not restored: " + BackupText.reason(e));
         }
     }
 
@@ -91,11 +85,5 @@ public final class RestoreCommand implements Callable<Integer> {
                                 config.node().dataDirectory(),
                                 outcome.incarnation());
         return new Shown(text, Json.write(json));
-    }
-
-    private int failed(@Nullable String line) {
-        spec.commandLine().getErr().println("muster: " + line);
-        spec.commandLine().getErr().flush();
-        return 1;
     }
 }

@@ -11,17 +11,17 @@ final class WatchOutput {
     static final String HELP = "Prints again after each change, until Ctrl-C. With -o json: one line each time.";
 
     private final PrintWriter out;
-    private final AdminOptions.Format format;
+    private final OutputOptions.Format format;
     private String last = "";
 
-    WatchOutput(PrintWriter out, AdminOptions.Format format) {
+    WatchOutput(PrintWriter out, OutputOptions.Format format) {
         this.out = out;
         this.format = format;
     }
 
     /** Returns false once nobody reads the output, as behind {@code | head}. */
     boolean print(Shown shown) {
-        boolean json = format == AdminOptions.Format.json;
+        boolean json = format == OutputOptions.Format.json;
         String next = json ? shown.json().replaceAll("\\r?\\n *", "") : shown.text();
         if (!next.equals(last)) {
             last = next;

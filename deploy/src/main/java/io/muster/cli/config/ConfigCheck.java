@@ -56,10 +56,6 @@ public record ConfigCheck(
 
     private static List<String> warningsOf(MusterConfig config) {
         List<String> warnings = new ArrayList<>();
-        int nodes = config.cluster().nodes().size();
-        if (nodes % 2 == 0) {
-            warnings.add("nodes: " + nodes + " nodes survive no more failures than " + (nodes - 1));
-        }
         String host = config.gateway().advertisedHost();
         if (config.node().has(Role.GATEWAY)
                 && Loopback.is(host)

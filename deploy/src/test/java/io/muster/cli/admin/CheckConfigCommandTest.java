@@ -30,6 +30,17 @@ class CheckConfigCommandTest {
     }
 
     @Test
+    void fileThatNamesOnlyTwoOfTheNodes_getsNoWarning() throws IOException {
+        Path file = file("{bootstrapServers: ['127.0.0.1:1']}");
+        Files.writeString(
+                file,
+                Files.readString(file)
+                        .replace("nodes: [", "nodes: [{id: b, raft: 'localhost:3', rpc: 'localhost:4'}, "));
+
+        assertThat(CommandRun.of("check-config --offline %s", file).output()).startsWith(file + " is valid.");
+    }
+
+    @Test
     void faults_exitWithOne_andAreAListInJson() throws IOException {
         CommandRun run = CommandRun.of("check-config -o json %s", file("{topicPollInterval: 2}"));
 

@@ -40,6 +40,15 @@ class ClusterCommandTest {
     }
 
     @Test
+    void status_hasAColumnOfDigests_onlyIfThereAreSome() {
+        var status = healthy();
+        assertThat(ClusterCommand.show(status.build()).text()).doesNotContain("DIGEST");
+
+        status.getNodesBuilder(0).getShardsBuilder(0).setStoreDigest("0123456789abcdef");
+        assertThat(ClusterCommand.show(status.build()).text()).contains("DIGEST", "0123456789ab");
+    }
+
+    @Test
     void status_withANodeDown_isUnhealthy() {
         var status = healthy();
         status.addNodesBuilder().setNodeId("c");
