@@ -13,6 +13,7 @@ import io.muster.runtime.ClaimCounts;
 import io.muster.session.ConnectedGateways;
 import io.muster.session.NodeIdentity;
 import io.muster.wire.DiskCodec;
+import java.io.IOException;
 import java.util.List;
 import java.util.Optional;
 import java.util.concurrent.CompletableFuture;
@@ -21,9 +22,13 @@ import java.util.concurrent.ExecutorService;
 import java.util.concurrent.Executors;
 import java.util.concurrent.TimeUnit;
 import java.util.function.Function;
+import java.util.regex.Pattern;
 
 /** Collects the status of this node and its peers. */
 final class NodeStates implements AutoCloseable {
+    /** How Netty's native transport begins a message, as in {@code finishConnect(..) failed with error(-111): }. */
+    private static final Pattern NATIVE_CALL = Pattern.compile("^\\w+\\(\\.\\.\\) failed[^:]*: ");
+
     private static final long STATUS_TIMEOUT_MILLIS = 3_000;
     private static final long PROMPT_TIMEOUT_MILLIS = 1_000;
     private static final long DIGEST_TIMEOUT_MILLIS = 600_000;
@@ -96,9 +101,15 @@ final class NodeStates implements AutoCloseable {
                         .build());
     }
 
-    private static String trouble(Status status) {
-        return status.getCode() + ": "
-                + (status.getCode() == Status.Code.DEADLINE_EXCEEDED ? "no answer in time" : status.getDescription());
+    /** Why a node did not answer. gRPC describes every failed connection as "io exception", so its cause says more. */
+    static String trouble(Status status) {
+        if (status.getCode() == Status.Code.DEADLINE_EXCEEDED) {
+            return "no answer in time";
+        }
+        if (status.getCause() instanceof IOException cause && cause.getMessage() != null) {
+            return NATIVE_CALL.matcher(cause.getMessage()).replaceFirst("");
+        }
+        return status.getCode() + ": " + status.getDescription();
     }
 
     /** The status of this node. */

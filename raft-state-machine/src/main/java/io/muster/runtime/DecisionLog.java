@@ -5,6 +5,7 @@ import io.muster.core.Decision;
 import io.muster.core.HistoryEntry;
 import org.slf4j.Logger;
 import org.slf4j.LoggerFactory;
+import org.slf4j.event.Level;
 
 /** Logs one structured line for each history entry, and a debug line for any other change. */
 final class DecisionLog {
@@ -35,7 +36,8 @@ final class DecisionLog {
     }
 
     private void write(String groupId, HistoryEntry entry) {
-        LOG.atInfo()
+        // The groups of a warm-up are made up, and an operator would look for them.
+        LOG.atLevel(shard < 0 ? Level.DEBUG : Level.INFO)
                 .addKeyValue("groupId", groupId)
                 .addKeyValue("memberId", entry.memberId())
                 .addKeyValue("groupEpoch", entry.groupEpoch())

@@ -2,6 +2,7 @@ package io.muster.rpc;
 
 import static org.assertj.core.api.Assertions.assertThat;
 
+import io.grpc.Status;
 import io.muster.disk.DiskReading;
 import io.muster.disk.ShardSizes;
 import io.muster.rpc.client.AdminPeers;
@@ -14,6 +15,7 @@ import io.muster.session.ConnectedGateways;
 import io.muster.session.OneShard;
 import java.io.IOException;
 import java.io.OutputStream;
+import java.net.ConnectException;
 import java.util.List;
 import java.util.Optional;
 import java.util.concurrent.CompletableFuture;
@@ -43,6 +45,17 @@ class NodeStatesTest {
         digested.countDown();
         states.close();
         timer.shutdownNow();
+    }
+
+    @Test
+    void trouble_ofAFailedConnection_isItsCause() {
+        Status refused = Status.UNAVAILABLE
+                .withDescription("io exception")
+                .withCause(new ConnectException("finishConnect(..) failed with error(-111): Connection refused"));
+
+        assertThat(NodeStates.trouble(refused)).isEqualTo("Connection refused");
+        assertThat(NodeStates.trouble(Status.UNAVAILABLE.withDescription("starting")))
+                .isEqualTo("UNAVAILABLE: starting");
     }
 
     @Test

@@ -76,7 +76,8 @@ public record CertificateFiles(Path directory, List<CertificateHolder> holders, 
         for (CertificateHolder holder : holders) {
             if (!names.add(holder.name())
                     || Files.exists(directory.resolve(holder.name()), LinkOption.NOFOLLOW_LINKS)) {
-                throw new ConfigException("the name " + holder.name() + " is taken in " + directory);
+                throw new ConfigException("the name " + holder.name() + " is taken in " + directory
+                        + "; choose another name, or another directory with --out");
             }
         }
     }
