@@ -83,15 +83,23 @@ public final class ClusterCommand {
                     + " There is no way back to an older version.")
     int raiseLevel(
             @Mixin AdminOptions options,
-            @Option(names = "--level", defaultValue = "0", description = "Default: the highest that all nodes read.")
+            @Option(names = "--level", defaultValue = "0", description = "Default: that of the newest node.")
                     int level) {
         return options.ask(stub -> {
             int raised = stub.raiseFeatureLevel(AdminWire.RaiseFeatureLevelRequest.newBuilder()
-                            .setLevel(level)
+                            .setLevel(level == 0 ? newestLevel(stub) : level)
                             .build())
                     .getLevel();
             return new Shown("The cluster is at feature level " + raised + ".", Json.write(Map.of("level", raised)));
         });
+    }
+
+    /** The service's own default is the level of the oldest node, with which a raise during an upgrade would succeed and do nothing. */
+    private static int newestLevel(AdminServiceBlockingStub stub) {
+        return stub.clusterStatus(AdminWire.ClusterStatusRequest.getDefaultInstance()).getNodesList().stream()
+                .mapToInt(AdminWire.NodeState::getSupportedFeatureLevel)
+                .max()
+                .orElse(0);
     }
 
     @Command(

@@ -68,6 +68,12 @@ class AdminNodesTest {
     }
 
     @Test
+    void raiseLevel_asksForTheLevelOfTheNewestNode() {
+        assertThat(CommandRun.of("cluster raise-level --admin %s", both).output())
+                .contains("feature level 6");
+    }
+
+    @Test
     void release_saysWhatItWaitsFor() {
         failures.add(ErrorDetails.error(Status.UNAVAILABLE, "COORDINATOR_NOT_AVAILABLE"));
 
@@ -120,6 +126,24 @@ class AdminNodesTest {
 
         Scripted(String name) {
             this.name = name;
+        }
+
+        @Override
+        public void clusterStatus(
+                AdminWire.ClusterStatusRequest request, StreamObserver<AdminWire.ClusterStatusResponse> out) {
+            var status = AdminWire.ClusterStatusResponse.newBuilder();
+            List.of(5, 6, 5).forEach(level -> status.addNodesBuilder().setSupportedFeatureLevel(level));
+            answer(status.build(), out);
+        }
+
+        @Override
+        public void raiseFeatureLevel(
+                AdminWire.RaiseFeatureLevelRequest request, StreamObserver<AdminWire.RaiseFeatureLevelResponse> out) {
+            answer(
+                    AdminWire.RaiseFeatureLevelResponse.newBuilder()
+                            .setLevel(request.getLevel())
+                            .build(),
+                    out);
         }
 
         @Override
