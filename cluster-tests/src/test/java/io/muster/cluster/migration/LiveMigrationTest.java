@@ -4,6 +4,7 @@ import static org.assertj.core.api.Assertions.assertThat;
 import static org.awaitility.Awaitility.await;
 
 import io.muster.cluster.clients.ConsumingMember;
+import io.muster.cluster.clients.NumberedTopic;
 import io.muster.cluster.kafka.KafkaSetup;
 import io.muster.cluster.kafka.KafkaVersion;
 import io.muster.cluster.kafka.SharedKafka;
@@ -16,11 +17,13 @@ import java.time.Duration;
 import java.util.Collection;
 import java.util.List;
 import java.util.Map;
+import java.util.Set;
 import java.util.concurrent.ConcurrentHashMap;
 import org.apache.kafka.clients.admin.Admin;
 import org.apache.kafka.clients.admin.AlterConfigOp;
 import org.apache.kafka.clients.admin.ConfigEntry;
 import org.apache.kafka.clients.admin.MemberDescription;
+import org.apache.kafka.common.TopicPartition;
 import org.apache.kafka.common.config.ConfigResource;
 import org.junit.jupiter.api.AfterAll;
 import org.junit.jupiter.api.BeforeAll;
@@ -132,6 +135,32 @@ class LiveMigrationTest {
             await().atMost(Duration.ofMinutes(1)).untilAsserted(() -> assertIsClassicAgain(node, group.id()));
             run.assertNothingIsLost();
             assertThat(group.read().repeated()).isZero();
+        }
+    }
+
+    @Test
+    void deletionOfOffsets_duringADowngrade_succeeds_andTheDowngradeGoesOn() throws Exception {
+        try (Admin admin = Admin.create(Map.of("bootstrap.servers", muster.bootstrap()))) {
+            // Given
+            NumberedTopic.create(KAFKA.brokers().bootstrap(), "current", 1, 1);
+            NumberedTopic.create(KAFKA.brokers().bootstrap(), "former", 1, 1);
+            RawGroup group = new RawGroup("tidied", "current", muster.follower().gatewayPort());
+            group.joinClassic();
+            group.commit("former");
+            group.joinModern();
+            group.leaveModern();
+
+            // When
+            admin.deleteConsumerGroupOffsets(group.id(), Set.of(new TopicPartition("former", 0)))
+                    .all()
+                    .get();
+            group.joinClassic();
+
+            // Then
+            assertThat(admin.listConsumerGroupOffsets(group.id())
+                            .partitionsToOffsetAndMetadata()
+                            .get())
+                    .containsOnlyKeys(new TopicPartition("current", 0));
         }
     }
 
