@@ -1,7 +1,5 @@
 package io.muster.cluster.migration;
 
-import java.util.stream.Collectors;
-import org.apache.kafka.clients.admin.ListConsumerGroupOffsetsSpec;
 import static org.assertj.core.api.Assertions.assertThat;
 
 import io.muster.cluster.clients.NumberedTopic;
@@ -17,8 +15,10 @@ import java.util.concurrent.CompletableFuture;
 import java.util.concurrent.ExecutorService;
 import java.util.concurrent.Executors;
 import java.util.function.Consumer;
+import java.util.stream.Collectors;
 import java.util.stream.IntStream;
 import org.apache.kafka.clients.admin.Admin;
+import org.apache.kafka.clients.admin.ListConsumerGroupOffsetsSpec;
 import org.junit.jupiter.api.AfterAll;
 import org.junit.jupiter.api.BeforeAll;
 import org.junit.jupiter.api.Tag;
@@ -92,7 +92,10 @@ class CrowdedMigrationTest {
         try (Admin admin = admin()) {
             List<String> ids = groups.stream().map(RawGroup::id).toList();
             var described = admin.describeConsumerGroups(ids).all().get();
-            var offsets = admin.listConsumerGroupOffsets(ids.stream().collect(Collectors.toMap(id -> id, id -> new ListConsumerGroupOffsetsSpec()))).all().get();
+            var offsets = admin.listConsumerGroupOffsets(
+                            ids.stream().collect(Collectors.toMap(id -> id, id -> new ListConsumerGroupOffsetsSpec())))
+                    .all()
+                    .get();
             for (RawGroup group : groups) {
                 assertThat(described.get(group.id()).members())
                         .extracting(member -> member.groupInstanceId().orElseThrow())

@@ -1,7 +1,5 @@
 package io.muster.cluster.migration;
 
-import org.apache.kafka.common.message.FindCoordinatorRequestData;
-import org.apache.kafka.common.message.FindCoordinatorResponseData;
 import static org.assertj.core.api.Assertions.assertThat;
 import static org.awaitility.Awaitility.await;
 
@@ -16,6 +14,8 @@ import org.apache.kafka.common.TopicPartition;
 import org.apache.kafka.common.errors.RetriableException;
 import org.apache.kafka.common.message.ConsumerGroupHeartbeatRequestData;
 import org.apache.kafka.common.message.ConsumerGroupHeartbeatResponseData;
+import org.apache.kafka.common.message.FindCoordinatorRequestData;
+import org.apache.kafka.common.message.FindCoordinatorResponseData;
 import org.apache.kafka.common.message.JoinGroupRequestData;
 import org.apache.kafka.common.message.JoinGroupResponseData;
 import org.apache.kafka.common.message.OffsetCommitRequestData;
@@ -103,7 +103,8 @@ final class RawGroup {
 
     private Errors findCoordinator(RawKafka gateway) {
         FindCoordinatorRequestData request = new FindCoordinatorRequestData().setKey(id);
-        return Errors.forCode(gateway.call(ApiKeys.FIND_COORDINATOR, 3, request, FindCoordinatorResponseData.class).errorCode());
+        return Errors.forCode(gateway.call(ApiKeys.FIND_COORDINATOR, 3, request, FindCoordinatorResponseData.class)
+                .errorCode());
     }
 
     private Errors join(RawKafka gateway) {

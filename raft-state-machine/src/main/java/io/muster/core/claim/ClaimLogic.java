@@ -212,7 +212,10 @@ public final class ClaimLogic implements ClaimRules {
         }
         OptionalLong newest = Ledger.newestAt(draft);
         if (wanted == Wanted.LEAVE && newest.isEmpty()) {
-            ClassicMembers successors = draft.group().typed().migration().returning();
+            // While members are left, the claim only steps aside for a deletion of offsets.
+            ClassicMembers successors = hasMembers(draft)
+                    ? ClassicMembers.NONE
+                    : draft.group().typed().migration().returning();
             Progress.start(draft, new ClaimOperation.Leave(held.identity(), successors));
         } else if (wanted == Wanted.FENCE
                 || (wanted == Wanted.LEAVE && Settlement.isGraceOver(draft, newest.getAsLong()))) {

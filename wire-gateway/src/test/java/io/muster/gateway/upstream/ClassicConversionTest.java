@@ -232,6 +232,15 @@ class ClassicConversionTest {
         assertThat(conversion().pendingMembers()).containsExactly(new MemberKey("pending", ""));
     }
 
+    @Test
+    void placeholderOfADowngrade_isWaitedFor_andNotNamedAsAMemberInTheWay() {
+        // Given
+        listed("p").setGroupInstanceId("muster-blue.placeholder");
+
+        // Then
+        assertThat(conversion().outcome()).isInstanceOf(ClaimOutcome.Unavailable.class);
+    }
+
     private DescribedGroupMember listed(String memberId) {
         DescribedGroupMember member = new DescribedGroupMember()
                 .setMemberId(memberId)
