@@ -62,9 +62,10 @@ final class JavaReader implements GroupReader {
     private void consume(MigratingGroup group) {
         try (consumer) {
             consumer.subscribe(List.of(group.topic()), new Listener(group));
-            while (!closing) {
+            boolean committed = true;
+            while (!closing || !committed) {
                 consumer.poll(POLL).forEach(record -> group.read().add(this, record.partition(), record.offset()));
-                commit(group);
+                committed = commit(group);
             }
         } catch (RuntimeException e) {
             ended.completeExceptionally(e);
@@ -72,17 +73,19 @@ final class JavaReader implements GroupReader {
         ended.complete(null);
     }
 
-    /** A cooperative classic member cannot commit while it rejoins; its next commit makes up for that. */
-    private void commit(MigratingGroup group) {
+    /** A cooperative classic member cannot commit while it rejoins; its next commit makes up for that, and it does not close before. */
+    private boolean commit(MigratingGroup group) {
         try {
             consumer.commitSync();
         } catch (RebalanceInProgressException e) {
             LoggerFactory.getLogger(JavaReader.class).debug("a commit is put off", e);
+            return false;
         } catch (CommitFailedException e) {
             if (!group.commitsMayFail()) {
                 throw e;
             }
         }
+        return true;
     }
 
     private final class Listener implements ConsumerRebalanceListener {

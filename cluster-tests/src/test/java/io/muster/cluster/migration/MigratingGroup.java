@@ -135,7 +135,8 @@ final class MigratingGroup implements AutoCloseable {
         awaitShared();
     }
 
-    private void awaitShared() {
+    /** Waits until each member reads its share of the partitions from now on. */
+    void awaitShared() {
         long since = System.nanoTime();
         await(id + " shares its partitions")
                 .atMost(LIMIT)

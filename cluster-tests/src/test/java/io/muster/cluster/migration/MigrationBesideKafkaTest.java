@@ -121,7 +121,13 @@ class MigrationBesideKafkaTest {
                             .collect(Collectors.toMap(
                                     partition -> partition, partition -> List.of(partition % COORDINATOR)))));
             try (MigrationRun run = new MigrationRun(brokers, bootstrap, topic, kinds)) {
-                run.upgrade(midway);
+                run.upgrade(() -> {
+                    midway.run();
+                    if (kinds.equals(OTHERS)) {
+                        // KafkaJS 2.2.4 spins for ever if it is closed while it adapts to another set of brokers.
+                        MigratingGroup.inEach(run.groups(), MigratingGroup::awaitShared);
+                    }
+                });
                 LOG.warn("{}: longest pauses of the upgrade: {}", name, run.takeLongestPauses());
                 run.downgrade();
                 run.assertNothingIsLost();
