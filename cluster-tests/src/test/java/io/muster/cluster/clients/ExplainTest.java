@@ -19,7 +19,9 @@ import java.util.stream.Collectors;
 import java.util.stream.Stream;
 import org.apache.kafka.clients.consumer.KafkaConsumer;
 import org.apache.kafka.clients.consumer.OffsetAndMetadata;
+import org.apache.kafka.common.TopicPartition;
 import org.apache.kafka.common.errors.InconsistentGroupProtocolException;
+import org.apache.kafka.common.errors.OffsetMetadataTooLarge;
 import org.apache.kafka.common.serialization.StringDeserializer;
 import org.awaitility.Awaitility;
 import org.awaitility.core.ConditionFactory;
@@ -83,6 +85,13 @@ class ExplainTest {
         try (KafkaConsumer<String, String> classic = consumer(muster, "legacy", config)) {
             assertThatThrownBy(() -> classic.poll(Duration.ofMinutes(1))).hasMessageContaining("session timeout");
         }
+        try (KafkaConsumer<String, String> classic = consumer(muster, "legacy", Map.of("group.protocol", "classic"))) {
+            classic.unsubscribe();
+            OffsetAndMetadata tooLarge = new OffsetAndMetadata(0, "x".repeat(5_000));
+            assertThatThrownBy(() -> classic.commitSync(Map.of(new TopicPartition(TOPIC, 0), tooLarge)))
+                    .isInstanceOf(OffsetMetadataTooLarge.class);
+        }
+        awaitOutput(muster.follower(), "groups refusals legacy", "OFFSET_METADATA_TOO_LARGE");
         awaitOutput(muster.follower(), "groups explain legacy", "got INVALID_SESSION_TIMEOUT for JoinGroup");
     }
 

@@ -43,11 +43,11 @@ final class ClassicTraffic {
     /** A request for the broker, and what turns the broker's answer into another; empty keeps it. */
     record Passage(
             ApiKeys api, short version, ApiMessage request, Function<ApiMessage, Optional<ApiMessage>> answered) {
-        /** Passes the client's own frame. A refusal is encoded anew, because that is where a gateway notes refusals (ADR 37). */
+        /** Passes the client's own frame. */
         Route route() {
             return Route.Pass.rewritten(body -> {
                 ApiMessage answer = KafkaFrames.readResponse(body, api, version);
-                return answered.apply(answer).or(() -> Optional.of(answer).filter(GroupErrors::refusesClassicMember));
+                return answered.apply(answer).or(() -> GroupErrors.ifRefusal(request, answer));
             });
         }
 

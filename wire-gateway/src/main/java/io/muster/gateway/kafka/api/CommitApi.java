@@ -9,7 +9,6 @@ import io.muster.gateway.kafka.KafkaRequest;
 import io.muster.gateway.kafka.MalformedRequestException;
 import io.muster.gateway.kafka.Route;
 import io.muster.gateway.kafka.order.Concern;
-import java.nio.ByteBuffer;
 import java.util.EnumSet;
 import java.util.Optional;
 import java.util.Set;
@@ -77,30 +76,17 @@ abstract class CommitApi<M extends ApiMessage> implements Api {
             return Route.Answer.of(admitted(session, commit, request));
         }
         boolean passable = request.version() <= session.upstream().maxVersion(key);
-        return passable
-                ? Route.Pass.rewritten(new AfterUpgrade(groupId(commit), request.version()))
-                : Route.Answer.of(commit(session, commit, request, false));
+        return passable ? pass(commit, request.version()) : Route.Answer.of(commit(session, commit, request, false));
     }
 
     /** A commit may reach the broker after Muster has taken its group over and removed its member there. The client then tries again. */
-    private final class AfterUpgrade implements Route.ResponseRewrite {
-        private final String groupId;
-        private final short version;
-
-        AfterUpgrade(String groupId, short version) {
-            this.groupId = groupId;
-            this.version = version;
-        }
-
-        @Override
-        public boolean concerns(ByteBuffer[] frame) {
-            return coordinator.owns(groupId);
-        }
-
-        @Override
-        public Optional<ApiMessage> rewrite(ByteBuffer body) {
-            return Optional.of(uncertain(KafkaFrames.readResponse(body, key, version)));
-        }
+    private Route pass(M commit, short version) {
+        return Route.Pass.rewritten(body -> {
+            ApiMessage answer = KafkaFrames.readResponse(body, key, version);
+            return coordinator.owns(groupId(commit))
+                    ? Optional.of(uncertain(answer))
+                    : GroupErrors.ifRefusal(commit, answer);
+        });
     }
 
     /**

@@ -1,10 +1,14 @@
 package io.muster.gateway.kafka.api;
 
+import io.muster.gateway.kafka.KafkaFrames;
+import io.muster.gateway.kafka.KafkaRequest;
+import io.muster.gateway.kafka.Route;
 import java.util.ArrayList;
 import java.util.EnumSet;
 import java.util.HashSet;
 import java.util.List;
 import java.util.Objects;
+import java.util.Optional;
 import java.util.Set;
 import java.util.function.Consumer;
 import org.apache.kafka.common.config.ConfigResource;
@@ -39,6 +43,7 @@ import org.apache.kafka.common.message.SyncGroupRequestData;
 import org.apache.kafka.common.message.SyncGroupResponseData;
 import org.apache.kafka.common.message.TxnOffsetCommitRequestData;
 import org.apache.kafka.common.message.TxnOffsetCommitResponseData;
+import org.apache.kafka.common.protocol.ApiKeys;
 import org.apache.kafka.common.protocol.ApiMessage;
 import org.apache.kafka.common.protocol.Errors;
 import org.jspecify.annotations.Nullable;
@@ -76,14 +81,21 @@ public final class GroupErrors {
         }
     }
 
-    /** Whether an answer to JoinGroup, SyncGroup or Heartbeat has an error that is not a step of the protocol. */
-    static boolean refusesClassicMember(ApiMessage response) {
-        if (response instanceof HeartbeatResponseData answer) {
-            return isRefusal(answer.errorCode());
-        }
-        return response instanceof JoinGroupResponseData join
-                ? isRefusal(join.errorCode())
-                : isRefusal(((SyncGroupResponseData) response).errorCode());
+    /**
+     * A broker's answer if it has a refusal, so that it is encoded anew: that is where a gateway notes refusals (ADR 37). Any other
+     * answer passes as it came.
+     */
+    static Optional<ApiMessage> ifRefusal(ApiMessage request, ApiMessage answer) {
+        List<Found> found = new ArrayList<>(0);
+        new GroupErrors(found::add).find(request, answer);
+        return found.isEmpty() ? Optional.empty() : Optional.of(answer);
+    }
+
+    /** Passes a request to the broker, and has a refusal in its answer noted. */
+    static Route passNotingRefusals(KafkaRequest request, ApiMessage asked) {
+        ApiKeys api = request.api();
+        short version = request.version();
+        return Route.Pass.rewritten(body -> ifRefusal(asked, KafkaFrames.readResponse(body, api, version)));
     }
 
     private static boolean isRefusal(short code) {

@@ -46,7 +46,7 @@ final class LeaveGroupApi implements Api {
     public Route route(KafkaRequest request, ClientSession session) throws MalformedRequestException {
         LeaveGroupRequestData asked = request.body(LeaveGroupRequestData.class);
         if (!coordinator.owns(asked.groupId())) {
-            return Route.Pass.UNREAD;
+            return GroupErrors.passNotingRefusals(request, asked);
         }
         List<MemberKey> members = request.version() < FIRST_WITH_MEMBERS
                 ? List.of(new MemberKey(asked.memberId(), ""))

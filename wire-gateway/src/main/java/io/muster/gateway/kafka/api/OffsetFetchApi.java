@@ -63,7 +63,15 @@ final class OffsetFetchApi implements Api {
         OffsetFetchRequestData fetch = request.body(OffsetFetchRequestData.class);
         boolean concerned = groupIds(request).stream().anyMatch(this::isOwned);
         boolean passable = request.version() <= session.upstream().maxVersion(key());
-        return passable && !concerned ? Route.Pass.UNREAD : Route.Answer.of(answer(session.offsets(), fetch, request));
+        if (concerned || !passable) {
+            return Route.Answer.of(answer(session.offsets(), fetch, request));
+        }
+        return asksForAllTopics(fetch) ? Route.Pass.UNREAD : GroupErrors.passNotingRefusals(request, fetch);
+    }
+
+    /** Only tools ask that, and the answer may be very large. */
+    private static boolean asksForAllTopics(OffsetFetchRequestData fetch) {
+        return fetch.topics() == null || fetch.groups().stream().anyMatch(group -> group.topics() == null);
     }
 
     /** Refuses the fetch, which could otherwise return an offset older than the one just committed. */

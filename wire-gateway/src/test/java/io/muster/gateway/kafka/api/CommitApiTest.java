@@ -14,6 +14,7 @@ import io.muster.gateway.kafka.Route;
 import java.nio.ByteBuffer;
 import java.util.ArrayList;
 import java.util.List;
+import java.util.Optional;
 import java.util.concurrent.CompletableFuture;
 import org.apache.kafka.common.message.HeartbeatResponseData;
 import org.apache.kafka.common.message.OffsetCommitRequestData;
@@ -100,13 +101,14 @@ class CommitApiTest {
         Route.ResponseRewrite rewrite = ((Route.Pass) route()).rewrite().orElseThrow();
         ByteBuffer body =
                 MessageUtil.toByteBufferAccessor(answer(ofBroker), (short) 9).buffer();
-        assertThat(rewrite.concerns(new ByteBuffer[] {body})).isFalse();
+        assertThat(rewrite.rewrite(body.duplicate()))
+                .as("only a refusal is encoded anew, unchanged")
+                .isEqualTo(ofBroker == Errors.NONE ? Optional.empty() : Optional.of(answer(ofBroker)));
 
         // When
         coordinator.isMusters = true;
 
         // Then
-        assertThat(rewrite.concerns(new ByteBuffer[] {body})).isTrue();
         assertThat(rewrite.rewrite(body)).contains(answer(told));
     }
 

@@ -34,10 +34,14 @@ class OffsetFetchApiTest {
     @Test
     void fetch_ofAnotherGroup_passes() throws MalformedRequestException {
         // When
-        Route route = route(group("other", "a", 3));
+        Route ofMember = route(group("other", "a", 3));
+        Route ofTool = route(group("other", null, -1).setTopics(null));
 
         // Then
-        assertThat(route).isEqualTo(Route.Pass.UNREAD);
+        assertThat(ofMember)
+                .isInstanceOfSatisfying(
+                        Route.Pass.class, pass -> assertThat(pass.rewrite()).isPresent());
+        assertThat(ofTool).isEqualTo(Route.Pass.UNREAD);
     }
 
     @Test
