@@ -9,8 +9,6 @@ import io.muster.core.ClaimIdentity;
 import io.muster.core.ClaimMarks;
 import io.muster.core.ClaimOperation;
 import io.muster.core.ClaimOutcome;
-import io.muster.core.ClassicMembers;
-import io.muster.core.GroupCommand;
 import io.muster.core.OffsetsDigest;
 import java.io.IOException;
 import java.time.Duration;
@@ -19,10 +17,6 @@ import java.util.Map;
 import java.util.concurrent.CopyOnWriteArrayList;
 import org.apache.kafka.common.message.ConsumerGroupHeartbeatRequestData;
 import org.apache.kafka.common.message.ConsumerGroupHeartbeatResponseData;
-import org.apache.kafka.common.message.JoinGroupRequestData;
-import org.apache.kafka.common.message.JoinGroupRequestData.JoinGroupRequestProtocol;
-import org.apache.kafka.common.message.JoinGroupRequestData.JoinGroupRequestProtocolCollection;
-import org.apache.kafka.common.message.JoinGroupResponseData;
 import org.apache.kafka.common.protocol.ApiKeys;
 import org.apache.kafka.common.protocol.Errors;
 import org.awaitility.Awaitility;
@@ -33,7 +27,7 @@ import org.junit.jupiter.api.TestInstance;
 
 /** What a broker must do for Muster to own groups on it. */
 @TestInstance(TestInstance.Lifecycle.PER_CLASS)
-abstract class ClaimContract {
+abstract class ClaimContract implements MigrationContract {
     private final KafkaVersion version;
     private KafkaBrokers brokers;
     private Claims blue;
@@ -168,7 +162,7 @@ abstract class ClaimContract {
             assertThat(red.run("others", new ClaimOperation.Join(Claims.SESSION_MILLIS))
                             .outcome())
                     .isInstanceOf(ClaimOutcome.OwnedElsewhere.class);
-            assertThat(join(broker, "others", "range").error()).isEqualTo(Errors.INCONSISTENT_GROUP_PROTOCOL);
+            assertThat(ClassicMember.askForId(broker, "others", "range")).isEqualTo(Errors.INCONSISTENT_GROUP_PROTOCOL);
             if (version == KafkaVersion.V4_4) {
                 assertThat(consumerHeartbeat(broker, "others")).isEqualTo(Errors.GROUP_ID_NOT_FOUND);
             }
@@ -181,8 +175,7 @@ abstract class ClaimContract {
         // Given
         blue.take("warm-up");
         try (RawKafka broker = connection()) {
-            Joined asked = join(broker, "classic", "range");
-            join(broker, "classic", "range", asked.memberId());
+            ClassicMember.enter(broker, "classic", "one", "range");
 
             // When
             ClaimOutcome outcome = blue.run("classic", new ClaimOperation.Join(Claims.SESSION_MILLIS))
@@ -281,7 +274,7 @@ abstract class ClaimContract {
         // Given
         ClaimIdentity old = blue.take("pending");
         try (RawKafka broker = connection()) {
-            assertThat(join(broker, "pending", "muster-blue").error()).isEqualTo(Errors.MEMBER_ID_REQUIRED);
+            assertThat(ClassicMember.askForId(broker, "pending", "muster-blue")).isEqualTo(Errors.MEMBER_ID_REQUIRED);
 
             // When
             long startedNanos = System.nanoTime();
@@ -390,101 +383,8 @@ abstract class ClaimContract {
         // Then
         try (RawKafka broker = connection()) {
             assertThat(new Offsets(broker).commitWithoutMember("given-back", 5)).isEqualTo(Errors.NONE);
-            assertThat(join(broker, "given-back", "range").error()).isEqualTo(Errors.MEMBER_ID_REQUIRED);
+            assertThat(ClassicMember.askForId(broker, "given-back", "range")).isEqualTo(Errors.MEMBER_ID_REQUIRED);
         }
-    }
-
-    @Test
-    void takeOver_fencesTheClassicMember_andDoesNotWaitForTheInitialDelay() throws InterruptedException {
-        // Given
-        blue.take("warm-up");
-        try (RawKafka broker = connection()) {
-            ClaimIdentity classic = ClassicMember.enter(broker, "upgraded", "one", "range");
-
-            // When
-            Claims.Ended ended = blue.run("upgraded", takeOverOf("one"));
-
-            // Then
-            ClaimIdentity claim = ((ClaimOutcome.Joined) ended.outcome()).identity();
-            assertThat(ended.locked()).as("the join had to wait").isFalse();
-            assertThat(claim.generation()).isEqualTo(classic.generation() + 2);
-            assertThat(ClassicMember.instancesIn(broker, "upgraded")).containsExactly("muster-blue");
-            assertThat(new Offsets(broker).commit("upgraded", classic, 1)).isEqualTo(Errors.UNKNOWN_MEMBER_ID);
-            assertThat(join(broker, "upgraded", "range").error()).isEqualTo(Errors.INCONSISTENT_GROUP_PROTOCOL);
-        }
-    }
-
-    @Test
-    void takeOver_afterAGatewayDiedInTheMiddleOfOne_goesOnWithItsPlaceholder() throws InterruptedException {
-        // Given
-        blue.take("warm-up");
-        try (RawKafka broker = connection()) {
-            ClaimIdentity placeholder =
-                    ClassicMember.enter(broker, "resumed", "muster-blue.placeholder", "muster-blue");
-
-            // When
-            ClaimOutcome outcome = blue.run("resumed", takeOverOf("gone")).outcome();
-
-            // Then
-            assertThat(((ClaimOutcome.Joined) outcome).identity().generation()).isEqualTo(placeholder.generation() + 1);
-            assertThat(ClassicMember.instancesIn(broker, "resumed")).containsExactly("muster-blue");
-        }
-    }
-
-    @Test
-    void takeOver_ofAGroupThatOthersHaveEntered_leavesThemUndisturbed() throws InterruptedException {
-        // Given
-        blue.take("warm-up");
-        try (RawKafka broker = connection()) {
-            ClaimIdentity other = ClassicMember.enter(broker, "entered", "other", "range");
-
-            // When
-            ClaimOutcome outcome = blue.run("entered", takeOverOf("gone")).outcome();
-
-            // Then
-            assertThat(outcome).isInstanceOf(ClaimOutcome.OwnedElsewhere.class);
-            assertThat(ClassicMember.instancesIn(broker, "entered")).containsExactly("other");
-            assertThat(new Offsets(broker).commit("entered", other, 1)).isEqualTo(Errors.NONE);
-        }
-    }
-
-    @Test
-    void leaveForASuccessor_keepsTheGroupFromBeingEmpty_untilItJoins() throws InterruptedException {
-        // Given
-        ClaimIdentity claim = blue.take("downgraded");
-        try (RawKafka broker = connection()) {
-            // When
-            assertThat(blue.run("downgraded", leaveForOne(claim)).outcome()).isInstanceOf(ClaimOutcome.Left.class);
-
-            // Then
-            assertThat(ClassicMember.instancesIn(broker, "downgraded")).containsExactly("muster-blue.placeholder");
-            ClaimIdentity classic = ClassicMember.enter(broker, "downgraded", "one", "range");
-            assertThat(new Offsets(broker).commit("downgraded", claim, 1)).isEqualTo(Errors.UNKNOWN_MEMBER_ID);
-            assertThat(new Offsets(broker).commit("downgraded", classic, 1)).isEqualTo(Errors.NONE);
-        }
-    }
-
-    @Test
-    void leaveForASuccessor_withAReplacedIdentity_leavesTheClaimUndisturbed() throws InterruptedException {
-        // Given
-        ClaimIdentity replaced = blue.take("late-leave");
-        ClaimIdentity claim = blue.fence("late-leave", replaced);
-
-        // When
-        ClaimOutcome outcome = blue.run("late-leave", leaveForOne(replaced)).outcome();
-
-        // Then
-        assertThat(outcome).isInstanceOf(ClaimOutcome.Lost.class);
-        assertThat(blue.heartbeat("late-leave", claim)).isInstanceOf(ClaimOutcome.HeartbeatOk.class);
-    }
-
-    private static ClaimOperation takeOverOf(String instanceId) {
-        return new ClaimOperation.TakeOver(
-                Claims.SESSION_MILLIS, List.of(new GroupCommand.MemberKey("", instanceId)), ClassicMember.PROTOCOLS);
-    }
-
-    private static ClaimOperation leaveForOne(ClaimIdentity claim) {
-        return new ClaimOperation.Leave(claim, new ClassicMembers(1, ClassicMember.PROTOCOLS));
     }
 
     private int newestTransactionalCommit() {
@@ -494,28 +394,14 @@ abstract class ClaimContract {
         };
     }
 
-    private RawKafka connection() {
+    @Override
+    public Claims blue() {
+        return blue;
+    }
+
+    @Override
+    public RawKafka connection() {
         return new RawKafka(brokers.port(0)).waitAtMost(Duration.ofSeconds(60));
-    }
-
-    private record Joined(Errors error, String memberId) {}
-
-    private static Joined join(RawKafka broker, String groupId, String protocol) {
-        return join(broker, groupId, protocol, "");
-    }
-
-    private static Joined join(RawKafka broker, String groupId, String protocol, String memberId) {
-        JoinGroupRequestProtocolCollection protocols = new JoinGroupRequestProtocolCollection();
-        protocols.add(new JoinGroupRequestProtocol().setName(protocol).setMetadata(new byte[] {0}));
-        JoinGroupRequestData request = new JoinGroupRequestData()
-                .setGroupId(groupId)
-                .setMemberId(memberId)
-                .setProtocolType("consumer")
-                .setProtocols(protocols)
-                .setSessionTimeoutMs(20_000)
-                .setRebalanceTimeoutMs(60_000);
-        JoinGroupResponseData response = broker.call(ApiKeys.JOIN_GROUP, 5, request, JoinGroupResponseData.class);
-        return new Joined(Errors.forCode(response.errorCode()), response.memberId());
     }
 
     private static Errors consumerHeartbeat(RawKafka broker, String groupId) {

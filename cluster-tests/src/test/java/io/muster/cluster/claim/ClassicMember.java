@@ -13,27 +13,17 @@ import org.apache.kafka.common.message.SyncGroupRequestData;
 import org.apache.kafka.common.message.SyncGroupResponseData;
 import org.apache.kafka.common.protocol.ApiKeys;
 import org.apache.kafka.common.protocol.Errors;
+import org.jspecify.annotations.Nullable;
 
-/** A static member of the classic protocol that is alone in its group, word by word. */
+/** Sends the requests of a classic member that is alone in its group. */
 final class ClassicMember {
     static final List<String> PROTOCOLS = List.of("range");
 
     private ClassicMember() {}
 
-    /** Joins and syncs with one protocol, and returns the identity under which it commits. */
+    /** Joins and syncs as a static member with one protocol, and returns the identity under which it commits. */
     static ClaimIdentity enter(RawKafka broker, String groupId, String instanceId, String protocol) {
-        JoinGroupRequestData join = new JoinGroupRequestData()
-                .setGroupId(groupId)
-                .setGroupInstanceId(instanceId)
-                .setMemberId("")
-                .setProtocolType("consumer")
-                .setSessionTimeoutMs(300_000)
-                .setRebalanceTimeoutMs(300_000);
-        join.protocols()
-                .add(new JoinGroupRequestData.JoinGroupRequestProtocol()
-                        .setName(protocol)
-                        .setMetadata(new byte[] {0}));
-        JoinGroupResponseData joined = broker.call(ApiKeys.JOIN_GROUP, 5, join, JoinGroupResponseData.class);
+        JoinGroupResponseData joined = join(broker, groupId, instanceId, protocol);
         assertThat(Errors.forCode(joined.errorCode())).isEqualTo(Errors.NONE);
         assertThat(joined.members()).hasSize(1);
         SyncGroupRequestData sync = new SyncGroupRequestData()
@@ -47,6 +37,11 @@ final class ClassicMember {
         return new ClaimIdentity(joined.memberId(), joined.generationId());
     }
 
+    /** Sends the first join of a dynamic member, which the broker answers at once. */
+    static Errors askForId(RawKafka broker, String groupId, String protocol) {
+        return Errors.forCode(join(broker, groupId, null, protocol).errorCode());
+    }
+
     /** The instance ids of the group's members. */
     static List<String> instancesIn(RawKafka broker, String groupId) {
         DescribeGroupsRequestData describe = new DescribeGroupsRequestData().setGroups(List.of(groupId));
@@ -58,5 +53,21 @@ final class ClassicMember {
                 .stream()
                 .map(member -> member.groupInstanceId())
                 .toList();
+    }
+
+    private static JoinGroupResponseData join(
+            RawKafka broker, String groupId, @Nullable String instanceId, String protocol) {
+        JoinGroupRequestData join = new JoinGroupRequestData()
+                .setGroupId(groupId)
+                .setGroupInstanceId(instanceId)
+                .setMemberId("")
+                .setProtocolType("consumer")
+                .setSessionTimeoutMs(300_000)
+                .setRebalanceTimeoutMs(300_000);
+        join.protocols()
+                .add(new JoinGroupRequestData.JoinGroupRequestProtocol()
+                        .setName(protocol)
+                        .setMetadata(new byte[] {0}));
+        return broker.call(ApiKeys.JOIN_GROUP, 5, join, JoinGroupResponseData.class);
     }
 }
