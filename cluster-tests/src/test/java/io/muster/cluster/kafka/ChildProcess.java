@@ -14,6 +14,7 @@ import java.util.Set;
 import java.util.concurrent.ConcurrentHashMap;
 import java.util.stream.Stream;
 import org.awaitility.Awaitility;
+import org.jspecify.annotations.Nullable;
 
 /** A JVM of its own that tests may pause, resume and kill; it never outlives the tests, paused or not. */
 public final class ChildProcess implements AutoCloseable {
@@ -30,9 +31,9 @@ public final class ChildProcess implements AutoCloseable {
     private final String name;
     private final Path log;
     private final Process process;
-    private final ClassArchive archive;
+    private final @Nullable ClassArchive archive;
 
-    private ChildProcess(String name, Path log, Process process, ClassArchive archive) {
+    private ChildProcess(String name, Path log, Process process, @Nullable ClassArchive archive) {
         this.name = name;
         this.log = log;
         this.process = process;
@@ -83,6 +84,15 @@ public final class ChildProcess implements AutoCloseable {
         command.addAll(archive.options(classListBeside(log)));
         command.add(TetheredMain.class.getName());
         command.addAll(mainAndArgs);
+        return new ChildProcess(name, log, spawn(command, surroundings, log), archive);
+    }
+
+    /** Starts a script that becomes a JVM with options of its own. Only an orderly end of the tests ends it. */
+    public static ChildProcess startScript(String name, Path log, List<String> command) {
+        return new ChildProcess(name, log, spawn(command, Surroundings.NONE, log), null);
+    }
+
+    private static Process spawn(List<String> command, Surroundings surroundings, Path log) {
         try {
             Files.createDirectories(log.toAbsolutePath().getParent());
             ProcessBuilder builder = new ProcessBuilder(command)
@@ -91,7 +101,7 @@ public final class ChildProcess implements AutoCloseable {
             builder.environment().putAll(surroundings.environment());
             Process process = builder.start();
             STARTED.add(process);
-            return new ChildProcess(name, log, process, archive);
+            return process;
         } catch (IOException e) {
             throw new UncheckedIOException(e);
         }
@@ -100,7 +110,9 @@ public final class ChildProcess implements AutoCloseable {
     /** Lets later processes of its kind start faster. The first call takes seconds, so it belongs to a test's set-up. */
     public void shareClasses() {
         try {
-            archive.write(classListBeside(log));
+            if (archive != null) {
+                archive.write(classListBeside(log));
+            }
         } catch (IOException e) {
             throw new UncheckedIOException(e);
         }

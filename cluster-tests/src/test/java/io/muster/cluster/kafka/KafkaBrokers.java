@@ -268,12 +268,12 @@ public final class KafkaBrokers implements AutoCloseable {
     }
 
     private ChildProcess java(String name, Path log, String heap, List<String> mainAndArgs) {
-        List<String> options = List.of(
-                heap,
-                "-XX:+UseSerialGC",
-                "-XX:TieredStopAtLevel=1",
-                "-Dorg.slf4j.simpleLogger.defaultLogLevel=warn",
-                "-Dlogback.configurationFile=io/muster/cli/quickstart/logback-kafka.xml");
+        List<String> options = new ArrayList<>(
+                Benchmark.isOn()
+                        ? Benchmark.BROKER_OPTIONS
+                        : List.of(heap, "-XX:+UseSerialGC", "-XX:TieredStopAtLevel=1"));
+        options.add("-Dorg.slf4j.simpleLogger.defaultLogLevel=warn");
+        options.add("-Dlogback.configurationFile=io/muster/cli/quickstart/logback-kafka.xml");
         return ChildProcess.start(name, log, options, setup.version().classPath(), mainAndArgs);
     }
 

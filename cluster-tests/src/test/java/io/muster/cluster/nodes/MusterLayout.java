@@ -3,6 +3,7 @@ package io.muster.cluster.nodes;
 import io.muster.cli.Main;
 import io.muster.cli.config.ConfigException;
 import io.muster.cli.config.TlsDirectory;
+import io.muster.cluster.kafka.Benchmark;
 import io.muster.cluster.kafka.KafkaBrokers;
 import io.muster.cluster.kafka.TestPorts;
 import io.muster.security.ClusterCredentials;
@@ -210,7 +211,7 @@ record MusterLayout(
                   advertisedHost: %s
                   advertise: %s
                 raft:
-                  warmUp: false
+                  warmUp: %b
                 upstream:
                   bootstrapServers: [%s]
                 %s""".formatted(
@@ -223,6 +224,7 @@ record MusterLayout(
                         place.gatewayPort(),
                         place.host().address(),
                         advertise,
+                        Benchmark.isOn(),
                         quoted(upstream),
                         extra);
     }

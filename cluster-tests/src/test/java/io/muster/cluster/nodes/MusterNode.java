@@ -2,6 +2,7 @@ package io.muster.cluster.nodes;
 
 import io.grpc.Grpc;
 import io.grpc.ManagedChannel;
+import io.muster.cluster.kafka.Benchmark;
 import io.muster.cluster.kafka.ChildProcess;
 import io.muster.rpc.client.SecretProved;
 import io.muster.rpc.proto.AdminServiceGrpc;
@@ -123,7 +124,20 @@ public final class MusterNode implements AutoCloseable {
         } catch (IOException e) {
             throw new UncheckedIOException(e);
         }
-        process = ChildProcess.start(
+        process = Benchmark.isOn()
+                ? ChildProcess.startScript(
+                        id(),
+                        place.log(),
+                        List.of(
+                                Benchmark.launcher(),
+                                "server",
+                                "--config",
+                                place.config().toString()))
+                : startQuickly();
+    }
+
+    private ChildProcess startQuickly() {
+        return ChildProcess.start(
                 place.host().surroundings(),
                 id(),
                 place.log(),
@@ -139,6 +153,9 @@ public final class MusterNode implements AutoCloseable {
     /** Waits until the node takes connections. It may still lack a quorum or a broker, which many tests take away. */
     public void awaitReady() {
         process().awaitLine(release == null ? "Muster has started" : "Muster is ready", START_LIMIT);
+        if (Benchmark.isOn()) {
+            process().awaitLine("the warm-up is done", START_LIMIT.multipliedBy(2));
+        }
     }
 
     /** The resident memory of its process, in bytes. Needs Linux. */
