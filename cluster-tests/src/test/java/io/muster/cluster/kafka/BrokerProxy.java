@@ -6,16 +6,18 @@ import java.io.IOException;
 import java.io.InputStream;
 import java.io.OutputStream;
 import java.nio.ByteBuffer;
+import java.nio.charset.StandardCharsets;
 import java.time.Duration;
+import java.util.ArrayList;
+import java.util.List;
+import java.util.Optional;
 import java.util.concurrent.CountDownLatch;
 import java.util.concurrent.TimeUnit;
-import java.util.concurrent.atomic.AtomicReference;
 import org.apache.kafka.common.protocol.ApiKeys;
-import org.jspecify.annotations.Nullable;
 
-/** A proxy in front of a broker that can hold up one request, and all that follows it on its connection. */
+/** A proxy in front of a broker that can hold up single requests, and all that follows them on their connections. */
 public final class BrokerProxy implements AutoCloseable {
-    private final AtomicReference<@Nullable Barrier> barrier = new AtomicReference<>();
+    private final List<Barrier> barriers = new ArrayList<>();
     private final Relay relay;
 
     /** Where a request of one kind stops. */
@@ -23,21 +25,31 @@ public final class BrokerProxy implements AutoCloseable {
         private final ApiKeys api;
         private final CountDownLatch reached = new CountDownLatch(1);
         private final CountDownLatch lifted = new CountDownLatch(1);
+        private final List<String> words;
+        private int passing;
 
-        private Barrier(ApiKeys api) {
+        private Barrier(ApiKeys api, int passing, List<String> words) {
             this.api = api;
+            this.passing = passing;
+            this.words = words;
         }
 
         /** Waits until a request stands here. */
         public void awaitReached(Duration limit) throws InterruptedException {
             if (!reached.await(limit.toMillis(), TimeUnit.MILLISECONDS)) {
-                throw new AssertionError("no " + api + " came within " + limit);
+                throw new AssertionError("no " + api + " " + words + " came within " + limit);
             }
         }
 
         /** Lets it go on. */
         public void lift() {
             lifted.countDown();
+        }
+
+        private boolean stops(byte[] frame) {
+            return ByteBuffer.wrap(frame).getShort() == api.id
+                    && words.stream().allMatch(new String(frame, StandardCharsets.ISO_8859_1)::contains)
+                    && passing-- == 0;
         }
 
         private void hold() throws InterruptedException {
@@ -58,9 +70,21 @@ public final class BrokerProxy implements AutoCloseable {
 
     /** Stops the next request of this kind, once. */
     public Barrier hold(ApiKeys api) {
-        Barrier next = new Barrier(api);
-        barrier.set(next);
+        return hold(api, 0, List.of());
+    }
+
+    /** Lets {@code passing} requests of this kind that contain all the words go on, and stops the next. */
+    public synchronized Barrier hold(ApiKeys api, int passing, List<String> words) {
+        Barrier next = new Barrier(api, passing, words);
+        barriers.add(next);
         return next;
+    }
+
+    private synchronized Optional<Barrier> takeBarrier(byte[] frame) {
+        Optional<Barrier> stopping =
+                barriers.stream().filter(barrier -> barrier.stops(frame)).findFirst();
+        stopping.ifPresent(barriers::remove);
+        return stopping;
     }
 
     @Override
@@ -73,10 +97,9 @@ public final class BrokerProxy implements AutoCloseable {
         DataOutputStream out = new DataOutputStream(to);
         while (true) {
             byte[] frame = in.readNBytes(in.readInt());
-            short key = ByteBuffer.wrap(frame).getShort();
-            Barrier standing = barrier.get();
-            if (standing != null && standing.api.id == key && barrier.compareAndSet(standing, null)) {
-                standing.hold();
+            Optional<Barrier> barrier = takeBarrier(frame);
+            if (barrier.isPresent()) {
+                barrier.get().hold();
             }
             out.writeInt(frame.length);
             out.write(frame);

@@ -1,0 +1,144 @@
+package io.muster.cluster.migration;
+
+import static org.assertj.core.api.Assertions.assertThat;
+import static org.awaitility.Awaitility.await;
+
+import io.muster.cluster.clients.NumberedTopic;
+import io.muster.cluster.kafka.KafkaBrokers;
+import io.muster.cluster.kafka.KafkaSetup;
+import io.muster.cluster.kafka.KafkaVersion;
+import io.muster.cluster.nodes.MusterCluster;
+import java.time.Duration;
+import java.util.ArrayList;
+import java.util.Collection;
+import java.util.List;
+import java.util.Map;
+import java.util.Set;
+import java.util.concurrent.CompletableFuture;
+import java.util.concurrent.ConcurrentHashMap;
+import java.util.concurrent.CopyOnWriteArrayList;
+import java.util.stream.IntStream;
+import org.apache.kafka.clients.admin.Admin;
+import org.apache.kafka.clients.consumer.ConsumerRebalanceListener;
+import org.apache.kafka.clients.consumer.KafkaConsumer;
+import org.apache.kafka.common.TopicPartition;
+import org.apache.kafka.common.serialization.StringDeserializer;
+import org.junit.jupiter.api.Tag;
+import org.junit.jupiter.params.ParameterizedTest;
+import org.junit.jupiter.params.provider.ValueSource;
+
+/** One group of many real consumers migrates. The broker takes no session as short as a placeholder's in one case (ADR 42). */
+@Tag("soak")
+class LargeGroupMigrationTest {
+    private static final int MEMBERS = Integer.getInteger("soak.members", 200);
+    private static final String NAME = "large";
+
+    private final Map<Integer, Member> owners = new ConcurrentHashMap<>();
+    private final List<String> faults = new CopyOnWriteArrayList<>();
+
+    @ParameterizedTest
+    @ValueSource(strings = {"6000", "10000"})
+    void group_goesThereAndBack_andNoPartitionIsLostOrSharedByTwo(String shortestSessionMillis) throws Exception {
+        KafkaSetup setup = KafkaSetup.of(KafkaVersion.V3_9)
+                .property("group.initial.rebalance.delay.ms", "3000")
+                .property("group.min.session.timeout.ms", shortestSessionMillis);
+        List<Member> members = new ArrayList<>();
+        try (KafkaBrokers brokers = KafkaBrokers.start(setup);
+                MusterCluster muster = MusterCluster.start(brokers, "")) {
+            NumberedTopic.create(brokers.bootstrap(), NAME, MEMBERS + 1, 1);
+            try {
+                // Given
+                IntStream.range(0, MEMBERS).forEach(i -> members.add(new Member(muster.bootstrap(), "classic")));
+                awaitSharedBy(members, "start");
+
+                // When
+                members.add(new Member(muster.bootstrap(), "consumer"));
+                awaitSharedBy(members, "upgrade");
+                members.remove(MEMBERS).stop().join();
+                awaitSharedBy(members, "downgrade");
+
+                // Then
+                awaitOnTheBroker(brokers);
+                assertThat(faults).isEmpty();
+            } finally {
+                members.stream().map(Member::stop).toList().forEach(CompletableFuture::join);
+            }
+        }
+    }
+
+    private void awaitSharedBy(List<Member> members, String step) {
+        await("the " + step)
+                .atMost(Duration.ofMinutes(3))
+                .failFast(() -> assertThat(faults).isEmpty())
+                .until(() -> owners.size() == MEMBERS + 1
+                        && Set.copyOf(owners.values()).equals(Set.copyOf(members)));
+    }
+
+    private static void awaitOnTheBroker(KafkaBrokers brokers) {
+        try (Admin admin = Admin.create(Map.of("bootstrap.servers", brokers.bootstrap()))) {
+            await().atMost(Duration.ofMinutes(1))
+                    .untilAsserted(() -> assertThat(admin.describeConsumerGroups(List.of(NAME))
+                                    .all()
+                                    .get()
+                                    .get(NAME)
+                                    .members())
+                            .hasSize(MEMBERS)
+                            .noneMatch(member ->
+                                    member.assignment().topicPartitions().isEmpty()));
+        }
+    }
+
+    /** A consumer on a thread of its own, which notes the partitions that it owns. */
+    private final class Member implements ConsumerRebalanceListener {
+        private final CompletableFuture<Void> ended;
+        private volatile boolean stopping;
+
+        Member(String bootstrap, String protocol) {
+            Map<String, Object> config = Map.of(
+                    "bootstrap.servers",
+                    bootstrap,
+                    "group.id",
+                    NAME,
+                    "group.protocol",
+                    protocol,
+                    "fetch.max.wait.ms",
+                    "5000");
+            this.ended = CompletableFuture.runAsync(() -> consume(config), task -> new Thread(task, NAME).start());
+        }
+
+        CompletableFuture<Void> stop() {
+            stopping = true;
+            return ended;
+        }
+
+        private void consume(Map<String, Object> config) {
+            try (var consumer = new KafkaConsumer<>(config, new StringDeserializer(), new StringDeserializer())) {
+                consumer.subscribe(List.of(NAME), this);
+                while (!stopping) {
+                    consumer.poll(Duration.ofSeconds(1));
+                }
+            } catch (RuntimeException e) {
+                faults.add(e.toString());
+            }
+        }
+
+        @Override
+        public void onPartitionsAssigned(Collection<TopicPartition> partitions) {
+            for (TopicPartition partition : partitions) {
+                if (owners.put(partition.partition(), this) != null) {
+                    faults.add(partition + " has two owners");
+                }
+            }
+        }
+
+        @Override
+        public void onPartitionsRevoked(Collection<TopicPartition> partitions) {
+            partitions.forEach(partition -> owners.remove(partition.partition(), this));
+        }
+
+        @Override
+        public void onPartitionsLost(Collection<TopicPartition> partitions) {
+            faults.add(partitions + " were lost");
+        }
+    }
+}
