@@ -19,6 +19,8 @@ import org.junit.jupiter.api.io.TempDir;
 /** A cluster with three shards and mutual TLS grows and shrinks under load, and then loses its last founder. */
 @Tag("soak")
 class ThreeToFiveAndBackTest {
+    private static final Workload.Names NAMES = Workload.Names.of("grown");
+
     @RegisterExtension
     static final SharedKafka KAFKA = new SharedKafka(KafkaSetup.withoutModernGroups(KafkaVersion.V4_4));
 
@@ -27,15 +29,27 @@ class ThreeToFiveAndBackTest {
 
     @Test
     void threeToFiveAndBack_fencesNobody_andCostsNoError() throws Exception {
-        try (MusterCluster muster = MusterCluster.startShardedWithTls(KAFKA.brokers(), 3);
-                Workload work = Workload.start(KAFKA.brokers(), muster, Workload.Names.of("grown"), stateDir)) {
+        try (MusterCluster muster = MusterCluster.startShardedWithTls(KAFKA.brokers(), 3)) {
+            MusterNode gateway = muster.newGateway("gateway1", muster.nodes().get(0));
+            gateway.restart();
+
+            changeEveryNodeUnderLoad(muster);
+
+            // The workload has ended: its clients may know only this gateway, and their bootstrap servers are gone.
+            assertServes(gateway, "with-no-founder-alive");
+            gateway.kill();
+            gateway.restart();
+            assertServes(gateway, "after-a-restart");
+        }
+    }
+
+    private void changeEveryNodeUnderLoad(MusterCluster muster) throws Exception {
+        try (Workload work = Workload.start(KAFKA.brokers(), muster, NAMES, stateDir)) {
             // Given
             NodeOperator operator = new NodeOperator(muster);
             List<MusterNode> founders = List.copyOf(muster.nodes());
             MusterNode staying = founders.get(2);
             Workload.Groups before = work.groups();
-            MusterNode gateway = muster.newGateway("gateway1", founders.get(0));
-            gateway.restart();
             try (ErrorProbe probe =
                     new ErrorProbe(List.of(staying), work.names().input(), 0)) {
                 probe.awaitCommit();
@@ -65,18 +79,13 @@ class ThreeToFiveAndBackTest {
             work.write(100);
             work.awaitProcessed();
             work.assertNobodyNoticed(before);
-
-            assertServes(gateway, work, "with-no-founder-alive");
-            gateway.kill();
-            gateway.restart();
-            assertServes(gateway, work, "after-a-restart");
         }
     }
 
     /** The gateway's file names only the first founder. */
-    private static void assertServes(MusterNode gateway, Workload work, String group) {
+    private static void assertServes(MusterNode gateway, String group) {
         try (GroupConnection connection =
-                GroupConnection.open(gateway.gatewayPort(), group, work.names().input(), Uuid.ZERO_UUID)) {
+                GroupConnection.open(gateway.gatewayPort(), group, NAMES.input(), Uuid.ZERO_UUID)) {
             assertThat(connection.join("member")).isPositive();
         }
     }
