@@ -61,7 +61,9 @@ sealed interface JoinDecision {
                 .min(Map.Entry.comparingByKey(Comparator.naturalOrder()))
                 .<JoinDecision>map(
                         leader -> new Copy(leader.getKey(), leader.getValue().lastIndex(), term))
-                .orElseGet(() -> new Wait("the other nodes hold the shard, and none of them leads it"));
+                .orElseGet(() -> new Wait(
+                        "the shard exists, and its leader is not among " + String.join(", ", new TreeSet<>(others))
+                                + ". A new node of a running cluster needs 'muster nodes add' first"));
     }
 
     /**

@@ -137,7 +137,7 @@ final class MusterServer {
     /** Hands leaderships over, lets the clients go to other gateways, then closes what is left. */
     synchronized void stop() {
         running = false;
-        if (dying.get()) {
+        if (dying.get() || stopped.getCount() == 0) {
             return;
         }
         if (summary != null) {
