@@ -19,6 +19,7 @@ import java.util.stream.Collectors;
 import java.util.stream.IntStream;
 import org.apache.kafka.clients.admin.Admin;
 import org.apache.kafka.clients.admin.ListConsumerGroupOffsetsSpec;
+import org.apache.kafka.common.protocol.Errors;
 import org.junit.jupiter.api.AfterAll;
 import org.junit.jupiter.api.BeforeAll;
 import org.junit.jupiter.api.Tag;
@@ -81,6 +82,20 @@ class CrowdedMigrationTest {
         } finally {
             hanging.resume();
         }
+    }
+
+    @Test
+    void classicMember_thatStartsAGroupTogetherWithAModernOne_isNotEnded() {
+        List<RawGroup> groups = IntStream.range(0, 50)
+                .mapToObj(i -> new RawGroup(
+                        "together-" + i, TOPIC, muster.nodes().get(i % 3).gatewayPort()))
+                .toList();
+
+        inEach(
+                groups,
+                "start",
+                group -> assertThat(group.joinTogether(KAFKA.brokers().port(0)))
+                        .isIn(Errors.NONE, Errors.REBALANCE_IN_PROGRESS));
     }
 
     private static void thereAndBack(List<RawGroup> groups) throws Exception {

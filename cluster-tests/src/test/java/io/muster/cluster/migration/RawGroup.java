@@ -6,6 +6,7 @@ import static org.awaitility.Awaitility.await;
 import io.muster.cluster.kafka.RawKafka;
 import java.time.Duration;
 import java.util.List;
+import java.util.concurrent.CompletableFuture;
 import java.util.function.Supplier;
 import org.apache.kafka.clients.consumer.ConsumerPartitionAssignor.Assignment;
 import org.apache.kafka.clients.consumer.ConsumerPartitionAssignor.Subscription;
@@ -14,6 +15,8 @@ import org.apache.kafka.common.TopicPartition;
 import org.apache.kafka.common.errors.RetriableException;
 import org.apache.kafka.common.message.ConsumerGroupHeartbeatRequestData;
 import org.apache.kafka.common.message.ConsumerGroupHeartbeatResponseData;
+import org.apache.kafka.common.message.DescribeGroupsRequestData;
+import org.apache.kafka.common.message.DescribeGroupsResponseData;
 import org.apache.kafka.common.message.FindCoordinatorRequestData;
 import org.apache.kafka.common.message.FindCoordinatorResponseData;
 import org.apache.kafka.common.message.JoinGroupRequestData;
@@ -64,6 +67,26 @@ final class RawGroup {
         commit(topic);
     }
 
+    /** The modern member founds the group, and the classic one joins as soon as the broker lists the claim. Returns its first answer that
+     * is not retriable. */
+    Errors joinTogether(int brokerPort) {
+        try (RawKafka classic = new RawKafka(port);
+                RawKafka modern = new RawKafka(port);
+                RawKafka broker = new RawKafka(brokerPort)) {
+            until("has a coordinator", () -> findCoordinator(classic));
+            CompletableFuture<Errors> beat =
+                    CompletableFuture.supplyAsync(() -> heartbeat(modern, 0), task -> new Thread(task, id).start());
+            await().pollInSameThread()
+                    .pollDelay(Duration.ZERO)
+                    .pollInterval(Duration.ofMillis(1))
+                    .atMost(Duration.ofMinutes(2))
+                    .until(() -> hasMembers(broker));
+            Errors answer = settled("is joined", () -> join(classic));
+            beat.join();
+            return answer;
+        }
+    }
+
     /** The classic member must still be known at its generation afterwards. */
     void joinModern() {
         try (RawKafka gateway = new RawKafka(port)) {
@@ -99,6 +122,15 @@ final class RawGroup {
                             .get(0)
                             .errorCode()));
         }
+    }
+
+    private boolean hasMembers(RawKafka broker) {
+        DescribeGroupsRequestData request = new DescribeGroupsRequestData().setGroups(List.of(id));
+        return !broker.call(ApiKeys.DESCRIBE_GROUPS, 4, request, DescribeGroupsResponseData.class)
+                .groups()
+                .get(0)
+                .members()
+                .isEmpty();
     }
 
     private Errors findCoordinator(RawKafka gateway) {
@@ -162,12 +194,15 @@ final class RawGroup {
 
     /** Repeats a request as a client does, and fails on any error that would end or disturb the client. */
     private void until(String what, Supplier<Errors> request) {
-        Errors last = await(id + " " + what)
+        assertThat(settled(what, request)).as("%s %s", id, what).isEqualTo(Errors.NONE);
+    }
+
+    private Errors settled(String what, Supplier<Errors> request) {
+        return await(id + " " + what)
                 .dontCatchUncaughtExceptions()
                 .pollInSameThread()
                 .pollDelay(Duration.ZERO)
                 .atMost(Duration.ofMinutes(2))
                 .until(request::get, error -> !(error.exception() instanceof RetriableException));
-        assertThat(last).as("%s %s", id, what).isEqualTo(Errors.NONE);
     }
 }

@@ -1,11 +1,13 @@
 package io.muster.core.consumer;
 
 import io.muster.core.Arrival;
+import io.muster.core.ClaimOperation;
 import io.muster.core.ClaimRules;
 import io.muster.core.ClassicCommand;
 import io.muster.core.ClassicSubscription;
 import io.muster.core.ConsumerHeartbeat;
 import io.muster.core.GroupDraft;
+import io.muster.core.GroupError;
 import io.muster.core.GroupMember;
 import io.muster.core.GroupType;
 import io.muster.core.MemberHeartbeat;
@@ -24,7 +26,10 @@ record ClassicMembership(ClaimRules claims, ConsumerMembership membership) {
             return;
         }
         TypedGroup group = draft.group().typed();
-        if (!draft.group().exists()) {
+        if (!draft.group().exists() && command instanceof ClassicCommand.Heartbeat && isBeingClaimed(draft)) {
+            // A gateway asks in this way whether the claim may be why the broker has refused a join.
+            draft.refuse(index, GroupError.COORDINATOR_NOT_AVAILABLE, "The group is being claimed.");
+        } else if (!draft.group().exists()) {
             draft.reply(index, GroupValidation.notFound(draft, GroupType.CONSUMER));
         } else if (command instanceof ClassicCommand.Join
                 && group.isEmpty()
@@ -35,6 +40,14 @@ record ClassicMembership(ClaimRules claims, ConsumerMembership membership) {
                     .ifPresentOrElse(
                             refusal -> draft.reply(index, refusal), () -> take(draft, index, arrival, command));
         }
+    }
+
+    private static boolean isBeingClaimed(GroupDraft draft) {
+        return draft.memory()
+                .claim()
+                .operation()
+                .filter(ClaimOperation.Join.class::isInstance)
+                .isPresent();
     }
 
     private void take(GroupDraft draft, int index, Arrival arrival, ClassicCommand command) {

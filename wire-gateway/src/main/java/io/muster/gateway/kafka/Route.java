@@ -71,6 +71,11 @@ public sealed interface Route {
          */
         Optional<ApiMessage> rewrite(ByteBuffer body);
 
+        /** The last word on what {@link #rewrite} has returned. It completes on any thread, within a bound, and never fails. */
+        default CompletableFuture<ApiMessage> review(ApiMessage rewritten) {
+            return CompletableFuture.completedFuture(rewritten);
+        }
+
         /** Whether the frame that consists of these pieces needs {@link #rewrite}. */
         default boolean concerns(ByteBuffer[] frame) {
             return true;

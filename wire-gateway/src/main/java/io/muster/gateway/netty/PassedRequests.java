@@ -144,7 +144,9 @@ final class PassedRequests {
                 frame.release();
             } else {
                 finish(Outcome.PASSED);
-                end.guard(request.api(), () -> slot.complete(partlySent ? frame : response(frame), Optional.empty()));
+                end.guard(
+                        request.api(),
+                        partlySent ? () -> slot.complete(frame, Optional.empty()) : () -> respond(frame));
             }
             done.complete(null);
         }
@@ -160,24 +162,29 @@ final class PassedRequests {
             return edit.map(each -> new StreamedResponse(end.channel(), request.correlationId(), each, this::received));
         }
 
-        /** The frame for the client; upstream's is released or returned. */
-        private ByteBuf response(ByteBuf frame) {
+        /** Gives the client upstream's frame, or releases it and gives another. */
+        private void respond(ByteBuf frame) {
             boolean kept = false;
             try {
-                Optional<ApiMessage> other = pass.rewrite()
+                Optional<CompletableFuture<ApiMessage>> other = pass.rewrite()
                         .filter(rewrite -> rewrite.concerns(frame.nioBuffers()))
-                        .flatMap(rewrite -> rewrite.rewrite(body(frame)));
+                        .flatMap(rewrite -> rewrite.rewrite(body(frame)).map(rewrite::review));
                 if (other.isPresent()) {
-                    return frame(other.get());
+                    var unused = other.get().thenAcceptAsync(this::send, thread);
+                } else {
+                    frame.setInt(frame.readerIndex() + KafkaFrames.RESPONSE_CORRELATION_ID_AT, request.correlationId());
+                    kept = true;
+                    slot.complete(frame, Optional.empty());
                 }
-                frame.setInt(frame.readerIndex() + KafkaFrames.RESPONSE_CORRELATION_ID_AT, request.correlationId());
-                kept = true;
-                return frame;
             } finally {
                 if (!kept) {
                     frame.release();
                 }
             }
+        }
+
+        private void send(ApiMessage own) {
+            end.guard(request.api(), () -> slot.complete(frame(own), Optional.empty()));
         }
 
         @Override
@@ -219,7 +226,7 @@ final class PassedRequests {
                 giveUp();
             } else {
                 finish(Outcome.FALLBACK);
-                end.guard(request.api(), () -> slot.complete(frame(own), Optional.empty()));
+                send(own);
             }
         }
 

@@ -11,6 +11,7 @@ import io.muster.gateway.kafka.EmbeddedProtocol;
 import io.muster.gateway.kafka.KafkaFrames;
 import io.muster.gateway.kafka.KafkaRequest;
 import io.muster.gateway.kafka.Route;
+import java.nio.ByteBuffer;
 import java.util.ArrayList;
 import java.util.Comparator;
 import java.util.List;
@@ -32,6 +33,9 @@ import org.apache.kafka.common.protocol.Errors;
  * arrives after Muster has begun to take the group over no longer holds, and the member is told to rejoin, as Kafka tells it.
  */
 final class ClassicTraffic {
+    /** A member id that no group has. */
+    static final String NOBODY = "?";
+
     private static final short FIRST_JOIN_WITH_NULL_PROTOCOL = 7;
 
     private final Coordinator coordinator;
@@ -40,32 +44,76 @@ final class ClassicTraffic {
         this.coordinator = coordinator;
     }
 
-    /** A request for the broker, and what turns the broker's answer into another; empty keeps it. */
+    /**
+     * A request for the broker.
+     *
+     * @param answered turns the broker's answer into another; empty keeps it
+     * @param reviewed has the last word on a refusal
+     */
     record Passage(
-            ApiKeys api, short version, ApiMessage request, Function<ApiMessage, Optional<ApiMessage>> answered) {
+            ApiKeys api,
+            short version,
+            ApiMessage request,
+            Function<ApiMessage, Optional<ApiMessage>> answered,
+            Function<ApiMessage, CompletableFuture<ApiMessage>> reviewed)
+            implements Route.ResponseRewrite {
+        Passage(ApiKeys api, short version, ApiMessage request, Function<ApiMessage, Optional<ApiMessage>> answered) {
+            this(api, version, request, answered, CompletableFuture::completedFuture);
+        }
+
         /** Passes the client's own frame. */
         Route route() {
-            return Route.Pass.rewritten(body -> {
-                ApiMessage answer = KafkaFrames.readResponse(body, api, version);
-                return answered.apply(answer).or(() -> GroupErrors.ifRefusal(request, answer));
-            });
+            return Route.Pass.rewritten(this);
+        }
+
+        @Override
+        public Optional<ApiMessage> rewrite(ByteBuffer body) {
+            ApiMessage answer = KafkaFrames.readResponse(body, api, version);
+            return answered.apply(answer).or(() -> GroupErrors.ifRefusal(request, answer));
+        }
+
+        @Override
+        public CompletableFuture<ApiMessage> review(ApiMessage rewritten) {
+            return reviewed.apply(rewritten);
         }
 
         /** Sends the request anew, after Muster has found that it is not its own. */
         CompletableFuture<ApiMessage> send(ClientSession session) {
             return session.upstream()
                     .call(api, version, request)
-                    .thenApply(answer -> answered.apply(answer).orElse(answer));
+                    .thenCompose(answer -> review(answered.apply(answer).orElse(answer)));
         }
     }
 
     Passage join(JoinGroupRequestData asked, short version) {
         coordinator.observedGroups().joinPassed(asked.groupId(), asked.rebalanceTimeoutMs());
-        return new Passage(ApiKeys.JOIN_GROUP, version, asked, answer -> {
+        Function<ApiMessage, Optional<ApiMessage>> answered = answer -> {
             Optional<Errors> instead = joined(asked, (JoinGroupResponseData) answer);
             coordinator.observedGroups().joinAnswered(asked.groupId());
             return instead.map(error -> joinRefusal(error, version).setMemberId(asked.memberId()));
-        });
+        };
+        return new Passage(
+                ApiKeys.JOIN_GROUP,
+                version,
+                asked,
+                answered,
+                answer -> unlessByANewClaim(asked, (JoinGroupResponseData) answer));
+    }
+
+    /**
+     * INCONSISTENT_GROUP_PROTOCOL ends a consumer, and the broker may have a claim before this gateway hears of its group. So the refusal
+     * stands only if the coordinator knows nothing of the group.
+     */
+    private CompletableFuture<ApiMessage> unlessByANewClaim(JoinGroupRequestData asked, JoinGroupResponseData answer) {
+        if (answer.errorCode() != Errors.INCONSISTENT_GROUP_PROTOCOL.code()
+                || !asked.protocolType().equals(ClassicCommand.CONSUMER_PROTOCOL)) {
+            return CompletableFuture.completedFuture(answer);
+        }
+        return coordinator
+                .submit(new ClassicCommand.Heartbeat(new ClassicCommand.Sender(asked.groupId(), NOBODY, null), -1))
+                .thenApply(response -> Answers.isNotFound(response)
+                        ? answer
+                        : answer.setErrorCode(Errors.COORDINATOR_NOT_AVAILABLE.code()));
     }
 
     Passage sync(SyncGroupRequestData asked, short version) {

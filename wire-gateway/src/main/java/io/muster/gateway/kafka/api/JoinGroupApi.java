@@ -29,9 +29,6 @@ import org.apache.kafka.common.protocol.Errors;
 final class JoinGroupApi implements Api {
     private static final short FIRST_THAT_LEARNS_ID = 4;
 
-    /** A member id that does not exist, so the broker creates no group for it. */
-    private static final String NOBODY = "?";
-
     /** Errors that concern the group rather than the request or the client. */
     private static final Set<Errors> ABOUT_THE_GROUP = Set.of(
             Errors.NONE, Errors.INCONSISTENT_GROUP_PROTOCOL, Errors.UNKNOWN_MEMBER_ID, Errors.GROUP_MAX_SIZE_REACHED);
@@ -71,18 +68,20 @@ final class JoinGroupApi implements Api {
             ClassicTraffic traffic, JoinGroupRequestData asked, KafkaRequest request, ClientSession session) {
         /**
          * Probes the broker with a join that has no protocol and so cannot succeed. The broker checks permissions and the session
-         * timeout first.
+         * timeout first, and creates no group for an unknown member.
          */
         CompletableFuture<JoinGroupResponseData> ofNoProtocol() {
             JoinGroupRequestData nobody = asked.duplicate()
-                    .setMemberId(NOBODY)
+                    .setMemberId(ClassicTraffic.NOBODY)
                     .setProtocolType("")
                     .setProtocols(new JoinGroupRequestProtocolCollection());
             return session.upstream()
                     .call(ApiKeys.JOIN_GROUP, request.version(), nobody)
                     .thenApply(answer -> {
                         JoinGroupResponseData said = (JoinGroupResponseData) answer;
-                        return said.memberId().equals(NOBODY) ? said.setMemberId(asked.memberId()) : said;
+                        return said.memberId().equals(ClassicTraffic.NOBODY)
+                                ? said.setMemberId(asked.memberId())
+                                : said;
                     });
         }
 

@@ -3,6 +3,7 @@ package io.muster.gateway.kafka.api;
 import static org.assertj.core.api.Assertions.assertThat;
 
 import io.muster.core.Command;
+import io.muster.core.GroupError;
 import io.muster.core.ObservedGroup;
 import io.muster.core.Partitions;
 import io.muster.core.Response;
@@ -19,6 +20,7 @@ import org.apache.kafka.common.message.JoinGroupResponseData;
 import org.apache.kafka.common.message.SyncGroupRequestData;
 import org.apache.kafka.common.message.SyncGroupResponseData;
 import org.apache.kafka.common.protocol.Errors;
+import org.jspecify.annotations.Nullable;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.CsvSource;
@@ -155,14 +157,26 @@ class ClassicTrafficTest {
                 .contains(joined(Errors.COORDINATOR_NOT_AVAILABLE));
     }
 
-    @Test
-    void join_thatANewClaimMayHaveRefused_justAfterADowngrade_isTriedAgain() {
+    @ParameterizedTest
+    @CsvSource({
+        "GROUP_ID_NOT_FOUND, INCONSISTENT_GROUP_PROTOCOL",
+        "UNKNOWN_MEMBER_ID, COORDINATOR_NOT_AVAILABLE",
+        "COORDINATOR_NOT_AVAILABLE, COORDINATOR_NOT_AVAILABLE"
+    })
+    void join_thatANewClaimMayHaveRefused_isTriedAgain_unlessTheCoordinatorHasNoSuchGroup(
+            GroupError ofCoordinator, Errors told) {
         // Given
-        coordinator.observed.released("g");
+        coordinator.answer = new Response.Refused(ofCoordinator, "");
 
         // Then
-        assertThat(join("consumer").answered().apply(joined(Errors.INCONSISTENT_GROUP_PROTOCOL)))
-                .contains(joined(Errors.COORDINATOR_NOT_AVAILABLE));
+        assertThat(join("consumer").review(joined(Errors.INCONSISTENT_GROUP_PROTOCOL)))
+                .isCompletedWithValue(joined(told));
+    }
+
+    @ParameterizedTest
+    @CsvSource({"connect, INCONSISTENT_GROUP_PROTOCOL", "consumer, GROUP_AUTHORIZATION_FAILED"})
+    void join_thatIsRefusedOtherwise_asksNoCoordinator(String protocolType, Errors error) {
+        assertThat(join(protocolType).review(joined(error))).isCompletedWithValue(joined(error));
     }
 
     private ObservedGroup seen() {
@@ -214,6 +228,7 @@ class ClassicTrafficTest {
         private final ObservedGroups observed = new ObservedGroups(() -> 0);
         private boolean owns;
         private boolean isKnown = true;
+        private @Nullable Response answer;
 
         @Override
         public boolean owns(String groupId) {
@@ -232,7 +247,10 @@ class ClassicTrafficTest {
 
         @Override
         public CompletableFuture<Response> submit(Command command) {
-            throw new AssertionError("passed traffic asks no coordinator: " + command);
+            assertThat(answer)
+                    .as("passed traffic asks no coordinator: %s", command)
+                    .isNotNull();
+            return CompletableFuture.completedFuture(answer);
         }
     }
 }
