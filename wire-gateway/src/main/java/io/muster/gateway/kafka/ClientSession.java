@@ -36,6 +36,9 @@ public interface ClientSession {
     /** What the client may do. */
     Permissions permissions();
 
+    /** What the client may remember of its coordinators. */
+    CachedCoordinators cachedCoordinators();
+
     /** Offset requests of this connection, in order. */
     OffsetRequests offsets();
 

@@ -6,6 +6,7 @@ import java.util.List;
 import java.util.Map;
 import java.util.NavigableSet;
 import java.util.Optional;
+import java.util.OptionalLong;
 import java.util.Set;
 import java.util.SortedMap;
 import java.util.TreeMap;
@@ -38,6 +39,7 @@ public final class VirtualBrokers {
     private volatile Map<Integer, BrokerAddress> spread = Map.of();
     private volatile Set<Integer> listed = Set.of();
     private volatile @Nullable String clusterId;
+    private volatile OptionalLong movedAtNanos = OptionalLong.empty();
 
     /**
      * @param host the gateway as clients reach it
@@ -226,6 +228,12 @@ public final class VirtualBrokers {
     /** Shows these brokers at these gateway addresses from now on, and all others at this gateway. */
     public void showAt(Map<Integer, BrokerAddress> addresses) {
         spread = Map.copyOf(addresses);
+        movedAtNanos = OptionalLong.of(System.nanoTime());
+    }
+
+    /** The {@link System#nanoTime} of the last {@link #showAt}. A gateway may have died even if the addresses have stayed the same. */
+    public OptionalLong movedAtNanos() {
+        return movedAtNanos;
     }
 
     /** The address that clients are told for the broker; empty while no gateway is known to have a port for it. */

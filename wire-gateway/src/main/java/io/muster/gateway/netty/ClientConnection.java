@@ -2,6 +2,7 @@ package io.muster.gateway.netty;
 
 import io.muster.core.ClientInfo;
 import io.muster.gateway.kafka.ApiDispatcher;
+import io.muster.gateway.kafka.CachedCoordinators;
 import io.muster.gateway.kafka.ClientSession;
 import io.muster.gateway.kafka.KafkaRequest;
 import io.muster.gateway.kafka.MalformedRequestException;
@@ -51,6 +52,7 @@ final class ClientConnection extends ChannelInboundHandlerAdapter implements Cli
     private final ClientUpstreamConnection upstream;
     private final ClientCalls calls;
     private final OffsetRequests offsets;
+    private final CachedCoordinators cachedCoordinators = new CachedCoordinators();
     private final Permissions permissions;
     private final BackPressure pressure;
     private final RequestOrder order;
@@ -160,6 +162,11 @@ final class ClientConnection extends ChannelInboundHandlerAdapter implements Cli
     @Override
     public Permissions permissions() {
         return permissions;
+    }
+
+    @Override
+    public CachedCoordinators cachedCoordinators() {
+        return cachedCoordinators;
     }
 
     @Override

@@ -63,7 +63,8 @@ final class ApiVersionsApi implements Api {
         if (!key().isVersionSupported(request.version())) {
             return Route.Answer.of(unsupported());
         }
-        request.body(ApiVersionsRequestData.class);
+        ApiVersionsRequestData asked = request.body(ApiVersionsRequestData.class);
+        session.cachedCoordinators().introduced(asked.clientSoftwareName(), asked.clientSoftwareVersion());
         Route.Pass pass = Route.Pass.rewritten(
                 body -> rewrite(body, request.version(), session.brokerId()).map(ApiVersionsResponseData.class::cast));
         return versions.isEmpty()

@@ -3,6 +3,7 @@ package io.muster.gateway.kafka.api;
 import io.muster.gateway.kafka.Api;
 import io.muster.gateway.kafka.BrokerAddress;
 import io.muster.gateway.kafka.ClientSession;
+import io.muster.gateway.kafka.ErrorResponses;
 import io.muster.gateway.kafka.KafkaRequest;
 import io.muster.gateway.kafka.LiveBrokers;
 import io.muster.gateway.kafka.MalformedRequestException;
@@ -41,6 +42,9 @@ final class FindCoordinatorApi implements Api {
     public Route route(KafkaRequest request, ClientSession session) throws MalformedRequestException {
         FindCoordinatorRequestData asked = request.body(FindCoordinatorRequestData.class);
         boolean group = asked.keyType() == GROUP;
+        if (session.cachedCoordinators().mustForget(group, brokers.movedAtNanos(), System.nanoTime())) {
+            return Route.Answer.of(ErrorResponses.of(request, asked, Errors.COORDINATOR_NOT_AVAILABLE));
+        }
         Route.Pass pass = Route.Pass.rewritten(Rewriting.rewrite(
                 key(), request.version(), answer -> rewrite((FindCoordinatorResponseData) answer, group, session)));
         return group ? pass.orWhenAway(() -> here(asked, request.version(), session)) : pass;

@@ -2,6 +2,7 @@ package io.muster.gateway.kafka.api;
 
 import io.muster.core.ClientInfo;
 import io.muster.gateway.coordinator.Coordinator;
+import io.muster.gateway.kafka.CachedCoordinators;
 import io.muster.gateway.kafka.ClientSession;
 import io.muster.gateway.kafka.KafkaRequest;
 import io.muster.gateway.kafka.offsets.ClientUpstream;
@@ -19,6 +20,7 @@ import org.apache.kafka.common.protocol.ApiKeys;
 public abstract class OpenSession implements ClientSession, ClientUpstream {
     protected final VirtualThread thread = new VirtualThread();
     private final OffsetRequests offsets;
+    private final CachedCoordinators cachedCoordinators = new CachedCoordinators();
     private final Permissions permissions =
             new Permissions(this, new PermissionRefresh(Duration.ofMinutes(1), thread::nanoTime, () -> 0));
 
@@ -67,6 +69,11 @@ public abstract class OpenSession implements ClientSession, ClientUpstream {
     @Override
     public Permissions permissions() {
         return permissions;
+    }
+
+    @Override
+    public CachedCoordinators cachedCoordinators() {
+        return cachedCoordinators;
     }
 
     @Override
