@@ -1,4 +1,4 @@
-# Prints the partition of each record, or an error. With MIGRATING it uses the classic protocol, and prints the offset too.
+# Prints the partition of each record, or an error. PROTOCOL is its group.protocol. With MIGRATING it prints the offset too.
 # Any input asks it to leave.
 import os
 import select
@@ -6,13 +6,13 @@ import sys
 from confluent_kafka import Consumer
 
 bootstrap, group, topic = sys.argv[1:]
-config = {"bootstrap.servers": bootstrap, "group.id": group, "group.protocol": "consumer", "reconnect.backoff.max.ms": 1000}
+config = {"bootstrap.servers": bootstrap, "group.id": group, "group.protocol": os.environ["PROTOCOL"], "reconnect.backoff.max.ms": 1000}
 if "MECHANISM" in os.environ:
     config |= {"security.protocol": "SASL_SSL", "ssl.ca.location": os.environ["CA_FILE"], "sasl.mechanism": os.environ["MECHANISM"],
                "sasl.username": "alice", "sasl.password": "alice"}
 migrating = "MIGRATING" in os.environ
 if migrating:
-    config |= {"group.protocol": "classic", "auto.offset.reset": "earliest"}
+    config |= {"auto.offset.reset": "earliest"}
 consumer = Consumer(config)
 consumer.subscribe([topic])
 while not select.select([sys.stdin], [], [], 0)[0]:

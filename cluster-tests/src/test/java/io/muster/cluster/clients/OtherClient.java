@@ -21,8 +21,15 @@ public record OtherClient(String name, boolean modern, List<String> command) {
     public static List<OtherClient> installed() {
         List<OtherClient> all = new ArrayList<>();
         property("soak.python")
-                .ifPresent(python ->
-                        all.add(new OtherClient("librdkafka", true, List.of(python, SCRIPTS + "librdkafka.py"))));
+                .ifPresent(python -> all.addAll(List.of(
+                        new OtherClient(
+                                "librdkafka",
+                                true,
+                                List.of("env", "PROTOCOL=consumer", python, SCRIPTS + "librdkafka.py")),
+                        new OtherClient(
+                                "librdkafka-classic",
+                                false,
+                                List.of("env", "PROTOCOL=classic", python, SCRIPTS + "librdkafka.py")))));
         property("soak.nodeModules")
                 .ifPresent(modules -> all.addAll(List.of(node("kafkajs", modules), node("platformatic", modules))));
         property("soak.oldClients")

@@ -19,11 +19,14 @@ import org.junit.jupiter.api.extension.RegisterExtension;
 import org.slf4j.Logger;
 import org.slf4j.LoggerFactory;
 
-/** The nodes are killed one after the other. Each stays down until all partitions are read again. */
+/** The nodes are killed one after the other. Each stays down until all partitions are read again, and all groups commit. */
 @Tag("soak")
 class ReadersThroughKillsTest {
     private static final Logger LOG = LoggerFactory.getLogger(ReadersThroughKillsTest.class);
     private static final Duration LONGEST_GAP = Duration.ofSeconds(5);
+
+    /** The clients commit every 5 s, and their sessions last 30 s or more. */
+    private static final Duration LONGEST_WITHOUT_COMMIT = Duration.ofSeconds(20);
 
     @RegisterExtension
     static final SharedKafka KAFKA = new SharedKafka(
@@ -43,6 +46,7 @@ class ReadersThroughKillsTest {
                 for (MusterNode node : muster.nodes()) {
                     node.kill();
                     gaps.addAll(awaitGaps(readers, "kill of " + node.id()));
+                    readers.awaitCommits(LONGEST_WITHOUT_COMMIT);
                     node.restart();
                     gaps.addAll(awaitGaps(readers, "start of " + node.id()));
                 }

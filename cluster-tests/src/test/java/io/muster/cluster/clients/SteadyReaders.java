@@ -20,7 +20,9 @@ import java.util.concurrent.Executors;
 import java.util.concurrent.ScheduledExecutorService;
 import java.util.concurrent.TimeUnit;
 import java.util.function.Consumer;
+import org.apache.kafka.clients.admin.Admin;
 import org.apache.kafka.clients.consumer.KafkaConsumer;
+import org.apache.kafka.clients.consumer.OffsetAndMetadata;
 import org.apache.kafka.clients.producer.KafkaProducer;
 import org.apache.kafka.clients.producer.ProducerRecord;
 import org.apache.kafka.common.serialization.StringDeserializer;
@@ -38,6 +40,7 @@ final class SteadyReaders implements AutoCloseable {
 
     private final List<OtherClient> others = OtherClient.installed();
     private final String topic;
+    private final String brokers;
     private final KafkaProducer<String, String> producer;
     private final ScheduledExecutorService threads = Executors.newScheduledThreadPool(2 + others.size());
     private final Set<String> modernGroups = new TreeSet<>();
@@ -49,6 +52,7 @@ final class SteadyReaders implements AutoCloseable {
     SteadyReaders(KafkaBrokers brokers, MusterCluster muster, String topic)
             throws ExecutionException, InterruptedException, IOException {
         this.topic = topic;
+        this.brokers = brokers.bootstrap();
         NumberedTopic.create(brokers.bootstrap(), topic, PARTITIONS, 1);
         this.producer = new KafkaProducer<>(
                 Map.of("bootstrap.servers", brokers.bootstrap(), "acks", "1"),
@@ -77,6 +81,24 @@ final class SteadyReaders implements AutoCloseable {
         Map<String, Duration> longest = new TreeMap<>();
         groups.forEach((group, gaps) -> longest.put(group, gaps.takeLongest()));
         return longest;
+    }
+
+    /** Waits until each group has committed further. A consumer without a coordinator reads on, but cannot do that. */
+    void awaitCommits(Duration limit) throws ExecutionException, InterruptedException {
+        try (Admin admin = Admin.create(Map.of("bootstrap.servers", brokers))) {
+            Map<String, Long> before = new TreeMap<>();
+            for (String group : groups.keySet()) {
+                before.put(group, committed(admin, group));
+            }
+            before.forEach((group, offsets) ->
+                    await(group + " commits").atMost(limit).until(() -> committed(admin, group) > offsets));
+        }
+    }
+
+    private static long committed(Admin admin, String group) throws ExecutionException, InterruptedException {
+        return admin.listConsumerGroupOffsets(group).partitionsToOffsetAndMetadata().get().values().stream()
+                .mapToLong(OffsetAndMetadata::offset)
+                .sum();
     }
 
     private void write() {

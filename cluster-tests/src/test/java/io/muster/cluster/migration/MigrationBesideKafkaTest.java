@@ -37,9 +37,9 @@ class MigrationBesideKafkaTest {
     /** This broker has the offsets of all groups. It is no controller, and has none of the records. */
     private static final int COORDINATOR = 2;
 
-    /** The script of this client cannot leave its group. */
+    /** Platformatic's script cannot leave its group. */
     private static final List<Protocols> OTHERS = OtherClient.installed().stream()
-            .filter(client -> !client.name().equals("platformatic"))
+            .filter(client -> !client.modern() && !client.name().equals("platformatic"))
             .map(Protocols::of)
             .toList();
 
