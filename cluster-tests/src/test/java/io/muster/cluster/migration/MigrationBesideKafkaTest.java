@@ -1,11 +1,13 @@
 package io.muster.cluster.migration;
 
+import static org.assertj.core.api.Assertions.assertThat;
 import static org.awaitility.Awaitility.await;
 
 import io.muster.cluster.clients.OtherClient;
 import io.muster.cluster.kafka.KafkaBrokers;
 import io.muster.cluster.kafka.KafkaSetup;
 import io.muster.cluster.kafka.KafkaVersion;
+import io.muster.cluster.kafka.RawKafka;
 import io.muster.cluster.migration.MigratingGroup.Protocols;
 import io.muster.cluster.nodes.MusterCluster;
 import io.muster.cluster.nodes.MusterNode;
@@ -18,6 +20,9 @@ import org.apache.kafka.clients.admin.Admin;
 import org.apache.kafka.clients.admin.NewTopic;
 import org.apache.kafka.clients.admin.TopicDescription;
 import org.apache.kafka.common.internals.Topic;
+import org.apache.kafka.common.message.FindCoordinatorRequestData;
+import org.apache.kafka.common.message.FindCoordinatorResponseData;
+import org.apache.kafka.common.protocol.ApiKeys;
 import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.slf4j.Logger;
@@ -68,11 +73,33 @@ class MigrationBesideKafkaTest {
                 MusterCluster muster = MusterCluster.start(brokers, "")) {
             new Side("Muster on " + setup.version(), brokers, muster.bootstrap())
                     .migrate(
-                            () -> muster.awaitLeader(muster.nodes()).kill(),
+                            () -> killLeaderAndCoordinatorsGateway(muster),
                             () -> muster.nodes().stream()
                                     .filter(node -> !node.isAlive())
                                     .forEach(MusterNode::restart));
         }
+    }
+
+    /** This is the worst case: one node leads, and has the members' connections to their coordinator. */
+    private static void killLeaderAndCoordinatorsGateway(MusterCluster muster) {
+        int port;
+        try (RawKafka gateway = new RawKafka(muster.nodes().get(0).gatewayPort())) {
+            port = gateway.call(
+                            ApiKeys.FIND_COORDINATOR,
+                            3,
+                            new FindCoordinatorRequestData().setKey("any"),
+                            FindCoordinatorResponseData.class)
+                    .port();
+        }
+        MusterNode victim = muster.nodes().stream()
+                .filter(node -> muster.gatewayPorts(node).contains(port))
+                .findFirst()
+                .orElseThrow();
+        if (muster.awaitLeader(muster.nodes()) != victim) {
+            muster.transferLeadership(victim);
+        }
+        assertThat(muster.awaitLeader(muster.nodes())).isSameAs(victim);
+        victim.kill();
     }
 
     private static KafkaBrokers start(KafkaSetup setup) {
