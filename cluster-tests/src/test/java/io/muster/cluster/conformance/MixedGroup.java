@@ -88,7 +88,7 @@ final class MixedGroup implements RandomGroup {
             case LEAVE -> leave(member);
             case OTHER_PROTOCOL -> restart(member, !member.isClassic(), step);
             case SWAP_STATIC -> restart(member, member.isClassic(), step);
-            case COMMIT -> commit(member, someEpoch(member, step));
+            case COMMIT -> commit(member, commitEpoch(member, step));
             case FETCH ->
                 member.epoch() == 0 || described.isMissingNode()
                         ? NOTHING
@@ -99,6 +99,11 @@ final class MixedGroup implements RandomGroup {
             case SHUT_DOWN -> leave().state();
             default -> throw new IllegalArgumentException(step.toString());
         };
+    }
+
+    /** Kafka forgets when a static member got its partitions once it has been away, and then takes any earlier epoch. Muster does not. */
+    private static int commitEpoch(MixedMember member, RandomStep step) {
+        return member.isStatic() ? Math.max(member.epoch(), someEpoch(member, step)) : someEpoch(member, step);
     }
 
     /** Mostly the member's own. */

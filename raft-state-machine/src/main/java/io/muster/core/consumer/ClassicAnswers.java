@@ -41,7 +41,7 @@ record ClassicAnswers(ConsumerSteps steps, GroupDraft draft, int index, Arrival 
     @Override
     public Optional<Response> on(ClassicCommand.Join join) {
         ConsumerMember member = member(join);
-        Partitions<UUID> owned = KnownTopics.of(draft).byId(join.subscription().owned());
+        Partitions<UUID> owned = owned(join.subscription().owned(), member);
         if (Downgrade.isUnderWay(draft) && owned.intersect(member.held()).isEmpty()) {
             MemberRemoval.forget(draft, member);
             return Optional.of(new Response.JoinUpstream(false));
@@ -57,6 +57,17 @@ record ClassicAnswers(ConsumerSteps steps, GroupDraft draft, int index, Arrival 
         MemberTimers.armSession(draft, member.id(), epoch);
         draft.arm(new TimerKey(TimerKey.Kind.SYNC, member.id()), rebalanceTimeoutMillis(member), epoch);
         return Optional.of(new Response.ClassicJoined(epoch));
+    }
+
+    /** The group forgets the name of a topic that nobody subscribes to. Any unknown name may stand for such a topic of the member's. */
+    private Partitions<UUID> owned(Partitions<String> said, ConsumerMember member) {
+        KnownTopics topics = KnownTopics.of(draft);
+        Partitions<UUID> owned = topics.byId(said);
+        if (topics.unknownAmong(said.byKey().keySet()).isEmpty()) {
+            return owned;
+        }
+        Map<UUID, String> names = ConsumerHandOvers.topicNames(draft);
+        return owned.plus(member.held().filter((topic, partition) -> !names.containsKey(topic)));
     }
 
     @Override
