@@ -12,6 +12,7 @@ final class Membership {
     private int epoch;
     private long goodNanos = System.nanoTime();
     private int unheard;
+    private boolean hasUnheardJoin;
     private boolean goesOn = true;
 
     Membership(String memberId, Violations violations) {
@@ -32,6 +33,7 @@ final class Membership {
     /** A heartbeat was not answered, or with an error that passes. */
     void heardNothing() {
         unheard++;
+        hasUnheardJoin |= epoch == 0;
     }
 
     /** What a heartbeat was answered. */
@@ -53,10 +55,13 @@ final class Membership {
         }
     }
 
-    /** A member whose heartbeats are heard is not removed; one that missed two answers may have missed two epochs. */
+    /**
+     * A member whose heartbeats are heard is not removed; one that missed two answers may have missed two epochs. A paused gateway may
+     * also deliver a join that its member has given up. As in Kafka, that takes the member's partitions and moves its epoch on.
+     */
     private void fenced(Errors error) {
         Duration silent = Duration.ofNanos(System.nanoTime() - goodNanos);
-        boolean mayBe = error == Errors.FENCED_MEMBER_EPOCH && unheard > 1;
+        boolean mayBe = error == Errors.FENCED_MEMBER_EPOCH && (unheard > 1 || hasUnheardJoin);
         if (epoch > 0 && silent.compareTo(SAFE) < 0 && !mayBe) {
             violations.add("%s was told %s at epoch %d, %d ms after its last heartbeat, with %d unanswered"
                     .formatted(memberId, error, epoch, silent.toMillis(), unheard));
