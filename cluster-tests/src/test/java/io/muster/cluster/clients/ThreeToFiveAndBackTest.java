@@ -33,9 +33,9 @@ class ThreeToFiveAndBackTest {
             MusterNode gateway = muster.newGateway("gateway1", muster.nodes().get(0));
             gateway.restart();
 
-            changeEveryNodeUnderLoad(muster);
+            // Clients of a single broker know one gateway, and need a bootstrap server that outlives the founders.
+            changeEveryNodeUnderLoad(muster, muster.bootstrap() + "," + gateway.host() + ":" + gateway.gatewayPort());
 
-            // The workload has ended: its clients may know only this gateway, and their bootstrap servers are gone.
             assertServes(gateway, "with-no-founder-alive");
             gateway.kill();
             gateway.restart();
@@ -43,8 +43,8 @@ class ThreeToFiveAndBackTest {
         }
     }
 
-    private void changeEveryNodeUnderLoad(MusterCluster muster) throws Exception {
-        try (Workload work = Workload.start(KAFKA.brokers(), muster, NAMES, stateDir)) {
+    private void changeEveryNodeUnderLoad(MusterCluster muster, String bootstrap) throws Exception {
+        try (Workload work = Workload.start(KAFKA.brokers(), muster, bootstrap, NAMES, stateDir)) {
             // Given
             NodeOperator operator = new NodeOperator(muster);
             List<MusterNode> founders = List.copyOf(muster.nodes());

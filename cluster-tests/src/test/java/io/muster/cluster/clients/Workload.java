@@ -49,7 +49,13 @@ final class Workload implements AutoCloseable {
     /** Starts all of it and waits until the partitions are shared out and the first numbers are processed. */
     static Workload start(KafkaBrokers brokers, MusterCluster muster, Names names, Path stateDir)
             throws ExecutionException, InterruptedException {
-        Workload workload = new Workload(brokers, muster, names, stateDir);
+        return start(brokers, muster, muster.bootstrap(), names, stateDir);
+    }
+
+    /** @param bootstrap the clients' {@code bootstrap.servers} */
+    static Workload start(KafkaBrokers brokers, MusterCluster muster, String bootstrap, Names names, Path stateDir)
+            throws ExecutionException, InterruptedException {
+        Workload workload = new Workload(brokers, muster, bootstrap, names, stateDir);
         Awaitility.await("two partitions for each consumer, and a running application")
                 .atMost(LIMIT)
                 .until(() -> workload.consumers.stream().allMatch(each -> each.partitions() == PARTITIONS / 2)
@@ -59,7 +65,7 @@ final class Workload implements AutoCloseable {
         return workload;
     }
 
-    private Workload(KafkaBrokers brokers, MusterCluster muster, Names names, Path stateDir)
+    private Workload(KafkaBrokers brokers, MusterCluster muster, String bootstrap, Names names, Path stateDir)
             throws ExecutionException, InterruptedException {
         int replicas = Math.min(3, brokers.count());
         this.muster = muster;
@@ -67,13 +73,13 @@ final class Workload implements AutoCloseable {
         this.brokers = brokers.bootstrap();
         this.numbers = new NumberedTopic(this.brokers, names.input(), PARTITIONS, replicas);
         NumberedTopic.create(this.brokers, names.output(), PARTITIONS, replicas);
-        this.consumers = List.of(consumer(), consumer());
-        this.application = new CopyApplication(
-                muster.bootstrap(), names.streams(), names.input(), names.output(), replicas, stateDir);
+        this.consumers = List.of(consumer(bootstrap), consumer(bootstrap));
+        this.application =
+                new CopyApplication(bootstrap, names.streams(), names.input(), names.output(), replicas, stateDir);
     }
 
-    private ConsumingMember consumer() {
-        return new ConsumingMember(muster.bootstrap(), names.consumers(), names.input(), consumed);
+    private ConsumingMember consumer(String bootstrap) {
+        return new ConsumingMember(bootstrap, names.consumers(), names.input(), consumed);
     }
 
     Names names() {
