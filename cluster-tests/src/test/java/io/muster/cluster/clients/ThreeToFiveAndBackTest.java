@@ -31,10 +31,7 @@ class ThreeToFiveAndBackTest {
     void threeToFiveAndBack_fencesNobody_andCostsNoError() throws Exception {
         try (MusterCluster muster = MusterCluster.startShardedWithTls(KAFKA.brokers(), 3)) {
             MusterNode gateway = muster.newGateway("gateway1", muster.nodes().get(0));
-            gateway.restart();
-
-            // Clients of a single broker know one gateway, and need a bootstrap server that outlives the founders.
-            changeEveryNodeUnderLoad(muster, muster.bootstrap() + "," + gateway.host() + ":" + gateway.gatewayPort());
+            changeEveryNodeUnderLoad(muster, gateway);
 
             assertServes(gateway, "with-no-founder-alive");
             gateway.kill();
@@ -43,7 +40,9 @@ class ThreeToFiveAndBackTest {
         }
     }
 
-    private void changeEveryNodeUnderLoad(MusterCluster muster, String bootstrap) throws Exception {
+    private void changeEveryNodeUnderLoad(MusterCluster muster, MusterNode gateway) throws Exception {
+        // Clients of a single broker know one gateway, and need a bootstrap server that outlives the founders.
+        String bootstrap = muster.bootstrap() + "," + gateway.host() + ":" + gateway.gatewayPort();
         try (Workload work = Workload.start(KAFKA.brokers(), muster, bootstrap, NAMES, stateDir)) {
             // Given
             NodeOperator operator = new NodeOperator(muster);
@@ -60,6 +59,7 @@ class ThreeToFiveAndBackTest {
                     operator.start(operator.announce(id, staying));
                 }
                 assertThat(operator.awaitFinished(staying)).hasLineCount(6).doesNotContain(" no ");
+                gateway.restart(); // only a cluster that has been changed takes a file with one node
                 for (MusterNode founder : founders.subList(0, 2)) {
                     work.write(100);
                     operator.remove(founder, founder);
