@@ -108,7 +108,8 @@ public final class MusterCluster implements AutoCloseable {
         return start(new MusterCluster(layout, upstream.count()));
     }
 
-    private static MusterCluster start(MusterCluster cluster) {
+    /** Concurrent tests take turns. Cold nodes of several clusters would starve each other, and later ones get the first one's class archive. */
+    private static synchronized MusterCluster start(MusterCluster cluster) {
         try {
             cluster.launchAll();
             cluster.nodes.get(0).shareClasses();

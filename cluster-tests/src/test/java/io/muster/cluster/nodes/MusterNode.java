@@ -22,7 +22,7 @@ import org.jspecify.annotations.Nullable;
 
 /** One {@code muster server} process, which can be paused, killed, wiped and started again. */
 public final class MusterNode implements AutoCloseable {
-    private static final Duration START_LIMIT = Duration.ofSeconds(60);
+    private static final Duration START_LIMIT = Duration.ofMinutes(2);
     private static final int ANSWER_SECONDS = 10;
 
     private final MusterLayout layout;
@@ -154,7 +154,7 @@ public final class MusterNode implements AutoCloseable {
     public void awaitReady() {
         process().awaitLine(release == null ? "Muster has started" : "Muster is ready", START_LIMIT);
         if (Benchmark.isOn()) {
-            process().awaitLine("the warm-up is done", START_LIMIT.multipliedBy(2));
+            process().awaitLine("the warm-up is done", START_LIMIT);
         }
     }
 
