@@ -17,8 +17,8 @@ import javax.xml.parsers.DocumentBuilderFactory;
 import org.w3c.dom.Node;
 
 /**
- * Writes the distribution's CycloneDX SBOM (docs/adr/0039). Maven runs it with Muster's run-time class path, which tells where in the local
- * repository each jar comes from.
+ * Writes the distribution's CycloneDX SBOM (ADR 16). Maven runs it with Muster's run-time class path, which tells where
+ * in the local repository each jar comes from.
  */
 record Sbom(Path repository, String version) {
     private static final String OWN_GROUP = "io.muster";

@@ -214,7 +214,7 @@ raft:
   electionTimeoutMax: 2s
   # Whether a leader whose process has died is replaced at once, without the election timeout. The followers consider it dead when its
   # connections to them end and its raft port refuses new ones. Turn it off where a firewall or proxy between the nodes does both to a live
-  # node (docs/adr/0014). Default true.
+  # node. Default true.
   fastFailover: true
   # With several shards: whether their leaders are spread over the nodes. Each shard has a preferred node, and returns to it once that node
   # has kept up with the log for five seconds. This also undoes a manual transfer. Default true.

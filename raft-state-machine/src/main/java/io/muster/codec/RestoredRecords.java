@@ -20,7 +20,7 @@ import java.util.Set;
 
 /**
  * Turns the entries of one shard of a backup into those of a new cluster's store. Groups keep their configs, history, topology and claim.
- * They lose their members, whose epochs and assignments may have moved on since the backup (ADR 34).
+ * They lose their members, whose epochs and assignments may have moved on since the backup (ADR 13).
  */
 public final class RestoredRecords {
     /** A group's epoch jumps by this much, so that it does not use the epochs again that were handed out after the backup. */

@@ -3,7 +3,8 @@ package io.muster.core;
 import java.util.List;
 
 /**
- * What a gateway must know of a group's classic members to let the claim change places with them on the brokers (ADR 41).
+ * What a gateway must know of a group's classic members to let the claim change places with them on the brokers
+ * (ADR 15).
  *
  * @param count 0 or more
  * @param protocols the assignors of one of them, which include those that all of them support

@@ -111,7 +111,7 @@ public sealed interface CommonRecord extends GroupRecord {
     }
 
     /**
-     * What is left of a silent member's session, for the next leader (ADR 23). Forgotten with the member.
+     * What is left of a silent member's session, for the next leader (ADR 9). Forgotten with the member.
      *
      * @param leftMillis 0 once the member has been heard again, which restores its full session
      */

@@ -37,7 +37,7 @@ public record Decision(
      *
      * @param reusableUntilMillis before this monotonic time, an equal keep-alive would get the same response and only renew its
      *     session, provided that the group, the topics, the feature level and {@linkplain LeaderMemory#answersKeepAlivesLike the memory}
-     *     have not changed (ADR 18)
+     *     have not changed (ADR 6)
      */
     public record Reply(int arrival, Response response, long reusableUntilMillis) {
         /** A reply that cannot be reused. */

@@ -3,7 +3,7 @@ package io.muster.core;
 import java.util.Optional;
 
 /**
- * What a group keeps while an operator has frozen it (ADR 36).
+ * What a group keeps while an operator has frozen it (ADR 9).
  *
  * @param terms empty unless the group is frozen
  * @param vacancies by the id of the member that left

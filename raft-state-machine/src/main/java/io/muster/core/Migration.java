@@ -3,7 +3,7 @@ package io.muster.core;
 import java.util.List;
 
 /**
- * Where a consumer group stands on its way from or to the brokers' classic protocol (ADR 41).
+ * Where a consumer group stands on its way from or to the brokers' classic protocol (ADR 15).
  *
  * @param sinceMillis when the upgrade or downgrade began, or when the last upgrade ended; milliseconds since 1970
  * @param generation the last generation that the classic group can reach by itself, during an upgrade

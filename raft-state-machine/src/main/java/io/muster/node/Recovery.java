@@ -24,8 +24,8 @@ import java.util.concurrent.atomic.AtomicInteger;
 import java.util.stream.Stream;
 
 /**
- * Turns the data of one stopped node into a new cluster of that node alone, after the quorum is lost for good (docs/adr/0033). The
- * groups are treated as by a restore, because this node may have missed any number of changes.
+ * Turns the data of one stopped node into a new cluster of that node alone, after the quorum is lost for good (ADR 13).
+ * The groups are treated as by a restore, because this node may have missed any number of changes.
  */
 public final class Recovery implements AutoCloseable {
     private static final int CONNECT_MILLIS = 1_000;

@@ -21,9 +21,9 @@ import org.slf4j.Logger;
 import org.slf4j.LoggerFactory;
 
 /**
- * Lets a node vote from its first contact with a leader, but stand for election only while its log lists it as a voter (docs/adr/0032).
- * Left alone, Ratis does neither for a node whose promotion is cut short: it refuses a vote that the new majority may need, or it closes
- * the shard at the next election timeout. Any thread.
+ * Lets a node vote from its first contact with a leader, but stand for election only while its log lists it as a voter
+ * (ADR 13). Left alone, Ratis does neither for a node whose promotion is cut short: it refuses a vote that the new
+ * majority may need, or it closes the shard at the next election timeout. Any thread.
  */
 final class Candidacies implements ServerInterceptor {
     private static final Logger LOG = LoggerFactory.getLogger(Candidacies.class);

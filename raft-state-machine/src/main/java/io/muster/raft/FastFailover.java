@@ -22,8 +22,8 @@ import org.slf4j.Logger;
 import org.slf4j.LoggerFactory;
 
 /**
- * Replaces a shard's leader whose process has died, without waiting for the election timeout (docs/adr/0014). In any doubt it does
- * nothing, and the timeout decides.
+ * Replaces a shard's leader whose process has died, without waiting for the election timeout (ADR 14). In any doubt it
+ * does nothing, and the timeout decides.
  */
 final class FastFailover implements AutoCloseable {
     private static final Logger LOG = LoggerFactory.getLogger(FastFailover.class);

@@ -11,7 +11,7 @@ import java.util.TreeSet;
 
 /**
  * How a node recovers after losing a shard's data, or only its term and vote. It may already have acknowledged entries and voted;
- * docs/adr/0007 explains why this is still safe.
+ * ADR 7 explains why this is still safe.
  */
 sealed interface JoinDecision {
     /** Begin with an empty log. No vote up to this term. */

@@ -22,8 +22,9 @@ import org.slf4j.Logger;
 import org.slf4j.LoggerFactory;
 
 /**
- * Carries out what the directory of nodes asks for (docs/adr/0032). Each leader changes the voters of its own shard, and the leader of
- * shard 0 advances the directory once all shards have. Every step follows from replicated state, so any later leader continues it.
+ * Carries out what the directory of nodes asks for (ADR 13). Each leader changes the voters of its own shard, and the
+ * leader of shard 0 advances the directory once all shards have. Every step follows from replicated state, so any later
+ * leader continues it.
  */
 public final class NodeChanges implements AutoCloseable {
     private static final Logger LOG = LoggerFactory.getLogger(NodeChanges.class);

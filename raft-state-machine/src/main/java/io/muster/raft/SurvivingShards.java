@@ -18,8 +18,8 @@ import org.apache.ratis.protocol.RaftGroupId;
 import org.apache.ratis.server.protocol.TermIndex;
 
 /**
- * The shards of a stopped node, read for a recovery (docs/adr/0033). Each gets a scratch store that holds the whole log, since a store on
- * disk lacks what was still in memory. The node's own data is moved, but never changed.
+ * The shards of a stopped node, read for a recovery (ADR 13). Each gets a scratch store that holds the whole log, since
+ * a store on disk lacks what was still in memory. The node's own data is moved, but never changed.
  */
 public final class SurvivingShards implements AutoCloseable {
     /** Holds the old data while it is being replaced. A node does not start while this directory exists. */

@@ -9,7 +9,7 @@ import java.util.OptionalInt;
 
 /**
  * Nodes that read at most feature level 4 mark forwarded calls in fields that admin.proto now reserves. This class reads and writes those
- * fields, and can go once no such node has to run mixed (ADR 34).
+ * fields, and can go once no such node has to run mixed.
  */
 final class Level4Forwarding {
     private static final int NO_FIELD = 0;

@@ -19,7 +19,10 @@ import org.jspecify.annotations.Nullable;
 import org.slf4j.Logger;
 import org.slf4j.LoggerFactory;
 
-/** Serves WatchGroup and WatchCluster on one thread. All streams of a group share one feed, and nothing runs without a stream (ADR 34). */
+/**
+ * Serves WatchGroup and WatchCluster on one thread. All streams of a group share one feed, and nothing runs without a
+ * stream.
+ */
 final class Watches implements AutoCloseable {
     /** Per node, including the streams by which other nodes relay. */
     static final int MOST_STREAMS = 256;

@@ -1,8 +1,8 @@
 package io.muster.runtime;
 
 /**
- * Keeps a new leader's fences behind the first heartbeats (ADR 22). A few loaded groups check their claims at once; in a burst the others
- * wait, and then go one after the other. Confined to the shard's thread.
+ * Keeps a new leader's fences behind the first heartbeats (ADR 6). A few loaded groups check their claims at once; in a
+ * burst the others wait, and then go one after the other. Confined to the shard's thread.
  */
 final class ClaimCheckPace {
     static final int AT_ONCE = 16;

@@ -14,7 +14,7 @@ import java.util.function.Function;
 
 /**
  * The groups of one leadership, as lists show them. The shard's thread notes each group that it loads or changes. Other threads list
- * without its help, and read from the store only what nobody has read yet (ADR 20).
+ * without its help, and read from the store only what nobody has read yet (ADR 6).
  */
 final class GroupDirectory {
     private final ConcurrentNavigableMap<String, Listing> listings = new ConcurrentSkipListMap<>();

@@ -304,7 +304,7 @@ final class GroupMailbox {
         neededUntilMillis = millis;
     }
 
-    /** Whether the group is dormant, nothing is pending, and nobody has asked for it lately (ADR 19). */
+    /** Whether the group is dormant, nothing is pending, and nobody has asked for it lately (ADR 6). */
     boolean isEvictable(Clock clock) {
         return memory.awaitsOnlyRelease()
                 && group().isDormant()

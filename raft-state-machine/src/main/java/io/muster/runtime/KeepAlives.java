@@ -9,8 +9,8 @@ import java.util.concurrent.CompletableFuture;
 import java.util.function.LongSupplier;
 
 /**
- * The quiet path (ADR 18): answers a keep-alive that equals the member's last one without a decision, in constant time. Confined to the
- * shard's thread.
+ * The quiet path (ADR 6): answers a keep-alive that equals the member's last one without a decision, in constant time.
+ * Confined to the shard's thread.
  */
 final class KeepAlives {
     /** A member's last keep-alive, and the reply that the core allowed to be reused. */

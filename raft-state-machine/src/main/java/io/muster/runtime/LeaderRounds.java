@@ -83,7 +83,7 @@ final class LeaderRounds {
 
     /**
      * Visits every group, so that members whose clients died do expire. On a large shard the first heartbeat interval belongs to the live
-     * groups, which load themselves; the visits are then spread over half a session timeout (ADR 20).
+     * groups, which load themselves; the visits are then spread over half a session timeout (ADR 6).
      */
     private void visitAll(long ofTerm, SortedSet<String> ids) {
         if (!isIn(ofTerm)) {

@@ -11,8 +11,8 @@ import java.util.TreeSet;
 import java.util.stream.Collectors;
 
 /**
- * The nodes of a cluster and their addresses (docs/adr/0032). Version 0 is the list in a node's own file. The first change stores the
- * directory in the shards' logs, and from then on the files no longer count.
+ * The nodes of a cluster and their addresses (ADR 13). Version 0 is the list in a node's own file. The first change
+ * stores the directory in the shards' logs, and from then on the files no longer count.
  *
  * @param version rises with each change
  * @param incarnations the cluster's incarnation is the last, and a recovery ended each one before it; empty in version 0

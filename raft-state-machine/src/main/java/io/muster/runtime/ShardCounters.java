@@ -72,7 +72,7 @@ public final class ShardCounters {
         return refusedHeartbeats.sum();
     }
 
-    /** One admission may cover many commits (ADR 13). */
+    /** One admission may cover many commits (ADR 4). */
     public long grantedAdmissions() {
         return grantedAdmissions.sum();
     }

@@ -20,7 +20,7 @@ final class ShardTimers {
     /** A keep-alive waits for the decisions on at most this many timers. */
     static final int MOST_AT_ONCE = 50;
 
-    /** When many sessions end together, {@link #MOST_AT_ONCE} of them are taken in this time (ADR 22). */
+    /** When many sessions end together, {@link #MOST_AT_ONCE} of them are taken in this time (ADR 6). */
     static final long SLICE_MILLIS = 50;
 
     /** A session that has waited this long is taken without further pauses. */

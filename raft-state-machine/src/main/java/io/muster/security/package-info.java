@@ -1,5 +1,5 @@
 /**
- * How the processes of a cluster prove who they are: a certificate with a role, or a shared secret (docs/adr/0029).
+ * How the processes of a cluster prove who they are: a certificate with a role, or a shared secret (ADR 12).
  *
  * <p>May depend on the JDK only, and may log.
  */

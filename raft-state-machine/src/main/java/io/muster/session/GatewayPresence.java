@@ -4,7 +4,7 @@ import java.time.Duration;
 import java.util.Set;
 
 /**
- * Where a gateway takes clients, as it tells the other gateways through the nodes (docs/adr/0021).
+ * Where a gateway takes clients, as it tells the other gateways through the nodes (ADR 11).
  *
  * @param host the gateway as clients reach it
  * @param basePort the port of broker 0; broker n has this plus n

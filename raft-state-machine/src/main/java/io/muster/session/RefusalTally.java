@@ -10,8 +10,8 @@ import java.util.Map;
 import java.util.stream.Stream;
 
 /**
- * Counts the responses of one gateway that had one error, for one group and kind of request (ADR 37). Texts are cut short, because
- * clients choose them. Times are milliseconds since 1970 by the gateway's clock.
+ * Counts the responses of one gateway that had one error, for one group and kind of request (ADR 16). Texts are cut
+ * short, because clients choose them. Times are milliseconds since 1970 by the gateway's clock.
  *
  * @param clients the last {@link #MAX_CLIENTS} that were refused, the latest first
  */

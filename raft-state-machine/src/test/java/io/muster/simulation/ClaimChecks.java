@@ -17,7 +17,7 @@ import java.util.Locale;
 import java.util.Map;
 import java.util.Set;
 
-/** Checks the order look, serve, claim (ADR 17). {@link OffsetChecks} judges the offsets that result. */
+/** Checks the order look, serve, claim (ADR 5). {@link OffsetChecks} judges the offsets that result. */
 final class ClaimChecks {
     /** Where the join of a group that was found vacant stands on the brokers. */
     enum JoinStage {

@@ -20,7 +20,7 @@ import java.util.stream.Stream;
  * that a group is never in both worlds.
  */
 final class MigrationChecks {
-    /** The steps of ADR 41. */
+    /** The steps of ADR 15. */
     enum Step {
         FIRST_READING,
         INTERCEPTION,

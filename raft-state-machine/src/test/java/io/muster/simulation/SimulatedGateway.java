@@ -20,7 +20,7 @@ final class SimulatedGateway {
     private static final int MOST_TRIES = 8;
     private static final int RETRY_MILLIS = 200;
 
-    /** Far longer than in the product, and never ended early: safety must not depend on either (ADR 13). */
+    /** Far longer than in the product, and never ended early: safety must not depend on either (ADR 4). */
     private static final int STANDING_MILLIS = 8_000;
 
     private final VirtualTime time;

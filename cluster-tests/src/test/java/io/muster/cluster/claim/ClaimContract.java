@@ -114,7 +114,7 @@ abstract class ClaimContract implements MigrationContract {
         }
     }
 
-    /** This is why commits wait for the claim (ADR 17). */
+    /** This is why commits wait for the claim (ADR 5). */
     @Test
     void commitWithoutMember_isNotFencedForGood() throws InterruptedException {
         // Given

@@ -12,7 +12,7 @@ import java.util.List;
 import org.apache.kafka.common.protocol.Errors;
 import org.junit.jupiter.api.Test;
 
-/** The part of {@link ClaimContract} in which the claim and classic members change places (ADR 41 and 42). */
+/** The part of {@link ClaimContract} in which the claim and classic members change places (ADR 15). */
 interface MigrationContract {
     /** The claims of a cluster named blue. */
     Claims blue();

@@ -20,7 +20,7 @@ import org.apache.kafka.common.protocol.Errors;
 
 /**
  * A raw member that sends heartbeats and commits, and keeps every error code; Kafka's clients would hide the retriable ones. A closed
- * connection is no error, because that is how a gateway stops (ADR 15): the member goes on at the next gateway.
+ * connection is no error, because that is how a gateway stops (ADR 14): the member goes on at the next gateway.
  */
 final class ErrorProbe implements AutoCloseable {
     private static final String MEMBER = "probe";

@@ -27,8 +27,8 @@ import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.EnumSource;
 
 /**
- * Processes die while Muster changes places with the classic members on the broker (ADR 41 and 42). Each group is held at another of
- * Muster's requests, which arrives after the fault.
+ * Processes die while Muster changes places with the classic members on the broker (ADR 15). Each group is held at
+ * another of Muster's requests, which arrives after the fault.
  */
 @Tag("soak")
 class InterruptedMigrationTest {

@@ -27,7 +27,10 @@ import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.ValueSource;
 
-/** One group of many real consumers migrates. The broker takes no session as short as a placeholder's in one case (ADR 42). */
+/**
+ * One group of many real consumers migrates. The broker takes no session as short as a placeholder's in one case
+ * (ADR 15).
+ */
 @Tag("soak")
 class LargeGroupMigrationTest {
     private static final int MEMBERS = Integer.getInteger("soak.members", 200);

@@ -11,8 +11,8 @@ import java.util.function.BooleanSupplier;
 import org.awaitility.core.ConditionFactory;
 
 /**
- * A group from its first heartbeat to its first commit (ADR 17). The commit must succeed in the end, but only under the claim, and it must
- * not overwrite the offset of a client that reached the broker before the claim.
+ * A group from its first heartbeat to its first commit (ADR 5). The commit must succeed in the end, but only under the
+ * claim, and it must not overwrite the offset of a client that reached the broker before the claim.
  */
 final class NewGroup {
     /** Longer than a round's faults and the restarts after them. */

@@ -145,7 +145,7 @@ public final class ClaimLogic implements ClaimRules {
     @Override
     public void conclude(GroupDraft draft) {
         if (isHeld(draft) && Ledger.hasAdmissionOfRemovedMember(draft)) {
-            // Its gateway may reuse the admission; the fence recalls it (ADR 13).
+            // Its gateway may reuse the admission; the fence recalls it (ADR 4).
             Progress.want(draft, Wanted.FENCE);
         }
         EarlyService.endIfOver(draft);

@@ -10,8 +10,8 @@ import io.muster.core.LeaderMemory.FirstJoin.Stage;
 import io.muster.core.OffsetsDigest;
 
 /**
- * Serves the members of a group that was found vacant upstream while its claim waits for its turn (ADR 17). They get partitions but
- * commit nothing, so any offset that changes before the claim is held was committed by somebody else.
+ * Serves the members of a group that was found vacant upstream while its claim waits for its turn (ADR 5). They get
+ * partitions but commit nothing, so any offset that changes before the claim is held was committed by somebody else.
  */
 final class EarlyService {
     /** With the back-off, about 13 seconds: longer than a broker's fail-over. */

@@ -17,7 +17,7 @@ import java.util.Optional;
  * gateway. Transactions are exempt, because a member may have several producers.
  *
  * <p>One leader compares the ages of connections. Its successor knows only the last connection in the log. It accepts another one
- * that was provably opened later, and refuses the rest; a live client then reconnects (ADR 9).
+ * that was provably opened later, and refuses the rest; a live client then reconnects (ADR 4).
  */
 final class MemberConnections {
     private static final int FEW = 64;

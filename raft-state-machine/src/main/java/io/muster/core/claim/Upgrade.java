@@ -27,9 +27,9 @@ import java.util.List;
 import java.util.Optional;
 
 /**
- * Takes a live classic group over from the brokers (ADR 41). The group is read twice. The first reading changes nothing, and decides
- * whether it can be converted. The second follows the interception of its requests, and gives the members. They are then removed
- * upstream, which fences their commits there, and the claim is taken.
+ * Takes a live classic group over from the brokers (ADR 15). The group is read twice. The first reading changes
+ * nothing, and decides whether it can be converted. The second follows the interception of its requests, and gives the
+ * members. They are then removed upstream, which fences their commits there, and the claim is taken.
  */
 final class Upgrade {
     /**

@@ -10,8 +10,8 @@ import io.muster.core.Migration;
 import java.util.List;
 
 /**
- * Sends the classic members of a group back to the brokers (ADR 41). They go on committing under the claim until each has given up its
- * partitions and asked to rejoin. The claim leaves after the last.
+ * Sends the classic members of a group back to the brokers (ADR 15). They go on committing under the claim until each
+ * has given up its partitions and asked to rejoin. The claim leaves after the last.
  */
 final class Downgrade {
     /** How long a group that was just upgraded waits for the member that asked for it. */

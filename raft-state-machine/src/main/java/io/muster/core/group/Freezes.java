@@ -22,7 +22,10 @@ import io.muster.core.group.MemberRemoval.EpochRaise;
 import java.util.Collection;
 import java.util.Optional;
 
-/** Begins and ends freezes, and notes who comes and goes meanwhile. {@link FrozenTarget} computes the assignments (ADR 36). */
+/**
+ * Begins and ends freezes, and notes who comes and goes meanwhile. {@link FrozenTarget} computes the assignments
+ * (ADR 9).
+ */
 public final class Freezes {
     private static final TimerKey TIMER = new TimerKey(TimerKey.Kind.THAW, "");
     private static final int MAX_NOTE_LENGTH = 200;

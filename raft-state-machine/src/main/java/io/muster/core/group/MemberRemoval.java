@@ -30,7 +30,7 @@ import org.jspecify.annotations.Nullable;
  * @param epoch raises the group epoch once members are gone
  */
 public record MemberRemoval(EpochRaise epoch) {
-    /** More sessions than this that end in one decision share one epoch and one history entry (ADR 22). */
+    /** More sessions than this that end in one decision share one epoch and one history entry (ADR 6). */
     private static final int MOST_SINGLE_EXPIRIES = 10;
 
     /** Raises the epoch of a group. */

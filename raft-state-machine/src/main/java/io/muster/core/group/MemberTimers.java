@@ -39,8 +39,8 @@ public final class MemberTimers {
     }
 
     /**
-     * Records what is left of the session of a member that has missed two heartbeats (ADR 23). It keeps at least three heartbeat intervals,
-     * so that it can reach the next leader.
+     * Records what is left of the session of a member that has missed two heartbeats (ADR 9). It keeps at least three
+     * heartbeat intervals, so that it can reach the next leader.
      */
     static void recordRemainder(GroupDraft draft, MemberSilent silent) {
         if (draft.context().featureLevel() < FeatureLevel.SESSION_REMAINDERS

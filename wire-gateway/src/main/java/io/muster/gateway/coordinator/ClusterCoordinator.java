@@ -111,8 +111,8 @@ public final class ClusterCoordinator implements Coordinator, AutoCloseable {
     }
 
     /**
-     * Asks the next leader, once (docs/adr/0015). Its refusal never reaches the client: the lost answer may have raised the member's
-     * epoch, and then only the full heartbeat that follows NOT_COORDINATOR saves the member from being fenced.
+     * Asks the next leader, once (ADR 14). Its refusal never reaches the client: the lost answer may have raised the
+     * member's epoch, and then only the full heartbeat that follows NOT_COORDINATOR saves the member from being fenced.
      */
     private void repeat(
             MemberHeartbeat keepAlive, Response lost, long deadlineNanos, CompletableFuture<Response> decided) {

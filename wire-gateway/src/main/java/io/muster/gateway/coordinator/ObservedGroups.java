@@ -14,8 +14,9 @@ import java.util.function.Predicate;
 import org.jspecify.annotations.Nullable;
 
 /**
- * What this gateway has seen of the members of classic groups, for their upgrade (ADR 41). A member is remembered for its session timeout
- * after the broker last answered it. Memory is bounded: the members that were heard longest ago go first. Thread-safe.
+ * What this gateway has seen of the members of classic groups, for their upgrade (ADR 15). A member is remembered for
+ * its session timeout after the broker last answered it. Memory is bounded: the members that were heard longest ago go
+ * first. Thread-safe.
  */
 public final class ObservedGroups {
     /** Members, topics and partitions together; some tens of megabytes at most. */
@@ -115,7 +116,7 @@ public final class ObservedGroups {
     /**
      * Whether Muster gave the group up within the last 30 seconds. A member of the consumer protocol that was refused during the
      * downgrade may claim it again, just while the classic members rejoin, and before this gateway hears of it. And a broker that
-     * loads the group just then refuses them until the session of the placeholder has ended (ADR 42).
+     * loads the group just then refuses them until the session of the placeholder has ended (ADR 15).
      */
     public synchronized boolean wasJustReleased(String groupId) {
         Long at = releasedAtNanos.get(groupId);

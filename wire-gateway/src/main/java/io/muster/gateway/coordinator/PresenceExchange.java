@@ -14,7 +14,7 @@ import org.jspecify.annotations.Nullable;
 
 /**
  * Announces this gateway to all nodes, and merges their answers. A gateway is live while any answering node lists it, so one node is
- * enough (docs/adr/0021). Thread-safe.
+ * enough (ADR 11). Thread-safe.
  */
 final class PresenceExchange {
     /** Longer than an election, which must not move any broker. */

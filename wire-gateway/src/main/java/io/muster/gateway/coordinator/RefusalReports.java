@@ -7,8 +7,8 @@ import java.util.Map;
 import java.util.function.ObjLongConsumer;
 
 /**
- * Counts this gateway's refusals and sends the counts to every node, at a bounded rate (ADR 37). A node that connects gets all of them,
- * so it learns of those that happened while it was away. Thread-safe.
+ * Counts this gateway's refusals and sends the counts to every node, at a bounded rate (ADR 16). A node that connects
+ * gets all of them, so it learns of those that happened while it was away. Thread-safe.
  */
 final class RefusalReports {
     static final int MOST_PER_FRAME = 100;

@@ -1,7 +1,8 @@
 package io.muster.gateway.kafka;
 
 /**
- * Where a gateway shows the brokers: on a port each or, if its host has {@code {id}} in it, under a host name each on one port (ADR 28).
+ * Where a gateway shows the brokers: on a port each or, if its host has {@code {id}} in it, under a host name each on
+ * one port (ADR 11).
  *
  * @param host the gateway's advertised host
  */

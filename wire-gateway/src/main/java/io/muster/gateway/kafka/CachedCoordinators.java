@@ -4,9 +4,9 @@ import java.util.OptionalLong;
 import java.util.concurrent.TimeUnit;
 
 /**
- * Decides when one connection's client must forget its coordinator (ADR 43). librdkafka keeps a coordinator's address for as long as
- * FindCoordinator names the same broker id, even if that address is a dead gateway's. It forgets it on COORDINATOR_NOT_AVAILABLE. Confined to
- * the connection's thread.
+ * Decides when one connection's client must forget its coordinator (ADR 11). librdkafka keeps a coordinator's address
+ * for as long as FindCoordinator names the same broker id, even if that address is a dead gateway's. It forgets it on
+ * COORDINATOR_NOT_AVAILABLE. Confined to the connection's thread.
  */
 public final class CachedCoordinators {
     /** A client whose coordinator is unreachable asks every second. A client that starts within this time is delayed by one retry. */

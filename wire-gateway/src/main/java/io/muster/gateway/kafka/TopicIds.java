@@ -5,7 +5,7 @@ import java.util.UUID;
 import org.apache.kafka.common.Uuid;
 import org.apache.kafka.common.message.MetadataResponseData.MetadataResponseTopic;
 
-/** Ids for the topics of an upstream that has none. KIP-848 assigns partitions by topic id (ADR 25). */
+/** Ids for the topics of an upstream that has none. KIP-848 assigns partitions by topic id (ADR 11). */
 public final class TopicIds {
     private TopicIds() {}
 

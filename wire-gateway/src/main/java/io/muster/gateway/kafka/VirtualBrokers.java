@@ -23,8 +23,8 @@ import org.slf4j.LoggerFactory;
 /**
  * The upstream brokers that are known, and the gateway's port for each (see {@link AddressScheme}). Any thread.
  *
- * <p>A port leads to the address at which its broker was last seen, until the broker is removed or another one answers there (ADR 26).
- * A broker without an open port is not shown to clients, unless another gateway has a port for it.
+ * <p>A port leads to the address at which its broker was last seen, until the broker is removed or another one answers
+ * there (ADR 11). A broker without an open port is not shown to clients, unless another gateway has a port for it.
  */
 public final class VirtualBrokers {
     private static final Logger LOG = LoggerFactory.getLogger(VirtualBrokers.class);

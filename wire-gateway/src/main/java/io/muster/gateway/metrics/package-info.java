@@ -1,5 +1,5 @@
 /**
- * How meters are declared, for the gateway and for the process around it (ADR 30).
+ * How meters are declared, for the gateway and for the process around it (ADR 16).
  *
  * <p>May depend on Micrometer only.
  */

@@ -156,7 +156,8 @@ public final class Gateway implements AutoCloseable {
     }
 
     /**
-     * Rehearses the arrival of many clients, if a port is open and needs no certificate (ADR 24). Blocks for some seconds.
+     * Rehearses the arrival of many clients, if a port is open and needs no certificate (ADR 14). Blocks for some
+     * seconds.
      *
      * @return whether it ran to its end; a lost connection ends it early
      */

@@ -30,7 +30,7 @@ public record GatewayConfig(
         }
     }
 
-    /** Which gateways stand for the brokers in the answers to clients (docs/adr/0021). */
+    /** Which gateways stand for the brokers in the answers to clients (ADR 11). */
     public enum Advertise {
         /** The brokers are spread over all live gateways that have this setting. */
         ALL,

@@ -5,7 +5,7 @@ import java.util.Optional;
 import org.slf4j.Logger;
 import org.slf4j.LoggerFactory;
 
-/** Refuses settings under which the brokers would take a client for somebody else (ADR 27). */
+/** Refuses settings under which the brokers would take a client for somebody else (ADR 10). */
 public final class IdentityRules {
     private static final Logger LOG = LoggerFactory.getLogger(IdentityRules.class);
 

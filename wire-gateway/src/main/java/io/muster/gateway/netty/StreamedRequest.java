@@ -7,7 +7,10 @@ import io.netty.channel.ChannelFuture;
 import io.netty.channel.ChannelFutureListener;
 import java.util.function.Consumer;
 
-/** Sends a large request to its broker while it still arrives from the client (ADR 31). Confined to the client's event loop. */
+/**
+ * Sends a large request to its broker while it still arrives from the client (ADR 11). Confined to the client's event
+ * loop.
+ */
 final class StreamedRequest implements LargeFrame.Receiver {
     private final Channel client;
     private final Consumer<ByteBuf> send;

@@ -8,7 +8,10 @@ import io.netty.channel.ChannelFuture;
 import java.nio.ByteBuffer;
 import java.util.function.Consumer;
 
-/** Sends a large response to its client while it still arrives from the broker (ADR 31). Confined to the client's event loop. */
+/**
+ * Sends a large response to its client while it still arrives from the broker (ADR 11). Confined to the client's event
+ * loop.
+ */
 final class StreamedResponse implements LargeFrame.Receiver {
     private final Channel client;
     private final int correlationId;

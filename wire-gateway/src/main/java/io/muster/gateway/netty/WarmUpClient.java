@@ -21,8 +21,8 @@ import org.apache.kafka.common.protocol.Errors;
 import org.apache.kafka.common.utils.Utils;
 
 /**
- * Connects to its own gateway as the clients of a dead gateway would, so that their code is loaded and compiled when they come (ADR 24). It
- * never joins, so it changes nothing, here or upstream.
+ * Connects to its own gateway as the clients of a dead gateway would, so that their code is loaded and compiled when
+ * they come (ADR 14). It never joins, so it changes nothing, here or upstream.
  */
 final class WarmUpClient {
     /** HotSpot compiles a method after about 250 calls. */

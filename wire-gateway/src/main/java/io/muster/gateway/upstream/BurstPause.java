@@ -4,7 +4,10 @@ import java.util.ArrayList;
 import java.util.List;
 import java.util.function.BiConsumer;
 
-/** Holds back the claims of a burst of new groups until no more arrive, but for at most a minute (ADR 17). Confined to one thread. */
+/**
+ * Holds back the claims of a burst of new groups until no more arrive, but for at most a minute (ADR 5). Confined to
+ * one thread.
+ */
 final class BurstPause {
     /** Two default heartbeat intervals, in which the last members acknowledge their assignments. */
     static final long QUIET_MILLIS = 10_000;

@@ -26,7 +26,10 @@ import org.apache.kafka.common.message.DescribeGroupsResponseData.DescribedGroup
 import org.apache.kafka.common.message.DescribeGroupsResponseData.DescribedGroupMember;
 import org.apache.kafka.common.protocol.Errors;
 
-/** Joins a broker's description of a classic group with what the gateways have seen of it, or says why it cannot be upgraded (ADR 41). */
+/**
+ * Joins a broker's description of a classic group with what the gateways have seen of it, or says why it cannot be
+ * upgraded (ADR 15).
+ */
 final class ClassicConversion {
     private static final String STABLE = "Stable";
     private static final String AWAITING_SYNC = "CompletingRebalance";

@@ -19,7 +19,7 @@ import org.apache.kafka.common.requests.DescribeConfigsResponse;
 import org.slf4j.Logger;
 import org.slf4j.LoggerFactory;
 
-/** Finds out whether the expected broker answers at an address (ADR 26). Confined to the thread of its session. */
+/** Finds out whether the expected broker answers at an address (ADR 11). Confined to the thread of its session. */
 final class IdentityCheck {
     private static final Logger LOG = LoggerFactory.getLogger(IdentityCheck.class);
     private static final short FIRST_API_VERSIONS_WITH_IDS = 5;

@@ -19,8 +19,8 @@ import org.apache.kafka.common.utils.Utils;
 import org.jspecify.annotations.Nullable;
 
 /**
- * A second member of Muster's, which keeps a group from being empty while the claim and classic members change places (ADR 42). A broker
- * delays the first rebalance of an empty group by seconds.
+ * A second member of Muster's, which keeps a group from being empty while the claim and classic members change places
+ * (ADR 15). A broker delays the first rebalance of an empty group by seconds.
  *
  * <p>It supports the protocols of both sides and subscribes to nothing. If its gateway dies, its short session ends. An instance serves one
  * operation, and is confined to the network's thread.

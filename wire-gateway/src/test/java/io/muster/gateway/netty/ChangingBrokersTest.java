@@ -33,7 +33,9 @@ import org.junit.jupiter.api.BeforeEach;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
 
-/** A gateway's ports follow the brokers (ADR 26). Brokers 0 and 1 exist at first, and broker 0 is the bootstrap server. */
+/**
+ * A gateway's ports follow the brokers (ADR 11). Brokers 0 and 1 exist at first, and broker 0 is the bootstrap server.
+ */
 class ChangingBrokersTest {
     private static final Duration LONG = Duration.ofHours(1);
 

@@ -29,8 +29,9 @@ import org.apache.kafka.common.protocol.ApiMessage;
 import org.apache.kafka.common.protocol.Errors;
 
 /**
- * Passes the requests of a classic group's members to the broker, and notes what its answers show of them (ADR 41). An answer that
- * arrives after Muster has begun to take the group over no longer holds, and the member is told to rejoin, as Kafka tells it.
+ * Passes the requests of a classic group's members to the broker, and notes what its answers show of them (ADR 15). An
+ * answer that arrives after Muster has begun to take the group over no longer holds, and the member is told to rejoin,
+ * as Kafka tells it.
  */
 final class ClassicTraffic {
     /** A member id that no group has. */

@@ -82,8 +82,8 @@ public final class GroupErrors {
     }
 
     /**
-     * A broker's answer if it has a refusal, so that it is encoded anew: that is where a gateway notes refusals (ADR 37). Any other
-     * answer passes as it came.
+     * A broker's answer if it has a refusal, so that it is encoded anew: that is where a gateway notes refusals
+     * (ADR 16). Any other answer passes as it came.
      */
     static Optional<ApiMessage> ifRefusal(ApiMessage request, ApiMessage answer) {
         List<Found> found = new ArrayList<>(0);

@@ -23,8 +23,8 @@ import org.apache.kafka.common.protocol.ApiMessage;
 import org.apache.kafka.common.protocol.Errors;
 
 /**
- * JoinGroup (classic protocol). An owned consumer group with members takes the classic member in (ADR 41). An empty group is released to
- * the brokers, just as Kafka converts it to a classic group. Joins of any other group are passed.
+ * JoinGroup (classic protocol). An owned consumer group with members takes the classic member in (ADR 15). An empty
+ * group is released to the brokers, just as Kafka converts it to a classic group. Joins of any other group are passed.
  */
 final class JoinGroupApi implements Api {
     private static final short FIRST_THAT_LEARNS_ID = 4;

@@ -13,8 +13,9 @@ import java.util.function.Supplier;
 import org.jspecify.annotations.Nullable;
 
 /**
- * Obtains the admissions for the commits of one connection. The admission of a member that commits often stands until the end of the
- * current period, and covers that member's further commits without a round trip (ADR 13). Used on the connection's thread only.
+ * Obtains the admissions for the commits of one connection. The admission of a member that commits often stands until
+ * the end of the current period, and covers that member's further commits without a round trip (ADR 4). Used on the
+ * connection's thread only.
  */
 final class ConnectionAdmissions {
     /** The longest time for which an admission stands. */

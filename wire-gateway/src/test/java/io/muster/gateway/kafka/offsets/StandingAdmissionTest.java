@@ -16,7 +16,7 @@ import org.junit.jupiter.api.Test;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.MethodSource;
 
-/** Admissions that cover several commits (ADR 13). */
+/** Admissions that cover several commits (ADR 4). */
 class StandingAdmissionTest {
     private static final ClaimIdentity OLD = new ClaimIdentity("old", 1);
     private static final ClaimIdentity NEW = new ClaimIdentity("new", 1);
