@@ -25,6 +25,11 @@
     <!-- The time of every entry in every archive, so that builds are reproducible. deploy/release.sh sets it. -->
     <project.build.outputTimestamp>2026-01-01T00:00:00Z</project.build.outputTimestamp>
 
+    <!-- The tiers of the tests, as JUnit tag expressions (CONTRIBUTING.md). Tests without a tag run in every build. -->
+    <tests.included/>
+    <tests.excluded>full | soak</tests.excluded>
+    <tests.forks>2</tests.forks>
+
     <grpc.version>1.83.1</grpc.version>
     <protobuf.version>4.36.2</protobuf.version>
     <netty.version>4.2.18.Final</netty.version>
@@ -140,6 +145,11 @@
       <scope>test</scope>
     </dependency>
     <dependency>
+      <groupId>org.junit.platform</groupId>
+      <artifactId>junit-platform-launcher</artifactId>
+      <scope>test</scope>
+    </dependency>
+    <dependency>
       <groupId>org.assertj</groupId>
       <artifactId>assertj-core</artifactId>
       <scope>test</scope>
@@ -180,6 +190,8 @@
             <pluginId>grpc-java</pluginId>
             <pluginArtifact>io.grpc:protoc-gen-grpc-java:${grpc.version}:exe:${os.detected.classifier}</pluginArtifact>
             <pluginParameter>@generated=omit</pluginParameter>
+            <!-- Files that are written again would make every build compile all modules. -->
+            <checkStaleness>true</checkStaleness>
           </configuration>
           <executions>
             <execution>
@@ -246,6 +258,14 @@
           <artifactId>maven-surefire-plugin</artifactId>
           <version>3.5.4</version>
           <configuration>
+            <!-- TestDiscoveryTest fails if these miss a class with tests. -->
+            <includes>
+              <include>**/*Test.java</include>
+              <include>**/*Properties.java</include>
+            </includes>
+            <groups>${tests.included}</groups>
+            <excludedGroups>${tests.excluded}</excludedGroups>
+            <forkCount>${tests.forks}</forkCount>
             <environmentVariables>
               <!-- A node on a busy build machine may stand still for longer than the commands' usual second. -->
               <MUSTER_CONNECT_TIMEOUT>20</MUSTER_CONNECT_TIMEOUT>
@@ -255,6 +275,29 @@
             <trimStackTrace>false</trimStackTrace>
             <redirectTestOutputToFile>true</redirectTestOutputToFile>
           </configuration>
+        </plugin>
+        <plugin>
+          <groupId>org.codehaus.mojo</groupId>
+          <artifactId>build-helper-maven-plugin</artifactId>
+          <version>3.6.1</version>
+          <executions>
+            <!-- Each module compiles it with its own tests. A test jar would not exist in builds without tests. -->
+            <execution>
+              <id>test-support</id>
+              <goals>
+                <goal>add-test-source</goal>
+                <goal>add-test-resource</goal>
+              </goals>
+              <configuration>
+                <sources>
+                  <source>../storage/src/test-support/java</source>
+                </sources>
+                <resources>
+                  <resource><directory>../storage/src/test-support/resources</directory></resource>
+                </resources>
+              </configuration>
+            </execution>
+          </executions>
         </plugin>
         <plugin>
           <groupId>com.diffplug.spotless</groupId>
@@ -301,7 +344,77 @@
     <plugins>
       <plugin><groupId>org.apache.maven.plugins</groupId><artifactId>maven-enforcer-plugin</artifactId></plugin>
       <plugin><groupId>org.apache.maven.plugins</groupId><artifactId>maven-compiler-plugin</artifactId></plugin>
+      <plugin><groupId>org.codehaus.mojo</groupId><artifactId>build-helper-maven-plugin</artifactId></plugin>
       <plugin><groupId>com.diffplug.spotless</groupId><artifactId>spotless-maven-plugin</artifactId></plugin>
     </plugins>
   </build>
+
+  <profiles>
+    <!-- -Dtest=NAME runs a class of any tier. -->
+    <profile>
+      <id>named-tests</id>
+      <activation>
+        <property><name>test</name></property>
+      </activation>
+      <properties>
+        <tests.excluded/>
+      </properties>
+    </profile>
+    <!-- Adds the tests that need more time, more processes or further programs. -Dtests.included=full runs only those. -->
+    <profile>
+      <id>full</id>
+      <properties>
+        <tests.excluded>soak</tests.excluded>
+      </properties>
+    </profile>
+    <!-- Only the long runs. -->
+    <profile>
+      <id>soak</id>
+      <properties>
+        <tests.included>soak</tests.included>
+        <tests.excluded/>
+      </properties>
+    </profile>
+    <!-- -Dquick builds the distribution without checks, tests and packages. -->
+    <profile>
+      <id>quick</id>
+      <activation>
+        <property><name>quick</name></property>
+      </activation>
+      <properties>
+        <maven.test.skip>true</maven.test.skip>
+        <spotless.check.skip>true</spotless.check.skip>
+      </properties>
+      <build>
+        <pluginManagement>
+          <plugins>
+            <plugin>
+              <groupId>org.apache.maven.plugins</groupId>
+              <artifactId>maven-compiler-plugin</artifactId>
+              <configuration>
+                <proc>none</proc>
+                <annotationProcessorPaths combine.self="override"/>
+                <compilerArgs combine.self="override"/>
+                <!-- Only the checks read these. With another list of sources, the next ordinary build compiles and checks everything. -->
+                <excludes>
+                  <exclude>**/package-info.java</exclude>
+                </excludes>
+                <testExcludes>
+                  <exclude>**/package-info.java</exclude>
+                </testExcludes>
+              </configuration>
+              <executions>
+                <execution>
+                  <id>default-testCompile</id>
+                  <configuration>
+                    <compilerArgs combine.self="override"/>
+                  </configuration>
+                </execution>
+              </executions>
+            </plugin>
+          </plugins>
+        </pluginManagement>
+      </build>
+    </profile>
+  </profiles>
 </project>

@@ -8,8 +8,8 @@
   </parent>
   <artifactId>cluster-tests</artifactId>
   <properties>
-    <tests.included/>
-    <tests.excluded>soak</tests.excluded>
+    <!-- The classes share brokers, so they run side by side in one JVM (junit-platform.properties). -->
+    <tests.forks>1</tests.forks>
   </properties>
 
   <dependencies>
@@ -22,14 +22,6 @@
   </dependencies>
   <build>
     <plugins>
-      <plugin>
-        <groupId>org.apache.maven.plugins</groupId>
-        <artifactId>maven-surefire-plugin</artifactId>
-        <configuration>
-          <groups>${tests.included}</groups>
-          <excludedGroups>${tests.excluded}</excludedGroups>
-        </configuration>
-      </plugin>
       <!-- The class path of an old upstream broker, which must not mix with that of the tests. -->
       <plugin>
         <groupId>org.apache.maven.plugins</groupId>

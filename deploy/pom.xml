@@ -71,6 +71,7 @@
       <properties>
         <distribution>${project.build.directory}/muster-${project.version}/muster-${project.version}</distribution>
         <packages>${project.build.directory}/packages</packages>
+        <packages.phase>package</packages.phase>
         <!-- The project has no mail address. A packager gives their own (docs/releasing.md). -->
         <deb.maintainer>The Muster authors &lt;muster@example.invalid&gt;</deb.maintainer>
       </properties>
@@ -103,7 +104,7 @@
             <executions>
               <execution>
                 <id>chart</id>
-                <phase>package</phase>
+                <phase>${packages.phase}</phase>
                 <goals><goal>single</goal></goals>
                 <configuration>
                   <descriptors>
@@ -122,7 +123,7 @@
             <version>1.15</version>
             <executions>
               <execution>
-                <phase>package</phase>
+                <phase>${packages.phase}</phase>
                 <goals><goal>jdeb</goal></goals>
                 <configuration>
                   <controlDir>${basedir}/debian/control</controlDir>
@@ -184,7 +185,7 @@
             <executions>
               <execution>
                 <id>sbom</id>
-                <phase>package</phase>
+                <phase>${packages.phase}</phase>
                 <goals><goal>exec</goal></goals>
                 <configuration>
                   <executable>${java.home}/bin/java</executable>
@@ -207,6 +208,11 @@
             <artifactId>maven-failsafe-plugin</artifactId>
             <version>3.5.4</version>
             <configuration>
+              <includes>
+                <include>**/*IT.java</include>
+              </includes>
+              <groups>${tests.included}</groups>
+              <excludedGroups>${tests.excluded}</excludedGroups>
               <argLine>-XX:TieredStopAtLevel=1 -XX:+UseParallelGC</argLine>
               <trimStackTrace>false</trimStackTrace>
             </configuration>
@@ -221,6 +227,15 @@
           </plugin>
         </plugins>
       </build>
+    </profile>
+    <profile>
+      <id>quick</id>
+      <activation>
+        <property><name>quick</name></property>
+      </activation>
+      <properties>
+        <packages.phase>none</packages.phase>
+      </properties>
     </profile>
   </profiles>
 </project>

@@ -3,14 +3,17 @@ package io.muster.packaging;
 import static org.assertj.core.api.Assertions.assertThat;
 import static org.awaitility.Awaitility.await;
 
+import io.muster.testing.Prerequisites;
 import java.nio.file.Path;
 import java.time.Duration;
 import org.junit.jupiter.api.AfterEach;
 import org.junit.jupiter.api.BeforeEach;
+import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
 
 /** The life of the Debian package with the real dpkg, by the steps of docs/install.md, on a machine without a running systemd. */
+@Tag("full")
 class DebianPackageIT {
     private static final Duration LIMIT = Duration.ofMinutes(3);
     private static final String DEB = "/mnt/" + Built.DEB.getFileName();
@@ -28,7 +31,7 @@ class DebianPackageIT {
             for program in adduser logrotate setpriv systemd-analyze; do command -v $program; done
             test ! -e /etc/muster -a ! -e /var/lib/muster
             """;
-        Programs.skipUnless(
+        Prerequisites.require(
                 machine.attempt(suitable).exit() == 0,
                 "the Debian package needs a Debian with its own Java 17, logrotate and systemd's tools, and without Muster");
     }

@@ -3,13 +3,13 @@ package io.muster.packaging;
 import static org.assertj.core.api.Assertions.assertThat;
 
 import io.muster.cli.CommandRun;
+import io.muster.testing.Prerequisites;
 import java.io.File;
 import java.io.IOException;
 import java.nio.file.Files;
 import java.nio.file.Path;
 import java.util.concurrent.TimeUnit;
 import java.util.stream.Stream;
-import org.junit.jupiter.api.Assumptions;
 
 /** Runs the tools that check the packages. */
 final class Programs {
@@ -17,9 +17,9 @@ final class Programs {
 
     private Programs() {}
 
-    /** Runs a program from PATH to its end, or skips the test if there is none. */
+    /** Runs a program from PATH to its end. See {@link Prerequisites} for a program that is missing. */
     static CommandRun run(String program, Object... arguments) throws IOException, InterruptedException {
-        skipUnless(isOnPath(program), program + " is not on PATH");
+        Prerequisites.require(isOnPath(program), program + " is not on PATH");
         Path output = Files.createTempFile("muster-test-", ".log");
         Process process = new ProcessBuilder(
                         Stream.concat(Stream.of(program), Stream.of(arguments).map(Object::toString))
@@ -36,13 +36,6 @@ final class Programs {
         } finally {
             process.destroyForcibly();
             Files.delete(output);
-        }
-    }
-
-    static void skipUnless(boolean possible, String reason) {
-        if (!possible) {
-            System.err.println("SKIPPED: " + reason);
-            Assumptions.abort("SKIPPED: " + reason);
         }
     }
 

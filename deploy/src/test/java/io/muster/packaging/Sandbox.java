@@ -3,6 +3,7 @@ package io.muster.packaging;
 import static java.nio.charset.StandardCharsets.UTF_8;
 
 import io.muster.cli.CommandRun;
+import io.muster.testing.Prerequisites;
 import java.io.IOException;
 import java.nio.file.Path;
 import java.util.ArrayList;
@@ -28,7 +29,7 @@ final class Sandbox implements AutoCloseable {
      * @param shared appears read-only as /mnt
      */
     static Sandbox open(Path scratch, Path shared) throws IOException {
-        Programs.skipUnless(Programs.isOnPath("unshare"), "unshare is not on PATH");
+        Prerequisites.require(Programs.isOnPath("unshare"), "unshare is not on PATH");
         String command = "exec unshare --mount --net --pid --fork --kill-child bash \"$@\"";
         Process unshare = new ProcessBuilder(
                         List.of("sh", "-c", command, "sh", SCRIPT, scratch.toString(), shared.toString()))
@@ -37,7 +38,7 @@ final class Sandbox implements AutoCloseable {
         List<String> said = new ArrayList<>();
         if (unshare.inputReader(UTF_8).lines().peek(said::add).noneMatch("ready"::equals)) {
             unshare.destroyForcibly();
-            Programs.skipUnless(false, "no sandbox for the Debian package, which needs root and overlayfs: " + said);
+            Prerequisites.require(false, "no sandbox for the Debian package, which needs root and overlayfs: " + said);
         }
         return new Sandbox(unshare);
     }

@@ -15,8 +15,8 @@ import io.muster.session.ConnectedGateway;
 import io.muster.session.CoordinatorSession;
 import io.muster.session.GatewayPresence;
 import io.muster.session.ShardLeadership;
+import io.muster.testing.TestPorts;
 import java.io.IOException;
-import java.net.ServerSocket;
 import java.nio.file.Files;
 import java.nio.file.Path;
 import java.time.Duration;
@@ -29,12 +29,14 @@ import java.util.concurrent.ExecutorService;
 import java.util.concurrent.Executors;
 import java.util.concurrent.Future;
 import org.junit.jupiter.api.AfterEach;
+import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.Timeout;
 import org.junit.jupiter.api.io.TempDir;
 
 /** Three nodes with three shards in this process, on real Ratis. */
 @Timeout(180)
+@Tag("full")
 final class LeaderSpreadTest {
     private static final Duration PATIENCE = Duration.ofSeconds(60);
     private static final List<String> IDS = List.of("n1", "n2", "n3");
@@ -172,15 +174,11 @@ final class LeaderSpreadTest {
         return node;
     }
 
-    private static List<RaftMember> members() throws IOException {
-        try (ServerSocket one = new ServerSocket(0);
-                ServerSocket two = new ServerSocket(0);
-                ServerSocket three = new ServerSocket(0)) {
-            return List.of(member("n1", one), member("n2", two), member("n3", three));
-        }
+    private static List<RaftMember> members() {
+        return List.of(member("n1"), member("n2"), member("n3"));
     }
 
-    private static RaftMember member(String id, ServerSocket port) {
-        return new RaftMember(id, "127.0.0.1:" + port.getLocalPort());
+    private static RaftMember member(String id) {
+        return new RaftMember(id, "127.0.0.1:" + TestPorts.findOne());
     }
 }

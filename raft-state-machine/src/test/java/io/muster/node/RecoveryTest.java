@@ -14,9 +14,8 @@ import io.muster.runtime.LogEntry;
 import io.muster.runtime.RecordBatch;
 import io.muster.runtime.ShardChange;
 import io.muster.runtime.Token;
+import io.muster.testing.TestPorts;
 import java.io.IOException;
-import java.net.InetAddress;
-import java.net.ServerSocket;
 import java.nio.file.Files;
 import java.nio.file.Path;
 import java.time.Duration;
@@ -111,10 +110,8 @@ final class RecoveryTest {
         return RatisNode.start(config, (reason, cause) -> fatal.add(reason));
     }
 
-    private static MembershipConfig config(Path directory) throws IOException {
-        try (ServerSocket free = new ServerSocket(0, 1, InetAddress.getLoopbackAddress())) {
-            return new MembershipConfig(
-                    "n1", directory, CLUSTER, List.of(new RaftMember("n1", "127.0.0.1:" + free.getLocalPort())));
-        }
+    private static MembershipConfig config(Path directory) {
+        return new MembershipConfig(
+                "n1", directory, CLUSTER, List.of(new RaftMember("n1", "127.0.0.1:" + TestPorts.findOne())));
     }
 }

@@ -4,10 +4,9 @@ import static org.assertj.core.api.Assertions.assertThat;
 import static org.awaitility.Awaitility.await;
 
 import io.muster.runtime.NodeDirectory;
+import io.muster.testing.TestPorts;
 import java.io.IOException;
 import java.io.UncheckedIOException;
-import java.net.InetAddress;
-import java.net.ServerSocket;
 import java.nio.file.Files;
 import java.nio.file.Path;
 import java.time.Duration;
@@ -49,15 +48,10 @@ final class ChangingNodes implements AutoCloseable {
     }
 
     /** Gives a node a new address, and returns it. */
-    String move(String id) throws IOException {
-        try (ServerSocket free = new ServerSocket(0, 1, InetAddress.getLoopbackAddress())) {
-            String address = "127.0.0.1:" + free.getLocalPort();
-            if (addresses.values().stream().anyMatch(known -> known.address().equals(address))) {
-                return move(id);
-            }
-            addresses.put(id, new RaftMember(id, address));
-            return address;
-        }
+    String move(String id) {
+        String address = "127.0.0.1:" + TestPorts.findOne();
+        addresses.put(id, new RaftMember(id, address));
+        return address;
     }
 
     String address(String id) {

@@ -2,9 +2,8 @@ package io.muster.raft;
 
 import static org.assertj.core.api.Assertions.assertThat;
 
+import io.muster.testing.TestPorts;
 import java.io.IOException;
-import java.net.InetAddress;
-import java.net.ServerSocket;
 import java.nio.file.Path;
 import java.util.List;
 import java.util.Set;
@@ -42,7 +41,10 @@ final class FollowerAcknowledgementTest {
         // Given
         RaftGroup group = RaftGroup.valueOf(
                 RaftGroupId.valueOf(new UUID(0, 1)),
-                List.of(peer(FOLLOWER, freePort()), peer(LEADER, freePort()), peer("n3", freePort())));
+                List.of(
+                        peer(FOLLOWER, TestPorts.findOne()),
+                        peer(LEADER, TestPorts.findOne()),
+                        peer("n3", TestPorts.findOne())));
         RaftConfig config = new RaftConfig(
                 new RaftConfig.Cluster("test", 1, null, List.of()),
                 new RaftConfig.Self(FOLLOWER, dir, ""),
@@ -51,7 +53,7 @@ final class FollowerAcknowledgementTest {
         try (RaftServer follower = RaftServer.newBuilder()
                 .setServerId(RaftPeerId.valueOf(FOLLOWER))
                 .setGroup(group)
-                .setProperties(RaftSettings.of(config, "127.0.0.1", freePort()))
+                .setProperties(RaftSettings.of(config, "127.0.0.1", TestPorts.findOne()))
                 .setStateMachineRegistry(id -> new BaseStateMachine())
                 .build()) {
             follower.start();
@@ -96,11 +98,5 @@ final class FollowerAcknowledgementTest {
 
     private static RaftPeer peer(String id, int port) {
         return RaftPeer.newBuilder().setId(id).setAddress("127.0.0.1:" + port).build();
-    }
-
-    private static int freePort() throws IOException {
-        try (ServerSocket socket = new ServerSocket(0, 1, InetAddress.getLoopbackAddress())) {
-            return socket.getLocalPort();
-        }
     }
 }

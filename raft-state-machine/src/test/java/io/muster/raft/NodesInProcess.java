@@ -16,10 +16,9 @@ import io.muster.security.ClusterSecret;
 import io.muster.storage.AppliedIndex;
 import io.muster.storage.ShardStore;
 import io.muster.storage.StoreBatch;
+import io.muster.testing.TestPorts;
 import java.io.IOException;
 import java.io.UncheckedIOException;
-import java.net.InetAddress;
-import java.net.ServerSocket;
 import java.nio.file.Files;
 import java.nio.file.Path;
 import java.time.Duration;
@@ -97,18 +96,13 @@ final class NodesInProcess implements AutoCloseable {
 
     private static NodesInProcess layOut(Path dir, int count, boolean linked) throws IOException {
         List<RaftMember> members = new ArrayList<>();
-        List<ServerSocket> held = new ArrayList<>();
-        for (int i = 1; i <= count; i++) {
-            ServerSocket socket = new ServerSocket(0, 1, InetAddress.getLoopbackAddress());
-            held.add(socket);
-            members.add(new RaftMember("n" + i, "127.0.0.1:" + socket.getLocalPort()));
+        List<Integer> ports = TestPorts.find(count);
+        for (int i = 0; i < count; i++) {
+            members.add(new RaftMember("n" + (i + 1), "127.0.0.1:" + ports.get(i)));
         }
         NodesInProcess all = new NodesInProcess(dir, members);
         for (int to = 0; linked && to < count; to++) {
-            all.linkTo(members.get(to).id(), held.get(to).getLocalPort());
-        }
-        for (ServerSocket socket : held) {
-            socket.close();
+            all.linkTo(members.get(to).id(), ports.get(to));
         }
         return all;
     }

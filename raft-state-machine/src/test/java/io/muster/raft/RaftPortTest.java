@@ -20,9 +20,8 @@ import io.muster.runtime.ShardChange;
 import io.muster.runtime.Token;
 import io.muster.security.ClusterSecret;
 import io.muster.storage.RocksShardStore;
+import io.muster.testing.TestPorts;
 import java.io.IOException;
-import java.net.InetAddress;
-import java.net.ServerSocket;
 import java.nio.file.Path;
 import java.time.Duration;
 import java.util.List;
@@ -54,10 +53,12 @@ import org.apache.ratis.thirdparty.io.grpc.stub.MetadataUtils;
 import org.jspecify.annotations.Nullable;
 import org.junit.jupiter.api.AfterEach;
 import org.junit.jupiter.api.BeforeEach;
+import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
 
 /** One node, and what strangers try on its Raft port. The node knows itself as 127.0.0.1; strangers call it localhost. */
+@Tag("full")
 final class RaftPortTest {
     private static final Duration PATIENCE = Duration.ofSeconds(30);
     private static final RaftGroupId SHARD =
@@ -69,15 +70,9 @@ final class RaftPortTest {
 
     private final ConcurrentLinkedQueue<String> fatal = new ConcurrentLinkedQueue<>();
     private final AtomicLong term = new AtomicLong();
-    private final int port;
+    private final int port = TestPorts.findOne();
     private long sequence;
     private @Nullable RatisNode started;
-
-    RaftPortTest() throws IOException {
-        try (ServerSocket socket = new ServerSocket(0, 1, InetAddress.getLoopbackAddress())) {
-            port = socket.getLocalPort();
-        }
-    }
 
     @BeforeEach
     void start() throws IOException {

@@ -1,7 +1,6 @@
 package io.muster.cluster.clients;
 
 import static org.assertj.core.api.Assertions.assertThat;
-import static org.assertj.core.api.Assumptions.assumeThat;
 
 import io.muster.cluster.kafka.KafkaBrokers;
 import io.muster.cluster.kafka.KafkaSetup;
@@ -11,6 +10,7 @@ import io.muster.cluster.nodes.MusterCluster;
 import io.muster.cluster.nodes.MusterNode;
 import io.muster.cluster.nodes.NodeHost;
 import io.muster.cluster.nodes.SmallDisk;
+import io.muster.testing.Prerequisites;
 import java.io.UncheckedIOException;
 import java.nio.file.Path;
 import java.time.Duration;
@@ -63,7 +63,7 @@ class FullDisksTest {
     void fullDisks_endTheirNodes_andCostNothingAcknowledged(int nodes) throws Exception {
         for (int i = 0; i < nodes; i++) {
             Optional<SmallDisk> disk = SmallDisk.mount(MEGABYTES);
-            assumeThat(disk).isPresent();
+            Prerequisites.require(disk.isPresent(), "no file system can be mounted");
             disks.add(disk.orElseThrow());
         }
         List<NodeHost> hosts =

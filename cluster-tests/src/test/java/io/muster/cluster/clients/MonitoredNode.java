@@ -3,10 +3,10 @@ package io.muster.cluster.clients;
 import static org.assertj.core.api.Assertions.assertThat;
 import static org.awaitility.Awaitility.await;
 
-import io.muster.cluster.kafka.TestPorts;
 import io.muster.cluster.nodes.MusterNode;
 import io.muster.rpc.proto.AdminWire;
 import io.muster.session.ConnectedGateways;
+import io.muster.testing.TestPorts;
 import java.io.IOException;
 import java.net.URI;
 import java.net.http.HttpClient;
@@ -20,7 +20,7 @@ final class MonitoredNode {
 
     private final HttpClient http =
             HttpClient.newBuilder().version(HttpClient.Version.HTTP_1_1).build();
-    private final int port = TestPorts.find(1).get(0);
+    private final int port = TestPorts.findOne();
 
     /** The section of the node's configuration. */
     String config() {

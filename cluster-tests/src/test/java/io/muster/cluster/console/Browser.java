@@ -2,7 +2,8 @@ package io.muster.cluster.console;
 
 import com.fasterxml.jackson.databind.JsonNode;
 import com.fasterxml.jackson.databind.ObjectMapper;
-import io.muster.cluster.kafka.TestPorts;
+import io.muster.testing.Prerequisites;
+import io.muster.testing.TestPorts;
 import java.io.File;
 import java.io.IOException;
 import java.io.UncheckedIOException;
@@ -20,7 +21,6 @@ import java.util.Map;
 import java.util.Optional;
 import java.util.stream.Stream;
 import org.awaitility.Awaitility;
-import org.junit.jupiter.api.Assumptions;
 
 /** A headless Chromium, driven through chromedriver's WebDriver protocol. It resolves no name, so it stays on this machine. */
 final class Browser implements AutoCloseable {
@@ -42,7 +42,7 @@ final class Browser implements AutoCloseable {
     Browser() throws IOException {
         Path chromium = program("CHROMIUM", "chromium", "chromium-browser", "google-chrome");
         Path chromedriver = program("CHROMEDRIVER", "chromedriver");
-        int port = TestPorts.find(1).get(0);
+        int port = TestPorts.findOne();
         this.url = "http://127.0.0.1:" + port;
         this.driver = new ProcessBuilder(chromedriver.toString(), "--port=" + port)
                 .redirectErrorStream(true)
@@ -70,12 +70,7 @@ final class Browser implements AutoCloseable {
                         .flatMap(directory -> Stream.of(names).map(name -> Path.of(directory, name)))
                         .filter(Files::isExecutable)
                         .findFirst());
-        if (found.isEmpty()) {
-            String reason =
-                    "SKIPPED the console's tests: " + names[0] + " is not on PATH, and " + variable + " is not set";
-            System.err.println(reason);
-            Assumptions.abort(reason);
-        }
+        Prerequisites.require(found.isPresent(), names[0] + " is not on PATH, and " + variable + " is not set");
         return found.orElseThrow();
     }
 

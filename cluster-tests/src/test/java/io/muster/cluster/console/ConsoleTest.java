@@ -8,9 +8,9 @@ import io.muster.cluster.kafka.KafkaSetup;
 import io.muster.cluster.kafka.KafkaVersion;
 import io.muster.cluster.kafka.RawKafka;
 import io.muster.cluster.kafka.SharedKafka;
-import io.muster.cluster.kafka.TestPorts;
 import io.muster.cluster.nodes.MusterCluster;
 import io.muster.cluster.nodes.MusterNode;
+import io.muster.testing.TestPorts;
 import java.io.PrintWriter;
 import java.io.StringWriter;
 import java.net.URLEncoder;
@@ -35,6 +35,7 @@ import org.junit.jupiter.api.AfterEach;
 import org.junit.jupiter.api.BeforeAll;
 import org.junit.jupiter.api.MethodOrderer;
 import org.junit.jupiter.api.Order;
+import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.TestInstance;
 import org.junit.jupiter.api.TestMethodOrder;
@@ -44,6 +45,7 @@ import picocli.CommandLine;
 /** One browser in front of three nodes. No test reloads the page in order to see a change. */
 @TestInstance(TestInstance.Lifecycle.PER_CLASS)
 @TestMethodOrder(MethodOrderer.OrderAnnotation.class)
+@Tag("full")
 class ConsoleTest {
     private static final Duration LIMIT = Duration.ofSeconds(60);
     private static final int CONNECTIONS = 20;
@@ -65,7 +67,7 @@ class ConsoleTest {
     void start() throws Exception {
         browser = new Browser();
         muster = MusterCluster.startPrepared(KAFKA.brokers(), node -> {
-            consolePorts.put(node.id(), TestPorts.find(1).get(0));
+            consolePorts.put(node.id(), TestPorts.findOne());
             node.editConfig(file -> file + """
                     console: {port: %d}
                     coordinator:

@@ -8,7 +8,7 @@ import com.fasterxml.jackson.databind.ObjectMapper;
 import io.muster.cluster.clients.NumberedTopic;
 import io.muster.cluster.clients.OtherClient;
 import io.muster.cluster.kafka.ChildProcess;
-import io.muster.cluster.kafka.TestPorts;
+import io.muster.testing.TestPorts;
 import io.netty.pkitesting.X509Bundle;
 import java.io.BufferedReader;
 import java.io.IOException;
@@ -39,7 +39,7 @@ class SecuredClientsTest {
     @Test
     void otherClients_readWithEachMechanism() throws Exception {
         List<OtherClient> clients = OtherClient.installed();
-        assumeFalse(clients.isEmpty(), "no other client is named, see CONTRIBUTING.md");
+        assumeFalse(clients.isEmpty(), "no other client is named, see docs/testing.md");
         try (SecuredKafka kafka = new SecuredKafka();
                 ChildProcess node = startNode(kafka);
                 var producer = new KafkaProducer<>(

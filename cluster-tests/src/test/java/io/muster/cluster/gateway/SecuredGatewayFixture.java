@@ -6,7 +6,6 @@ import static org.awaitility.Awaitility.await;
 
 import io.muster.cluster.gateway.SecuredKafka.Listener;
 import io.muster.cluster.kafka.RawKafka;
-import io.muster.cluster.kafka.TestPorts;
 import io.muster.core.CoordinatorConfig;
 import io.muster.gateway.netty.Gateway;
 import io.muster.gateway.netty.GatewayConfig;
@@ -14,6 +13,7 @@ import io.muster.gateway.netty.TlsConfig;
 import io.muster.gateway.netty.TlsConfig.ClientCertificates;
 import io.muster.gateway.upstream.UpstreamConfig;
 import io.muster.gateway.upstream.UpstreamConfig.SharedRight;
+import io.muster.testing.TestPorts;
 import io.netty.pkitesting.X509Bundle;
 import java.io.UncheckedIOException;
 import java.net.SocketTimeoutException;
@@ -58,7 +58,7 @@ abstract class SecuredGatewayFixture {
     @TempDir
     Path directory;
 
-    final int port = TestPorts.findRange(1);
+    final int port = TestPorts.findOne();
     Gateway gateway;
 
     @AfterEach

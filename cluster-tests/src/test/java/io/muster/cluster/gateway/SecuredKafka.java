@@ -2,8 +2,8 @@ package io.muster.cluster.gateway;
 
 import io.muster.cluster.kafka.KafkaBrokers;
 import io.muster.cluster.kafka.KafkaVersion;
-import io.muster.cluster.kafka.TestPorts;
 import io.muster.cluster.kafka.Users;
+import io.muster.testing.TestPorts;
 import java.time.Duration;
 import java.util.HashMap;
 import java.util.List;

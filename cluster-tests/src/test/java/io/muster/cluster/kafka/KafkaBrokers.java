@@ -1,5 +1,6 @@
 package io.muster.cluster.kafka;
 
+import io.muster.testing.TestPorts;
 import java.io.IOException;
 import java.io.UncheckedIOException;
 import java.net.Socket;
@@ -21,6 +22,7 @@ import org.apache.kafka.common.ElectionType;
 import org.apache.kafka.common.message.ApiVersionsRequestData;
 import org.apache.kafka.common.message.ApiVersionsResponseData;
 import org.apache.kafka.common.protocol.ApiKeys;
+import org.apache.kafka.common.utils.Utils;
 import org.awaitility.Awaitility;
 
 /**
@@ -149,7 +151,7 @@ public final class KafkaBrokers implements AutoCloseable {
 
     /** Starts a broker that was killed again, at another port. */
     public void move(int id) {
-        ports.set(id, TestPorts.findRange(1));
+        ports.set(id, TestPorts.findOne());
         configure(id);
         restart(id);
     }
@@ -192,6 +194,10 @@ public final class KafkaBrokers implements AutoCloseable {
     }
 
     private void format(int id) {
+        FormattedDirectories.create(setup, id, data(id), () -> runStorageTool(id));
+    }
+
+    private void runStorageTool(int id) {
         List<String> command = new ArrayList<>(List.of("kafka.tools.StorageTool", "format"));
         command.addAll(List.of("--cluster-id", CLUSTER_ID));
         command.addAll(List.of("--config", propertiesFile(id).toString()));
@@ -328,14 +334,8 @@ public final class KafkaBrokers implements AutoCloseable {
     }
 
     private void deleteData(int id) {
-        if (!Files.exists(data(id))) {
-            return;
-        }
-        try (var files = Files.walk(data(id))) {
-            List<Path> deepestFirst = files.sorted((a, b) -> b.compareTo(a)).toList();
-            for (Path file : deepestFirst) {
-                Files.deleteIfExists(file);
-            }
+        try {
+            Utils.delete(data(id).toFile());
         } catch (IOException e) {
             throw new UncheckedIOException(e);
         }

@@ -12,12 +12,12 @@ import io.muster.cluster.clients.NumberedTopic;
 import io.muster.cluster.kafka.KafkaSetup;
 import io.muster.cluster.kafka.KafkaVersion;
 import io.muster.cluster.kafka.SharedKafka;
-import io.muster.cluster.kafka.TestPorts;
 import io.muster.cluster.nodes.MusterLayout.Place;
 import io.muster.cluster.soak.OffsetWatch;
 import io.muster.cluster.soak.Violations;
 import io.muster.rpc.proto.AdminWire;
 import io.muster.rpc.proto.AdminWire.GroupDetails;
+import io.muster.testing.TestPorts;
 import java.io.IOException;
 import java.io.PrintWriter;
 import java.io.StringWriter;
@@ -33,12 +33,14 @@ import java.util.concurrent.ConcurrentMap;
 import java.util.function.IntUnaryOperator;
 import java.util.function.UnaryOperator;
 import org.junit.jupiter.api.AfterEach;
+import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.extension.RegisterExtension;
 import org.junit.jupiter.api.io.TempDir;
 import picocli.CommandLine;
 
 /** A cluster is lost some time after its backup and restored on other nodes, while its clients keep running. Then it comes back. */
+@Tag("full")
 class BackupAndRestoreTest {
     @RegisterExtension
     static final SharedKafka KAFKA = new SharedKafka(KafkaSetup.withoutModernGroups(KafkaVersion.V4_4));
@@ -173,7 +175,7 @@ class BackupAndRestoreTest {
                         place.host(),
                         place.raftPort(),
                         place.rpcPort(),
-                        TestPorts.findRange(1),
+                        TestPorts.findOne(),
                         place.directory()));
         List<MusterNode> nodes = layout.places().stream()
                 .limit(2)

@@ -3,11 +3,11 @@ package io.muster.cluster.nodes;
 import static java.nio.charset.StandardCharsets.UTF_8;
 import static org.assertj.core.api.Assertions.assertThat;
 
+import io.muster.testing.Prerequisites;
 import java.io.IOException;
 import java.nio.file.Path;
 import java.util.ArrayList;
 import java.util.List;
-import org.junit.jupiter.api.Assumptions;
 
 /** Runs the programs of deploy/examples against a node, as docs/admin-api.md says, and returns their output. */
 record ClientExamples(String address, Path tlsDirectory) {
@@ -22,16 +22,13 @@ record ClientExamples(String address, Path tlsDirectory) {
         return run(command);
     }
 
-    /** Skips the test unless Debian's gRPC packages are installed. The generated modules go to {@code scratch}. */
+    /** Needs Debian's gRPC packages. The generated modules go to {@code scratch}. */
     String python(String file, Path scratch) throws IOException, InterruptedException {
         String tools =
                 "command -v protoc && command -v grpc_python_plugin && /usr/bin/python3 -c 'import grpc, google.protobuf'";
-        if (new ProcessBuilder("sh", "-c", tools).start().waitFor() != 0) {
-            String reason =
-                    "SKIPPED: needs protobuf-compiler, protobuf-compiler-grpc, python3-grpcio and python3-protobuf";
-            System.err.println(reason);
-            Assumptions.abort(reason);
-        }
+        Prerequisites.require(
+                new ProcessBuilder("sh", "-c", tools).start().waitFor() == 0,
+                "protobuf-compiler, protobuf-compiler-grpc, python3-grpcio or python3-protobuf is not installed");
         String script = """
             protoc -I ../raft-state-machine/src/main/proto --python_out="$0" --grpc_out="$0" \\
                 --plugin=protoc-gen-grpc="$(command -v grpc_python_plugin)" admin.proto

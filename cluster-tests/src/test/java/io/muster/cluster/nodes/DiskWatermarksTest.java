@@ -1,7 +1,6 @@
 package io.muster.cluster.nodes;
 
 import static org.assertj.core.api.Assertions.assertThat;
-import static org.assertj.core.api.Assumptions.assumeThat;
 import static org.awaitility.Awaitility.await;
 
 import io.grpc.StatusRuntimeException;
@@ -12,6 +11,7 @@ import io.muster.cluster.kafka.KafkaVersion;
 import io.muster.cluster.kafka.SharedKafka;
 import io.muster.rpc.proto.AdminWire;
 import io.muster.rpc.proto.AdminWire.DiskStatus.State;
+import io.muster.testing.Prerequisites;
 import java.time.Duration;
 import java.util.List;
 import java.util.Optional;
@@ -35,7 +35,7 @@ class DiskWatermarksTest {
     @Test
     void fillingDisk_warns_refusesNewGroups_andStopsItsNodeWithoutFencingAnyone() throws Exception {
         Optional<SmallDisk> mounted = SmallDisk.mount(200);
-        assumeThat(mounted).isPresent();
+        Prerequisites.require(mounted.isPresent(), "no file system can be mounted");
         NumberedTopic.create(KAFKA.brokers().bootstrap(), TOPIC, 2, 1);
         try (SmallDisk disk = mounted.orElseThrow();
                 MusterCluster muster = MusterCluster.start(

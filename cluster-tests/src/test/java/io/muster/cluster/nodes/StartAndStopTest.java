@@ -3,11 +3,11 @@ package io.muster.cluster.nodes;
 import static org.assertj.core.api.Assertions.assertThat;
 import static org.awaitility.Awaitility.await;
 
-import io.muster.cluster.kafka.TestPorts;
 import io.muster.codec.StoredRecords;
 import io.muster.core.FeatureLevel;
 import io.muster.storage.RocksShardStore;
 import io.muster.storage.StoreBatch;
+import io.muster.testing.TestPorts;
 import java.io.IOException;
 import java.nio.file.Files;
 import java.nio.file.Path;
@@ -15,10 +15,12 @@ import java.time.Duration;
 import java.util.List;
 import java.util.function.IntUnaryOperator;
 import java.util.stream.Stream;
+import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
 
 /** What a node's process tells its operator and its service manager. No broker answers it. */
+@Tag("full")
 class StartAndStopTest {
     private static final Duration LIMIT = Duration.ofSeconds(60);
 

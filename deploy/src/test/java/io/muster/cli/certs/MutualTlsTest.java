@@ -28,13 +28,13 @@ import io.muster.rpc.proto.CoordinatorServiceGrpc;
 import io.muster.rpc.proto.PeerServiceGrpc;
 import io.muster.security.ClusterRole;
 import io.muster.security.ClusterTls;
+import io.muster.testing.TestPorts;
 import java.io.File;
 import java.io.IOException;
 import java.io.InputStream;
 import java.lang.reflect.Proxy;
 import java.net.InetAddress;
 import java.net.InetSocketAddress;
-import java.net.ServerSocket;
 import java.nio.file.Files;
 import java.nio.file.Path;
 import java.security.cert.X509Certificate;
@@ -120,7 +120,7 @@ class MutualTlsTest {
 
     @Test
     void raftPort_admitsNodesOnly(@TempDir Path data) throws Exception {
-        int port = freePort();
+        int port = TestPorts.findOne();
         RaftConfig config = new RaftConfig(
                 new RaftConfig.Cluster("test", 1, tls("node"), List.of(new RaftMember("node", HOST + ":" + port))),
                 new RaftConfig.Self("node", data, ""),
@@ -253,11 +253,5 @@ class MutualTlsTest {
 
     private static File file(String name) {
         return certs.resolve(name).toFile();
-    }
-
-    private static int freePort() throws IOException {
-        try (ServerSocket socket = new ServerSocket(0)) {
-            return socket.getLocalPort();
-        }
     }
 }

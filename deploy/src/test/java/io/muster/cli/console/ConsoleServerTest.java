@@ -17,10 +17,10 @@ import io.muster.rpc.RpcServer;
 import io.muster.rpc.proto.AdminServiceGrpc;
 import io.muster.rpc.proto.AdminWire;
 import io.muster.security.ClusterTls;
+import io.muster.testing.TestPorts;
 import java.io.IOException;
 import java.net.InetAddress;
 import java.net.InetSocketAddress;
-import java.net.ServerSocket;
 import java.net.Socket;
 import java.nio.charset.StandardCharsets;
 import java.nio.file.Files;
@@ -164,9 +164,7 @@ class ConsoleServerTest {
         RpcServer node =
                 new RpcServer(new InetSocketAddress(InetAddress.getLoopbackAddress(), 0), tls, List.of(new OneGroup()));
         opened.push(node);
-        try (ServerSocket free = new ServerSocket(0)) {
-            port = free.getLocalPort();
-        }
+        port = TestPorts.findOne();
         Address rpc = new Address(HOST, node.port());
         opened.push(ConsoleServer.start(
                 new ConsoleConfig(HOST, port, List.of("muster1")), new ConfiguredNode("a", rpc, rpc), tls));

@@ -9,6 +9,7 @@ import io.muster.core.CoordinatorConfig;
 import io.muster.gateway.coordinator.Coordinator;
 import io.muster.gateway.metrics.Meters;
 import io.muster.gateway.upstream.UpstreamConfig;
+import io.muster.testing.TestPorts;
 import java.io.IOException;
 import java.net.InetAddress;
 import java.net.InetSocketAddress;
@@ -16,7 +17,6 @@ import java.net.ServerSocket;
 import java.time.Duration;
 import java.util.List;
 import java.util.Map;
-import java.util.OptionalInt;
 import java.util.concurrent.TimeUnit;
 import java.util.function.UnaryOperator;
 
@@ -90,24 +90,8 @@ final class OpenGateway implements AutoCloseable {
     }
 
     /** The first of three ports in a row that nobody listens on. */
-    static int freePorts() throws IOException {
-        for (int attempt = 0; attempt < 100; attempt++) {
-            OptionalInt port = freeRow();
-            if (port.isPresent()) {
-                return port.getAsInt();
-            }
-        }
-        throw new IOException("there are no three free ports in a row");
-    }
-
-    private static OptionalInt freeRow() {
-        try (ServerSocket first = listening(0);
-                ServerSocket second = listening(first.getLocalPort() + 1);
-                ServerSocket third = listening(first.getLocalPort() + 2)) {
-            return OptionalInt.of(Math.min(second.getLocalPort() - 1, third.getLocalPort() - 2));
-        } catch (IOException | IllegalArgumentException e) {
-            return OptionalInt.empty();
-        }
+    static int freePorts() {
+        return TestPorts.findRange(3);
     }
 
     /** Occupies a port. */

@@ -1,0 +1,23 @@
+package io.muster.testing;
+
+import net.jqwik.api.lifecycle.AroundPropertyHook;
+import net.jqwik.api.lifecycle.PropagationMode;
+import net.jqwik.api.lifecycle.PropertyExecutionResult;
+import net.jqwik.api.lifecycle.PropertyExecutor;
+import net.jqwik.api.lifecycle.PropertyLifecycleContext;
+
+/** Gives every jqwik property the seed {@code -Drandom.seed}, by default 1, so that a build repeats. jqwik finds it as a service. */
+public final class PropertySeeds implements AroundPropertyHook {
+    @Override
+    public PropagationMode propagateTo() {
+        return PropagationMode.ALL_DESCENDANTS;
+    }
+
+    @Override
+    public PropertyExecutionResult aroundProperty(PropertyLifecycleContext context, PropertyExecutor property) {
+        if (context.attributes().seed().isEmpty()) {
+            context.attributes().setSeed(System.getProperty("random.seed", "1"));
+        }
+        return property.execute();
+    }
+}
