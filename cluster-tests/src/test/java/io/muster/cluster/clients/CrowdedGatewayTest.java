@@ -50,7 +50,7 @@ class CrowdedGatewayTest {
     @RegisterExtension
     static final SharedKafka KAFKA = new SharedKafka(KafkaSetup.withoutModernGroups(KafkaVersion.V4_4));
 
-    private final MusterCluster muster = MusterCluster.startOne(KAFKA.brokers());
+    private final MusterCluster muster = MusterCluster.startOneProcess(KAFKA.brokers(), "");
     private final MusterNode node = muster.nodes().get(0);
     private final List<AutoCloseable> crowd = new ArrayList<>();
 

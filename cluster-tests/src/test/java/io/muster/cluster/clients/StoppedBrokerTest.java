@@ -2,18 +2,19 @@ package io.muster.cluster.clients;
 
 import static org.assertj.core.api.Assertions.assertThat;
 
+import io.muster.cluster.kafka.KafkaBrokers;
 import io.muster.cluster.kafka.KafkaSetup;
 import io.muster.cluster.kafka.KafkaVersion;
-import io.muster.cluster.kafka.SharedKafka;
 import io.muster.cluster.nodes.MusterCluster;
 import io.muster.cluster.nodes.MusterNode;
 import java.nio.file.Path;
 import java.util.concurrent.ExecutionException;
+import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
-import org.junit.jupiter.api.extension.RegisterExtension;
 import org.junit.jupiter.api.io.TempDir;
 
 /** The only broker is stopped (SIGSTOP) for longer than sessions last, under consumers that commit and a Streams application. */
+@Tag("full")
 class StoppedBrokerTest {
     private static final String METRICS_OF_THE_WORKLOAD = """
             muster_gateway_requests_total{api_key="FETCH",outcome="passed"}
@@ -32,9 +33,6 @@ class StoppedBrokerTest {
             muster_store_size_bytes{shard="0"}
             """;
 
-    @RegisterExtension
-    static final SharedKafka KAFKA = new SharedKafka(KafkaSetup.withoutModernGroups(KafkaVersion.V4_4));
-
     @TempDir
     static Path stateDir;
 
@@ -42,16 +40,17 @@ class StoppedBrokerTest {
     void brokerStoppedForSeveralSessions_costsNobodyItsPlace_andShowsInMonitoring()
             throws ExecutionException, InterruptedException {
         MonitoredNode monitored = new MonitoredNode();
-        try (MusterCluster muster =
-                        MusterCluster.startOne(KAFKA.brokers(), StoppedBroker.SHORT_SESSIONS + monitored.config());
-                Workload workload = Workload.start(KAFKA.brokers(), muster, Workload.Names.of("stopped"), stateDir)) {
+        try (KafkaBrokers brokers = KafkaBrokers.start(KafkaSetup.withoutModernGroups(KafkaVersion.V4_4));
+                MusterCluster muster =
+                        MusterCluster.startOneProcess(brokers, StoppedBroker.SHORT_SESSIONS + monitored.config());
+                Workload workload = Workload.start(brokers, muster, Workload.Names.of("stopped"), stateDir)) {
             // Given
             Workload.Groups before = workload.groups();
             MusterNode node = muster.nodes().get(0);
             monitored.awaitUpstream(node, true);
 
             // When
-            StoppedBroker.forSeveralSessions(KAFKA.brokers(), 0, () -> monitored.awaitUpstream(node, false));
+            StoppedBroker.forSeveralSessions(brokers, 0, () -> monitored.awaitUpstream(node, false));
 
             // Then
             workload.write(300);

@@ -1,6 +1,7 @@
 package io.muster.cluster.nodes;
 
 import io.grpc.StatusRuntimeException;
+import io.muster.cluster.kafka.Benchmark;
 import io.muster.cluster.kafka.KafkaBrokers;
 import io.muster.rpc.proto.AdminWire.NodeState;
 import io.muster.rpc.proto.AdminWire.NodeStatusRequest;
@@ -16,7 +17,10 @@ import java.util.stream.Collectors;
 import java.util.stream.IntStream;
 import org.awaitility.Awaitility;
 
-/** {@code muster server} processes, three if nothing else is said, each a coordinator and a gateway, before a Kafka cluster. Logs stay in {@code target/muster}. */
+/**
+ * Muster nodes in front of a Kafka cluster, each a coordinator and a gateway: three processes, unless a method says otherwise. Their logs
+ * stay in {@code target/muster}.
+ */
 public final class MusterCluster implements AutoCloseable {
     private static final int NODES = 3;
     private static final int SHARD = 0;
@@ -81,13 +85,26 @@ public final class MusterCluster implements AutoCloseable {
         return start(cluster);
     }
 
-    /** Starts a cluster of a single node, for what does not depend on their number. */
+    /** Starts a single node in this JVM, for what depends neither on the number of nodes nor on a process. */
     public static MusterCluster startOne(KafkaBrokers upstream) {
         return startOne(upstream, "");
     }
 
     /** @param extra more sections of the configuration, in YAML; may be empty */
     public static MusterCluster startOne(KafkaBrokers upstream, String extra) {
+        if (Benchmark.isOn()) {
+            return startOneProcess(upstream, extra);
+        }
+        MusterCluster cluster =
+                new MusterCluster(MusterLayout.of(1, upstream, extra, IntUnaryOperator.identity()), upstream.count());
+        return start(cluster, () -> {
+            cluster.nodes.get(0).startEmbedded();
+            cluster.awaitLeader(cluster.nodes);
+        });
+    }
+
+    /** Starts a single node in a process of its own, for a test that reads its log or its memory. */
+    public static MusterCluster startOneProcess(KafkaBrokers upstream, String extra) {
         return start(MusterLayout.of(1, upstream, extra, IntUnaryOperator.identity()), upstream);
     }
 
@@ -110,9 +127,15 @@ public final class MusterCluster implements AutoCloseable {
 
     /** Concurrent tests take turns. Cold nodes of several clusters would starve each other, and later ones get the first one's class archive. */
     private static synchronized MusterCluster start(MusterCluster cluster) {
-        try {
+        return start(cluster, () -> {
             cluster.launchAll();
             cluster.nodes.get(0).shareClasses();
+        });
+    }
+
+    private static MusterCluster start(MusterCluster cluster, Runnable launch) {
+        try {
+            launch.run();
             return cluster;
         } catch (RuntimeException e) {
             cluster.close();

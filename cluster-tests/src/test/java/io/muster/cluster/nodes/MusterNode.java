@@ -20,7 +20,7 @@ import java.util.concurrent.TimeUnit;
 import java.util.function.UnaryOperator;
 import org.jspecify.annotations.Nullable;
 
-/** One {@code muster server} process, which can be paused, killed, wiped and started again. */
+/** One {@code muster server} process, which can be paused, killed, wiped and started again; or a node in the tests' JVM, which cannot. */
 public final class MusterNode implements AutoCloseable {
     private static final Duration START_LIMIT = Duration.ofMinutes(2);
     private static final int ANSWER_SECONDS = 10;
@@ -29,6 +29,7 @@ public final class MusterNode implements AutoCloseable {
     private final MusterLayout.Place place;
     private final ManagedChannel channel;
     private @Nullable ChildProcess process;
+    private @Nullable EmbeddedNode embedded;
     private UnaryOperator<String> configEdit = UnaryOperator.identity();
     private @Nullable PreviousRelease release;
 
@@ -117,13 +118,7 @@ public final class MusterNode implements AutoCloseable {
 
     /** Starts the process with whatever its directory holds; {@link #awaitReady()} waits for it. */
     public void launch() {
-        try {
-            Files.createDirectories(place.data());
-            layout.writeSecret();
-            Files.writeString(place.config(), configEdit.apply(layout.config(place)));
-        } catch (IOException e) {
-            throw new UncheckedIOException(e);
-        }
+        writeConfig();
         process = Benchmark.isOn()
                 ? ChildProcess.startScript(
                         id(),
@@ -134,6 +129,22 @@ public final class MusterNode implements AutoCloseable {
                                 "--config",
                                 place.config().toString()))
                 : startQuickly();
+    }
+
+    /** Starts it in this JVM, and returns when it takes connections. */
+    void startEmbedded() {
+        writeConfig();
+        embedded = EmbeddedNode.start(place.config());
+    }
+
+    private void writeConfig() {
+        try {
+            Files.createDirectories(place.data());
+            layout.writeSecret();
+            Files.writeString(place.config(), configEdit.apply(layout.config(place)));
+        } catch (IOException e) {
+            throw new UncheckedIOException(e);
+        }
     }
 
     private ChildProcess startQuickly() {
@@ -241,12 +252,15 @@ public final class MusterNode implements AutoCloseable {
         if (process != null) {
             process.close();
         }
+        if (embedded != null) {
+            embedded.close();
+        }
         place.deleteData();
     }
 
     private ChildProcess process() {
         if (process == null) {
-            throw new IllegalStateException(id() + " was never started");
+            throw new IllegalStateException(id() + " has no process of its own");
         }
         return process;
     }

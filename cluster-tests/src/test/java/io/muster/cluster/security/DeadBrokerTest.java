@@ -29,9 +29,11 @@ import org.apache.kafka.common.protocol.Errors;
 import org.apache.kafka.common.protocol.MessageUtil;
 import org.apache.kafka.common.requests.AbstractResponse;
 import org.awaitility.Awaitility;
+import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 
 /** The broker that asks who its clients are is dead, and its port at the gateway is open. */
+@Tag("full")
 class DeadBrokerTest {
     private static final Duration LIMIT = Duration.ofSeconds(30);
     private static final Users USERS = new Users(List.of());
@@ -43,7 +45,8 @@ class DeadBrokerTest {
     void clientThatNeverSaidWhoItIs_learnsNothingAndChangesNothing() {
         KafkaSetup setup = KafkaSetup.withoutModernGroups(KafkaVersion.V4_4).withUsers(USERS);
         try (KafkaBrokers brokers = KafkaBrokers.start(setup);
-                MusterCluster muster = MusterCluster.startOne(brokers, USERS.upstreamProperties(Users.ADMINISTRATOR))) {
+                MusterCluster muster =
+                        MusterCluster.startOneProcess(brokers, USERS.upstreamProperties(Users.ADMINISTRATOR))) {
             // Given
             MusterNode node = muster.nodes().get(0);
             int epoch = join(node);

@@ -9,6 +9,7 @@ import io.muster.codec.NewerLevelException;
 import io.muster.gateway.metrics.Meters;
 import io.muster.node.StartException;
 import io.muster.node.WarmUp;
+import io.muster.raft.FatalHandler;
 import io.muster.raft.SkippedEntry;
 import io.muster.rpc.transport.DaemonThreads;
 import io.muster.security.ClusterTls;
@@ -21,13 +22,13 @@ import org.jspecify.annotations.Nullable;
 import org.slf4j.Logger;
 import org.slf4j.LoggerFactory;
 
-/** One process: a coordinator, a gateway, or both. Stops on SIGTERM, and exits loudly when it must not go on. */
-final class MusterServer {
+/** One node: a coordinator, a gateway, or both. It leaves signals and exit codes to its caller, so a JVM can hold several. */
+public final class MusterServer {
     private static final Logger LOG = LoggerFactory.getLogger(MusterServer.class);
-    private static final int FATAL_EXIT = 70;
 
     private final MusterConfig config;
     private final Set<SkippedEntry> skippedEntries;
+    private final FatalHandler fatalHandler;
     private final CountDownLatch stopped = new CountDownLatch(1);
     private final AtomicBoolean dying = new AtomicBoolean();
     private final Readiness readiness = new Readiness();
@@ -39,14 +40,20 @@ final class MusterServer {
     private @Nullable CoordinatorNode coordinator;
     private @Nullable GatewayNode gateway;
 
-    /** @param skippedEntries entries of the Raft logs that are passed over */
-    MusterServer(MusterConfig config, Set<SkippedEntry> skippedEntries) {
+    /**
+     * Prepares a node; {@link #start} opens its files and ports.
+     *
+     * @param skippedEntries entries of the Raft logs that are passed over
+     * @param fatalHandler called once, after the reason is logged, if the node must not go on. {@link #stop} does nothing from then on
+     */
+    public MusterServer(MusterConfig config, Set<SkippedEntry> skippedEntries, FatalHandler fatalHandler) {
+        this.fatalHandler = fatalHandler;
         this.config = config;
         this.skippedEntries = Set.copyOf(skippedEntries);
     }
 
     /** Starts all roles; returns when their ports are open, which may be before there is a quorum or a broker. */
-    void start() throws StartException {
+    public void start() throws StartException {
         checkSkippedEntries();
         if (config.cluster().credentials() instanceof ClusterTls tls) {
             ExpiryWarning.start(tls.expiry());
@@ -62,7 +69,10 @@ final class MusterServer {
         if (coordinator != null) {
             coordinator.followNodes(this::stop, this::fatal);
         }
-        Runtime.getRuntime().addShutdownHook(new Thread(this::stop, "muster-stop"));
+    }
+
+    /** Logs that the node has started and when it is ready, and begins the warm-up. */
+    void announce() {
         logStart();
         if (config.raft().warmUp() && config.cluster().nodes().size() > 1) {
             Optional<GatewayNode> started = Optional.ofNullable(gateway);
@@ -135,7 +145,7 @@ final class MusterServer {
     }
 
     /** Hands leaderships over, lets the clients go to other gateways, then closes what is left. */
-    synchronized void stop() {
+    public synchronized void stop() {
         running = false;
         if (dying.get() || stopped.getCount() == 0) {
             return;
@@ -183,7 +193,7 @@ final class MusterServer {
                     .addKeyValue("reason", newer.map(Throwable::getMessage).orElse(reason))
                     .setCause(newer.isPresent() ? null : cause)
                     .log("Muster cannot go on and exits");
-            Runtime.getRuntime().halt(FATAL_EXIT);
+            fatalHandler.fatal(reason, cause);
         }
     }
 }

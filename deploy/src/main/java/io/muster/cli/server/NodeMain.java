@@ -14,6 +14,8 @@ import org.slf4j.bridge.SLF4JBridgeHandler;
 
 /** A node without the command line's parser, which takes a third of its start: for nodes that Muster starts itself. */
 public final class NodeMain {
+    private static final int FATAL_EXIT = 70;
+
     private NodeMain() {}
 
     /**
@@ -40,8 +42,13 @@ public final class NodeMain {
             SLF4JBridgeHandler.removeHandlersForRootLogger();
             SLF4JBridgeHandler.install();
             TermSignal.exitWithZero();
-            MusterServer server = new MusterServer(config, skippedEntries);
+            MusterServer server = new MusterServer(
+                    config,
+                    skippedEntries,
+                    (reason, cause) -> Runtime.getRuntime().halt(FATAL_EXIT));
             server.start();
+            Runtime.getRuntime().addShutdownHook(new Thread(server::stop, "muster-stop"));
+            server.announce();
             server.awaitStop();
             return 0;
         } catch (ConfigException e) {

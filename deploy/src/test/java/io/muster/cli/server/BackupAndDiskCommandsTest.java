@@ -6,39 +6,32 @@ import static org.assertj.core.api.Assertions.assertThatThrownBy;
 import io.muster.cli.CommandRun;
 import io.muster.cli.config.ConfigFile;
 import io.muster.node.StartException;
+import io.muster.testing.TestPorts;
 import java.io.IOException;
-import java.net.ServerSocket;
 import java.nio.file.Files;
 import java.nio.file.Path;
 import java.nio.file.attribute.PosixFilePermissions;
 import java.util.Arrays;
+import java.util.List;
 import java.util.Set;
+import java.util.concurrent.CopyOnWriteArrayList;
 import org.jspecify.annotations.Nullable;
 import org.junit.jupiter.api.AfterEach;
-import org.junit.jupiter.api.BeforeEach;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
 
 /** The commands around a node's data, on one coordinator in this process. */
 class BackupAndDiskCommandsTest {
+    private final List<String> fatal = new CopyOnWriteArrayList<>();
     /** More than any disk has. */
     private static final String HUGE = "16777216";
 
     @TempDir
     private Path directory;
 
-    private int raftPort;
-    private int rpcPort;
+    private final int raftPort = TestPorts.findOne();
+    private final int rpcPort = TestPorts.findOne();
     private @Nullable MusterServer server;
-
-    @BeforeEach
-    void findPorts() throws IOException {
-        try (ServerSocket raft = new ServerSocket(0);
-                ServerSocket rpc = new ServerSocket(0)) {
-            raftPort = raft.getLocalPort();
-            rpcPort = rpc.getLocalPort();
-        }
-    }
 
     @AfterEach
     void stop() {
@@ -46,6 +39,7 @@ class BackupAndDiskCommandsTest {
             server.stop();
             server = null;
         }
+        assertThat(fatal).as("reasons why a node could not go on").isEmpty();
     }
 
     @Test
@@ -109,7 +103,8 @@ class BackupAndDiskCommandsTest {
     }
 
     private void start(Path config) throws Exception {
-        MusterServer starting = new MusterServer(ConfigFile.read(config), Set.of());
+        MusterServer starting =
+                new MusterServer(ConfigFile.read(config), Set.of(), (reason, cause) -> fatal.add(reason));
         starting.start();
         server = starting;
     }

@@ -10,6 +10,7 @@ import io.muster.cli.config.ConfigFile;
 import io.muster.gateway.netty.CloseReason;
 import io.muster.node.StartException;
 import io.muster.packaging.Scrape;
+import io.muster.testing.TestPorts;
 import java.io.IOException;
 import java.net.ServerSocket;
 import java.net.URI;
@@ -24,6 +25,7 @@ import java.util.HashMap;
 import java.util.List;
 import java.util.Map;
 import java.util.Set;
+import java.util.concurrent.CopyOnWriteArrayList;
 import java.util.concurrent.ExecutorService;
 import java.util.concurrent.Executors;
 import java.util.concurrent.Future;
@@ -39,6 +41,7 @@ class MonitoringTest {
     private static final Duration LIMIT = Duration.ofSeconds(90);
     private static final Path DOCS = Path.of("../docs/monitoring.md");
 
+    private final List<String> fatal = new CopyOnWriteArrayList<>();
     private final HttpClient http =
             HttpClient.newBuilder().version(HttpClient.Version.HTTP_1_1).build();
     private final ExecutorService starting = Executors.newCachedThreadPool();
@@ -49,15 +52,9 @@ class MonitoringTest {
     private Path directory;
 
     @BeforeEach
-    void findPorts() throws IOException {
-        List<ServerSocket> held = new ArrayList<>();
+    void findPorts() {
         for (String name : List.of("a", "b", "gateway", "a-raft", "a-rpc", "b-raft", "b-rpc")) {
-            ServerSocket socket = new ServerSocket(0);
-            held.add(socket);
-            ports.put(name, socket.getLocalPort());
-        }
-        for (ServerSocket socket : held) {
-            socket.close();
+            ports.put(name, TestPorts.findOne());
         }
     }
 
@@ -65,6 +62,7 @@ class MonitoringTest {
     void stop() {
         starting.shutdownNow();
         servers.forEach(MusterServer::stop);
+        assertThat(fatal).as("reasons why a node could not go on").isEmpty();
     }
 
     @Test
@@ -132,7 +130,7 @@ class MonitoringTest {
                 raft: {warmUp: false}
                 monitoring: {port: %d}
                 """.formatted(id, role, data, node("a"), node("b"), ports.get(id)));
-        MusterServer server = new MusterServer(ConfigFile.read(file), Set.of());
+        MusterServer server = new MusterServer(ConfigFile.read(file), Set.of(), (reason, cause) -> fatal.add(reason));
         servers.add(server);
         return starting.submit(() -> {
             server.start();

@@ -1,0 +1,39 @@
+package io.muster.cluster.nodes;
+
+import static org.assertj.core.api.Assertions.assertThat;
+
+import io.muster.cli.config.ConfigException;
+import io.muster.cli.config.ConfigFile;
+import io.muster.cli.server.MusterServer;
+import io.muster.node.StartException;
+import java.nio.file.Path;
+import java.util.List;
+import java.util.Set;
+import java.util.concurrent.CopyOnWriteArrayList;
+
+/** A node in the tests' JVM, where its classes are loaded and compiled already. It logs with the test. */
+final class EmbeddedNode implements AutoCloseable {
+    private final List<String> fatal = new CopyOnWriteArrayList<>();
+    private final MusterServer server;
+
+    private EmbeddedNode(Path config) throws ConfigException {
+        this.server = new MusterServer(ConfigFile.read(config), Set.of(), (reason, cause) -> fatal.add(reason));
+    }
+
+    static EmbeddedNode start(Path config) {
+        try {
+            EmbeddedNode node = new EmbeddedNode(config);
+            node.server.start();
+            return node;
+        } catch (ConfigException | StartException e) {
+            throw new IllegalStateException("the node of " + config + " does not start", e);
+        }
+    }
+
+    /** Fails the test if a process would have exited. */
+    @Override
+    public void close() {
+        server.stop();
+        assertThat(fatal).as("reasons why the node could not go on").isEmpty();
+    }
+}
