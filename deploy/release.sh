@@ -31,17 +31,17 @@ last=$(awk '/^## [0-9]/ { print $2; exit }' CHANGELOG.md)
 git var GIT_COMMITTER_IDENT >/dev/null 2>&1 || refuse "set git's user.name and user.email first"
 [ -z "$(git tag --list "v$version")" ] || refuse "the tag v$version exists"
 [ "$(printf '%s\n' "$version" "$last" | sort -V | tail -1)" != "$last" ] || refuse "$version is not above the last release, $last"
-awk '/^## / { inside = $2 == "Unreleased" } inside && /^- / { found = 1 } END { exit !found }' CHANGELOG.md ||
+awk '/^##? / { inside = $2 == "Unreleased" } inside && /^- / { found = 1 } END { exit !found }' CHANGELOG.md ||
   refuse "CHANGELOG.md lists nothing under Unreleased"
 
 trap 'git checkout -q HEAD -- pom.xml "*/pom.xml" CHANGELOG.md; echo "release: failed; the files are as they were" >&2' EXIT
 today=$(date -u +%Y-%m-%d)
 set_version "$version"
 edit pom.xml "s|(<project.build.outputTimestamp>)[^<]*|\1${today}T00:00:00Z|"
-edit CHANGELOG.md "/^Nothing has been released yet/,/^$/d; s|^## Unreleased$|&\\
+edit CHANGELOG.md "s|^## Unreleased$|&\\
 \\
 ## $version - $today|"
-mvn -B clean verify
+mvn -B -Pfull clean verify
 
 packages=deploy/target/packages
 cp "deploy/target/muster-$version.tar.gz" "$packages"

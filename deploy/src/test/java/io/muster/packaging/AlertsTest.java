@@ -9,6 +9,7 @@ import java.nio.file.Path;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.Map;
+import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
 import org.junit.jupiter.params.ParameterizedTest;
@@ -19,6 +20,7 @@ class AlertsTest {
     private static final Path STORIES = Path.of("src/test/resources/packaging/alerts-test.yaml");
 
     @Test
+    @Tag("full")
     void everyAlert_firesInItsStory_andNotBefore() throws Exception {
         assertThat(Matches.of("alertname=\"(\\w+)", Files.readString(STORIES)))
                 .hasSameElementsAs(Matches.of("- alert: (\\w+)", Files.readString(MonitoringFiles.ALERTS)));
@@ -27,6 +29,7 @@ class AlertsTest {
     }
 
     @Test
+    @Tag("full")
     void everyQuery_isPromQl(@TempDir Path directory) throws Exception {
         List<Map<String, String>> rules = new ArrayList<>();
         MonitoringFiles.queries().forEach(query -> rules.add(Map.of("record", "query" + rules.size(), "expr", query)));

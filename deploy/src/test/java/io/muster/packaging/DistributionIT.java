@@ -19,10 +19,12 @@ import java.util.List;
 import java.util.Map;
 import java.util.jar.JarFile;
 import java.util.zip.ZipEntry;
+import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
 
 /** The unpacked distribution: its SBOM, its jars, and the container's files as far as they can be checked without an engine. */
+@Tag("full")
 class DistributionIT {
     private static final Path CONTAINER = Built.DISTRIBUTION.resolve("container");
 

@@ -25,10 +25,12 @@ import java.nio.file.Path;
 import java.util.List;
 import java.util.Map;
 import java.util.stream.Stream;
+import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
 
 /** Helm renders the packaged chart. Fabric8's classes, generated from Kubernetes' schemas, and Muster's parser read the result. */
+@Tag("full")
 class HelmChartIT {
     private static final String LEAST = "tlsSecret=tls,config.upstream.bootstrapServers={kafka:9092}";
     private static final String MOST = "src/test/resources/packaging/helm-values.yaml";

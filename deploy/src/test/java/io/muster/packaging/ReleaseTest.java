@@ -9,10 +9,12 @@ import java.nio.file.Files;
 import java.nio.file.Path;
 import java.util.Comparator;
 import java.util.List;
+import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
 
 /** {@code deploy/release.sh} in a repository with the real poms and changelog. A script stands in for the long build. */
+@Tag("full")
 class ReleaseTest {
     private static final String DESCRIPTOR = "raft-state-machine/src/test/resources/admin-api/released.binpb";
     private static final String MVN = """

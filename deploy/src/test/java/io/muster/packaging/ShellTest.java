@@ -7,6 +7,7 @@ import io.muster.cli.Main;
 import java.io.PrintWriter;
 import java.nio.file.Files;
 import java.nio.file.Path;
+import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
 import org.junit.jupiter.params.ParameterizedTest;
@@ -14,6 +15,7 @@ import org.junit.jupiter.params.provider.CsvSource;
 import picocli.CommandLine;
 
 /** What the command takes from a real shell, and gives to it. */
+@Tag("full")
 class ShellTest {
     /** zsh keeps its cache of completions in ZDOTDIR, and calls bash's functions through compgen. */
     private static final String COMPLETE = """

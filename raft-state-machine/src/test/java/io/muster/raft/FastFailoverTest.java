@@ -14,6 +14,7 @@ import java.util.concurrent.CompletableFuture;
 import org.apache.ratis.protocol.RaftPeerId;
 import org.apache.ratis.server.RaftServer;
 import org.junit.jupiter.api.AfterEach;
+import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.Timeout;
 import org.junit.jupiter.api.io.TempDir;
@@ -21,6 +22,7 @@ import org.junit.jupiter.api.io.TempDir;
 /** Three real Ratis nodes. Most stories use an election timeout that never ends, so only the fast path can elect a leader. */
 @Timeout(180)
 @SuppressWarnings("NullAway.Init")
+@Tag("full")
 final class FastFailoverTest {
     private static final Duration PATIENCE = Duration.ofSeconds(30);
     private static final RaftConfig.Pace NO_TIMEOUT =

@@ -6,12 +6,14 @@ import java.io.IOException;
 import java.nio.file.Path;
 import java.util.List;
 import java.util.concurrent.CompletableFuture;
+import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.Timeout;
 import org.junit.jupiter.api.io.TempDir;
 
 /** Nodes that have their log and have lost their term and vote, as a full disk leaves them. */
 @Timeout(120)
+@Tag("full")
 final class LostVoteTest {
     @TempDir
     Path dir;

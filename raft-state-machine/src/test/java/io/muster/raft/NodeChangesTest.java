@@ -22,6 +22,7 @@ import org.junit.jupiter.api.io.TempDir;
 
 /** Changes of nodes that are interrupted, undone, or meet old and empty disks. */
 @Timeout(300)
+@Tag("full")
 final class NodeChangesTest {
     @TempDir
     private Path dir;
@@ -51,7 +52,6 @@ final class NodeChangesTest {
     }
 
     @Test
-    @Tag("soak")
     void add_afterSnapshotsAndARestartOfAll_isFinished_andAWipedNodeAsksTheNewcomerToo() throws IOException {
         try (ChangingNodes nodes = new ChangingNodes(dir, "n1", "n2", "n3")) {
             // Given
@@ -88,7 +88,6 @@ final class NodeChangesTest {
     }
 
     @Test
-    @Tag("soak")
     void add_thatOnlyOneShardHasFinished_isUndone_andRepeatedAtAnotherAddress() throws IOException {
         try (ChangingNodes nodes = new ChangingNodes(dir, "n1", "n2", "n3")) {
             // Given

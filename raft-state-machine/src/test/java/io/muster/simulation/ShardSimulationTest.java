@@ -8,7 +8,7 @@ import java.util.TreeMap;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
 
-/** Many seeds, each one a life of a shard; see docs/simulation.md. */
+/** Many seeds, each one a life of a shard; see docs/testing.md. */
 final class ShardSimulationTest {
     private static final int SEEDS = 25;
 

@@ -7,11 +7,15 @@ import io.muster.cluster.nodes.MusterCluster;
 import io.muster.cluster.nodes.MusterNode;
 import java.nio.file.Path;
 import java.util.concurrent.ExecutionException;
+import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.extension.RegisterExtension;
 import org.junit.jupiter.api.io.TempDir;
+import org.junit.jupiter.api.parallel.ResourceLock;
 
 /** Clients work before three brokers, through a gateway port for each, while their coordinator upstream and a node die. */
+@Tag("full")
+@ResourceLock(SharedKafka.THREE_BROKERS)
 class BrokerFaultsTest {
     private static final int COORDINATOR = 1;
     private static final int RECORDS = 300;

@@ -29,6 +29,7 @@ import org.apache.kafka.common.protocol.ApiKeys;
 import org.apache.kafka.common.protocol.Errors;
 import org.apache.kafka.common.serialization.StringSerializer;
 import org.awaitility.Awaitility;
+import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.extension.RegisterExtension;
 
@@ -36,6 +37,7 @@ import org.junit.jupiter.api.extension.RegisterExtension;
  * State that lies dormant on disk counts once a gateway has read the ends of its changelogs: clients report what they have of it,
  * but not how much there is.
  */
+@Tag("full")
 class DormantStateTest {
     private static final Duration LIMIT = Duration.ofSeconds(60);
     private static final String GROUP = "dormant";

@@ -25,6 +25,7 @@ import org.apache.kafka.common.errors.OffsetMetadataTooLarge;
 import org.apache.kafka.common.serialization.StringDeserializer;
 import org.awaitility.Awaitility;
 import org.awaitility.core.ConditionFactory;
+import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.extension.RegisterExtension;
 import org.junit.jupiter.api.io.TempDir;
@@ -32,6 +33,7 @@ import org.slf4j.Logger;
 import org.slf4j.LoggerFactory;
 
 /** An operator's questions about real clients, asked with the commands, through the loss of the leader. */
+@Tag("full")
 class ExplainTest {
     private static final Logger LOG = LoggerFactory.getLogger(ExplainTest.class);
     private static final Duration POLL = Duration.ofMillis(100);

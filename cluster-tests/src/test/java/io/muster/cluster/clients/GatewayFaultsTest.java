@@ -26,8 +26,11 @@ import org.apache.kafka.common.protocol.ApiKeys;
 import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.extension.RegisterExtension;
+import org.junit.jupiter.api.parallel.ResourceLock;
 
 /** Three brokers are spread over three gateways. A consumer with default timeouts loses the only gateway that it was given. */
+@Tag("full")
+@ResourceLock(SharedKafka.THREE_BROKERS)
 class GatewayFaultsTest {
     private static final int PARTITIONS = 6;
     private static final int RECORDS = 100;

@@ -29,10 +29,9 @@ import org.apache.kafka.common.protocol.ApiKeys;
 import org.apache.kafka.common.protocol.Errors;
 import org.junit.jupiter.api.AfterAll;
 import org.junit.jupiter.api.BeforeAll;
+import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.TestInstance;
-import org.junit.jupiter.api.parallel.Execution;
-import org.junit.jupiter.api.parallel.ExecutionMode;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.CsvSource;
 import org.junit.jupiter.params.provider.EnumSource;
@@ -41,9 +40,9 @@ import org.junit.jupiter.params.provider.EnumSource;
  * A commit is admitted, and its gateway stops before the broker has it. The member is removed, its partition goes to a successor
  * who commits more; then the gateway goes on and the old commit arrives. It mostly waits for sessions to end.
  */
-@Execution(ExecutionMode.CONCURRENT)
 @TestInstance(TestInstance.Lifecycle.PER_CLASS)
 @SuppressWarnings("NullAway.Init")
+@Tag("full")
 class LateCommitTest {
     private static final Duration LIMIT = Duration.ofSeconds(60);
     private static final String SHORT_SESSIONS = """
@@ -88,7 +87,6 @@ class LateCommitTest {
     }
 
     @ParameterizedTest
-    @Execution(ExecutionMode.SAME_THREAD)
     @EnumSource(Place.class)
     void plainCommit_ofAMemberThatWasReplaced_isFenced(Place place) throws ExecutionException, InterruptedException {
         String name = "plain-" + place;
@@ -117,7 +115,6 @@ class LateCommitTest {
 
     /** The member itself goes on by another gateway. */
     @ParameterizedTest
-    @Execution(ExecutionMode.SAME_THREAD)
     @EnumSource(Place.class)
     void plainCommit_ofAMemberThatWentOnByAnotherGateway_takesNothingBack(Place place)
             throws ExecutionException, InterruptedException {
@@ -148,7 +145,6 @@ class LateCommitTest {
     }
 
     @Test
-    @Execution(ExecutionMode.SAME_THREAD)
     void standingAdmission_endsWithTheMembersLeave() throws ExecutionException, InterruptedException {
         NumberedTopic.create(brokers.bootstrap(), "left", 1, 1);
         try (GroupConnection member = connection(stoppable(), "left")) {
@@ -164,7 +160,6 @@ class LateCommitTest {
     }
 
     @Test
-    @Execution(ExecutionMode.SAME_THREAD)
     void standingAdmission_ofARemovedMember_doesNotOverwriteAnOffsetReset()
             throws ExecutionException, InterruptedException {
         NumberedTopic.create(brokers.bootstrap(), "reset", 1, 1);
@@ -203,7 +198,6 @@ class LateCommitTest {
     }
 
     @ParameterizedTest
-    @Execution(ExecutionMode.SAME_THREAD)
     @CsvSource({"ADMITTED_AND_NOT_SENT, 1", "ADMITTED_AND_NOT_SENT, 2", "SENT_AND_NOT_ARRIVED, 2"})
     void transactionalCommit_ofAMemberThatWasReplaced_isFenced(Place place, short transactionVersion)
             throws ExecutionException, InterruptedException {

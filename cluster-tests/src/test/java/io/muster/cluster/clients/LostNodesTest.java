@@ -23,6 +23,7 @@ import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.extension.RegisterExtension;
 
 /** The procedures of docs/nodes.md for lost nodes: one is replaced, and later the quorum is lost for good. Consumers run throughout. */
+@Tag("full")
 class LostNodesTest {
     @RegisterExtension
     static final SharedKafka KAFKA = new SharedKafka(KafkaSetup.withoutModernGroups(KafkaVersion.V4_4));

@@ -5,6 +5,7 @@ import static org.assertj.core.api.Assertions.assertThat;
 import io.muster.cluster.kafka.KafkaBrokers;
 import io.muster.cluster.nodes.MusterCluster;
 import java.io.DataInputStream;
+import java.io.EOFException;
 import java.io.IOException;
 import java.net.InetAddress;
 import java.net.Socket;
@@ -282,12 +283,15 @@ abstract class NewProtocolsContract {
                 Map.of("application.server", name + ":8080", "producer.transaction.timeout.ms", "60000"));
     }
 
+    /** The answer; no bytes if the connection is closed instead, as Kafka 4 does. */
     private static byte[] exchange(int port, byte[] frame) throws IOException {
         try (Socket socket = new Socket(InetAddress.getLoopbackAddress(), port)) {
             socket.setSoTimeout(60_000);
             socket.getOutputStream().write(frame);
             DataInputStream in = new DataInputStream(socket.getInputStream());
             return in.readNBytes(in.readInt());
+        } catch (EOFException closed) {
+            return new byte[0];
         }
     }
 

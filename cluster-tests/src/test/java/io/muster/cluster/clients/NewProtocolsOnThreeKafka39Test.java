@@ -4,7 +4,9 @@ import io.muster.cluster.kafka.KafkaBrokers;
 import io.muster.cluster.kafka.KafkaSetup;
 import io.muster.cluster.kafka.KafkaVersion;
 import org.junit.jupiter.api.AutoClose;
+import org.junit.jupiter.api.Tag;
 
+@Tag("full")
 class NewProtocolsOnThreeKafka39Test extends NewProtocolsContract {
     @AutoClose
     private final KafkaBrokers brokers =

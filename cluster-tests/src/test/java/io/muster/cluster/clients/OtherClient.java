@@ -17,7 +17,7 @@ public record OtherClient(String name, boolean modern, List<String> command) {
     private static final Logger LOG = LoggerFactory.getLogger(OtherClient.class);
     private static final String SCRIPTS = "src/test/resources/readers/";
 
-    /** Those that the system properties name, see CONTRIBUTING.md. */
+    /** Those that the system properties name, see docs/testing.md. */
     public static List<OtherClient> installed() {
         List<OtherClient> all = new ArrayList<>();
         property("soak.python")
@@ -60,7 +60,7 @@ public record OtherClient(String name, boolean modern, List<String> command) {
 
     private static Optional<String> property(String name) {
         if (System.getProperty(name) == null) {
-            LOG.warn("SKIPPED some clients: {} is not set", name);
+            LOG.info("-D{} would add clients to this test", name);
         }
         return Optional.ofNullable(System.getProperty(name));
     }

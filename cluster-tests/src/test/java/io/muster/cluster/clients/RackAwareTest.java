@@ -23,10 +23,12 @@ import org.apache.kafka.clients.consumer.KafkaConsumer;
 import org.apache.kafka.common.TopicPartition;
 import org.apache.kafka.common.serialization.StringDeserializer;
 import org.awaitility.Awaitility;
+import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.extension.RegisterExtension;
 
 /** Ordinary consumers that name their rack read from brokers of that rack, on a cluster whose brokers are in different ones. */
+@Tag("full")
 class RackAwareTest {
     private static final Duration LIMIT = Duration.ofSeconds(60);
     private static final String TOPIC = "racks";

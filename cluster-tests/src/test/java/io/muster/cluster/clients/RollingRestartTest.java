@@ -23,7 +23,7 @@ import org.slf4j.Logger;
 import org.slf4j.LoggerFactory;
 
 /** The nodes are stopped gracefully and started again, one after the other. */
-@Tag("soak")
+@Tag("full")
 class RollingRestartTest {
     private static final Logger LOG = LoggerFactory.getLogger(RollingRestartTest.class);
     private static final String TOPIC = "rolled";

@@ -13,10 +13,13 @@ import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.extension.RegisterExtension;
 import org.junit.jupiter.api.io.TempDir;
+import org.junit.jupiter.api.parallel.ResourceLock;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.EnumSource;
 
 /** One of three brokers is stopped (SIGSTOP) for longer than sessions last: the others take over what it led, and nobody loses its place. */
+@Tag("full")
+@ResourceLock(SharedKafka.THREE_BROKERS)
 class StoppedBrokerOfThreeTest {
     private static final int RECORDS = 300;
 

@@ -15,9 +15,11 @@ import java.util.concurrent.ConcurrentHashMap;
 import java.util.concurrent.ConcurrentMap;
 import java.util.concurrent.ExecutionException;
 import org.awaitility.Awaitility;
+import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 
 /** The only broker, which asks who its clients are (SASL), is stopped (SIGSTOP): nobody can say so on a new connection meanwhile. */
+@Tag("full")
 class StoppedBrokerWithUsersTest {
     private static final Users USERS = new Users(List.of());
     private static final Duration LIMIT = Duration.ofSeconds(90);

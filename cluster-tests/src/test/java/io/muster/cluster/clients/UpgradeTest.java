@@ -3,9 +3,9 @@ package io.muster.cluster.clients;
 import static org.assertj.core.api.Assertions.assertThat;
 import static org.awaitility.Awaitility.await;
 
+import io.muster.cluster.kafka.KafkaBrokers;
 import io.muster.cluster.kafka.KafkaSetup;
 import io.muster.cluster.kafka.KafkaVersion;
-import io.muster.cluster.kafka.SharedKafka;
 import io.muster.cluster.nodes.AdminRun;
 import io.muster.cluster.nodes.MusterCluster;
 import io.muster.cluster.nodes.MusterNode;
@@ -29,23 +29,27 @@ import org.apache.kafka.clients.admin.ConsumerGroupDescription;
 import org.apache.kafka.clients.admin.StreamsGroupDescription;
 import org.apache.kafka.common.GroupState;
 import org.junit.jupiter.api.AfterEach;
+import org.junit.jupiter.api.AutoClose;
 import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
-import org.junit.jupiter.api.extension.RegisterExtension;
 import org.junit.jupiter.api.io.TempDir;
 import org.slf4j.Logger;
 import org.slf4j.LoggerFactory;
 
 /** The steps of docs/upgrade.md, from the {@link PreviousRelease} to this build, while clients work. */
-@Tag("soak")
+@Tag("full")
 class UpgradeTest {
     private static final Logger LOG = LoggerFactory.getLogger(UpgradeTest.class);
+    /** The last commit of feature level 4. */
+    private static final String LOWER_LEVEL = "70695b24";
+
     private static final Workload.Names NAMES = Workload.Names.of("upgraded");
     private static final int SHARDS = 3;
     private static final Duration LIMIT = Duration.ofSeconds(90);
 
-    @RegisterExtension
-    static final SharedKafka KAFKA = new SharedKafka(KafkaSetup.withoutModernGroups(KafkaVersion.V4_4));
+    /** Each case has its own, so that no cluster finds the claims of another. */
+    @AutoClose
+    private final KafkaBrokers brokers = KafkaBrokers.start(KafkaSetup.withoutModernGroups(KafkaVersion.V4_4));
 
     private final List<ErrorProbe> probes = new ArrayList<>();
     private final ScheduledExecutorService writer = Executors.newSingleThreadScheduledExecutor();
@@ -59,11 +63,20 @@ class UpgradeTest {
     }
 
     @Test
-    void rollingUpgrade_withARollback_costsNoRebalance_andTheRaisedLevelRefusesADowngrade(@TempDir Path stateDir)
+    void rollingUpgrade_fromTheLastRelease_withARollback_costsNoRebalance(@TempDir Path stateDir) throws Exception {
+        upgradeFrom(PreviousRelease.find(), stateDir);
+    }
+
+    @Tag("soak")
+    @Test
+    void rollingUpgrade_fromALowerLevel_costsNoRebalance_andTheRaisedLevelRefusesADowngrade(@TempDir Path stateDir)
             throws Exception {
-        PreviousRelease previous = PreviousRelease.find();
-        try (MusterCluster muster = MusterCluster.startSharded(KAFKA.brokers(), SHARDS, previous);
-                Workload workload = Workload.start(KAFKA.brokers(), muster, NAMES, stateDir)) {
+        upgradeFrom(PreviousRelease.of(LOWER_LEVEL), stateDir);
+    }
+
+    private void upgradeFrom(PreviousRelease previous, Path stateDir) throws Exception {
+        try (MusterCluster muster = MusterCluster.startSharded(brokers, SHARDS, previous);
+                Workload workload = Workload.start(brokers, muster, NAMES, stateDir)) {
             // Given
             Future<?> writing = writer.scheduleWithFixedDelay(() -> workload.write(5), 0, 500, TimeUnit.MILLISECONDS);
             List<Integer> epochs = awaitStableEpochs(muster);

@@ -13,6 +13,7 @@ import java.nio.file.Files;
 import java.nio.file.Path;
 import java.util.List;
 import java.util.Optional;
+import java.util.regex.Pattern;
 
 /**
  * A script of requests, and the transcripts that Kafka 4.4.0 and Muster made of it.
@@ -23,9 +24,20 @@ import java.util.Optional;
  * @param ownOfMuster Muster's, where it means to answer otherwise
  */
 record ConformanceCase(String name, JsonNode script, JsonNode expected, Optional<JsonNode> ownOfMuster) {
+    /** Whether the tests write the transcripts before they compare them. */
+    static final boolean RECORDS = Boolean.getBoolean("conformance.record");
+
+    private static final Pattern ONLY = Pattern.compile(System.getProperty("conformance.only", ".*"));
     private static final ObjectMapper YAML = new ObjectMapper(new YAMLFactory());
     private static final ObjectMapper JSON = new ObjectMapper();
     private static final String SUFFIX = ".yaml";
+
+    /** The cases whose names match the system property {@code conformance.only}; by default all. */
+    static List<ConformanceCase> chosen() {
+        return all().stream()
+                .filter(each -> ONLY.matcher(each.name()).matches())
+                .toList();
+    }
 
     /** Every case, by name. */
     static List<ConformanceCase> all() {

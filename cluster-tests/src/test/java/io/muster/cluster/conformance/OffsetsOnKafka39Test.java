@@ -13,6 +13,7 @@ import java.util.regex.Pattern;
 import java.util.stream.Stream;
 import org.junit.jupiter.api.AfterAll;
 import org.junit.jupiter.api.BeforeAll;
+import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.extension.RegisterExtension;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.MethodSource;
@@ -21,6 +22,7 @@ import org.junit.jupiter.params.provider.MethodSource;
  * Before an upstream that knows offsets by topic name only, and in older versions, clients get the answers of Kafka 4.4.0 in every
  * version that Muster offers them, and classic members take and leave groups alike.
  */
+@Tag("full")
 class OffsetsOnKafka39Test {
     private static final Pattern CASES = Pattern.compile(
             "offsets-(consumer|streams)-((empty-)?commit-every-version|fetch-every-version|fetch-pending)|offsets-consumer-late-epoch"

@@ -3,13 +3,13 @@ package io.muster.cluster.conformance;
 import static org.assertj.core.api.Assertions.assertThat;
 import static org.junit.jupiter.api.Assumptions.assumeTrue;
 
-import io.muster.cluster.kafka.KafkaBrokers;
 import io.muster.cluster.kafka.KafkaSetup;
 import io.muster.cluster.kafka.KafkaVersion;
 import io.muster.cluster.kafka.SharedKafka;
 import io.muster.cluster.nodes.MusterCluster;
 import org.junit.jupiter.api.AfterAll;
 import org.junit.jupiter.api.BeforeAll;
+import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.extension.RegisterExtension;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.EnumSource;
@@ -19,6 +19,7 @@ import org.junit.jupiter.params.provider.EnumSource;
  * {@code random.seed}, the first seed; {@code random.sequences}, how many seeds from there for each kind of group;
  * {@code random.kinds}, which kinds, separated by commas; {@code random.trace}, whether every step is printed.
  */
+@Tag("full")
 class RandomGroupsTest {
     private static final String KINDS = System.getProperty("random.kinds", "CONSUMER,STREAMS,MIXED");
     private static final int STEPS = 40;
@@ -26,19 +27,19 @@ class RandomGroupsTest {
     @RegisterExtension
     static final SharedKafka UPSTREAM = new SharedKafka(KafkaSetup.withoutModernGroups(KafkaVersion.V4_4));
 
-    private static KafkaBrokers kafka;
+    @RegisterExtension
+    static final SharedKafka KAFKA = new SharedKafka(RandomRun.STOCK);
+
     private static MusterCluster muster;
 
     @BeforeAll
     static void start() {
-        kafka = KafkaBrokers.start(RandomRun.STOCK);
         muster = MusterCluster.startOne(UPSTREAM.brokers());
     }
 
     @AfterAll
     static void stop() {
         muster.close();
-        kafka.close();
     }
 
     @ParameterizedTest
@@ -48,7 +49,7 @@ class RandomGroupsTest {
         int sequences = Integer.getInteger("random.sequences", kind == RandomKind.MIXED ? 8 : 20);
 
         // Then
-        assertThat(new RandomRun(kind, sequences, STEPS).differences(kafka, muster))
+        assertThat(new RandomRun(kind, sequences, STEPS).differences(KAFKA.brokers(), muster))
                 .isEmpty();
     }
 }

@@ -39,6 +39,7 @@ import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 
 /** Mutual TLS from clients: a certificate has the rights of its own credentials on a real broker, or none. */
+@Tag("full")
 class ClientCertificatesTest extends SecuredGatewayFixture {
 
     @Test

@@ -6,10 +6,13 @@ import org.junit.jupiter.api.extension.ExtensionContext;
 import org.junit.jupiter.api.extension.ExtensionContext.Namespace;
 
 /**
- * One Kafka cluster for all test classes that want the same: register it as a static extension. It ends with the last test, so a
- * class must not mind the topics and groups of others, and must leave all brokers running.
+ * One Kafka cluster for all test classes that want the same: register it as a static extension. It ends with the last test, and
+ * classes run side by side, so a class must not mind the topics and groups of others. Only {@link #THREE_BROKERS} may be stopped.
  */
 public final class SharedKafka implements BeforeAllCallback {
+    /** The resource lock of {@link KafkaSetup#threeWithoutModernGroups}. Its holder may stop brokers, and leaves all of them running. */
+    public static final String THREE_BROKERS = "three brokers";
+
     private final KafkaSetup setup;
     private @Nullable KafkaBrokers brokers;
 

@@ -23,6 +23,7 @@ import org.apache.kafka.common.protocol.ApiKeys;
 import org.junit.jupiter.api.AfterAll;
 import org.junit.jupiter.api.BeforeAll;
 import org.junit.jupiter.api.Tag;
+import org.junit.jupiter.api.Test;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.EnumSource;
 
@@ -30,7 +31,7 @@ import org.junit.jupiter.params.provider.EnumSource;
  * Processes die while Muster changes places with the classic members on the broker (ADR 15). Each group is held at
  * another of Muster's requests, which arrives after the fault.
  */
-@Tag("soak")
+@Tag("full")
 class InterruptedMigrationTest {
     private static final Duration LIMIT = Duration.ofMinutes(1);
     private static final String CLAIM = "muster-tests";
@@ -79,9 +80,19 @@ class InterruptedMigrationTest {
         toBroker.close();
     }
 
+    @Test
+    void migration_whoseLeaderIsKilledAtAnyRequest_endsOnOneSide_andLosesNothing() throws Exception {
+        migrateThereAndBack(Fault.LEADER_KILLED);
+    }
+
+    @Tag("soak")
     @ParameterizedTest
-    @EnumSource
+    @EnumSource(mode = EnumSource.Mode.EXCLUDE, names = "LEADER_KILLED")
     void migration_thatIsInterruptedAtAnyRequest_endsOnOneSide_andLosesNothing(Fault fault) throws Exception {
+        migrateThereAndBack(fault);
+    }
+
+    private static void migrateThereAndBack(Fault fault) throws Exception {
         GroupReader.Kind classic = Protocols.ofJava(500).get(0).classic();
         GroupReader.Kind modern = Protocols.ofJava(500).get(0).modern();
         List<Protocols> kinds = IntStream.range(0, UPGRADE.size())

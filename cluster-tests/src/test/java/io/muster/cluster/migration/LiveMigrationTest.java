@@ -28,12 +28,14 @@ import org.apache.kafka.common.config.ConfigResource;
 import org.junit.jupiter.api.AfterAll;
 import org.junit.jupiter.api.BeforeAll;
 import org.junit.jupiter.api.MethodOrderer;
+import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.TestMethodOrder;
 import org.junit.jupiter.api.extension.RegisterExtension;
 
 /** Live groups move to the consumer protocol and back, in front of a broker that does not have it. */
 @TestMethodOrder(MethodOrderer.MethodName.class) // for a minute after the kill, the refusal would be retriable
+@Tag("full")
 class LiveMigrationTest {
     private static final String QUICK_HEARTBEATS =
             "coordinator: {consumer: {heartbeatInterval: 500ms, minHeartbeatInterval: 500ms}}";

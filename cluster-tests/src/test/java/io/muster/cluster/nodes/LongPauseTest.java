@@ -7,6 +7,7 @@ import io.muster.cluster.kafka.KafkaVersion;
 import io.muster.cluster.kafka.SharedKafka;
 import java.time.Duration;
 import org.awaitility.Awaitility;
+import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.extension.RegisterExtension;
 import org.junit.jupiter.api.parallel.Execution;
@@ -14,6 +15,7 @@ import org.junit.jupiter.api.parallel.ExecutionMode;
 
 /** A suspended machine: Ratis gives a server up that stood still for more than a minute, unless it is told not to. */
 @Execution(ExecutionMode.CONCURRENT)
+@Tag("full")
 class LongPauseTest {
     private static final Duration PAUSE = Duration.ofSeconds(65);
 

@@ -14,8 +14,8 @@ import java.util.stream.Stream;
  * from {@code -Dupgrade.from=REF}, by default the newest release tag before HEAD, and kept in {@code target/previous-release}.
  */
 public record PreviousRelease(Path home) {
-    /** The last commit of feature level 4. It stands in for a release while there is no tag. */
-    private static final String BEFORE_THE_FIRST_TAG = "70695b24";
+    /** The newest release that has no tag. */
+    private static final String BEFORE_THE_FIRST_TAG = "d3dc0ef7";
 
     private static final Path REPOSITORY = Path.of("..");
     private static final Path CACHE = Path.of("target", "previous-release").toAbsolutePath();
@@ -26,7 +26,11 @@ public record PreviousRelease(Path home) {
         if (kept != null) {
             return new PreviousRelease(Path.of(kept).toAbsolutePath());
         }
-        String ref = System.getProperty("upgrade.from", newestTag());
+        return of(System.getProperty("upgrade.from", newestTag()));
+    }
+
+    /** Builds a commit of this repository, unless that was done before. */
+    public static PreviousRelease of(String ref) throws IOException {
         String commit = run(REPOSITORY, "git", "rev-parse", "--verify", ref + "^{commit}");
         Path home = CACHE.resolve(commit);
         if (!Files.isDirectory(home)) {
@@ -66,7 +70,7 @@ public record PreviousRelease(Path home) {
         run(source, "tar", "-xf", "source.tar");
         Path pom = source.resolve("pom.xml");
         Files.writeString(pom, Files.readString(pom).replaceAll("<arg>-Xplugin:ErrorProne[^<]*</arg>", ""));
-        run(source, "mvn", "-B", "-q", "-pl", "deploy", "-am", "-Dmaven.test.skip", "package");
+        run(source, "mvn", "-B", "-q", "-pl", "deploy", "-am", "-Dmaven.test.skip", "-DskipPackages", "package");
         try (Stream<Path> homes = Files.find(
                 source.resolve("deploy/target"), 2, (path, attributes) -> Files.exists(path.resolve("bin/muster")))) {
             return homes.findFirst().orElseThrow(() -> new IOException("no distribution was built in " + source));
