@@ -9,6 +9,7 @@ import io.muster.cluster.kafka.KafkaSetup;
 import io.muster.cluster.kafka.KafkaVersion;
 import io.muster.cluster.kafka.SharedKafka;
 import io.muster.cluster.migration.MigratingGroup.Protocols;
+import io.muster.cluster.nodes.AdminRun;
 import io.muster.cluster.nodes.MusterCluster;
 import io.muster.cluster.nodes.MusterNode;
 import io.muster.rpc.proto.AdminWire.GroupHistoryEntry;
@@ -23,6 +24,7 @@ import org.apache.kafka.clients.admin.Admin;
 import org.apache.kafka.clients.admin.AlterConfigOp;
 import org.apache.kafka.clients.admin.ConfigEntry;
 import org.apache.kafka.clients.admin.MemberDescription;
+import org.apache.kafka.clients.consumer.OffsetAndMetadata;
 import org.apache.kafka.common.TopicPartition;
 import org.apache.kafka.common.config.ConfigResource;
 import org.junit.jupiter.api.AfterAll;
@@ -53,6 +55,50 @@ class LiveMigrationTest {
     @AfterAll
     static void stop() {
         muster.close();
+    }
+
+    @Test
+    void allGroups_goBackOnRelease_onceTheirMembersHaveLeft() throws Exception {
+        MusterNode node = muster.follower();
+        String brokers = KAFKA.brokers().bootstrap();
+        try (NumberedTopic topic = new NumberedTopic(brokers, "way-out", 1);
+                Admin admin = Admin.create(Map.of("bootstrap.servers", brokers))) {
+            // Given
+            topic.write(5);
+            try (ConsumingMember busy = consume("busy", topic)) {
+                try (ConsumingMember idle = consume("idle", topic)) {
+                    await().atMost(Duration.ofMinutes(2))
+                            .until(() -> committed(admin, "busy") == 5 && committed(admin, "idle") == 5);
+                    assertThat(idle.failure()).isNull();
+                }
+                await().atMost(Duration.ofMinutes(2))
+                        .until(() ->
+                                node.run("groups list --state empty").output().contains("idle"));
+
+                // When
+                AdminRun partial = node.run("groups release --all --timeout 60");
+
+                // Then
+                assertThat(partial.exit()).as(partial.output()).isEqualTo(3);
+                assertThat(partial.output())
+                        .contains("Released 1 of 2")
+                        .containsPattern("busy +The group is not empty");
+                assertThat(members(admin, "idle")).isEmpty();
+                assertThat(members(admin, "busy")).as("the claim").hasSize(1);
+                assertThat(busy.timesLost()).isZero();
+            }
+
+            // When
+            AdminRun rest = node.run("groups release --all --wait --timeout 120 -o json");
+
+            // Then
+            assertThat(rest.exit()).as(rest.output()).isZero();
+            assertThat(rest.output()).contains("\"released\" : [ \"busy\" ]");
+            assertThat(node.run("groups list").output()).doesNotContain("busy", "idle");
+            assertThat(members(admin, "busy")).isEmpty();
+            assertThat(List.of(committed(admin, "busy"), committed(admin, "idle")))
+                    .containsOnly(5L);
+        }
     }
 
     @Test
@@ -164,6 +210,16 @@ class LiveMigrationTest {
                             .get())
                     .containsOnlyKeys(new TopicPartition("current", 0));
         }
+    }
+
+    private static ConsumingMember consume(String group, NumberedTopic topic) {
+        return new ConsumingMember(muster.bootstrap(), group, topic.name(), new ConcurrentHashMap<>());
+    }
+
+    private static long committed(Admin admin, String group) throws Exception {
+        return admin.listConsumerGroupOffsets(group).partitionsToOffsetAndMetadata().get().values().stream()
+                .mapToLong(OffsetAndMetadata::offset)
+                .sum();
     }
 
     private static void assertIsClassicAgain(MusterNode node, String group) throws Exception {

@@ -50,6 +50,9 @@ final class GroupList {
     @Option(names = "--limit", paramLabel = "COUNT", description = "Only the first groups by id. Default: all.")
     private int limit = Integer.MAX_VALUE;
 
+    /** Groups in the order of their ids, and whether there are more than the limit allowed. */
+    record Listing(List<GroupListing> groups, Set<Integer> missingShards, boolean more) {}
+
     /** The values of {@code --type}. */
     static final class TypeNames implements Iterable<String> {
         @Override
@@ -91,6 +94,16 @@ final class GroupList {
     }
 
     Shown fetch(AdminServiceBlockingStub stub, ListGroupsRequest first) {
+        Listing listing = read(stub, first, limit);
+        return show(listing.groups(), listing.missingShards(), listing.more());
+    }
+
+    /** Every group, without a filter. */
+    static Listing all(AdminServiceBlockingStub stub) {
+        return read(stub, ListGroupsRequest.newBuilder().setPageSize(PAGE_SIZE).build(), Integer.MAX_VALUE);
+    }
+
+    private static Listing read(AdminServiceBlockingStub stub, ListGroupsRequest first, int limit) {
         List<GroupListing> groups = new ArrayList<>();
         Set<Integer> missing = new TreeSet<>();
         String token = "";
@@ -104,7 +117,7 @@ final class GroupList {
             token = page.getNextPageToken();
         } while (!token.isEmpty() && groups.size() < limit);
         groups.sort(Comparator.comparing(GroupListing::getGroupId));
-        return show(
+        return new Listing(
                 groups.subList(0, Math.min(limit, groups.size())), missing, !token.isEmpty() || groups.size() > limit);
     }
 

@@ -6,6 +6,7 @@ import io.muster.rpc.proto.AdminWire.GroupDetails;
 import java.util.List;
 import java.util.Map;
 import java.util.function.Function;
+import org.jspecify.annotations.Nullable;
 import picocli.CommandLine.Command;
 import picocli.CommandLine.Mixin;
 import picocli.CommandLine.Option;
@@ -125,16 +126,31 @@ public final class GroupsCommand {
             footer = {
                 "%nExamples:",
                 "  muster groups release orders --admin muster1:7070",
-                "  muster groups release orders --wait --timeout 120"
+                "  muster groups release orders --wait --timeout 120",
+                "  muster groups release --all --wait --timeout 120"
+            },
+            exitCodeList = {
+                "0:Done.",
+                "1:Refused or failed.",
+                "2:Wrong usage.",
+                "3:With --all: some groups were not released."
             },
             description =
                     "Gives a group without members, or with classic ones only, back to the brokers, offsets and all.")
     int release(
             @Mixin AdminOptions options,
-            @Parameters(paramLabel = "GROUP") String groupId,
+            @Parameters(paramLabel = "GROUP", arity = "0..1") @Nullable String groupId,
+            @Option(names = "--all", description = "Every group that can be released; names the others, with reasons.")
+                    boolean all,
             @Option(names = "--wait", description = "Waits for the members to leave, up to --timeout.") boolean wait) {
+        if (all == (groupId != null)) {
+            throw options.wrongUsage("give either GROUP or --all");
+        }
+        if (groupId == null) {
+            return options.with(new AllGroupsRelease(wait, options::progress)::run);
+        }
         return options.ask(stub -> {
-            new GroupRelease(request(groupId), wait, options::progress).run(stub);
+            new GroupRelease(groupId, wait).run(stub, options::progress);
             return done("Group " + groupId + " is the brokers' again.", "released", groupId);
         });
     }
