@@ -113,7 +113,7 @@ groups:
         labels: {severity: warning}
         annotations:
           summary: "Live data fills over 80% of the heap of {{ $labels.instance }}."
-          description: "Raise MUSTER_HEAP on all nodes (docs/sizing.md)."
+          description: "Raise MUSTER_HEAP on all nodes (docs/install.md)."
 
       - alert: MusterFilesNearLimit
         expr: process_files_open_files{job=~".*muster.*"} / process_files_max_files > 0.8
@@ -129,7 +129,7 @@ groups:
         labels: {severity: warning}
         annotations:
           summary: "The disk of {{ $labels.instance }} is low on room."
-          description: "Make room before the node refuses new groups (docs/disk.md)."
+          description: "Make room before the node refuses new groups (docs/operations.md)."
 
       - alert: MusterDiskNearlyFull
         expr: muster_disk_state{state="refusing_new_groups"} == 1
@@ -137,7 +137,7 @@ groups:
         labels: {severity: critical}
         annotations:
           summary: "{{ $labels.instance }} refuses new groups, because its disk is nearly full."
-          description: "Make room now: the node stops at the next watermark (docs/disk.md)."
+          description: "Make room now: the node stops at the next watermark (docs/operations.md)."
 
       - alert: MusterDiskFillsUp
         expr: predict_linear(muster_disk_free_bytes[1h], 4 * 3600) < 0 and muster_disk_free_bytes / muster_disk_size_bytes < 0.2
@@ -145,4 +145,4 @@ groups:
         labels: {severity: warning}
         annotations:
           summary: "The disk of {{ $labels.instance }} will be full within four hours."
-          description: "muster cluster status shows how much of it is Muster's (docs/disk.md)."
+          description: "muster cluster status shows how much of it is Muster's (docs/operations.md)."

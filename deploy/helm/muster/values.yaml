@@ -1,4 +1,4 @@
-# The number of nodes: 3 or 5, or 1 for a trial. Changing it alone does not change the members of a running cluster (docs/nodes.md).
+# The number of nodes: 3 or 5, or 1 for a trial. Changing it alone does not change the members of a running cluster (docs/install.md).
 replicas: 3
 
 image:
@@ -23,7 +23,7 @@ config:
   monitoring:
     logFormat: json
 
-# Keep the memory limit well above the heap: RocksDB and the network buffers are outside it (docs/sizing.md).
+# Keep the memory limit well above the heap: RocksDB and the network buffers are outside it (docs/install.md).
 heap: 1g
 jvmOptions: ""
 resources:

@@ -4,10 +4,10 @@
 # Durations carry a unit: ms, s, m, h or d. A key that is not listed here is refused.
 
 cluster:
-  # Names the cluster, and Muster's claims on groups upstream. Letters, digits, '.', '_', '-'; at most 64. Required. Fixed when the cluster
-  # is created, as are the number of shards and the ids and raft addresses under nodes: a node with other values does not start.
+  # Names the cluster, and its claims on the brokers. Letters, digits, '.', '_', '-'; at most 64. Required. Fixed when the cluster is
+  # created: a node with another name does not start.
   name: muster
-  # Number of shards: independent Raft groups among which the consumer groups are spread. 1 to 64, default 1.
+  # Number of shards: independent Raft groups over which the groups are spread. 1 to 64, default 1.
   # Fixed when the cluster is created.
   shards: 1
   # Whether this cluster takes over the claims of another cluster with the same name, after cloning or recreation. muster restore does not
@@ -15,7 +15,7 @@ cluster:
   # nodes of the cluster that should own the groups. Never set it on both.
   takeOverClaims: false
   # This process's directory from muster certs (ca.crt, tls.crt, tls.key). It turns on mutual TLS and roles on the raft and rpc ports; see
-  # docs/cluster-security.md. Read at the start. Default: none, which needs allowPlaintext unless all addresses under nodes, and
+  # docs/security.md. Read at the start. Default: none, which needs allowPlaintext unless all addresses under nodes, and
   # node.listenHost, are loopback ones.
   tlsDirectory: /etc/muster/tls
   # Whether the raft and rpc ports may be open to other machines without TLS. They then need secretFile. true or false, default false.
@@ -37,7 +37,7 @@ node:
   listenHost: 0.0.0.0
 
 # The coordinator nodes. A new cluster needs the same list everywhere; three or five entries in production. After the first change by
-# "muster nodes", a node needs only its own entry and one live node. Required.
+# "muster nodes", a node needs only its own entry and one live node. Only that command changes ids and raft addresses. Required.
 nodes:
   # raft: host:port among the nodes. rpc: host:port for gateways and for the admin commands.
   - {id: node1, raft: "muster1:7071", rpc: "muster1:7070"}
@@ -120,13 +120,13 @@ gateway:
 
 # The Kafka cluster behind the gateway.
 upstream:
-  # host:port of some brokers. Required with the role gateway.
+  # host:port of several brokers: while all of these are down, no new group starts. Required with the role gateway.
   bootstrapServers: ["kafka1:9092", "kafka2:9092"]
   # Kafka client properties for Muster's own principal, for example security.protocol and sasl.jaas.config. Default: none.
   # It needs READ on the groups that Muster owns and DESCRIBE on topics. bootstrap.servers is refused here.
   # security.protocol and the ssl.* properties also apply to the clients' connections to the brokers; the sasl.* properties never do.
   properties: {}
-  # With security.protocol SSL and a key store, the brokers take every client for Muster. The node then starts only if this is true
+  # With security.protocol SSL and a key store, the brokers see every client as Muster. The node then starts only if this is true
   # (docs/security.md). Default false.
   shareCertificate: false
   # Whether Muster's principal creates the internal topics of Streams groups, instead of the client's. It then needs CREATE on them, and
@@ -184,7 +184,7 @@ coordinator:
     taskOffsetInterval: 60s
     # Records that a task may lag behind and count as caught up. 0 to 2147483647, default 10000.
     acceptableRecoveryLag: 10000
-  # Session timeout of Muster's own member in each group upstream; lowered where the broker allows less. 30s to 30m,
+  # Session timeout of each claim on the brokers; lowered where the broker allows less. 30s to 30m,
   # default 30m: a restart within it claims nothing again.
   claimSessionTimeout: 30m
   # How long a group is empty before Muster gives its claim up, after which Kafka's own offset retention runs.
@@ -200,7 +200,7 @@ coordinator:
   # look-up at the next heartbeat. 10s to 1h, default 10s.
   patternRefresh: 10s
   # How long a request may wait for topics or for the claim before it is answered without them. 100ms to 30s, default 3s. The first joins of
-  # a group wait at least 8s for the look at the brokers, unless it fails.
+  # a group wait at least 8s for the brokers to say whether the group is in use.
   patience: 3s
   # Members times partitions (or tasks) of a group above which its assignment is computed on a thread of its own, so that no other
   # group waits for it. 0 to 2147483647, default 5000000.
@@ -226,7 +226,7 @@ raft:
   # Log entries after which a shard takes a snapshot. 100 to 100000000, default 100000.
   snapshotThreshold: 100000
 
-# The disk of node.dataDirectory; of no effect without the role coordinator. See docs/disk.md. The first three keys are free space. They must
+# The disk of node.dataDirectory; of no effect without the role coordinator. See docs/operations.md. The first three keys are free space. They must
 # descend, a default gives way to those that are set, and 0 turns one off.
 disk:
   # Below this the node warns in its log, in cluster status and in its metrics. MB, 0 to 16777216. Default: 1024, at most a fifth of the disk.
@@ -250,7 +250,7 @@ monitoring:
   # The format of the log on stdout: text, or json for one object per line. Default text.
   logFormat: text
 
-# The read-only web console. See docs/console.md.
+# The read-only web console. See docs/monitoring.md.
 console:
   # Its HTTP port; HTTPS with cluster.tlsDirectory. Only on a coordinator. 1 to 65535. Default: none, and there is no console.
   # port: 9180

@@ -32,7 +32,7 @@ final class MachineChecks {
             switch (node.getDisk().getState()) {
                 case STATE_OK -> {}
                 case STATE_LOW, STATE_UNSPECIFIED, UNRECOGNIZED ->
-                    results.warning(summary, "Make room, or enlarge the disk (docs/disk.md).");
+                    results.warning(summary, "Make room, or enlarge the disk (docs/operations.md).");
                 case STATE_REFUSING_NEW_GROUPS ->
                     results.problem(summary + ", and refuses new groups", "Make room now, before it stops.");
                 case STATE_STOPPING -> results.problem(summary + ", and stops", "Make room, and start it again.");
@@ -83,7 +83,7 @@ final class MachineChecks {
         return switch (kind) {
             case KIND_NODE ->
                 "Issue a new one with muster certs --ca, put it into cluster.tlsDirectory, and restart the node.";
-            case KIND_AUTHORITY -> "Move the cluster to a new CA (docs/cluster-security.md).";
+            case KIND_AUTHORITY -> "Move the cluster to a new CA (docs/security.md).";
             case KIND_GATEWAY -> "Replace the files under gateway.tls. No restart is needed.";
             case KIND_UNSPECIFIED, UNRECOGNIZED -> "Renew it.";
         };

@@ -22,7 +22,7 @@ import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.extension.RegisterExtension;
 
-/** The procedures of docs/nodes.md for lost nodes: one is replaced, and later the quorum is lost for good. Consumers run throughout. */
+/** The procedures of docs/recovery.md for lost nodes: one is replaced, and later the quorum is lost for good. Consumers run throughout. */
 @Tag("full")
 class LostNodesTest {
     @RegisterExtension

@@ -12,7 +12,7 @@ import org.slf4j.Logger;
 import org.slf4j.LoggerFactory;
 import picocli.CommandLine;
 
-/** Runs {@code muster nodes} as docs/nodes.md describes it. */
+/** Runs {@code muster nodes} as docs/operations.md describes it. */
 final class NodeOperator {
     private static final Logger LOG = LoggerFactory.getLogger(NodeOperator.class);
     private static final Duration STOP_LIMIT = Duration.ofSeconds(60);

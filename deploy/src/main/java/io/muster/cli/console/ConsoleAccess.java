@@ -40,7 +40,7 @@ final class ConsoleAccess {
         Optional<ClusterRole> role = tls.caller(exchange.getSSLSession()).map(ClusterTls.Caller::role);
         if (role.isEmpty()) {
             return Optional.of("The console needs a certificate of this cluster with the role read or operate."
-                    + " docs/console.md says how to import one into a browser.");
+                    + " docs/security.md says how to import one into a browser.");
         }
         return role.filter(held -> !held.includes(ClusterRole.READ))
                 .map(held -> "The console needs the role read, but the certificate has the role " + held + ".");

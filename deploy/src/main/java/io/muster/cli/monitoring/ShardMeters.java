@@ -74,10 +74,13 @@ public final class ShardMeters {
     private void registerDecisions(ShardCounters counters) {
         Map.<String, LongSupplier>of("accepted", counters::acceptedHeartbeats, "refused", counters::refusedHeartbeats)
                 .forEach((outcome, count) -> meters.with("outcome", outcome)
-                        .counter("muster.coordinator.heartbeats", "Heartbeats that the leader judged", count));
+                        .counter("muster.coordinator.heartbeats", "Heartbeats that the leader checked", count));
         Map.<String, LongSupplier>of("granted", counters::grantedAdmissions, "refused", counters::refusedAdmissions)
                 .forEach((outcome, count) -> meters.with("outcome", outcome)
-                        .counter("muster.coordinator.admissions", "Admissions of offset commits", count));
+                        .counter(
+                                "muster.coordinator.admissions",
+                                "Checks of offset commits, each for one or more",
+                                count));
         for (HistoryEntry.Reason reason : EnumSet.complementOf(EnumSet.of(
                 HistoryEntry.Reason.DELETED,
                 HistoryEntry.Reason.TASKS_ORPHANED,
@@ -110,7 +113,7 @@ public final class ShardMeters {
         meters.with("status", status)
                 .gauge(
                         "muster.coordinator.claims",
-                        "Claims of groups upstream",
+                        "Claims of groups on the brokers",
                         () -> count.applyAsLong(census().claims()));
     }
 

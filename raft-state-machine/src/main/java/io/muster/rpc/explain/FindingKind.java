@@ -4,7 +4,7 @@ import io.muster.core.MemberOrigin;
 import io.muster.rpc.proto.AdminWire.Finding;
 import java.util.List;
 
-/** What a finding is about. The names are part of the admin API, and docs/explain.md lists them. */
+/** What a finding is about. The names are part of the admin API, and docs/groups.md lists them. */
 enum FindingKind {
     CLAIM,
     MIGRATION,

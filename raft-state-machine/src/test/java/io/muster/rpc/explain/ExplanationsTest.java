@@ -68,7 +68,7 @@ final class ExplanationsTest {
 
     @Test
     void docs_nameEveryKindOfFinding() throws IOException {
-        assertThat(Files.readString(Path.of("..", "docs", "explain.md")))
+        assertThat(Files.readString(Path.of("..", "docs", "groups.md")))
                 .contains(Stream.of(FindingKind.values())
                         .map(kind -> "`" + kind + "`")
                         .toList());

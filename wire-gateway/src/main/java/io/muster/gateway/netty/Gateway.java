@@ -123,7 +123,7 @@ public final class Gateway implements AutoCloseable {
         meters = Optional.of(new GatewayMeters(target, services.patience().request()));
         target.flag(
                 "muster.gateway.upstream.reachable",
-                "Whether a broker answered the last look",
+                "Whether a broker answered the last check",
                 this::isUpstreamReachable);
         target.gauge(
                 "muster.gateway.request.memory.bytes",

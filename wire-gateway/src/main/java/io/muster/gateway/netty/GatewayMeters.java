@@ -41,8 +41,8 @@ final class GatewayMeters {
     GatewayMeters(Meters meters, Duration requestPatience) {
         this.meters = meters;
         this.patienceNanos = requestPatience.toNanos();
-        this.clients = new Side(meters, "client");
-        this.upstream = new Side(meters, "upstream");
+        this.clients = new Side(meters, "client", "client");
+        this.upstream = new Side(meters, "upstream", "broker");
         this.upstreamFailures = meters.counter(
                 "muster.gateway.upstream.connect.failures", "Failed attempts to connect a client to its broker");
         this.heartbeatErrors = new LazyMeters<>(error -> meters.with("error", error.name())
@@ -128,8 +128,8 @@ final class GatewayMeters {
         private final Counter received;
         private final Counter sent;
 
-        Side(Meters meters, String side) {
-            String prefix = "muster.gateway." + side;
+        Side(Meters meters, String name, String side) {
+            String prefix = "muster.gateway." + name;
             meters.gauge(prefix + ".active.connections", "Open " + side + " connections", active::get);
             this.opened = meters.counter(prefix + ".connections", "Opened " + side + " connections");
             this.received = meters.counter(prefix + ".received.bytes", "Bytes read from " + side + " connections");
