@@ -7,6 +7,11 @@
     <version>0.1.0-SNAPSHOT</version>
   </parent>
   <artifactId>wire-gateway</artifactId>
+  <properties>
+    <!-- Its tests mostly wait for sockets. -->
+    <tests.forks>3</tests.forks>
+  </properties>
+
   <dependencies>
     <dependency><groupId>io.muster</groupId><artifactId>raft-state-machine</artifactId></dependency>
     <dependency><groupId>org.apache.kafka</groupId><artifactId>kafka-clients</artifactId></dependency>

@@ -2,6 +2,7 @@ package io.muster.cluster.clients;
 
 import static org.assertj.core.api.Assertions.assertThat;
 
+import org.junit.jupiter.api.Tag;
 import io.muster.cluster.kafka.KafkaSetup;
 import io.muster.cluster.kafka.KafkaVersion;
 import io.muster.cluster.kafka.SharedKafka;
@@ -71,6 +72,7 @@ class ClientsThroughFaultsTest {
     }
 
     @Test
+    @Tag("full")
     void leaderPaused_noClientNotices() {
         // Given
         Workload.Groups before = workload.groups();
@@ -89,6 +91,7 @@ class ClientsThroughFaultsTest {
     }
 
     @Test
+    @Tag("full")
     void followerKilledAndWiped_noClientNotices() {
         // Given
         Workload.Groups before = workload.groups();
@@ -107,6 +110,7 @@ class ClientsThroughFaultsTest {
     }
 
     @Test
+    @Tag("full")
     void allNodesKilledAndRestarted_noClientNotices() {
         // Given
         Workload.Groups before = workload.groups();
@@ -122,6 +126,7 @@ class ClientsThroughFaultsTest {
     }
 
     @Test
+    @Tag("full")
     void patternSubscription_getsTopicsAsTheyAppear() throws ExecutionException, InterruptedException {
         // Given
         NumberedTopic.create(muster.bootstrap(), "shelf-1", 2, 1);
@@ -151,6 +156,7 @@ class ClientsThroughFaultsTest {
     }
 
     @Test
+    @Tag("full")
     void kafkaTools_listAndDescribeTheGroups() {
         String gateways = muster.bootstrap();
         Workload.Names names = workload.names();

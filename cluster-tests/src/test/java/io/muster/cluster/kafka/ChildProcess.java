@@ -107,7 +107,7 @@ public final class ChildProcess implements AutoCloseable {
         }
     }
 
-    /** Lets later processes of its kind start faster. The first call takes seconds, so it belongs to a test's set-up. */
+    /** Lets later processes of its kind start faster. A call may take seconds, so it belongs to a test's set-up. */
     public void shareClasses() {
         try {
             if (archive != null) {

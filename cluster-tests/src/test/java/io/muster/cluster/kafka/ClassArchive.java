@@ -9,7 +9,7 @@ import java.util.List;
 import java.util.Map;
 import java.util.Objects;
 import java.util.concurrent.ConcurrentHashMap;
-import java.util.concurrent.atomic.AtomicBoolean;
+import java.util.concurrent.atomic.AtomicInteger;
 import java.util.stream.Collectors;
 import java.util.stream.Stream;
 import org.apache.kafka.common.utils.Utils;
@@ -17,7 +17,7 @@ import org.slf4j.Logger;
 import org.slf4j.LoggerFactory;
 
 /**
- * A class data sharing archive for one kind of child JVM. The first child lists the classes that it loads, and later children map them
+ * A class data sharing archive for one kind of child JVM. The first children list the classes that they load, and later children map them
  * instead of parsing and verifying them again. Archives stay in {@code target/archives} until a jar changes. Thread-safe.
  */
 final class ClassArchive {
@@ -27,7 +27,7 @@ final class ClassArchive {
     private final List<String> entries;
     private final Path directory;
     private final Path archive;
-    private final AtomicBoolean begun = new AtomicBoolean();
+    private final AtomicInteger offers = new AtomicInteger();
 
     private ClassArchive(List<String> entries, Path directory) {
         this.entries = entries;
@@ -60,9 +60,9 @@ final class ClassArchive {
                 classPathOf(Stream.concat(jars(), others)));
     }
 
-    /** Writes the archive once, which takes seconds. Without it, children only start more slowly. */
+    /** Writes the archive at the second call. That takes seconds, which a build with only one such cluster would not get back. */
     void write(Path classList) throws IOException {
-        if (Files.exists(archive) || begun.getAndSet(true)) {
+        if (Files.exists(archive) || offers.incrementAndGet() != 2) {
             return;
         }
         Utils.delete(directory.toFile());
