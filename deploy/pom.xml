@@ -236,6 +236,24 @@
       <properties>
         <packages.phase>none</packages.phase>
       </properties>
+      <build>
+        <plugins>
+          <!-- Only the unpacked distribution, without its tar.gz. -->
+          <plugin>
+            <groupId>org.apache.maven.plugins</groupId>
+            <artifactId>maven-assembly-plugin</artifactId>
+            <executions>
+              <execution>
+                <id>distribution</id>
+                <configuration>
+                  <formats><format>dir</format></formats>
+                  <attach>false</attach>
+                </configuration>
+              </execution>
+            </executions>
+          </plugin>
+        </plugins>
+      </build>
     </profile>
   </profiles>
 </project>

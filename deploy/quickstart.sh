@@ -3,13 +3,55 @@
 # Needs a JDK 17, Maven and git; stop it with Ctrl-C.
 set -euo pipefail
 root=$(cd "$(dirname "$0")/.." && pwd)
-# The distribution is newer than every source, or it is built.
-stamp=$root/deploy/target/distribution.stamp
-sources=("$root/pom.xml" "$root"/{storage,raft-state-machine,wire-gateway,deploy}/{pom.xml,src/main})
-if [ ! -f "$stamp" ] || [ -n "$(find "${sources[@]}" -newer "$stamp" -print -quit)" ]; then
-  echo "Building Muster (the first time this fetches its dependencies) ..."
-  (cd "$root" && mvn -B -q -pl deploy -am -Dmaven.test.skip -DskipPackages package)
-  touch "$stamp"
-fi
 name=muster-$(awk -F '[<>]' '/<version>/ { print $3; exit }' "$root/pom.xml")
-exec "$root/deploy/target/$name/$name/bin/muster" quickstart "$@"
+distribution=$root/deploy/target/$name/$name
+stamp=$root/deploy/target/distribution.stamp
+log=$root/deploy/target/quickstart-build.log
+
+is_built() {
+  local sources=("$root/pom.xml" "$root"/{storage,raft-state-machine,wire-gateway,deploy}/{pom.xml,src/main})
+  [ -x "$distribution/bin/muster" ] && [ -f "$stamp" ] && [ -z "$(find "${sources[@]}" -newer "$stamp" -print -quit)" ]
+}
+
+say() {
+  printf '  %d:%02d  %s\n' $((SECONDS / 60)) $((SECONDS % 60)) "$1"
+}
+
+# Turns Maven's log into one line per step.
+show_steps() {
+  local line words module='' step last=''
+  while IFS= read -r line; do
+    read -ra words <<<"$line"
+    case $line in
+      *' Downloading from '*) step="downloading what Maven does not have yet" ;;
+      *'--< io.muster:'*) module=${words[2]#*:} && continue ;;
+      *' Compiling '*' proto file'*) step="$module: generating the protobuf classes" ;;
+      *' Compiling '*' source file'*) step="$module: compiling ${words[2]} source files" ;;
+      *' Reading assembly descriptor'*) step="$module: copying the jars into the distribution" ;;
+      *) continue ;;
+    esac
+    [ "$step" = "$last" ] || say "$step"
+    last=$step
+  done
+}
+
+build() {
+  local status=0
+  echo "Building Muster, without tests and static analysis ..."
+  mkdir -p "$root/deploy/target"
+  rm -f "$stamp"
+  # A file that is edited during the build is newer than the stamp.
+  touch "$stamp.new"
+  (cd "$root" && mvn -B -Dquick -pl deploy -am package) 2>&1 | tee "$log" | show_steps || status=$?
+  if [ "$status" -ne 0 ]; then
+    # Maven's errors, or its last words if it did not get as far as reporting any.
+    { grep -m 40 '^\[ERROR\] .' "$log" || tail -n 20 "$log"; } >&2
+    echo "The build failed. Maven's whole log is $log" >&2
+    exit "$status"
+  fi
+  mv "$stamp.new" "$stamp"
+  say "built"
+}
+
+is_built || build
+exec "$distribution/bin/muster" quickstart "$@"
