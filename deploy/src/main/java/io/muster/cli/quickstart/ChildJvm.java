@@ -20,16 +20,18 @@ final class ChildJvm implements AutoCloseable {
             // Map the class archive at its preferred address instead of relocating it.
             "-XX:ArchiveRelocationMode=0");
 
-    private static final Duration PATIENCE = Duration.ofSeconds(20);
+    private static final Duration STOP_TIMEOUT = Duration.ofSeconds(20);
 
     private final String name;
     private final Path log;
     private final Process process;
+    private final boolean stopsCleanly;
 
-    private ChildJvm(String name, Path log, Process process) {
+    private ChildJvm(String name, Path log, Process process, boolean stopsCleanly) {
         this.name = name;
         this.log = log;
         this.process = process;
+        this.stopsCleanly = stopsCleanly;
     }
 
     /**
@@ -39,8 +41,10 @@ final class ChildJvm implements AutoCloseable {
      * @param log file that takes its output, replaced if it exists
      * @param jvmOptions options of the virtual machine; without {@code -cp} it has the class path of this one
      * @param mainAndArgs main class and its arguments
+     * @param keepsData whether its data outlives it; if nothing does, it is killed at the end, which is seconds faster
      */
-    static ChildJvm start(String name, Path log, List<String> jvmOptions, List<String> mainAndArgs) throws IOException {
+    static ChildJvm start(String name, Path log, List<String> jvmOptions, List<String> mainAndArgs, boolean keepsData)
+            throws IOException {
         List<String> command = new ArrayList<>();
         command.add(Path.of(System.getProperty("java.home"), "bin", "java").toString());
         command.addAll(jvmOptions);
@@ -53,7 +57,7 @@ final class ChildJvm implements AutoCloseable {
                 .redirectErrorStream(true)
                 .redirectOutput(log.toFile())
                 .start();
-        return new ChildJvm(name, log, process);
+        return new ChildJvm(name, log, process, keepsData || ClassArchives.isWrittenWith(jvmOptions));
     }
 
     long pid() {
@@ -81,17 +85,26 @@ final class ChildJvm implements AutoCloseable {
         }
     }
 
-    /** Asks the child to end. */
-    void terminate() {
-        process.destroy();
+    /** Sends SIGKILL, and waits until the process is gone. */
+    void kill() throws InterruptedException {
+        process.destroyForcibly().waitFor();
     }
 
-    /** Waits for the end of the child; after 20 s it is killed. */
+    /** Ends the child without waiting for it. */
+    void terminate() {
+        if (stopsCleanly) {
+            process.destroy();
+        } else {
+            process.destroyForcibly();
+        }
+    }
+
+    /** Ends the child and waits for it; after 20 s it is killed. */
     @Override
     public void close() {
-        process.destroy();
+        terminate();
         try {
-            if (!process.waitFor(PATIENCE.toSeconds(), TimeUnit.SECONDS)) {
+            if (!process.waitFor(STOP_TIMEOUT.toSeconds(), TimeUnit.SECONDS)) {
                 process.destroyForcibly().waitFor();
             }
         } catch (InterruptedException e) {

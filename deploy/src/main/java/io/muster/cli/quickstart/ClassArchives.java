@@ -11,6 +11,8 @@ import java.util.List;
  * @param prefix path and beginning of the names of all archives; empty if there are none
  */
 record ClassArchives(String prefix) {
+    private static final String WRITE_OPTION = "-XX:ArchiveClassesAtExit=";
+
     /** The archives that {@code bin/muster} found. */
     static ClassArchives ofThisRun() {
         return new ClassArchives(System.getProperty("muster.archives", ""));
@@ -27,13 +29,23 @@ record ClassArchives(String prefix) {
                 : List.of();
     }
 
-    /** As {@link #use}; if there is no archive yet, the child writes one when it ends. At most one child of a kind may. */
-    List<String> useOrWrite(String kind) {
+    /**
+     * As {@link #use}; if there is no archive yet, the child writes one when it stops cleanly.
+     *
+     * @param child tells apart the files of children of one kind
+     */
+    List<String> useOrWrite(String kind, int child) {
         if (prefix.isEmpty() || Files.exists(archive(kind))) {
             return use(kind);
         }
-        String unfinished = archive(kind) + "." + ProcessHandle.current().pid() + ".new";
-        return List.of("-XX:ArchiveClassesAtExit=" + unfinished, "-Xlog:disable");
+        String unfinished =
+                archive(kind) + "." + child + "." + ProcessHandle.current().pid() + ".new";
+        return List.of(WRITE_OPTION + unfinished, "-Xlog:disable");
+    }
+
+    /** Whether a child with these options writes an archive. */
+    static boolean isWrittenWith(List<String> jvmOptions) {
+        return jvmOptions.stream().anyMatch(option -> option.startsWith(WRITE_OPTION));
     }
 
     private Path archive(String kind) {

@@ -3,6 +3,7 @@ package io.muster.cli.quickstart;
 import java.io.IOException;
 import java.net.InetAddress;
 import java.net.ServerSocket;
+import java.net.Socket;
 import java.util.ArrayList;
 import java.util.List;
 
@@ -32,6 +33,15 @@ final class FreePorts {
     static void requireFree(int port) throws QuickstartException {
         if (!isFree(port)) {
             throw new QuickstartException("port " + port + " is in use; choose another with --port (see --help)");
+        }
+    }
+
+    /** Whether a loopback port accepts a connection. Unlike {@link #isFree}, this cannot take the port from a process that is starting. */
+    static boolean accepts(int port) {
+        try (Socket socket = new Socket(InetAddress.getLoopbackAddress(), port)) {
+            return socket.isConnected();
+        } catch (IOException e) {
+            return false;
         }
     }
 

@@ -1,6 +1,6 @@
 package io.muster.cli.quickstart;
 
-import io.muster.cli.Main;
+import io.muster.cli.quickstart.QuickstartLayout.NodeLayout;
 import java.io.IOException;
 import java.io.PrintWriter;
 import java.io.UncheckedIOException;
@@ -23,12 +23,12 @@ import picocli.CommandLine.Spec;
 @Command(
         name = "quickstart",
         footer = {"%nExamples:", "  muster quickstart", "  muster quickstart --no-demo --port 19092"},
-        description = "Runs Apache Kafka, three Muster nodes and a word-count application on this machine.")
+        description =
+                "Runs Apache Kafka, three Muster nodes and a word-count application on this machine, and kills the leader once.")
 public final class QuickstartCommand implements Callable<Integer> {
-    private static final int ONCE_SENTENCES = 200;
     private static final Duration ROUND = Duration.ofSeconds(1);
     private static final Duration ROUND_LIMIT = Duration.ofSeconds(5);
-    private static final Duration ONCE_LIMIT = Duration.ofMinutes(5);
+    private static final Duration WAIT_LIMIT = Duration.ofMinutes(5);
 
     @Option(
             names = "--port",
@@ -46,7 +46,7 @@ public final class QuickstartCommand implements Callable<Integer> {
             description = "Version of the broker: 4.4, or 3.9, which Maven fetches (45 MB). Default: ${DEFAULT-VALUE}")
     private KafkaRelease release = KafkaRelease.V4_4;
 
-    @Option(names = "--no-demo", description = "Leave the word-count application out.")
+    @Option(names = "--no-demo", description = "Leave the word-count application out, and kill no node.")
     private boolean noDemo;
 
     @Option(
@@ -54,7 +54,9 @@ public final class QuickstartCommand implements Callable<Integer> {
             description = "Make a private CA, and use TLS for clients and mutual TLS for nodes and admin commands.")
     private boolean secure;
 
-    @Option(names = "--once", description = "Run the application until the counts are right, show its group, and end.")
+    @Option(
+            names = "--once",
+            description = "End after the demo; with 1 if the counts are wrong or the application noticed the kill.")
     private boolean once;
 
     @Spec
@@ -62,6 +64,7 @@ public final class QuickstartCommand implements Callable<Integer> {
 
     private final CountDownLatch stopRequested = new CountDownLatch(1);
     private final CountDownLatch stopped = new CountDownLatch(1);
+    private final Waiter waiter = new Waiter(this::isStopRequested, WAIT_LIMIT);
 
     @Override
     public Integer call() throws IOException, InterruptedException {
@@ -110,56 +113,51 @@ public final class QuickstartCommand implements Callable<Integer> {
         QuickstartLayout layout = QuickstartLayout.of(directory, port, secure);
         QuickstartFile.forget(directory);
         layout.security().prepare(layout.nodes());
+        QuickstartMode mode = new QuickstartMode(data != null, !noDemo);
         out().println("Starting Apache Kafka " + release + " and three Muster nodes in " + directory + " ...");
+        out().flush();
         try (QuickstartKafka kafka = QuickstartKafka.start(
-                        release, directory.resolve("kafka"), layout.kafkaPort(), layout.controllerPort());
-                QuickstartNodes nodes = QuickstartNodes.start(layout, kafka.bootstrap())) {
-            kafka.awaitReady(this::isStopRequested);
-            nodes.awaitReady(this::isStopRequested);
-            QuickstartFile.of(layout, kafka, nodes).write(directory);
-            printAddresses(layout, nodes);
+                        release, directory.resolve("kafka"), layout.kafkaPort(), layout.controllerPort(), mode);
+                QuickstartNodes nodes = QuickstartNodes.start(layout, kafka.bootstrap(), mode);
+                QuickstartAdmin admin = new QuickstartAdmin(layout)) {
+            kafka.awaitReady(waiter);
+            nodes.awaitReady(waiter);
+            QuickstartCluster cluster = new QuickstartCluster(layout, kafka, nodes, admin);
             if (noDemo) {
+                announce(cluster);
                 stopRequested.await();
             } else {
-                runDemo(layout, nodes);
+                runDemo(cluster);
             }
         }
     }
 
-    private void runDemo(QuickstartLayout layout, QuickstartNodes nodes)
-            throws QuickstartException, InterruptedException {
+    private void runDemo(QuickstartCluster cluster) throws QuickstartException, IOException, InterruptedException {
+        QuickstartLayout layout = cluster.layout();
         try (WordCountDemo demo =
                 new WordCountDemo(layout.clientProperties(), layout.directory().resolve("streams"))) {
             demo.start();
+            QuickstartTour tour = new QuickstartTour(cluster, demo, waiter, out());
             if (once) {
-                runOnce(layout, demo);
+                QuickstartFile.of(layout, cluster.kafka(), cluster.nodes()).write(layout.directory());
+                if (!tour.run(release)) {
+                    throw new QuickstartException("the demo found a problem; see above");
+                }
             } else {
-                runUntilStopped(nodes, demo);
+                tour.run(release);
+                out().println();
+                cluster.nodes().restartEnded(out());
+                cluster.nodes().awaitReady(waiter);
+                announce(cluster);
+                runUntilStopped(cluster.nodes(), demo);
             }
         }
-    }
-
-    private void runOnce(QuickstartLayout layout, WordCountDemo demo) throws QuickstartException {
-        demo.send(ONCE_SENTENCES);
-        long deadline = System.nanoTime() + ONCE_LIMIT.toNanos();
-        while (!demo.catchUp(Duration.ofMillis(200))) {
-            if (isStopRequested()) {
-                throw new QuickstartException("stopped before the counts were right");
-            }
-            if (System.nanoTime() > deadline) {
-                throw new QuickstartException("the counts were not right within " + ONCE_LIMIT.toSeconds() + " s: "
-                        + demo.counts() + " of " + demo.sentenceCount() + " sentences");
-            }
-        }
-        out().println("Counted right: " + demo.counts().size() + " words in " + demo.sentenceCount() + " sentences.");
-        String admin = layout.nodes().get(0).rpc();
-        String credentials = layout.security().adminOption();
-        show("groups", "describe", WordCount.GROUP, "--admin", admin, credentials);
-        show("groups", "history", WordCount.GROUP, "--admin", admin, credentials);
     }
 
     /** One line of progress a second; a round takes longer while the counts have to catch up, five seconds at most. */
     private void runUntilStopped(QuickstartNodes nodes, WordCountDemo demo) throws QuickstartException {
+        // On a terminal each line replaces the last, so that what stands above stays on the screen.
+        String lineFormat = isTerminal() ? "\r%-79s" : "%s%n";
         while (!isStopRequested()) {
             long begun = System.nanoTime();
             demo.send(2);
@@ -167,52 +165,55 @@ public final class QuickstartCommand implements Callable<Integer> {
             while (!isStopRequested() && isWithin(begun, right ? ROUND : ROUND_LIMIT)) {
                 right = demo.catchUp(Duration.ofMillis(200));
             }
-            out().printf(
-                            "%d sentences, %d different words, counts %s; application %s, %d of %d nodes up%n",
+            String progress = "%d sentences, counts %s; application %s, %d of %d nodes up"
+                    .formatted(
                             demo.sentenceCount(),
-                            demo.counts().size(),
                             right ? "right" : "catching up",
                             demo.streamsState(),
                             nodes.aliveCount(),
                             QuickstartLayout.NODES);
+            out().printf(lineFormat, progress);
             out().flush();
         }
+        out().println();
+        out().flush();
+    }
+
+    @SuppressWarnings("SystemConsoleNull") // Console.isTerminal needs Java 22
+    private static boolean isTerminal() {
+        return System.console() != null;
     }
 
     private static boolean isWithin(long begun, Duration limit) {
         return System.nanoTime() - begun < limit.toNanos();
     }
 
-    private void show(String... args) throws QuickstartException {
-        out().println();
-        out().println("$ muster " + String.join(" ", args));
-        out().flush();
-        int exit = Main.execute(args);
-        if (exit != 0) {
-            throw new QuickstartException("muster " + String.join(" ", args) + " ended with " + exit);
-        }
-    }
-
-    private void printAddresses(QuickstartLayout layout, QuickstartNodes nodes) {
-        String admin = layout.nodes().get(0).rpc();
+    /** Tells people and scripts that the cluster is theirs. */
+    private void announce(QuickstartCluster cluster) throws QuickstartException, IOException, InterruptedException {
+        QuickstartLayout layout = cluster.layout();
+        NodeLayout leader = waiter.untilPresent(
+                "a leader", () -> cluster.admin().leaderSeenBy(layout.nodes().get(0)));
+        QuickstartFile.of(layout, cluster.kafka(), cluster.nodes()).write(layout.directory());
         out().println("Ready. Clients connect with bootstrap.servers=" + layout.bootstrap());
         if (secure) {
             out().println("They also need the TLS settings in "
                     + layout.security().clientFile());
         }
-        // Node 1 is the one that is offered for killing below.
-        out().println("The console is at " + layout.console(layout.nodes().get(1))
+        // The leader is offered for killing below.
+        out().println("The console is at " + layout.console(layout.otherThan(leader))
                 + (secure ? " (docs/console.md says how a browser gets the certificate)" : ""));
-        out().println("Try, in another terminal:");
-        out().println("  export " + layout.security().adminVariable());
-        out().println("  muster cluster status --admin " + admin);
-        if (!noDemo) {
-            out().println("  muster groups describe " + WordCount.GROUP + " --admin " + admin);
-            out().println("  muster groups history " + WordCount.GROUP + " --admin " + admin);
-        }
-        out().println("  kill -9 " + nodes.pids().get(0) + "    (one node may die; two others go on)");
         out().println("Addresses and process ids are in " + layout.directory().resolve("quickstart.json"));
-        out().println(once ? "" : "Stop with Ctrl-C.");
+        out().println("Stop with Ctrl-C. Until then, try in another terminal:");
+        String home = System.getProperty("muster.home");
+        if (home != null) {
+            out().println("  export PATH=\"" + home + "/bin:$PATH\"");
+        }
+        out().println("  export MUSTER_ADMIN=" + layout.admin());
+        out().println("  export " + layout.security().adminVariable());
+        out().println("  muster cluster status");
+        out().println(noDemo ? "  muster groups list" : "  muster groups describe " + WordCount.GROUP);
+        out().println("  kill -9 " + cluster.nodes().process(leader).pid() + "    # " + leader.name()
+                + ", the leader; the other two go on");
         out().flush();
     }
 

@@ -1,7 +1,5 @@
 package io.muster.cli.quickstart;
 
-import java.util.function.BooleanSupplier;
-
 /** The quickstart cannot go on; the message is for people. */
 final class QuickstartException extends Exception {
     private static final long serialVersionUID = 1L;
@@ -12,11 +10,5 @@ final class QuickstartException extends Exception {
 
     QuickstartException(String message, Throwable cause) {
         super(message, cause);
-    }
-
-    static void throwIf(BooleanSupplier stopRequested) throws QuickstartException {
-        if (stopRequested.getAsBoolean()) {
-            throw new QuickstartException("stopped before everything was ready");
-        }
     }
 }

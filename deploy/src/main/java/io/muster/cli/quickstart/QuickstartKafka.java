@@ -1,14 +1,15 @@
 package io.muster.cli.quickstart;
 
 import java.io.IOException;
-import java.net.InetAddress;
-import java.net.Socket;
 import java.nio.file.Files;
 import java.nio.file.Path;
-import java.time.Duration;
 import java.util.ArrayList;
 import java.util.List;
-import java.util.function.BooleanSupplier;
+import java.util.Map;
+import java.util.concurrent.ExecutionException;
+import org.apache.kafka.clients.admin.Admin;
+import org.apache.kafka.clients.admin.AdminClientConfig;
+import org.apache.kafka.common.errors.UnsupportedVersionException;
 
 /**
  * A single-broker Apache Kafka (KRaft) as a child process ({@link KafkaMain}).
@@ -16,8 +17,6 @@ import java.util.function.BooleanSupplier;
 final class QuickstartKafka implements AutoCloseable {
     /** The only broker's id; gateways show it at their base port plus this. */
     static final int BROKER_ID = 0;
-
-    private static final Duration START_LIMIT = Duration.ofMinutes(3);
 
     private final ChildJvm process;
     private final int port;
@@ -28,7 +27,7 @@ final class QuickstartKafka implements AutoCloseable {
     }
 
     /** Starts the broker; returns before it is ready. */
-    static QuickstartKafka start(KafkaRelease release, Path dir, int port, int controllerPort)
+    static QuickstartKafka start(KafkaRelease release, Path dir, int port, int controllerPort, QuickstartMode mode)
             throws IOException, QuickstartException, InterruptedException {
         Path data = dir.resolve("data");
         Files.createDirectories(dir);
@@ -42,14 +41,15 @@ final class QuickstartKafka implements AutoCloseable {
         switch (release) {
             case V4_4 -> {
                 jvmOptions.add("-Dlogback.configurationFile=io/muster/cli/quickstart/logback-kafka.xml");
-                jvmOptions.addAll(ClassArchives.ofThisRun().useOrWrite("kafka"));
+                jvmOptions.addAll(ClassArchives.ofThisRun().useOrWrite("kafka", BROKER_ID));
                 // Nothing but Muster shall answer the new group protocols.
                 command.addAll(List.of("--feature", "group.version=0", "--feature", "streams.version=0"));
             }
             case V3_9 ->
                 jvmOptions.addAll(List.of("-Dorg.slf4j.simpleLogger.defaultLogLevel=warn", "-cp", fetch("3.9.2", dir)));
         }
-        return new QuickstartKafka(ChildJvm.start("Kafka", dir.resolve("kafka.log"), jvmOptions, command), port);
+        return new QuickstartKafka(
+                ChildJvm.start("Kafka", dir.resolve("kafka.log"), jvmOptions, command, mode.keepsData()), port);
     }
 
     private static String fetch(String release, Path dir) throws QuickstartException, InterruptedException {
@@ -71,7 +71,9 @@ final class QuickstartKafka implements AutoCloseable {
                 controller.listener.names=CONTROLLER
                 listener.security.protocol.map=CONTROLLER:PLAINTEXT,PLAINTEXT:PLAINTEXT
                 log.dirs=%4$s
+                offsets.topic.num.partitions=1
                 offsets.topic.replication.factor=1
+                transaction.state.log.num.partitions=1
                 transaction.state.log.replication.factor=1
                 transaction.state.log.min.isr=1
                 share.coordinator.state.topic.replication.factor=1
@@ -80,25 +82,30 @@ final class QuickstartKafka implements AutoCloseable {
                 """.formatted(BROKER_ID, port, controllerPort, data);
     }
 
-    /** Waits until the broker accepts connections; fails if the quickstart is stopped first. */
-    void awaitReady(BooleanSupplier stopRequested) throws QuickstartException, InterruptedException {
-        long deadline = System.nanoTime() + START_LIMIT.toNanos();
-        while (!accepts()) {
-            QuickstartException.throwIf(stopRequested);
+    /** Waits until the broker accepts connections. */
+    void awaitReady(Waiter waiter) throws QuickstartException, InterruptedException {
+        waiter.until("Kafka to start", () -> {
             process.ensureAlive();
-            if (System.nanoTime() > deadline) {
-                throw new QuickstartException("Kafka did not start within " + START_LIMIT.toSeconds() + " s");
-            }
-            Thread.sleep(50);
-        }
+            return FreePorts.accepts(port);
+        });
     }
 
-    private boolean accepts() {
-        try (Socket socket = new Socket(InetAddress.getLoopbackAddress(), port)) {
-            return socket.isConnected();
-        } catch (IOException e) {
-            return false;
+    /**
+     * Asks the broker itself for a Streams group.
+     *
+     * @return the error with which it says that it does not have the protocol
+     * @throws QuickstartException if it answers anything else
+     */
+    UnsupportedVersionException refusalOfStreamsGroup(String group) throws QuickstartException, InterruptedException {
+        try (Admin admin = Admin.create(Map.of(AdminClientConfig.BOOTSTRAP_SERVERS_CONFIG, bootstrap()))) {
+            admin.describeStreamsGroups(List.of(group)).all().get();
+        } catch (ExecutionException e) {
+            if (e.getCause() instanceof UnsupportedVersionException refusal) {
+                return refusal;
+            }
+            throw new QuickstartException("the broker should refuse Streams groups, but answered " + e.getCause(), e);
         }
+        throw new QuickstartException("the broker should refuse Streams groups, but described " + group);
     }
 
     String bootstrap() {

@@ -24,7 +24,7 @@ record QuickstartLayout(
     /** Distance from a gateway's port to that of its node's console. */
     private static final int CONSOLE_STEP = 5;
 
-    private static final String HOST = "127.0.0.1";
+    static final String HOST = "127.0.0.1";
 
     /**
      * One node.
@@ -95,6 +95,21 @@ record QuickstartLayout(
         Map<String, Object> properties = new HashMap<>(security.clientProperties());
         properties.put("bootstrap.servers", bootstrap());
         return Map.copyOf(properties);
+    }
+
+    /** The node with this {@code node.id}. */
+    NodeLayout node(String name) {
+        return nodes.stream().filter(node -> node.name().equals(name)).findAny().orElseThrow();
+    }
+
+    /** The first node that is not the given one. */
+    NodeLayout otherThan(NodeLayout node) {
+        return nodes.stream().filter(other -> !other.equals(node)).findFirst().orElseThrow();
+    }
+
+    /** All nodes, as {@code MUSTER_ADMIN}. */
+    String admin() {
+        return String.join(",", nodes.stream().map(NodeLayout::rpc).toList());
     }
 
     /** All gateways, as a client's {@code bootstrap.servers}. */

@@ -4,9 +4,17 @@ import java.util.stream.Collectors;
 
 /** Writes the configuration file of one node: what a person would write, but for the ports. */
 final class QuickstartNodeConfig {
+    private static final String DEMO_TIMING = """
+            coordinator:
+              streams: # shorter than Kafka's defaults, so that the demo has its tasks within seconds
+                heartbeatInterval: 500ms
+                minHeartbeatInterval: 500ms
+                initialRebalanceDelay: 1s
+            """;
+
     private QuickstartNodeConfig() {}
 
-    static String of(QuickstartLayout layout, QuickstartLayout.NodeLayout node, String upstream) {
+    static String of(QuickstartLayout layout, QuickstartLayout.NodeLayout node, String upstream, QuickstartMode mode) {
         String members = layout.nodes().stream()
                 .map(each -> "  - {id: %s, raft: '%s', rpc: '%s'}%n".formatted(each.name(), each.raft(), each.rpc()))
                 .collect(Collectors.joining());
@@ -29,7 +37,7 @@ final class QuickstartNodeConfig {
                   bootstrapServers: ['%s']
                 console:
                   port: %d
-                """.formatted(
+                %s""".formatted(
                         layout.security().clusterKey(node.name()),
                         node.name(),
                         node.directory(),
@@ -37,6 +45,7 @@ final class QuickstartNodeConfig {
                         node.gatewayPort() - QuickstartKafka.BROKER_ID,
                         layout.security().gatewayKey(node.name()),
                         upstream,
-                        node.consolePort());
+                        node.consolePort(),
+                        mode.demo() ? DEMO_TIMING : "");
     }
 }

@@ -1,80 +1,85 @@
 package io.muster.cli.quickstart;
 
+import io.muster.cli.quickstart.QuickstartLayout.NodeLayout;
 import io.muster.cli.server.NodeMain;
 import java.io.IOException;
-import java.net.InetAddress;
-import java.net.Socket;
+import java.io.PrintWriter;
 import java.nio.file.Files;
 import java.nio.file.Path;
-import java.time.Duration;
 import java.util.ArrayList;
 import java.util.List;
-import java.util.function.BooleanSupplier;
 
 /** The three Muster nodes of the quickstart, each a process of its own with a gateway. */
 final class QuickstartNodes implements AutoCloseable {
-    private static final Duration START_LIMIT = Duration.ofMinutes(3);
+    /** A killed node writes no class archive, and the demo kills one. */
+    private static final int ARCHIVE_WRITERS = 2;
 
     private final QuickstartLayout layout;
+    private final QuickstartMode mode;
     private final List<ChildJvm> processes = new ArrayList<>();
 
-    private QuickstartNodes(QuickstartLayout layout) {
+    private QuickstartNodes(QuickstartLayout layout, QuickstartMode mode) {
         this.layout = layout;
+        this.mode = mode;
     }
 
     /** Starts all nodes; returns before they are ready. */
-    static QuickstartNodes start(QuickstartLayout layout, String upstream) throws IOException {
-        QuickstartNodes nodes = new QuickstartNodes(layout);
-        for (QuickstartLayout.NodeLayout node : layout.nodes()) {
+    static QuickstartNodes start(QuickstartLayout layout, String upstream, QuickstartMode mode) throws IOException {
+        QuickstartNodes nodes = new QuickstartNodes(layout, mode);
+        for (NodeLayout node : layout.nodes()) {
             Files.createDirectories(node.directory());
-            Path config = node.directory().resolve("muster.yaml");
-            Files.writeString(config, QuickstartNodeConfig.of(layout, node, upstream));
-            nodes.processes.add(ChildJvm.start(
-                    node.name(),
-                    node.directory().resolve("muster.log"),
-                    jvmOptions(node.id() == 1),
-                    List.of(NodeMain.class.getName(), config.toString())));
+            Files.writeString(configFile(node), QuickstartNodeConfig.of(layout, node, upstream, mode));
+            nodes.processes.add(nodes.launch(node));
         }
         return nodes;
     }
 
-    private static List<String> jvmOptions(boolean first) {
+    private static Path configFile(NodeLayout node) {
+        return node.directory().resolve("muster.yaml");
+    }
+
+    private ChildJvm launch(NodeLayout node) throws IOException {
         ClassArchives archives = ClassArchives.ofThisRun();
         List<String> options = new ArrayList<>(List.of("-Xmx256m"));
         options.addAll(ChildJvm.QUICK_START);
-        options.addAll(first ? archives.useOrWrite("node") : archives.use("node"));
-        return options;
+        options.addAll(node.id() <= ARCHIVE_WRITERS ? archives.useOrWrite("node", node.id()) : archives.use("node"));
+        return ChildJvm.start(
+                node.name(),
+                node.directory().resolve("muster.log"),
+                options,
+                List.of(NodeMain.class.getName(), configFile(node).toString()),
+                mode.keepsData());
     }
 
-    /** Waits until every gateway accepts connections; fails if the quickstart is stopped first. */
-    void awaitReady(BooleanSupplier stopRequested) throws QuickstartException, InterruptedException {
-        long deadline = System.nanoTime() + START_LIMIT.toNanos();
-        for (QuickstartLayout.NodeLayout node : layout.nodes()) {
-            while (!accepts(node.gatewayPort())) {
-                QuickstartException.throwIf(stopRequested);
-                ensureAlive();
-                if (System.nanoTime() > deadline) {
-                    throw new QuickstartException(node.name() + " did not start within " + START_LIMIT.toSeconds()
-                            + " s; see " + node.directory().resolve("muster.log"));
-                }
-                Thread.sleep(50);
+    /** Starts the nodes that have ended again, and says which; returns before they are ready. */
+    void restartEnded(PrintWriter out) throws IOException {
+        for (NodeLayout node : layout.nodes()) {
+            if (!process(node).isAlive()) {
+                out.println("Starting " + node.name() + " again ...");
+                out.flush();
+                processes.set(node.id() - 1, launch(node));
             }
         }
     }
 
-    private static boolean accepts(int port) {
-        try (Socket socket = new Socket(InetAddress.getLoopbackAddress(), port)) {
-            return socket.isConnected();
-        } catch (IOException e) {
-            return false;
+    /** Waits until every gateway accepts connections. */
+    void awaitReady(Waiter waiter) throws QuickstartException, InterruptedException {
+        for (NodeLayout node : layout.nodes()) {
+            waiter.until(node.name() + " to start; see " + node.directory().resolve("muster.log"), () -> {
+                ensureAlive();
+                return FreePorts.accepts(node.gatewayPort());
+            });
         }
     }
 
-    /** Throws if a node has ended by itself. */
-    void ensureAlive() throws QuickstartException {
+    private void ensureAlive() throws QuickstartException {
         for (ChildJvm process : processes) {
             process.ensureAlive();
         }
+    }
+
+    ChildJvm process(NodeLayout node) {
+        return processes.get(node.id() - 1);
     }
 
     /** How many nodes run; people are invited to kill some. */
@@ -86,7 +91,7 @@ final class QuickstartNodes implements AutoCloseable {
         return processes.stream().map(ChildJvm::pid).toList();
     }
 
-    /** Asks all to end at once, then waits for each. */
+    /** Ends all at once, then waits for each. */
     @Override
     public void close() {
         processes.forEach(ChildJvm::terminate);

@@ -3,7 +3,9 @@ package io.muster.cli.quickstart;
 import io.muster.cli.certs.CertificateFiles;
 import io.muster.cli.certs.CertificateHolder;
 import io.muster.cli.config.ConfigException;
+import io.muster.cli.config.SecretFile;
 import io.muster.cli.config.TlsDirectory;
+import io.muster.security.ClusterCredentials;
 import io.muster.security.ClusterRole;
 import java.io.IOException;
 import java.nio.file.Files;
@@ -82,6 +84,15 @@ record QuickstartSecurity(Path directory, boolean tls) {
                         "ssl.truststore.location",
                         operatorDirectory().resolve(TlsDirectory.AUTHORITIES).toString())
                 : Map.of();
+    }
+
+    /** What a call of the admin API needs. */
+    ClusterCredentials adminCredentials() throws QuickstartException {
+        try {
+            return tls ? TlsDirectory.read("--data", operatorDirectory()) : SecretFile.read("--data", secretFile());
+        } catch (ConfigException e) {
+            throw new QuickstartException("the operator's credentials cannot be read: " + e.getMessage(), e);
+        }
     }
 
     /** The option that an admin command needs. */

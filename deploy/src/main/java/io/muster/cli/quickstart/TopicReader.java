@@ -22,6 +22,8 @@ final class TopicReader<V> implements AutoCloseable {
         Map<String, Object> config = new HashMap<>(client);
         config.put(ConsumerConfig.ISOLATION_LEVEL_CONFIG, "read_committed");
         config.put(ConsumerConfig.ENABLE_AUTO_COMMIT_CONFIG, "false");
+        // Closing and reading the end offsets both wait for the fetch that is under way.
+        config.put(ConsumerConfig.FETCH_MAX_WAIT_MS_CONFIG, 100);
         this.consumer = new KafkaConsumer<>(config, new StringDeserializer(), values);
         this.partitions = IntStream.range(0, partitionCount)
                 .mapToObj(number -> new TopicPartition(topic, number))
@@ -40,6 +42,11 @@ final class TopicReader<V> implements AutoCloseable {
     boolean atEnd() {
         return consumer.endOffsets(partitions).entrySet().stream()
                 .allMatch(end -> consumer.position(end.getKey()) >= end.getValue());
+    }
+
+    /** Whether the record at this offset was delivered. */
+    boolean hasRead(TopicPartition partition, long offset) {
+        return consumer.position(partition) > offset;
     }
 
     @Override

@@ -24,6 +24,7 @@ final class WordCount {
     static final String SENTENCES = "muster-demo-sentences";
     static final String COUNTS = "muster-demo-counts";
     static final int PARTITIONS = 3;
+    static final int THREADS = 2;
 
     private static final Pattern NO_LETTERS = Pattern.compile("[^\\p{L}]+");
 
@@ -44,10 +45,11 @@ final class WordCount {
     static Properties config(Map<String, Object> client, String stateDir) {
         Properties config = new Properties();
         config.put(StreamsConfig.APPLICATION_ID_CONFIG, GROUP);
+        config.put(StreamsConfig.CLIENT_ID_CONFIG, "demo");
         config.putAll(client);
         config.put(StreamsConfig.GROUP_PROTOCOL_CONFIG, "streams");
         config.put(StreamsConfig.PROCESSING_GUARANTEE_CONFIG, StreamsConfig.EXACTLY_ONCE_V2);
-        config.put(StreamsConfig.NUM_STREAM_THREADS_CONFIG, 2);
+        config.put(StreamsConfig.NUM_STREAM_THREADS_CONFIG, THREADS);
         config.put(StreamsConfig.STATE_DIR_CONFIG, stateDir);
         config.put(StreamsConfig.DEFAULT_KEY_SERDE_CLASS_CONFIG, Serdes.StringSerde.class);
         config.put(StreamsConfig.DEFAULT_VALUE_SERDE_CLASS_CONFIG, Serdes.StringSerde.class);

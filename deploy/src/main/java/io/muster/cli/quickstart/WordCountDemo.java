@@ -7,7 +7,9 @@ import java.util.HashMap;
 import java.util.List;
 import java.util.Map;
 import java.util.TreeMap;
+import java.util.concurrent.ConcurrentHashMap;
 import java.util.concurrent.ExecutionException;
+import java.util.concurrent.atomic.AtomicInteger;
 import org.apache.kafka.clients.admin.Admin;
 import org.apache.kafka.clients.admin.NewTopic;
 import org.apache.kafka.clients.producer.KafkaProducer;
@@ -15,6 +17,7 @@ import org.apache.kafka.clients.producer.ProducerConfig;
 import org.apache.kafka.clients.producer.ProducerRecord;
 import org.apache.kafka.common.KafkaException;
 import org.apache.kafka.common.KafkaFuture;
+import org.apache.kafka.common.TopicPartition;
 import org.apache.kafka.common.errors.TopicExistsException;
 import org.apache.kafka.common.serialization.LongDeserializer;
 import org.apache.kafka.common.serialization.StringDeserializer;
@@ -39,6 +42,11 @@ final class WordCountDemo implements AutoCloseable {
     private final TopicReader<Long> counts;
     private final List<String> seenSentences = new ArrayList<>();
     private final Map<String, Long> seenCounts = new TreeMap<>();
+
+    /** A transaction's commit returns before its records can be read, so the end of the topic does not say whether all were seen. */
+    private final Map<TopicPartition, Long> lastSentOffsets = new ConcurrentHashMap<>();
+
+    private final AtomicInteger stateChanges = new AtomicInteger();
     private int sent;
 
     /** Creates the topics and connects; {@link #start} then runs the application. */
@@ -77,6 +85,7 @@ final class WordCountDemo implements AutoCloseable {
 
     /** Starts the application, and gets the producer ready meanwhile. */
     void start() {
+        streams.setStateListener((now, before) -> stateChanges.incrementAndGet());
         streams.start();
         producer.initTransactions();
     }
@@ -87,7 +96,11 @@ final class WordCountDemo implements AutoCloseable {
             producer.beginTransaction();
             for (int i = 0; i < number; i++) {
                 String sentence = TEXT.get(sent++ % TEXT.size());
-                var unused = producer.send(new ProducerRecord<>(WordCount.SENTENCES, sentence));
+                var unused = producer.send(new ProducerRecord<>(WordCount.SENTENCES, sentence), (stored, failure) -> {
+                    if (failure == null) {
+                        lastSentOffsets.put(new TopicPartition(stored.topic(), stored.partition()), stored.offset());
+                    }
+                });
             }
             producer.commitTransaction();
         } catch (KafkaException e) {
@@ -102,7 +115,9 @@ final class WordCountDemo implements AutoCloseable {
         }
         sentences.poll(patience.dividedBy(2), (key, sentence) -> seenSentences.add(sentence));
         counts.poll(patience.dividedBy(2), seenCounts::put);
-        return sentences.atEnd() && seenCounts.equals(WordCount.countsOf(seenSentences));
+        return lastSentOffsets.entrySet().stream().allMatch(last -> sentences.hasRead(last.getKey(), last.getValue()))
+                && seenCounts.equals(WordCount.countsOf(seenSentences))
+                && sentences.atEnd();
     }
 
     int sentenceCount() {
@@ -112,6 +127,20 @@ final class WordCountDemo implements AutoCloseable {
     /** Counts by word as they are in the output topic. */
     Map<String, Long> counts() {
         return Map.copyOf(seenCounts);
+    }
+
+    /** The number of tasks that each stream thread runs; empty unless the application is RUNNING. */
+    List<Integer> tasksByThread() {
+        return streams.state() == KafkaStreams.State.RUNNING
+                ? streams.metadataForLocalThreads().stream()
+                        .map(thread -> thread.activeTasks().size())
+                        .toList()
+                : List.of();
+    }
+
+    /** How often the application's state has changed, such as from RUNNING to REBALANCING. */
+    int stateChanges() {
+        return stateChanges.get();
     }
 
     String streamsState() {

@@ -6,6 +6,8 @@
       <pattern>%d{HH:mm:ss.SSS} %-5level %logger{24} %msg%n</pattern>
     </encoder>
   </appender>
+  <!-- The demo asks the broker for a Streams group in order to show its refusal. -->
+  <logger name="org.apache.kafka.clients.admin.internals.DescribeStreamsGroupsHandler" level="OFF"/>
   <root level="ERROR">
     <appender-ref ref="STDERR"/>
   </root>

@@ -16,7 +16,7 @@ class ClassArchivesTest {
     void useOrWrite_withoutCache_addsNothing() {
         ClassArchives archives = new ClassArchives("");
 
-        assertThat(archives.useOrWrite("node")).isEmpty();
+        assertThat(archives.useOrWrite("node", 1)).isEmpty();
         assertThat(archives.use("node")).isEmpty();
     }
 
@@ -25,7 +25,7 @@ class ClassArchivesTest {
         ClassArchives archives = new ClassArchives(cache.resolve("1").toString());
 
         assertThat(archives.use("node")).isEmpty();
-        assertThat(archives.useOrWrite("node"))
+        assertThat(archives.useOrWrite("node", 1))
                 .first()
                 .asString()
                 .startsWith("-XX:ArchiveClassesAtExit=" + cache.resolve("1-node.jsa."))
@@ -33,11 +33,20 @@ class ClassArchivesTest {
     }
 
     @Test
+    void useOrWrite_twoChildrenOfOneKind_writeDifferentFiles() {
+        ClassArchives archives = new ClassArchives(cache.resolve("1").toString());
+
+        assertThat(archives.useOrWrite("node", 1)).isNotEqualTo(archives.useOrWrite("node", 2));
+        assertThat(ClassArchives.isWrittenWith(archives.useOrWrite("node", 1))).isTrue();
+    }
+
+    @Test
     void useOrWrite_withArchiveOfItsKind_usesIt() throws IOException {
         Path archive = Files.createFile(cache.resolve("1-node.jsa"));
         ClassArchives archives = new ClassArchives(cache.resolve("1").toString());
 
-        assertThat(archives.useOrWrite("node")).containsExactly("-XX:SharedArchiveFile=" + archive);
+        assertThat(archives.useOrWrite("node", 1)).containsExactly("-XX:SharedArchiveFile=" + archive);
+        assertThat(ClassArchives.isWrittenWith(archives.useOrWrite("node", 1))).isFalse();
         assertThat(archives.use("kafka")).isEmpty();
     }
 }

@@ -23,10 +23,12 @@ class QuickstartSecurityTest {
 
         security.prepare(layout.nodes());
         security.prepare(layout.nodes());
-        MusterConfig config = ConfigFile.read(
-                Files.writeString(directory.resolve("muster.yaml"), QuickstartNodeConfig.of(layout, node, "kafka:1")));
+        MusterConfig config = ConfigFile.read(Files.writeString(
+                directory.resolve("muster.yaml"),
+                QuickstartNodeConfig.of(layout, node, "kafka:1", new QuickstartMode(true, true))));
 
         assertThat(config.cluster().credentials()).isInstanceOf(secure ? ClusterTls.class : ClusterSecret.class);
+        assertThat(security.adminCredentials()).isInstanceOf(secure ? ClusterTls.class : ClusterSecret.class);
         assertThat(config.gateway().tls().isPresent()).isEqualTo(secure);
         assertThat(layout.clientProperties().containsValue("SSL")).isEqualTo(secure);
     }
