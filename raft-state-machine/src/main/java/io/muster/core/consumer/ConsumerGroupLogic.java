@@ -135,8 +135,7 @@ public final class ConsumerGroupLogic extends MemberGroupLogic<ConsumerCommand, 
         if (open.isEmpty() || group.isEmpty() || Downgrade.isUnderWay(draft)) {
             return false;
         }
-        return group.classicMembers() == 0
-                || (group.hasOnlyClassicMembers() && !group.migration().isUnderWay())
+        return (group.hasOnlyClassicMembers() && !group.migration().isUnderWay())
                 || open.values().stream()
                         .map(Arrival::command)
                         .anyMatch(command ->
