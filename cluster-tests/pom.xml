@@ -59,5 +59,49 @@
         <tests.excluded/>
       </properties>
     </profile>
+    <!-- Compiles what benchmark.sh runs, apart from the tests. -->
+    <profile>
+      <id>benchmark</id>
+      <build>
+        <plugins>
+          <plugin>
+            <groupId>org.apache.maven.plugins</groupId>
+            <artifactId>maven-compiler-plugin</artifactId>
+            <executions>
+              <execution>
+                <id>benchmark</id>
+                <goals><goal>testCompile</goal></goals>
+                <configuration>
+                  <!-- Where the tests are skipped, javac finds the part of their harness that the benchmark uses. -->
+                  <skip>false</skip>
+                  <implicit>class</implicit>
+                  <compileSourceRoots>
+                    <root>${basedir}/src/bench/java</root>
+                    <root>${basedir}/src/test/java</root>
+                    <root>${basedir}/../storage/src/test-support/java</root>
+                  </compileSourceRoots>
+                  <testIncludes><include>io/muster/bench/**/*.java</include></testIncludes>
+                  <outputDirectory>${project.build.directory}/benchmark/classes</outputDirectory>
+                </configuration>
+              </execution>
+            </executions>
+          </plugin>
+          <plugin>
+            <groupId>org.apache.maven.plugins</groupId>
+            <artifactId>maven-dependency-plugin</artifactId>
+            <executions>
+              <execution>
+                <id>benchmark-class-path</id>
+                <phase>package</phase>
+                <goals><goal>build-classpath</goal></goals>
+                <configuration>
+                  <outputFile>${project.build.directory}/benchmark/classpath</outputFile>
+                </configuration>
+              </execution>
+            </executions>
+          </plugin>
+        </plugins>
+      </build>
+    </profile>
   </profiles>
 </project>

@@ -1,0 +1,174 @@
+package io.muster.bench.load;
+
+import java.time.Duration;
+import java.util.List;
+import java.util.UUID;
+import java.util.function.Consumer;
+import org.apache.kafka.common.message.OffsetCommitRequestData;
+import org.apache.kafka.common.message.OffsetCommitRequestData.OffsetCommitRequestPartition;
+import org.apache.kafka.common.message.OffsetCommitRequestData.OffsetCommitRequestTopic;
+import org.apache.kafka.common.message.OffsetCommitResponseData;
+import org.apache.kafka.common.protocol.ApiKeys;
+import org.apache.kafka.common.protocol.Errors;
+import org.jspecify.annotations.Nullable;
+
+/** A client that takes on each assignment at once, and joins again when it is fenced. Its caller decides when it sends. */
+public final class LoadMember {
+    private final String id = UUID.randomUUID().toString();
+    private final LoadGroup group;
+    private final MemberCodec codec;
+    private final int connection;
+
+    private int epoch = MemberCodec.JOIN_EPOCH;
+    private List<Integer> owned = List.of();
+    private boolean acknowledged = true;
+
+    /** As a client's, the heartbeat after a failed one says what the member owns. */
+    private boolean lastHeartbeatFailed;
+
+    /** The heartbeat that changes nothing, encoded for the present epoch. */
+    private @Nullable EncodedRequest keepAlive;
+
+    private long offset;
+    private long lastAnswerNanos;
+    private long longestGapNanos;
+    private boolean fenced;
+
+    /** @param connection which of the connections to its coordinator it uses */
+    LoadMember(LoadGroup group, MemberCodec codec, int connection) {
+        this.group = group;
+        this.codec = codec;
+        this.connection = connection;
+    }
+
+    /** Sends the next heartbeat: a join, an acknowledgement or one that changes nothing. The last one must have ended. */
+    public void heartbeat(Consumer<Errors> onEnd) {
+        short version = group.version(codec.apiKey());
+        group.send(connection, nextHeartbeat(), body -> onHeartbeatResponse(codec.decode(body, version)), error -> {
+            lastHeartbeatFailed = error != Errors.NONE;
+            onEnd.accept(error);
+        });
+    }
+
+    /** Commits the next offset of the first partition that it owns. */
+    public void commit(Consumer<Errors> onEnd) {
+        short version = group.version(ApiKeys.OFFSET_COMMIT);
+        OffsetCommitRequestTopic topic = new OffsetCommitRequestTopic()
+                .setName(group.topic().name())
+                .setTopicId(group.topic().id())
+                .setPartitions(List.of(new OffsetCommitRequestPartition()
+                        .setPartitionIndex(owned.get(0))
+                        .setCommittedOffset(++offset)));
+        OffsetCommitRequestData request = new OffsetCommitRequestData()
+                .setGroupId(group.id())
+                .setMemberId(id)
+                .setGenerationIdOrMemberEpoch(epoch)
+                .setTopics(List.of(topic));
+        group.send(
+                connection,
+                new EncodedRequest(request, version),
+                body -> errorOf(new OffsetCommitResponseData(body, version)),
+                onEnd);
+    }
+
+    /** Begins anew with {@link #longestGap} and {@link #wasFenced}. It must have had an answer. */
+    public void resetObservations() {
+        longestGapNanos = 0;
+        fenced = false;
+    }
+
+    /** The longest time between two heartbeats that were answered without an error. */
+    public Duration longestGap() {
+        return Duration.ofNanos(longestGapNanos);
+    }
+
+    public boolean wasFenced() {
+        return fenced;
+    }
+
+    /** Whether a heartbeat has succeeded after this {@link System#nanoTime}. */
+    public boolean wasAnsweredAfter(long nanos) {
+        return lastAnswerNanos - nanos > 0;
+    }
+
+    void leave(Consumer<Errors> onEnd) {
+        short version = group.version(codec.apiKey());
+        group.send(
+                connection,
+                encode(MemberCodec.LEAVE_EPOCH, null),
+                body -> codec.decode(body, version).error(),
+                onEnd);
+    }
+
+    int epoch() {
+        return epoch;
+    }
+
+    List<Integer> owned() {
+        return owned;
+    }
+
+    boolean hasAcknowledged() {
+        return acknowledged;
+    }
+
+    boolean isSettledAt(int groupEpoch) {
+        return epoch == groupEpoch && acknowledged && !owned.isEmpty();
+    }
+
+    int connectionNumber() {
+        return connection;
+    }
+
+    /** Opens it, if need be. */
+    LoadConnection connection() {
+        return group.connection(connection);
+    }
+
+    private EncodedRequest nextHeartbeat() {
+        if (epoch == MemberCodec.JOIN_EPOCH || !acknowledged || lastHeartbeatFailed) {
+            return encode(epoch, owned);
+        }
+        if (keepAlive == null) {
+            keepAlive = encode(epoch, null);
+        }
+        return keepAlive;
+    }
+
+    private EncodedRequest encode(int memberEpoch, @Nullable List<Integer> reported) {
+        return new EncodedRequest(
+                codec.encode(new MemberCodec.Request(group.id(), id, memberEpoch, group.topic(), reported)),
+                group.version(codec.apiKey()));
+    }
+
+    private Errors onHeartbeatResponse(MemberCodec.Response response) {
+        Errors error = response.error();
+        if (error == Errors.NONE) {
+            long now = System.nanoTime();
+            longestGapNanos = Math.max(longestGapNanos, now - lastAnswerNanos);
+            lastAnswerNanos = now;
+            List<Integer> assigned = response.assigned();
+            moveTo(response.epoch(), assigned == null ? owned : assigned);
+        } else if (error == Errors.FENCED_MEMBER_EPOCH || error == Errors.UNKNOWN_MEMBER_ID) {
+            fenced = true;
+            moveTo(MemberCodec.JOIN_EPOCH, List.of());
+        }
+        return error;
+    }
+
+    /** The heartbeat that was just answered has acknowledged what the member owned until now. */
+    private void moveTo(int newEpoch, List<Integer> assigned) {
+        boolean sameAssignment = assigned.equals(owned);
+        if (newEpoch != epoch || !sameAssignment || !acknowledged) {
+            epoch = newEpoch;
+            owned = assigned;
+            acknowledged = sameAssignment;
+            keepAlive = null;
+            group.onChange();
+        }
+    }
+
+    private static Errors errorOf(OffsetCommitResponseData response) {
+        return Errors.forCode(response.topics().get(0).partitions().get(0).errorCode());
+    }
+}

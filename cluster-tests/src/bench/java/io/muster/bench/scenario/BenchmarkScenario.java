@@ -1,0 +1,26 @@
+package io.muster.bench.scenario;
+
+import io.muster.bench.report.ResultTable;
+import java.util.List;
+
+/** One table of docs/performance.md. */
+public interface BenchmarkScenario {
+    /** In the order in which they run. The fail-over is last, because it leaves servers dead. */
+    static List<BenchmarkScenario> all() {
+        return List.of(
+                new HeartbeatsScenario(),
+                new CommitsScenario(),
+                new RecordsScenario(),
+                new RebalancesScenario(),
+                new FirstCommitScenario(),
+                new NewGroupsScenario(),
+                new FailoverScenario());
+    }
+
+    /** What {@code --only} takes. */
+    String name();
+
+    String title();
+
+    ResultTable measure(ScenarioRun run) throws Exception;
+}

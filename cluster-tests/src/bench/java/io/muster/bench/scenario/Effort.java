@@ -1,0 +1,29 @@
+package io.muster.bench.scenario;
+
+import java.time.Duration;
+
+/**
+ * How long and how large a run is.
+ *
+ * @param warmUpFactor multiplies the number of discarded rounds that a scenario asks for
+ * @param failovers rounds of the fail-over, each of which has to restart servers
+ * @param roundTime how long a round measures a rate
+ * @param largeGroup members and partitions of the group that rebalances
+ * @param alwaysThreeBrokers whether three brokers also take part where one broker is the baseline
+ * @param freshServers whether each scenario starts its own servers
+ */
+public record Effort(
+        int rounds,
+        int warmUpFactor,
+        int failovers,
+        Duration roundTime,
+        int largeGroup,
+        int newGroups,
+        boolean alwaysThreeBrokers,
+        boolean freshServers) {
+    public static final Effort FULL = new Effort(5, 2, 5, Duration.ofSeconds(4), 1_000, 10_000, true, true);
+    public static final Effort SHORT = new Effort(3, 1, 1, Duration.ofSeconds(1), 1_000, 1_000, false, false);
+
+    /** Shows that every scenario works. Its figures mean nothing. */
+    public static final Effort SMOKE = new Effort(1, 0, 1, Duration.ofMillis(200), 20, 20, false, false);
+}

@@ -1,0 +1,139 @@
+package io.muster.bench.scenario;
+
+import io.muster.bench.load.GroupLoad;
+import io.muster.bench.report.ProgressLog;
+import io.muster.bench.report.Reading;
+import io.muster.bench.report.ResultTable;
+import io.muster.bench.servers.Contender;
+import io.muster.bench.servers.MeasuredKafka;
+import io.muster.bench.servers.Testbed;
+import java.io.IOException;
+import java.time.Duration;
+import java.util.ArrayDeque;
+import java.util.ArrayList;
+import java.util.Collections;
+import java.util.Deque;
+import java.util.List;
+
+/** What a scenario works with: the servers, the sizes, and the rounds in which contenders take turns. */
+public final class ScenarioRun implements AutoCloseable {
+    /** One contender's turn in a round. */
+    @FunctionalInterface
+    interface Turn {
+        List<Reading> take() throws Exception;
+    }
+
+    /** A group coordinator, and the cluster that has the topics of its groups. */
+    record CoordinatorUnderTest(Contender contender, MeasuredKafka kafka) {}
+
+    private final String name;
+    private final Testbed testbed;
+    private final Effort effort;
+    private final ProgressLog progress;
+    private final Deque<GroupLoad> loads = new ArrayDeque<>();
+
+    public ScenarioRun(String name, Testbed testbed, Effort effort, ProgressLog progress) {
+        this.name = name;
+        this.testbed = testbed;
+        this.effort = effort;
+        this.progress = progress;
+    }
+
+    Testbed testbed() {
+        return testbed;
+    }
+
+    Effort effort() {
+        return effort;
+    }
+
+    /** One broker and Muster, and three brokers if the run has the time. */
+    List<CoordinatorUnderTest> coordinators() {
+        return effort.alwaysThreeBrokers() ? allCoordinators() : List.of(oneBroker(), muster());
+    }
+
+    List<CoordinatorUnderTest> allCoordinators() {
+        return List.of(
+                oneBroker(),
+                new CoordinatorUnderTest(testbed.threeBrokers().contender(), testbed.threeBrokers()),
+                muster());
+    }
+
+    /** The one broker directly, through the bare relay, and through Muster. */
+    List<Contender> waysToTheBroker() throws IOException {
+        return List.of(
+                testbed.oneBroker().contender(),
+                testbed.bareRelay(),
+                testbed.muster().atLeader());
+    }
+
+    /** Keeps groups for all turns of the next {@link #compare}, which closes them. */
+    GroupLoad keep(GroupLoad load) {
+        loads.add(load);
+        return load;
+    }
+
+    /** Lets new groups join, and renews the sessions of the earlier ones, which could expire while cold servers are at work. */
+    void stabilizeKeptGroups() {
+        for (GroupLoad load : loads) {
+            load.start();
+            load.pause();
+        }
+    }
+
+    /** Takes the turns in discarded rounds first, and then in the rounds that count. */
+    void compare(ResultTable table, String section, int warmUpRounds, List<Turn> turns) throws Exception {
+        int warmUps = warmUpRounds * effort.warmUpFactor();
+        for (int round = 1; round <= warmUps; round++) {
+            for (Turn turn : turns) {
+                say(section, "warm-up " + round + "/" + warmUps, turn.take());
+            }
+        }
+        interleave(table, section, effort.rounds(), turns);
+        close();
+    }
+
+    /** Each round begins with another contender, so that none always follows the same one. */
+    void interleave(ResultTable table, String section, int rounds, List<Turn> turns) throws Exception {
+        List<Turn> order = new ArrayList<>(turns);
+        for (int round = 1; round <= rounds; round++) {
+            for (Turn turn : order) {
+                testbed.settle(effort.roundTime().dividedBy(2));
+                List<Reading> readings = turn.take();
+                readings.forEach(reading -> table.add(section, reading));
+                say(section, "round " + round + "/" + rounds, readings);
+            }
+            Collections.rotate(order, -1);
+        }
+    }
+
+    /** The CPU time of a proxy since an earlier reading, or NaN for the way without one. */
+    static double proxyCpuMillis(Contender contender, Duration before) {
+        return contender.name().equals(Contender.ONE_BROKER)
+                ? Double.NaN
+                : millis(contender.cpuTime().minus(before));
+    }
+
+    static double millis(Duration duration) {
+        return duration.toNanos() / 1e6;
+    }
+
+    @Override
+    public void close() {
+        while (!loads.isEmpty()) {
+            loads.remove().close();
+        }
+    }
+
+    private CoordinatorUnderTest oneBroker() {
+        return new CoordinatorUnderTest(testbed.oneBroker().contender(), testbed.oneBroker());
+    }
+
+    private CoordinatorUnderTest muster() {
+        return new CoordinatorUnderTest(testbed.muster().atLeader(), testbed.oneBroker());
+    }
+
+    private void say(String section, String round, List<Reading> readings) {
+        readings.forEach(reading -> progress.say((name + " " + section).trim() + ", " + round + ": " + reading));
+    }
+}

@@ -1,0 +1,127 @@
+package io.muster.bench.servers;
+
+import io.muster.bench.load.LoadTopic;
+import io.muster.cluster.kafka.KafkaBrokers;
+import io.muster.cluster.kafka.KafkaSetup;
+import java.time.Duration;
+import java.util.ArrayList;
+import java.util.List;
+import java.util.Map;
+import java.util.concurrent.ExecutionException;
+import java.util.stream.Collectors;
+import java.util.stream.IntStream;
+import org.apache.kafka.clients.admin.Admin;
+import org.apache.kafka.clients.admin.NewTopic;
+import org.apache.kafka.clients.admin.OffsetSpec;
+import org.apache.kafka.common.TopicPartition;
+import org.apache.kafka.common.TopicPartitionInfo;
+import org.apache.kafka.common.Uuid;
+import org.apache.kafka.common.internals.Topic;
+import org.awaitility.Awaitility;
+import org.awaitility.core.ConditionFactory;
+
+/** A Kafka cluster under measurement, with the topics that scenarios make on it. */
+public final class MeasuredKafka implements AutoCloseable {
+    private final String name;
+    private final KafkaBrokers brokers;
+    private final Admin admin;
+    private final List<String> topics = new ArrayList<>();
+
+    MeasuredKafka(String name, KafkaSetup setup) {
+        this.name = name;
+        this.brokers = KafkaBrokers.start(setup
+                // Kafka's default, which the tests turn off.
+                .property("group.initial.rebalance.delay.ms", "3000")
+                // A deleted topic's files would otherwise go a minute later, during another measurement.
+                .property("log.segment.delete.delay.ms", "0"));
+        this.admin = Admin.create(Map.of("bootstrap.servers", brokers.bootstrap()));
+    }
+
+    public Contender contender() {
+        return new Contender(
+                name, brokers.bootstrap(), ids().mapToObj(this::process).toList());
+    }
+
+    /** What ends a broker's process, as SIGTERM or as {@code kill -9} does, and waits for that. */
+    public Runnable brokerEnd(int id, boolean orderly) {
+        ProcessHandle process = process(id);
+        return () -> {
+            if (orderly) {
+                process.destroy();
+                process.onExit().join();
+            }
+            brokers.kill(id);
+        };
+    }
+
+    private ProcessHandle process(int id) {
+        return ProcessHandle.of(brokers.pid(id))
+                .orElseThrow(() -> new IllegalStateException("broker " + id + " has ended"));
+    }
+
+    /** Returns when every partition has its log. A topic has one replica, since a coordinator sees only its metadata. */
+    public LoadTopic createTopic(int partitions) throws ExecutionException, InterruptedException {
+        String topic = "benchmark-" + Uuid.randomUuid();
+        Uuid id = admin.createTopics(List.of(new NewTopic(topic, partitions, (short) 1)))
+                .topicId(topic)
+                .get();
+        topics.add(topic);
+        Map<TopicPartition, OffsetSpec> ends = IntStream.range(0, partitions)
+                .boxed()
+                .collect(Collectors.toMap(number -> new TopicPartition(topic, number), number -> OffsetSpec.latest()));
+        await("the logs of " + topic)
+                .until(() -> admin.listOffsets(ends).all().get().size() == partitions);
+        return new LoadTopic(topic, id, partitions);
+    }
+
+    /** Deletes all that {@link #createTopic} has made. */
+    public void deleteTopics() throws ExecutionException, InterruptedException {
+        admin.deleteTopics(List.copyOf(topics)).all().get();
+        topics.clear();
+    }
+
+    /** Starts the brokers that have ended, and waits until each coordinates its share of the groups again. */
+    public void recover() {
+        for (int id : ids().toArray()) {
+            if (ProcessHandle.of(brokers.pid(id)).isEmpty()) {
+                brokers.restart(id);
+                await("broker " + id + " to catch up").until(this::electPreferredCoordinators);
+            }
+        }
+    }
+
+    KafkaBrokers brokers() {
+        return brokers;
+    }
+
+    @Override
+    public void close() {
+        admin.close(Duration.ZERO);
+        brokers.close();
+    }
+
+    private boolean electPreferredCoordinators() throws ExecutionException, InterruptedException {
+        List<TopicPartitionInfo> partitions =
+                admin.describeTopics(List.of(Topic.GROUP_METADATA_TOPIC_NAME)).allTopicNames().get().values().stream()
+                        .flatMap(topic -> topic.partitions().stream())
+                        .toList();
+        if (partitions.stream().anyMatch(partition -> partition.isr().size() < brokers.count())) {
+            return false;
+        }
+        brokers.electPreferredLeaders();
+        return partitions.stream()
+                .allMatch(partition -> partition.replicas().get(0).equals(partition.leader()));
+    }
+
+    private IntStream ids() {
+        return IntStream.range(0, brokers.count());
+    }
+
+    private static ConditionFactory await(String what) {
+        return Awaitility.await(what)
+                .atMost(Duration.ofMinutes(2))
+                .pollDelay(Duration.ZERO)
+                .pollInterval(Duration.ofMillis(100))
+                .ignoreException(ExecutionException.class);
+    }
+}

@@ -1,0 +1,70 @@
+package io.muster.bench.servers;
+
+import io.muster.cluster.nodes.MusterCluster;
+import io.muster.cluster.nodes.MusterNode;
+import java.util.function.IntUnaryOperator;
+import java.util.stream.Collectors;
+import java.util.stream.Stream;
+
+/** Three nodes with one shard. A client stays with the gateway that it bootstraps from, so a scenario chooses the way to the leader. */
+public final class MeasuredMuster implements AutoCloseable {
+    private final MusterCluster cluster;
+    private MusterNode leader;
+
+    MeasuredMuster(MeasuredKafka kafka) {
+        cluster = MusterCluster.startPinned(kafka.brokers(), "", IntUnaryOperator.identity());
+        leader = cluster.awaitLeader(cluster.nodes());
+    }
+
+    /** Clients use the gateway in the leader's process. */
+    public Contender atLeader() {
+        return contender("Muster", leader);
+    }
+
+    /** Clients use another gateway, so each heartbeat travels between two processes. */
+    public Contender atFollower() {
+        return contender("Muster, via follower", cluster.others(leader).get(0));
+    }
+
+    /** What ends the leader's process, as {@code kill -9} or as SIGTERM does, and waits for that. */
+    public Runnable leaderEnd(boolean orderly) {
+        return orderly ? leader::stop : leader::kill;
+    }
+
+    /** Starts the nodes that have ended, and finds the leader anew. */
+    public void recover() {
+        cluster.nodes().stream().filter(node -> !node.isAlive()).forEach(MusterNode::restart);
+        leader = cluster.awaitLeader(cluster.nodes());
+    }
+
+    /** Fails if an election has made the names of the contenders untrue. */
+    void checkLeader() {
+        if (leader.isAlive() && !cluster.awaitLeader(cluster.nodes()).equals(leader)) {
+            throw new IllegalStateException(leader.id() + " lost the leadership during the measurement");
+        }
+    }
+
+    @Override
+    public void close() {
+        cluster.close();
+    }
+
+    private Contender contender(String name, MusterNode gateway) {
+        String bootstrap = Stream.concat(Stream.of(gateway), cluster.others(gateway).stream())
+                .map(node -> node.host() + ":" + node.gatewayPort())
+                .collect(Collectors.joining(","));
+        return new Contender(
+                name,
+                bootstrap,
+                cluster.nodes().stream().map(MeasuredMuster::process).toList());
+    }
+
+    private static ProcessHandle process(MusterNode node) {
+        String config = node.configFile().toString();
+        return ProcessHandle.current()
+                .children()
+                .filter(child -> child.info().commandLine().orElse("").endsWith(config))
+                .findFirst()
+                .orElseThrow(() -> new IllegalStateException(node.id() + " has no process"));
+    }
+}

@@ -1,0 +1,138 @@
+package io.muster.bench.servers;
+
+import io.muster.bench.report.ProgressLog;
+import io.muster.cluster.kafka.ChildProcess;
+import io.muster.cluster.kafka.KafkaSetup;
+import io.muster.cluster.kafka.KafkaVersion;
+import io.muster.testing.TestPorts;
+import java.io.IOException;
+import java.nio.file.Files;
+import java.nio.file.Path;
+import java.time.Duration;
+import java.util.List;
+import java.util.concurrent.ExecutionException;
+import java.util.stream.Stream;
+import org.jspecify.annotations.Nullable;
+
+/** All servers, each started when a scenario first asks for it. Muster and the relay stand in front of the one broker. */
+public final class Testbed implements AutoCloseable {
+    private static final Duration IDLE_WINDOW = Duration.ofMillis(100);
+    private static final Duration MAX_IDLE_CPU_TIME = Duration.ofMillis(40);
+    private static final Path RELAY_LOG = Path.of("target", "benchmark", "relay.log");
+
+    private final ProgressLog progress;
+    private final int relayPort = TestPorts.findOne();
+
+    /** The broker's second listener. It advertises the relay's port, so that clients that come through the relay stay with it. */
+    private final int relayedPort = TestPorts.findOne();
+
+    private @Nullable MeasuredKafka oneBroker;
+    private @Nullable MeasuredKafka threeBrokers;
+    private @Nullable MeasuredMuster muster;
+    private @Nullable ChildProcess relay;
+
+    public Testbed(ProgressLog progress) {
+        this.progress = progress;
+    }
+
+    public MeasuredKafka oneBroker() {
+        if (oneBroker == null) {
+            progress.say("starting one broker");
+            String listener = "{default},RELAYED://" + BareRelay.HOST + ":";
+            oneBroker = new MeasuredKafka(
+                    Contender.ONE_BROKER,
+                    KafkaSetup.of(KafkaVersion.V4_4)
+                            .property("listeners", listener + relayedPort)
+                            .property("advertised.listeners", listener + relayPort)
+                            .property("listener.security.protocol.map", "{default},RELAYED:PLAINTEXT"));
+        }
+        return oneBroker;
+    }
+
+    /** A cluster of its own that replicates the groups as Muster does. */
+    public MeasuredKafka threeBrokers() {
+        if (threeBrokers == null) {
+            progress.say("starting three brokers");
+            threeBrokers = new MeasuredKafka(
+                    Contender.THREE_BROKERS,
+                    KafkaSetup.of(KafkaVersion.V4_4).brokers(3).voters(3));
+        }
+        return threeBrokers;
+    }
+
+    public MeasuredMuster muster() {
+        if (muster == null) {
+            MeasuredKafka kafka = oneBroker();
+            progress.say("starting three Muster nodes");
+            muster = new MeasuredMuster(kafka);
+        }
+        return muster;
+    }
+
+    public Contender bareRelay() throws IOException {
+        if (relay == null) {
+            progress.say("starting the relay");
+            Files.deleteIfExists(RELAY_LOG);
+            relay = ChildProcess.start(
+                    "relay",
+                    RELAY_LOG,
+                    List.of("-Xms1g", "-Xmx1g", "-XX:+UseG1GC"),
+                    System.getProperty("java.class.path"),
+                    List.of(BareRelay.class.getName(), Integer.toString(relayPort), Integer.toString(relayedPort)));
+            relay.awaitLine(BareRelay.READY, Duration.ofMinutes(1));
+        }
+        return new Contender(
+                Contender.BARE_RELAY,
+                BareRelay.HOST + ":" + relayPort,
+                List.of(ProcessHandle.of(relay.pid()).orElseThrow()));
+    }
+
+    /** Gives the servers at most this long to finish what the last load left them, such as compiling. */
+    public void settle(Duration limit) throws InterruptedException {
+        long deadline = System.nanoTime() + limit.toNanos();
+        Contender all = new Contender(
+                "the servers", "", ProcessHandle.current().children().toList());
+        while (System.nanoTime() - deadline < 0) {
+            Duration before = all.cpuTime();
+            Thread.sleep(IDLE_WINDOW.toMillis());
+            if (all.cpuTime().minus(before).compareTo(MAX_IDLE_CPU_TIME) <= 0) {
+                return;
+            }
+        }
+    }
+
+    /** Checks that a scenario has measured what it meant to, and deletes its topics. */
+    public void endScenario() throws ExecutionException, InterruptedException {
+        if (muster != null) {
+            muster.checkLeader();
+        }
+        for (MeasuredKafka kafka : kafkaClusters()) {
+            kafka.deleteTopics();
+        }
+    }
+
+    /** Kills all servers. A later scenario gets new ones. */
+    public void reset() {
+        if (relay != null) {
+            relay.close();
+        }
+        if (muster != null) {
+            muster.close();
+        }
+        kafkaClusters().forEach(MeasuredKafka::close);
+        relay = null;
+        muster = null;
+        oneBroker = null;
+        threeBrokers = null;
+    }
+
+    @Override
+    public void close() {
+        reset();
+    }
+
+    private List<MeasuredKafka> kafkaClusters() {
+        return Stream.concat(Stream.ofNullable(oneBroker), Stream.ofNullable(threeBrokers))
+                .toList();
+    }
+}
