@@ -27,7 +27,7 @@ import java.util.function.BooleanSupplier;
 import java.util.function.Consumer;
 import java.util.stream.IntStream;
 
-/** Measures a leader of many groups with three members each; see docs/sizing.md. */
+/** Measures a leader of many groups with three members each; see docs/performance.md. */
 public final class Sizing {
     private static final int MEMBERS = 3;
     private static final int GROUPS_AT_ONCE = 200;

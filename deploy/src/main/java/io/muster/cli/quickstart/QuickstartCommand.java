@@ -201,7 +201,7 @@ public final class QuickstartCommand implements Callable<Integer> {
         }
         // The leader is offered for killing below.
         out().println("The console is at " + layout.console(layout.otherThan(leader))
-                + (secure ? " (docs/console.md says how a browser gets the certificate)" : ""));
+                + (secure ? " (docs/security.md says how a browser gets the certificate)" : ""));
         out().println("Addresses and process ids are in " + layout.directory().resolve("quickstart.json"));
         out().println("Stop with Ctrl-C. Until then, try in another terminal:");
         String home = System.getProperty("muster.home");
