@@ -358,6 +358,7 @@
       </activation>
       <properties>
         <tests.excluded/>
+        <surefire.failIfNoSpecifiedTests>false</surefire.failIfNoSpecifiedTests>
       </properties>
     </profile>
     <!-- Adds the tests that need more time, more processes or further programs. -Dtests.included=full runs only those. -->

@@ -51,13 +51,22 @@
   </build>
 
   <profiles>
-    <!-- Random faults for as long as soak.minutes says, in place of the tests that every change must pass. -->
+    <!-- Long runs need the whole machine, so their classes run one after the other. -->
     <profile>
       <id>soak</id>
-      <properties>
-        <tests.included>soak</tests.included>
-        <tests.excluded/>
-      </properties>
+      <build>
+        <plugins>
+          <plugin>
+            <groupId>org.apache.maven.plugins</groupId>
+            <artifactId>maven-surefire-plugin</artifactId>
+            <configuration>
+              <systemPropertyVariables>
+                <junit.jupiter.execution.parallel.enabled>false</junit.jupiter.execution.parallel.enabled>
+              </systemPropertyVariables>
+            </configuration>
+          </plugin>
+        </plugins>
+      </build>
     </profile>
     <!-- Compiles what benchmark.sh runs, apart from the tests. -->
     <profile>
