@@ -3,11 +3,13 @@ package io.muster.raft;
 import io.muster.runtime.KnownNodes;
 import io.muster.runtime.NodeDirectory;
 import java.util.Optional;
+import java.util.function.Predicate;
 import org.apache.ratis.proto.RaftProtos.AppendEntriesRequestProto;
 import org.apache.ratis.proto.RaftProtos.InstallSnapshotRequestProto;
 import org.apache.ratis.proto.RaftProtos.RaftRpcRequestProto;
 import org.apache.ratis.proto.RaftProtos.RequestVoteRequestProto;
 import org.apache.ratis.proto.RaftProtos.StartLeaderElectionRequestProto;
+import org.apache.ratis.protocol.RaftGroupId;
 import org.apache.ratis.thirdparty.io.grpc.ForwardingServerCallListener.SimpleForwardingServerCallListener;
 import org.apache.ratis.thirdparty.io.grpc.Metadata;
 import org.apache.ratis.thirdparty.io.grpc.ServerCall;
@@ -16,17 +18,28 @@ import org.apache.ratis.thirdparty.io.grpc.ServerInterceptor;
 import org.apache.ratis.thirdparty.io.grpc.Status;
 
 /**
- * Refuses Raft's messages from removed members, and those meant for another member with this node's id. Ratis checks neither, and a
- * replacement at its predecessor's address would otherwise vote and acknowledge for both.
+ * Refuses the Raft messages that Ratis would accept but must not. Their senders retry.
+ *
+ * <ul>
+ *   <li>Those from removed members, and those meant for another member with this node's id. A replacement at its predecessor's address
+ *       would otherwise vote and acknowledge for both.
+ *   <li>Those for a shard that is not open yet. Ratis 3.3.0 accepts a snapshot before it has read the shard's term and vote. It becomes
+ *       a follower for the sender, and its own start then fails.
+ * </ul>
  */
 final class MemberGuard implements ServerInterceptor {
     private final String selfId;
     private final KnownNodes nodes;
+    private final Predicate<RaftGroupId> isOpen;
 
-    /** @param selfId this node's member id */
-    MemberGuard(String selfId, KnownNodes nodes) {
+    /**
+     * @param selfId this node's member id
+     * @param isOpen whether a shard's start is complete
+     */
+    MemberGuard(String selfId, KnownNodes nodes, Predicate<RaftGroupId> isOpen) {
         this.selfId = selfId;
         this.nodes = nodes;
+        this.isOpen = isOpen;
     }
 
     @Override
@@ -65,9 +78,11 @@ final class MemberGuard implements ServerInterceptor {
         if (nodes.current().hasRemoved(from)) {
             return Optional.of("member " + from + " was removed from the cluster");
         }
-        return !to.equals(selfId) && NodeDirectory.nodeIdOf(to).equals(NodeDirectory.nodeIdOf(selfId))
-                ? Optional.of("this is member " + selfId + ", not " + to)
-                : Optional.empty();
+        if (!to.equals(selfId) && NodeDirectory.nodeIdOf(to).equals(NodeDirectory.nodeIdOf(selfId))) {
+            return Optional.of("this is member " + selfId + ", not " + to);
+        }
+        RaftGroupId group = RaftGroupId.valueOf(header.getRaftGroupId().getId());
+        return isOpen.test(group) ? Optional.empty() : Optional.of("Raft group " + group.getUuid() + " is not open");
     }
 
     private static Optional<RaftRpcRequestProto> headerOf(Object message) {

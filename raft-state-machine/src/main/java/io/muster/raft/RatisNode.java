@@ -18,6 +18,7 @@ import java.util.List;
 import java.util.Map;
 import java.util.Objects;
 import java.util.Optional;
+import java.util.Set;
 import java.util.TreeMap;
 import java.util.UUID;
 import java.util.concurrent.CompletableFuture;
@@ -58,6 +59,9 @@ public final class RatisNode implements AutoCloseable {
     private final ClientId clientId = ClientId.randomId();
     private final Map<RaftGroupId, ShardStateMachine> machines = new ConcurrentHashMap<>();
     private final Map<Integer, RaftGroupId> groups = new TreeMap<>();
+    /** The shards whose start is complete. Until then Ratis shows a division without its role, term and vote. */
+    private final Set<RaftGroupId> opened = ConcurrentHashMap.newKeySet();
+
     private final StoreFactory stores;
     private final Joining joining;
     private final ShardRecovery recovery;
@@ -149,7 +153,7 @@ public final class RatisNode implements AutoCloseable {
         RaftPortGuard guard =
                 new RaftPortGuard(config.cluster().credentials(), config.self().id(), this::presentedIncarnation);
         return new RaftServices(
-                        List.of(candidacies, leaderStreams, new MemberGuard(memberId, nodes), guard),
+                        List.of(candidacies, leaderStreams, new MemberGuard(memberId, nodes, opened::contains), guard),
                         List.of(joins.definition()))
                 .parameters(peers.transport());
     }
@@ -264,7 +268,7 @@ public final class RatisNode implements AutoCloseable {
         logLimitBytes = bytes;
     }
 
-    /** What is here is opened before the port is, as nobody can talk to a shard that is not ready; what is not here is asked for. */
+    /** Opens the local shards, starts the server, then fetches missing shards from peers. */
     private void open() throws IOException {
         FileTrees.delete(StoreCopies.directoryIn(config.self().directory()));
         List<Integer> incomplete = new ArrayList<>();
@@ -303,6 +307,7 @@ public final class RatisNode implements AutoCloseable {
                         false)),
                 "shard " + shard + " cannot be opened");
         candidacies.watch(division(shard));
+        opened.add(groupOf(shard));
     }
 
     /** What other members ask. */
@@ -324,7 +329,14 @@ public final class RatisNode implements AutoCloseable {
 
         @Override
         public byte[] configuration(UUID uuid, AppliedIndex at) throws IOException {
-            return ShardVoters.entryAt(server.getDivision(RaftGroupId.valueOf(uuid)), at);
+            return ShardVoters.entryAt(openDivision(RaftGroupId.valueOf(uuid)), at);
+        }
+
+        private RaftServer.Division openDivision(RaftGroupId groupId) throws IOException {
+            if (!opened.contains(groupId)) {
+                throw new IOException("Raft group " + groupId.getUuid() + " is not open");
+            }
+            return server.getDivision(groupId);
         }
 
         private Standing ownStanding(UUID uuid) throws IOException {
@@ -332,7 +344,7 @@ public final class RatisNode implements AutoCloseable {
             if (!machines.containsKey(groupId)) {
                 return recovery.standing(placeOf(groupId));
             }
-            RaftServer.Division division = server.getDivision(groupId);
+            RaftServer.Division division = openDivision(groupId);
             DivisionInfo info = division.getInfo();
             long term = info.getCurrentTerm();
             long lastIndex = division.getRaftLog().getNextIndex() - 1;
@@ -358,8 +370,7 @@ public final class RatisNode implements AutoCloseable {
             if (standing.kind() != Standing.Kind.LEADS || standing.term() < currentTerm) {
                 return Agreement.UNKNOWN;
             }
-            TermIndex own =
-                    server.getDivision(RaftGroupId.valueOf(uuid)).getRaftLog().getTermIndex(applied.getIndex());
+            TermIndex own = openDivision(RaftGroupId.valueOf(uuid)).getRaftLog().getTermIndex(applied.getIndex());
             if (own == null) {
                 return applied.getIndex() > standing.lastIndex() ? Agreement.CONTRADICTS : Agreement.UNKNOWN;
             }

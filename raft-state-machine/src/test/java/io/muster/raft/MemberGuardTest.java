@@ -6,12 +6,16 @@ import io.muster.runtime.KnownNodes;
 import io.muster.runtime.NodeDirectory;
 import java.util.List;
 import java.util.Optional;
+import org.apache.ratis.proto.RaftProtos.RaftGroupIdProto;
 import org.apache.ratis.proto.RaftProtos.RaftRpcRequestProto;
+import org.apache.ratis.protocol.RaftGroupId;
 import org.apache.ratis.thirdparty.com.google.protobuf.ByteString;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.CsvSource;
 
 final class MemberGuardTest {
+    private static final RaftGroupId GROUP = RatisNode.groupId("test", 0);
+
     /** Version 2: c is gone, and its replacement is joining. */
     private static final NodeDirectory REPLACED = RaftMember.directoryOf(
                     List.of(new RaftMember("a", "a:1"), new RaftMember("b", "b:1"), new RaftMember("c", "c:1")))
@@ -29,10 +33,11 @@ final class MemberGuardTest {
         "a, d~3, a,"
     })
     void messages_ofRemovedMembersAndForPredecessors_areRefused(String self, String from, String to, String reason) {
-        Optional<String> refusal = new MemberGuard(self, KnownNodes.of(REPLACED))
+        Optional<String> refusal = new MemberGuard(self, KnownNodes.of(REPLACED), GROUP::equals)
                 .refusal(RaftRpcRequestProto.newBuilder()
                         .setRequestorId(ByteString.copyFromUtf8(from))
                         .setReplyId(ByteString.copyFromUtf8(to))
+                        .setRaftGroupId(RaftGroupIdProto.newBuilder().setId(GROUP.toByteString()))
                         .build());
 
         if (reason == null) {

@@ -37,6 +37,7 @@ import java.util.concurrent.ExecutorService;
 import java.util.concurrent.Executors;
 import java.util.concurrent.TimeUnit;
 import java.util.concurrent.atomic.AtomicLong;
+import java.util.function.Consumer;
 import java.util.stream.Stream;
 
 /** Nodes in this process, on real disks and real sockets, with one shard whose group {@code g} is written to. */
@@ -52,12 +53,14 @@ final class NodesInProcess implements AutoCloseable {
     private final ExecutorService startThreads = Executors.newCachedThreadPool();
     private final Map<List<String>, RaftLink> links = new HashMap<>();
     private RaftConfig.Pace pace = new RaftConfig.Pace(300, 600, true, false, false, 20);
+    private String clusterName = "test";
     private long sequence;
     private long sequenceTerm;
     /** The next stops are kills: no last snapshot. */
     private volatile boolean killed;
 
     private volatile Runnable beforeApply = () -> {};
+    private volatile Consumer<String> beforeOpen = id -> {};
 
     private NodesInProcess(Path dir, List<RaftMember> members) {
         this.dir = dir;
@@ -69,6 +72,20 @@ final class NodesInProcess implements AutoCloseable {
         NodesInProcess all = layOut(dir, count, false);
         all.startAll();
         return all;
+    }
+
+    /** Founds a cluster whose Raft group no other test has. */
+    static NodesInProcess found(Path dir, int count, String clusterName, RaftConfig.Pace pace) throws IOException {
+        NodesInProcess all = layOut(dir, count, false);
+        all.clusterName = clusterName;
+        all.pace = pace;
+        all.startAll();
+        return all;
+    }
+
+    /** Chooses the addresses of a cluster, and starts no node. */
+    static NodesInProcess prepare(Path dir, int count) throws IOException {
+        return layOut(dir, count, false);
     }
 
     /** Founds a cluster of three whose connections can be {@linkplain #refuse refused}. */
@@ -149,6 +166,10 @@ final class NodesInProcess implements AutoCloseable {
         return Optional.ofNullable(nodes.get(id)).orElseThrow();
     }
 
+    String address(String id) {
+        return members.get(ids().indexOf(id)).address();
+    }
+
     Path directory(String id) {
         return dir.resolve(id);
     }
@@ -197,11 +218,12 @@ final class NodesInProcess implements AutoCloseable {
         AtomicLong term = new AtomicLong();
         terms.put(id, term);
         RaftConfig config = new RaftConfig(
-                new RaftConfig.Cluster("test", 1, SECRET, membersSeenBy(id)),
+                new RaftConfig.Cluster(clusterName, 1, SECRET, membersSeenBy(id)),
                 new RaftConfig.Self(id, directory, ""),
                 pace,
                 Set.of());
-        RatisNode node = RatisNode.start(config, this::openStore, (reason, cause) -> fatal.add(reason + ": " + cause));
+        RatisNode node = RatisNode.start(
+                config, store -> openStore(id, store), (reason, cause) -> fatal.add(reason + ": " + cause));
         node.listen(0, new LeadershipListener() {
             @Override
             public void leaderReady(long newTerm) {
@@ -221,7 +243,13 @@ final class NodesInProcess implements AutoCloseable {
         beforeApply = step;
     }
 
-    private ShardStore openStore(Path directory) {
+    /** Every node runs this with its id before it opens a store. */
+    void beforeOpen(Consumer<String> step) {
+        beforeOpen = step;
+    }
+
+    private ShardStore openStore(String id, Path directory) {
+        beforeOpen.accept(id);
         return new DelegatingStore(StoreThatIsKilled.factory(() -> killed).open(directory)) {
             @Override
             public void apply(StoreBatch batch, AppliedIndex applied) {

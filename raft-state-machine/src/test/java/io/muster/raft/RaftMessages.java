@@ -1,6 +1,7 @@
 package io.muster.raft;
 
 import org.apache.ratis.proto.RaftProtos.AppendEntriesRequestProto;
+import org.apache.ratis.proto.RaftProtos.InstallSnapshotRequestProto;
 import org.apache.ratis.proto.RaftProtos.RaftGroupIdProto;
 import org.apache.ratis.proto.RaftProtos.RaftRpcRequestProto;
 import org.apache.ratis.proto.RaftProtos.RequestVoteReplyProto;
@@ -10,10 +11,11 @@ import org.apache.ratis.server.protocol.TermIndex;
 import org.apache.ratis.thirdparty.com.google.protobuf.ByteString;
 import org.apache.ratis.thirdparty.io.grpc.CallOptions;
 import org.apache.ratis.thirdparty.io.grpc.ManagedChannel;
+import org.apache.ratis.thirdparty.io.grpc.Status;
 import org.apache.ratis.thirdparty.io.grpc.StatusException;
 import org.apache.ratis.thirdparty.io.grpc.stub.ClientCalls;
 
-/** Sends single messages of Ratis's protocol to a node of {@link ChangingNodes}, in the name of another member. */
+/** Sends single messages of Ratis's protocol to a node of the cluster {@code test}, in the name of another member. */
 final class RaftMessages implements AutoCloseable {
     private final String from;
     private final String to;
@@ -36,6 +38,28 @@ final class RaftMessages implements AutoCloseable {
                 .build());
         call.read();
         call.halfClose();
+    }
+
+    /** Sends the first chunk of a snapshot, and returns how the call went. */
+    Status.Code beginSnapshot(int shard, long term) {
+        var call = ClientCalls.blockingBidiStreamingCall(
+                channel, RaftServerProtocolServiceGrpc.getInstallSnapshotMethod(), CallOptions.DEFAULT);
+        try {
+            call.write(InstallSnapshotRequestProto.newBuilder()
+                    .setServerRequest(header(shard))
+                    .setLeaderTerm(term)
+                    .setSnapshotChunk(InstallSnapshotRequestProto.SnapshotChunkProto.newBuilder()
+                            .setTermIndex(TermIndex.valueOf(term, 1).toProto()))
+                    .build());
+            call.read();
+            call.halfClose();
+            return Status.Code.OK;
+        } catch (StatusException e) {
+            return e.getStatus().getCode();
+        } catch (InterruptedException e) {
+            Thread.currentThread().interrupt();
+            return Status.Code.CANCELLED;
+        }
     }
 
     /** @param last both term and index of the candidate's last entry */
