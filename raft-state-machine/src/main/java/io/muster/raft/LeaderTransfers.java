@@ -3,8 +3,13 @@ package io.muster.raft;
 import io.muster.runtime.KnownNodes;
 import io.muster.runtime.NodeDirectory;
 import java.io.IOException;
+import java.util.Comparator;
+import java.util.HashMap;
 import java.util.List;
+import java.util.Map;
 import java.util.Optional;
+import org.apache.ratis.proto.RaftProtos.CommitInfoProto;
+import org.apache.ratis.proto.RaftProtos.ServerRpcProto;
 import org.apache.ratis.protocol.ClientId;
 import org.apache.ratis.protocol.RaftClientReply;
 import org.apache.ratis.protocol.RaftPeerId;
@@ -72,7 +77,7 @@ public final class LeaderTransfers {
      * @throws IOException if it did not move within 5 s
      */
     public void moveTo(String toId) throws IOException {
-        String target = toId.isEmpty() ? bestFollower(otherVoters()) : votingMember(toId);
+        String target = toId.isEmpty() ? bestFollower() : votingMember(toId);
         RaftClientReply reply = division.getRaftServer()
                 .transferLeadership(new TransferLeadershipRequest(
                         ClientId.randomId(),
@@ -110,20 +115,24 @@ public final class LeaderTransfers {
                 .toList();
     }
 
-    /** The follower whose log is the longest: it takes over without having to catch up. */
-    private String bestFollower(List<String> candidates) throws IOException {
-        String best = "";
-        long bestIndex = -1;
-        for (var commit : division.getCommitInfos()) {
-            String id = RaftPeerId.valueOf(commit.getServer().getId()).toString();
-            if (candidates.contains(id) && commit.getCommitIndex() > bestIndex) {
-                best = id;
-                bestIndex = commit.getCommitIndex();
-            }
+    /**
+     * The voter that has committed the most, so that it has the least to catch up; of equals, the one that answered last. A new leader
+     * may not have received any commit index yet, so none is ruled out by it.
+     */
+    private String bestFollower() throws IOException {
+        Map<String, Long> committed = new HashMap<>();
+        for (CommitInfoProto commit : division.getCommitInfos()) {
+            committed.put(commit.getServer().getId().toStringUtf8(), commit.getCommitIndex());
         }
-        if (best.isEmpty()) {
-            throw new IOException("shard " + shard + " has no other member to lead it");
+        Map<String, Long> silentMillis = new HashMap<>();
+        for (ServerRpcProto follower :
+                division.getInfo().getRoleInfoProto().getLeaderInfo().getFollowerInfoList()) {
+            silentMillis.put(follower.getId().getId().toStringUtf8(), follower.getLastRpcElapsedTimeMs());
         }
-        return best;
+        return otherVoters().stream()
+                .filter(ShardVoters.of(division)::contains)
+                .max(Comparator.<String>comparingLong(id -> committed.getOrDefault(id, -1L))
+                        .thenComparingLong(id -> -silentMillis.getOrDefault(id, Long.MAX_VALUE)))
+                .orElseThrow(() -> new IOException("shard " + shard + " has no other member to lead it"));
     }
 }
