@@ -27,17 +27,26 @@ final class RoamingConnection implements AutoCloseable {
         this.random = random;
     }
 
+    /** Connects unless it is connected; returns whether a request can be sent. */
+    boolean open() {
+        if (connection == null) {
+            MusterNode node = muster.nodes().get(random.nextInt(muster.nodes().size()));
+            try {
+                connection = new RawKafka(node.host(), node.gatewayPort()).waitAtMost(PATIENCE);
+            } catch (UncheckedIOException e) {
+                LOG.debug("no connection to {}", node.id(), e);
+            }
+        }
+        return connection != null;
+    }
+
     /** The answer; empty if none came in time. */
     <T extends ApiMessage> Optional<T> ask(ApiKeys api, int version, ApiMessage request, Class<T> type) {
+        if (!open()) {
+            return Optional.empty();
+        }
         try {
-            RawKafka open = connection;
-            if (open == null) {
-                MusterNode node =
-                        muster.nodes().get(random.nextInt(muster.nodes().size()));
-                open = new RawKafka(node.host(), node.gatewayPort()).waitAtMost(PATIENCE);
-                connection = open;
-            }
-            return Optional.of(open.call(api, version, request, type));
+            return Optional.of(connection.call(api, version, request, type));
         } catch (UncheckedIOException e) {
             LOG.debug("no answer to {}", api, e);
             leave();

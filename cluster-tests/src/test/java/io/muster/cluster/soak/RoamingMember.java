@@ -46,7 +46,7 @@ final class RoamingMember {
         this.group = group;
         this.random = random;
         this.connection = group.connect(random);
-        this.membership = new Membership(memberId, group.violations());
+        this.membership = new Membership(memberId, group.violations(), System::nanoTime);
     }
 
     void live() throws InterruptedException {
@@ -79,22 +79,27 @@ final class RoamingMember {
     }
 
     private void heartbeat() {
+        if (!connection.open()) {
+            return;
+        }
+        Membership.Sent sent =
+                new Membership.Sent(group.recoveries(), !partitions().isEmpty());
         ConsumerGroupHeartbeatRequestData full = body().setRebalanceTimeoutMs(REBALANCE_MILLIS)
                 .setSubscribedTopicNames(List.of(group.topic()))
                 .setTopicPartitions(membership.epoch() == 0 ? List.of() : owned);
         connection
                 .ask(ApiKeys.CONSUMER_GROUP_HEARTBEAT, 1, full, ConsumerGroupHeartbeatResponseData.class)
-                .ifPresentOrElse(this::told, membership::heardNothing);
+                .ifPresentOrElse(answer -> told(sent, answer), () -> membership.heardNothing(group.recoveries()));
     }
 
-    private void told(ConsumerGroupHeartbeatResponseData answer) {
+    private void told(Membership.Sent sent, ConsumerGroupHeartbeatResponseData answer) {
         Errors error = Errors.forCode(answer.errorCode());
         if (PASSING.contains(error)) {
-            membership.heardNothing();
+            membership.heardNothing(group.recoveries());
             connection.leave();
             return;
         }
-        membership.told(error, answer.memberEpoch());
+        membership.told(sent, answer);
         if (error == Errors.NONE && refused) {
             group.violations().add(memberId + " is a member, but a commit of it was refused with UNKNOWN_MEMBER_ID");
         }

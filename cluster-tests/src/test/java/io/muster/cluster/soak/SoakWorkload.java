@@ -110,6 +110,7 @@ final class SoakWorkload implements AutoCloseable {
                     .formatted(group, Duration.between(begin, Instant.now()).toMillis()));
         });
         awaitProcessed();
+        roamers.onRecovery();
         SoakTest.say("  all is processed after %d ms"
                 .formatted(Duration.between(begin, Instant.now()).toMillis()));
         assertThat(consumers).allSatisfy(each -> {
