@@ -8,8 +8,10 @@ import com.fasterxml.jackson.databind.node.MissingNode;
 import com.fasterxml.jackson.databind.node.ObjectNode;
 import java.io.IOException;
 import java.util.ArrayList;
+import java.util.Collections;
 import java.util.List;
 import java.util.Map;
+import java.util.Optional;
 import java.util.SortedSet;
 import java.util.TreeMap;
 import java.util.TreeSet;
@@ -69,8 +71,28 @@ final class MixedGroup implements RandomGroup {
 
     @Override
     public RandomReply play(RandomStep step) throws IOException {
-        String answers = take(members.get(step.member()), step);
-        return new RandomReply(new AnswerSummary("", answers), picture());
+        MixedMember member = members.get(step.member());
+        Optional<RandomReply.Intended> intended = step.action() == RandomAction.COMMIT
+                ? intendedDifference(member, someEpoch(member, step))
+                : Optional.empty();
+        String answers = take(member, step);
+        return new RandomReply(new AnswerSummary("", answers), picture(), intended);
+    }
+
+    /** A static member that has been away commits under an epoch from before it got a partition: Kafka accepts that, Muster does not. */
+    private Optional<RandomReply.Intended> intendedDifference(MixedMember member, int commitEpoch) {
+        boolean known = member.epoch() != 0
+                && member.id().equals(describedAs(member).path("memberId").asText());
+        if (!known || !member.holdings().onlyKafkaAccepts(commitEpoch)) {
+            return Optional.empty();
+        }
+        Errors refusal = member.isClassic() ? Errors.ILLEGAL_GENERATION : Errors.STALE_MEMBER_EPOCH;
+        return Optional.of(new RandomReply.Intended(commitAnswer(member, Errors.NONE), commitAnswer(member, refusal)));
+    }
+
+    private AnswerSummary commitAnswer(MixedMember member, Errors error) {
+        return new AnswerSummary(
+                "", "commit " + Collections.nCopies(held(member).size(), error.code()));
     }
 
     private String take(MixedMember member, RandomStep step) throws IOException {
@@ -88,7 +110,7 @@ final class MixedGroup implements RandomGroup {
             case LEAVE -> leave(member);
             case OTHER_PROTOCOL -> restart(member, !member.isClassic(), step);
             case SWAP_STATIC -> restart(member, member.isClassic(), step);
-            case COMMIT -> commit(member, commitEpoch(member, step));
+            case COMMIT -> commit(member, someEpoch(member, step));
             case FETCH ->
                 member.epoch() == 0 || described.isMissingNode()
                         ? NOTHING
@@ -99,11 +121,6 @@ final class MixedGroup implements RandomGroup {
             case SHUT_DOWN -> leave().state();
             default -> throw new IllegalArgumentException(step.toString());
         };
-    }
-
-    /** Kafka forgets when a static member got its partitions once it has been away, and then takes any earlier epoch. Muster does not. */
-    private static int commitEpoch(MixedMember member, RandomStep step) {
-        return member.isStatic() ? Math.max(member.epoch(), someEpoch(member, step)) : someEpoch(member, step);
     }
 
     /** Mostly the member's own. */
@@ -178,6 +195,9 @@ final class MixedGroup implements RandomGroup {
         } else if (member.isIn() && !member.isClassic() && (!asClassic || step.oneOf(2) == 0)) {
             left = errorOf(target.call(ApiMessageType.CONSUMER_GROUP_HEARTBEAT, 1, member.heartbeat(-2)))
                     .name();
+            if (left.equals(Errors.NONE.name())) {
+                member.holdings().onTemporaryLeave();
+            }
         }
         member.restart(asClassic);
         return left + ", " + join(member, member.assigned());
@@ -204,9 +224,7 @@ final class MixedGroup implements RandomGroup {
 
     /** Commits what the coordinator says that the member has. Muster is stricter than Kafka about other partitions. */
     private String commit(MixedMember member, int epoch) throws IOException {
-        SortedSet<String> held = described.isMissingNode()
-                ? member.assigned()
-                : member.partitions(describedAs(member).path("assignment"));
+        SortedSet<String> held = held(member);
         if (member.epoch() == 0 || held.isEmpty()) {
             return NOTHING;
         }
@@ -226,9 +244,20 @@ final class MixedGroup implements RandomGroup {
                         target.call(ApiMessageType.OFFSET_COMMIT, 9, body).path("topics"));
     }
 
+    private SortedSet<String> held(MixedMember member) {
+        return described.isMissingNode()
+                ? member.assigned()
+                : member.partitions(describedAs(member).path("assignment"));
+    }
+
     private String rebalance() throws IOException {
         described = MissingNode.getInstance();
         new ClassicRebalance(target, present()).run();
+        for (MixedMember member : present()) {
+            // An upgrade takes the generation as the epoch of every partition.
+            member.holdings().clear();
+            member.holdings().update(member.assigned(), member.epoch());
+        }
         return "classic";
     }
 
@@ -285,6 +314,7 @@ final class MixedGroup implements RandomGroup {
         for (MixedMember member : present()) {
             JsonNode each = describedAs(member);
             SortedSet<String> held = member.partitions(each.path("assignment"));
+            member.holdings().update(held, each.path("memberEpoch").asInt());
             painter.add(
                     member.name(),
                     0,

@@ -24,6 +24,7 @@ final class MixedMember {
     private final String name;
     private final @Nullable String instanceId;
     private final boolean cooperative;
+    private final MixedHoldings holdings = new MixedHoldings();
     private List<String> topics = SUBSCRIPTIONS.get(0);
     private boolean classic;
     private boolean in;
@@ -80,6 +81,11 @@ final class MixedMember {
         return before;
     }
 
+    /** What the coordinator says that it has. A static member takes this over from its predecessor. */
+    MixedHoldings holdings() {
+        return holdings;
+    }
+
     void subscribe(int choice) {
         topics = SUBSCRIPTIONS.get(choice % SUBSCRIPTIONS.size());
     }
@@ -100,6 +106,7 @@ final class MixedMember {
 
     void left() {
         in = false;
+        holdings.clear();
         restart(classic);
     }
 

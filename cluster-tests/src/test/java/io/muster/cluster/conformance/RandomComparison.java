@@ -9,11 +9,12 @@ import java.util.Optional;
 /**
  * The same random steps on two targets, until they are over or the targets' answers differ.
  *
- * @param steps how many were answered alike
+ * @param steps how many were answered as expected
  * @param difference what differed without an explanation
  * @param explanations why answers differed on the way
+ * @param intended how many steps had to be answered differently, and were
  */
-record RandomComparison(int steps, Optional<String> difference, List<Explanation> explanations) {
+record RandomComparison(int steps, Optional<String> difference, List<Explanation> explanations, int intended) {
     private static final Duration LIMIT = Duration.ofSeconds(5);
     private static final boolean TRACE = Boolean.getBoolean("random.trace");
 
@@ -30,20 +31,28 @@ record RandomComparison(int steps, Optional<String> difference, List<Explanation
         private RandomComparison compared(RandomGroup onKafka, RandomGroup onMuster) throws IOException {
             List<RandomStep> steps = RandomStep.sequence(kind, seed, count);
             List<Explanation> explanations = new ArrayList<>();
+            int intended = 0;
             for (int i = 0; i < steps.size(); i++) {
                 RandomReply ofKafka = onKafka.play(steps.get(i));
                 RandomReply ofMuster = awaited(onMuster.play(steps.get(i)), ofKafka, onMuster);
                 if (TRACE) {
                     System.out.printf("%d %s%n  Kafka:  %s%n  Muster: %s%n", i, steps.get(i), ofKafka, ofMuster);
                 }
-                if (ofKafka.equals(ofMuster) && ofMuster.picture().doubles().isEmpty()) {
+                boolean mustDiffer = ofKafka.intended().isPresent() && !RandomRun.SELF;
+                if (mustDiffer && ofKafka.differsAsIntendedFrom(ofMuster)) {
+                    intended++;
                     continue;
                 }
-                Optional<Explanation> explanation = Explanation.of(ofKafka, ofMuster);
+                if (!mustDiffer
+                        && ofKafka.equals(ofMuster)
+                        && ofMuster.picture().doubles().isEmpty()) {
+                    continue;
+                }
+                Optional<Explanation> explanation = mustDiffer ? Optional.empty() : Explanation.of(ofKafka, ofMuster);
                 explanation.ifPresent(explanations::add);
                 Optional<Explanation.Sequel> sequel = explanation.map(each -> each.sequel(ofKafka, ofMuster));
                 if (sequel.equals(Optional.of(Explanation.Sequel.END))) {
-                    return new RandomComparison(i, Optional.empty(), explanations);
+                    return new RandomComparison(i, Optional.empty(), explanations, intended);
                 }
                 Optional<String> difference = sequel.isPresent()
                         ? following(sequel.get(), onKafka, onMuster)
@@ -56,10 +65,10 @@ record RandomComparison(int steps, Optional<String> difference, List<Explanation
                                     i,
                                     steps.get(i),
                                     explanation.map(Explanation::name).orElse(""));
-                    return new RandomComparison(i, Optional.of(where + difference.get()), explanations);
+                    return new RandomComparison(i, Optional.of(where + difference.get()), explanations, intended);
                 }
             }
-            return new RandomComparison(count, Optional.empty(), explanations);
+            return new RandomComparison(count, Optional.empty(), explanations, intended);
         }
 
         /** What nobody waits for may come a little later. */

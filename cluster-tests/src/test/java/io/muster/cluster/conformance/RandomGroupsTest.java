@@ -10,6 +10,7 @@ import io.muster.cluster.nodes.MusterCluster;
 import org.junit.jupiter.api.AfterAll;
 import org.junit.jupiter.api.BeforeAll;
 import org.junit.jupiter.api.Tag;
+import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.extension.RegisterExtension;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.EnumSource;
@@ -23,6 +24,7 @@ import org.junit.jupiter.params.provider.EnumSource;
 class RandomGroupsTest {
     private static final String KINDS = System.getProperty("random.kinds", "CONSUMER,STREAMS,MIXED");
     private static final int STEPS = 40;
+    private static final long SEED_WITH_OLD_COMMIT = 7037;
 
     @RegisterExtension
     static final SharedKafka UPSTREAM = new SharedKafka(KafkaSetup.withoutModernGroups(KafkaVersion.V4_4));
@@ -51,5 +53,18 @@ class RandomGroupsTest {
         // Then
         assertThat(new RandomRun(kind, sequences, STEPS).differences(KAFKA.brokers(), muster))
                 .isEmpty();
+    }
+
+    @Test
+    void oldCommit_ofAStaticMemberThatWasAway_isAcceptedByKafkaOnly() throws Exception {
+        assumeTrue(!RandomRun.SELF, "Kafka is compared with itself");
+
+        // When
+        RandomComparison comparison = new RandomComparison.Sequence(RandomKind.MIXED, SEED_WITH_OLD_COMMIT, STEPS)
+                .on(Target.firstOf(KAFKA.brokers().bootstrap()), Target.firstOf(muster.bootstrap()));
+
+        // Then
+        assertThat(comparison.difference()).isEmpty();
+        assertThat(comparison.intended()).isPositive();
     }
 }

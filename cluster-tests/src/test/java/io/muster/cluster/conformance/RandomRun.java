@@ -29,8 +29,9 @@ record RandomRun(RandomKind kind, int sequences, int steps) {
     static final KafkaSetup STOCK =
             KafkaSetup.of(KafkaVersion.V4_4).property("offsets.retention.check.interval.ms", "3600000");
 
+    static final boolean SELF = Boolean.getBoolean("random.self");
+
     private static final long SEED = Long.getLong("random.seed", 1);
-    private static final boolean SELF = Boolean.getBoolean("random.self");
     private static final int AT_A_TIME = 8;
 
     /** What Muster answered otherwise without an explanation, for each sequence the first. */
@@ -64,7 +65,8 @@ record RandomRun(RandomKind kind, int sequences, int steps) {
                 .flatMap(each -> each.explanations().stream())
                 .collect(Collectors.groupingBy(Function.identity(), TreeMap::new, Collectors.counting()));
         int answered = comparisons.stream().mapToInt(RandomComparison::steps).sum();
-        return "%d seeds from %d, %d steps answered alike, explained %s"
-                .formatted(sequences, SEED, answered, explained);
+        int intended = comparisons.stream().mapToInt(RandomComparison::intended).sum();
+        return "%d seeds from %d, %d steps answered as expected, %d of them with an intended difference, explained %s"
+                .formatted(sequences, SEED, answered, intended, explained);
     }
 }
