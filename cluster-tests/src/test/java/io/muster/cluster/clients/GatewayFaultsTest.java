@@ -10,6 +10,7 @@ import io.muster.cluster.kafka.RawKafka;
 import io.muster.cluster.kafka.SharedKafka;
 import io.muster.cluster.nodes.MusterCluster;
 import io.muster.cluster.nodes.MusterNode;
+import io.muster.rpc.proto.AdminWire.GroupRequest;
 import java.io.UncheckedIOException;
 import java.time.Duration;
 import java.util.List;
@@ -45,13 +46,16 @@ class GatewayFaultsTest {
 
     @Test
     void killedGateway_isReplaced_andItsConsumerKeepsItsPlace() throws Exception {
-        consumeThrough("gateway-killed", MusterNode::kill, Duration.ZERO);
+        consumeThrough("gateway-killed", MusterNode::kill, consumer -> {});
     }
 
     @Tag("soak")
     @Test
     void hungGateway_isReplaced_andItsConsumerKeepsItsPlace() throws Exception {
-        consumeThrough("gateway-hung", MusterNode::pause, LONGER_THAN_A_SESSION);
+        consumeThrough(
+                "gateway-hung",
+                MusterNode::pause,
+                consumer -> await().during(LONGER_THAN_A_SESSION).atMost(LIMIT).until(() -> consumer.timesLost() == 0));
     }
 
     @Tag("soak")
@@ -71,7 +75,8 @@ class GatewayFaultsTest {
     }
 
     /** The fault hits the gateway that carries the consumer's heartbeats. */
-    private void consumeThrough(String name, Consumer<MusterNode> fault, Duration watched) throws Exception {
+    private void consumeThrough(String name, Consumer<MusterNode> fault, Consumer<ConsumingMember> watch)
+            throws Exception {
         try (MusterCluster muster = MusterCluster.start(KAFKA.brokers(), "");
                 NumberedTopic numbers = new NumberedTopic(KAFKA.brokers().bootstrap(), name, PARTITIONS, 3)) {
             // Given
@@ -92,7 +97,8 @@ class GatewayFaultsTest {
 
                 // Then
                 awaitSpread(survivors);
-                await().during(watched).atMost(LIMIT).until(() -> consumer.timesLost() == 0);
+                watch.accept(consumer);
+                awaitHeartbeat(survivors.get(0), name, before);
                 writeAndAwait(numbers);
                 writeAndAwait(numbers); // the consumer reads these only after a commit
                 assertThat(consumer.failure()).isNull();
@@ -105,6 +111,22 @@ class GatewayFaultsTest {
     private void writeAndAwait(NumberedTopic numbers) {
         numbers.write(RECORDS);
         await("every number consumed once").atMost(LIMIT).until(() -> consumed.equals(numbers.eachOnce()));
+    }
+
+    /** Waits until the member has renewed its session. Until that session ends, it has its place even without heartbeats. */
+    private static void awaitHeartbeat(MusterNode asked, String group, GroupView before) {
+        GroupRequest request = GroupRequest.newBuilder().setGroupId(group).build();
+        long sinceMillis = System.currentTimeMillis(); // the nodes have this machine's clock
+        await("a heartbeat of " + before.memberIds())
+                .atMost(LIMIT)
+                .ignoreException(StatusRuntimeException.class)
+                .untilAsserted(() -> assertThat(
+                                asked.admin().describeGroup(request).getMembersList())
+                        .singleElement()
+                        .satisfies(member -> {
+                            assertThat(member.getMemberId()).isIn(before.memberIds());
+                            assertThat(member.getLastHeartbeatAtMillis()).isGreaterThan(sinceMillis);
+                        }));
     }
 
     private static GroupView awaitStable(MusterNode asked, String group) {

@@ -5,6 +5,7 @@ import static org.assertj.core.api.Assertions.assertThat;
 import io.muster.cluster.kafka.KafkaSetup;
 import io.muster.cluster.kafka.KafkaVersion;
 import io.muster.cluster.kafka.SharedKafka;
+import io.muster.rpc.proto.AdminWire.ShardState;
 import java.time.Duration;
 import org.awaitility.Awaitility;
 import org.junit.jupiter.api.Tag;
@@ -31,12 +32,18 @@ class LongPauseTest {
             // When
             paused.pause();
             Awaitility.await().pollDelay(PAUSE).atMost(PAUSE.multipliedBy(2)).until(() -> true);
+            MusterNode successor = muster.awaitLeader(muster.others(paused));
+            long applied = MusterCluster.shard(successor).getAppliedIndex();
             paused.resume();
 
-            // Then
-            assertThat(muster.awaitLeader(muster.nodes())).isNotNull();
+            // Then it follows, and can lead again
+            assertThat(muster.awaitLeader(muster.nodes())).isNotSameAs(paused);
             muster.awaitEqualStores();
-            assertThat(paused.isAlive()).isTrue();
+            ShardState resumed = MusterCluster.shard(paused);
+            assertThat(resumed.getRole()).isEqualTo("FOLLOWER");
+            assertThat(resumed.getAppliedIndex()).isGreaterThanOrEqualTo(applied);
+            muster.transferLeadership(paused);
+            assertThat(muster.awaitLeader(muster.nodes())).isSameAs(paused);
         }
     }
 }

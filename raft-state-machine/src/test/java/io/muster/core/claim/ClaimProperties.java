@@ -198,6 +198,7 @@ class ClaimProperties {
         }
 
         private void rareEvent() {
+            Claim before = leader.claim();
             switch (random.nextInt(4)) {
                 case 0 -> {
                     // The same leadership forgets: an outcome was unknown. Reports of what it asked before still come.
@@ -212,7 +213,9 @@ class ClaimProperties {
                     collect(leader.last());
                 }
             }
-            assertThat(leader.claim()).isInstanceOfAny(Claim.None.class, Claim.Held.class, Claim.Lost.class);
+            assertThat(leader.claim())
+                    .as("the claim, which only a report from upstream changes")
+                    .isEqualTo(before);
         }
 
         private void collect(Decision decision) {
