@@ -4,6 +4,7 @@ import static org.assertj.core.api.Assertions.assertThat;
 import static org.assertj.core.api.Assertions.assertThatThrownBy;
 import static org.awaitility.Awaitility.await;
 
+import org.junit.jupiter.api.Tag;
 import java.io.IOException;
 import java.nio.file.Path;
 import java.time.Duration;
@@ -21,6 +22,7 @@ import org.junit.jupiter.api.io.TempDir;
 
 /** Whom a leader hands over to if any successor will do. */
 @Timeout(120)
+@Tag("full")
 final class LeaderTransfersTest {
     private static final String CLUSTER = "transfers";
     private static final String BEFORE_APPEND = "RaftServerImpl.appendEntries";

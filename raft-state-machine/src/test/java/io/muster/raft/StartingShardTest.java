@@ -2,6 +2,7 @@ package io.muster.raft;
 
 import static org.assertj.core.api.Assertions.assertThat;
 
+import org.junit.jupiter.api.Tag;
 import java.io.IOException;
 import java.nio.file.Path;
 import java.util.List;
@@ -15,6 +16,7 @@ import org.junit.jupiter.api.io.TempDir;
 
 /** A peer sends a snapshot while a shard starts: Ratis has the division, but has not read its term and vote yet. */
 @Timeout(120)
+@Tag("full")
 final class StartingShardTest {
     private static final long SENDERS_TERM = 1_000;
 
