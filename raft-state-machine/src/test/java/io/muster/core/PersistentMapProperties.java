@@ -2,6 +2,8 @@ package io.muster.core;
 
 import static org.assertj.core.api.Assertions.assertThat;
 
+import net.jqwik.api.lifecycle.AddLifecycleHook;
+import io.muster.testing.PropertySeeds;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.SortedMap;
@@ -11,6 +13,7 @@ import net.jqwik.api.Property;
 import net.jqwik.api.constraints.IntRange;
 import net.jqwik.api.constraints.Size;
 
+@AddLifecycleHook(PropertySeeds.class)
 class PersistentMapProperties {
     /** A number of 0 or more is put, one below 0 takes its opposite away. */
     @Property(tries = 500)

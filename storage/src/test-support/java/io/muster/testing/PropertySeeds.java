@@ -6,7 +6,7 @@ import net.jqwik.api.lifecycle.PropertyExecutionResult;
 import net.jqwik.api.lifecycle.PropertyExecutor;
 import net.jqwik.api.lifecycle.PropertyLifecycleContext;
 
-/** Gives every jqwik property the seed {@code -Drandom.seed}, by default 1, so that a build repeats. jqwik finds it as a service. */
+/** Gives the properties of a class the seed {@code -Drandom.seed}, by default 1. The fuzzers draw a new one in every build. */
 public final class PropertySeeds implements AroundPropertyHook {
     @Override
     public PropagationMode propagateTo() {

@@ -2,6 +2,8 @@ package io.muster.core.assignor;
 
 import static org.assertj.core.api.Assertions.assertThat;
 
+import net.jqwik.api.lifecycle.AddLifecycleHook;
+import io.muster.testing.PropertySeeds;
 import io.muster.core.PartitionRacks;
 import io.muster.core.Partitions;
 import java.util.ArrayList;
@@ -17,6 +19,7 @@ import java.util.UUID;
 import net.jqwik.api.ForAll;
 import net.jqwik.api.Property;
 
+@AddLifecycleHook(PropertySeeds.class)
 class PartitionAssignorProperties {
     @Property(tries = 500)
     void assign_anyMembers_givesEachSubscribedPartitionToOneSubscriber(@ForAll long seed) {

@@ -2,6 +2,8 @@ package io.muster.core.assignor;
 
 import static org.assertj.core.api.Assertions.assertThat;
 
+import net.jqwik.api.lifecycle.AddLifecycleHook;
+import io.muster.testing.PropertySeeds;
 import io.muster.core.Partitions;
 import io.muster.core.TaskAssignment;
 import io.muster.core.assignor.TaskAssignor.Member;
@@ -17,6 +19,7 @@ import java.util.TreeMap;
 import net.jqwik.api.ForAll;
 import net.jqwik.api.Property;
 
+@AddLifecycleHook(PropertySeeds.class)
 class StickyTaskAssignorProperties {
     private final StickyTaskAssignor assignor = new StickyTaskAssignor();
 

@@ -2,6 +2,8 @@ package io.muster.core.claim;
 
 import static org.assertj.core.api.Assertions.assertThat;
 
+import net.jqwik.api.lifecycle.AddLifecycleHook;
+import io.muster.testing.PropertySeeds;
 import io.muster.core.Claim;
 import io.muster.core.ClaimIdentity;
 import io.muster.core.ClaimOperation;
@@ -23,6 +25,7 @@ import net.jqwik.api.Property;
 import org.jspecify.annotations.Nullable;
 
 /** Random histories of commits, hand-overs, fences, lost reports and new leaders, before a model of the upstream broker. */
+@AddLifecycleHook(PropertySeeds.class)
 class ClaimProperties {
     private static final List<String> MEMBERS = List.of("a", "b", "c");
 

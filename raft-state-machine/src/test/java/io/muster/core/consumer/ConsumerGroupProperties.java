@@ -2,6 +2,8 @@ package io.muster.core.consumer;
 
 import static org.assertj.core.api.Assertions.assertThat;
 
+import net.jqwik.api.lifecycle.AddLifecycleHook;
+import io.muster.testing.PropertySeeds;
 import io.muster.core.ConsumerGroupRecord;
 import io.muster.core.GroupState;
 import java.util.ArrayList;
@@ -13,6 +15,7 @@ import net.jqwik.api.ForAll;
 import net.jqwik.api.Property;
 
 /** Random lives of a group whose members keep to the protocol; a failing one is replayed from its seed. */
+@AddLifecycleHook(PropertySeeds.class)
 class ConsumerGroupProperties {
     @Property(tries = 300)
     void anyLife_neverGivesAPartitionTwice_andEndsSettled(@ForAll long seed) {

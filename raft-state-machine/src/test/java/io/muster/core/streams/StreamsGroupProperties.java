@@ -2,6 +2,8 @@ package io.muster.core.streams;
 
 import static org.assertj.core.api.Assertions.assertThat;
 
+import net.jqwik.api.lifecycle.AddLifecycleHook;
+import io.muster.testing.PropertySeeds;
 import io.muster.core.GroupState;
 import io.muster.core.GroupStory;
 import io.muster.core.StreamsGroupRecord;
@@ -15,6 +17,7 @@ import net.jqwik.api.ForAll;
 import net.jqwik.api.Property;
 
 /** Random lives of a group whose members keep to the protocol; a failing one is replayed from its seed. */
+@AddLifecycleHook(PropertySeeds.class)
 class StreamsGroupProperties {
     @Property(tries = 150)
     void anyLife_neverGivesATaskTwice_andEndsSettled(@ForAll long seed) {
