@@ -2,7 +2,6 @@ package io.muster.core;
 
 import static org.assertj.core.api.Assertions.assertThat;
 
-import net.jqwik.api.lifecycle.AddLifecycleHook;
 import io.muster.testing.PropertySeeds;
 import java.util.ArrayList;
 import java.util.List;
@@ -12,6 +11,7 @@ import net.jqwik.api.ForAll;
 import net.jqwik.api.Property;
 import net.jqwik.api.constraints.IntRange;
 import net.jqwik.api.constraints.Size;
+import net.jqwik.api.lifecycle.AddLifecycleHook;
 
 @AddLifecycleHook(PropertySeeds.class)
 class PersistentMapProperties {

@@ -21,9 +21,11 @@ import org.apache.kafka.common.protocol.ApiKeys;
 import org.awaitility.Awaitility;
 import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
+import org.junit.jupiter.api.parallel.Isolated;
 
 /** A broker that falls silent costs its own groups only, and operations that were given up meanwhile are never sent. */
 @Tag("full")
+@Isolated("It asserts a time.")
 class ClaimOnSilentBrokerTest {
     /** Each group is kept by its coordinator alone. */
     private static final Map<String, String> ALONE =

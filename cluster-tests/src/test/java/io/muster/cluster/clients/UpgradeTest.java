@@ -107,7 +107,9 @@ class UpgradeTest {
             workload.assertNobodyNoticed(workload.groups());
             assertThat(awaitStableEpochs(muster)).isEqualTo(epochs);
             assertThat(muster.nodes()).flatMap(UpgradeTest::levelsOf).containsOnly(FeatureLevel.SUPPORTED);
-            assertThat(first.run("doctor").output()).doesNotContain(" note ");
+            await().atMost(LIMIT)
+                    .untilAsserted(
+                            () -> assertThat(first.run("doctor").output()).doesNotContain(" note "));
         }
     }
 

@@ -9,9 +9,9 @@ import io.muster.core.CoordinatorConfig;
 import io.muster.gateway.netty.Gateway;
 import io.muster.gateway.netty.GatewayConfig;
 import io.muster.gateway.upstream.UpstreamConfig;
+import io.muster.testing.TestPorts;
 import java.io.IOException;
 import java.net.InetAddress;
-import java.net.ServerSocket;
 import java.net.Socket;
 import java.nio.ByteBuffer;
 import java.time.Duration;
@@ -55,7 +55,7 @@ class GatewayBeforeKafkaTest {
 
     @BeforeEach
     void start() throws Exception {
-        port = freePort();
+        port = TestPorts.findOne();
         gateway = new Gateway(
                 GatewayConfig.of("127.0.0.1", "127.0.0.1", port),
                 new UpstreamConfig(List.of(KAFKA.brokers().bootstrap().split(",")), "test", Map.of()),
@@ -230,11 +230,5 @@ class GatewayBeforeKafkaTest {
         Properties properties = new Properties();
         properties.put("bootstrap.servers", "127.0.0.1:" + port);
         return properties;
-    }
-
-    private static int freePort() throws IOException {
-        try (ServerSocket socket = new ServerSocket(0)) {
-            return socket.getLocalPort();
-        }
     }
 }

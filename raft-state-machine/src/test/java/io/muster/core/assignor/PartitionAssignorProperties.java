@@ -2,10 +2,9 @@ package io.muster.core.assignor;
 
 import static org.assertj.core.api.Assertions.assertThat;
 
-import net.jqwik.api.lifecycle.AddLifecycleHook;
-import io.muster.testing.PropertySeeds;
 import io.muster.core.PartitionRacks;
 import io.muster.core.Partitions;
+import io.muster.testing.PropertySeeds;
 import java.util.ArrayList;
 import java.util.Collections;
 import java.util.IntSummaryStatistics;
@@ -18,6 +17,7 @@ import java.util.TreeSet;
 import java.util.UUID;
 import net.jqwik.api.ForAll;
 import net.jqwik.api.Property;
+import net.jqwik.api.lifecycle.AddLifecycleHook;
 
 @AddLifecycleHook(PropertySeeds.class)
 class PartitionAssignorProperties {

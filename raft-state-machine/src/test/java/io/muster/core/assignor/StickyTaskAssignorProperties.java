@@ -2,13 +2,12 @@ package io.muster.core.assignor;
 
 import static org.assertj.core.api.Assertions.assertThat;
 
-import net.jqwik.api.lifecycle.AddLifecycleHook;
-import io.muster.testing.PropertySeeds;
 import io.muster.core.Partitions;
 import io.muster.core.TaskAssignment;
 import io.muster.core.assignor.TaskAssignor.Member;
 import io.muster.core.assignor.TaskAssignor.Subtopology;
 import io.muster.core.assignor.TaskAssignor.Tasks;
+import io.muster.testing.PropertySeeds;
 import java.util.ArrayList;
 import java.util.HashSet;
 import java.util.List;
@@ -18,6 +17,7 @@ import java.util.SortedMap;
 import java.util.TreeMap;
 import net.jqwik.api.ForAll;
 import net.jqwik.api.Property;
+import net.jqwik.api.lifecycle.AddLifecycleHook;
 
 @AddLifecycleHook(PropertySeeds.class)
 class StickyTaskAssignorProperties {

@@ -2,8 +2,6 @@ package io.muster.core.claim;
 
 import static org.assertj.core.api.Assertions.assertThat;
 
-import net.jqwik.api.lifecycle.AddLifecycleHook;
-import io.muster.testing.PropertySeeds;
 import io.muster.core.Claim;
 import io.muster.core.ClaimIdentity;
 import io.muster.core.ClaimOperation;
@@ -15,6 +13,7 @@ import io.muster.core.Group;
 import io.muster.core.LeaderMemory;
 import io.muster.core.Response;
 import io.muster.core.TimerKey;
+import io.muster.testing.PropertySeeds;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.Map;
@@ -22,6 +21,7 @@ import java.util.Random;
 import java.util.TreeMap;
 import net.jqwik.api.ForAll;
 import net.jqwik.api.Property;
+import net.jqwik.api.lifecycle.AddLifecycleHook;
 import org.jspecify.annotations.Nullable;
 
 /** Random histories of commits, hand-overs, fences, lost reports and new leaders, before a model of the upstream broker. */

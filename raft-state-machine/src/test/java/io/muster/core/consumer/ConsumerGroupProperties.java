@@ -2,10 +2,9 @@ package io.muster.core.consumer;
 
 import static org.assertj.core.api.Assertions.assertThat;
 
-import net.jqwik.api.lifecycle.AddLifecycleHook;
-import io.muster.testing.PropertySeeds;
 import io.muster.core.ConsumerGroupRecord;
 import io.muster.core.GroupState;
+import io.muster.testing.PropertySeeds;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.Random;
@@ -13,6 +12,7 @@ import java.util.Set;
 import java.util.TreeSet;
 import net.jqwik.api.ForAll;
 import net.jqwik.api.Property;
+import net.jqwik.api.lifecycle.AddLifecycleHook;
 
 /** Random lives of a group whose members keep to the protocol; a failing one is replayed from its seed. */
 @AddLifecycleHook(PropertySeeds.class)

@@ -2,12 +2,11 @@ package io.muster.core.streams;
 
 import static org.assertj.core.api.Assertions.assertThat;
 
-import net.jqwik.api.lifecycle.AddLifecycleHook;
-import io.muster.testing.PropertySeeds;
 import io.muster.core.GroupState;
 import io.muster.core.GroupStory;
 import io.muster.core.StreamsGroupRecord;
 import io.muster.core.TaskAssignment;
+import io.muster.testing.PropertySeeds;
 import java.util.ArrayList;
 import java.util.HashSet;
 import java.util.List;
@@ -15,6 +14,7 @@ import java.util.Random;
 import java.util.Set;
 import net.jqwik.api.ForAll;
 import net.jqwik.api.Property;
+import net.jqwik.api.lifecycle.AddLifecycleHook;
 
 /** Random lives of a group whose members keep to the protocol; a failing one is replayed from its seed. */
 @AddLifecycleHook(PropertySeeds.class)
