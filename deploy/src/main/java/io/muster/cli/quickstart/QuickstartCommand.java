@@ -143,6 +143,8 @@ public final class QuickstartCommand implements Callable<Integer> {
                 if (!tour.run(release)) {
                     throw new QuickstartException("the demo found a problem; see above");
                 }
+                out().printf("%nStopping. The first run after a build also saves its classes for quicker starts.%n");
+                out().flush();
             } else {
                 tour.run(release);
                 out().println();
