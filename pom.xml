@@ -376,6 +376,38 @@
         <tests.excluded/>
       </properties>
     </profile>
+    <!-- Error Prone takes a minute for the tests' sources, so it checks them only with CI=true. -->
+    <profile>
+      <id>outside-ci</id>
+      <activation>
+        <property><name>env.CI</name><value>!true</value></property>
+      </activation>
+      <build>
+        <pluginManagement>
+          <plugins>
+            <plugin>
+              <groupId>org.apache.maven.plugins</groupId>
+              <artifactId>maven-compiler-plugin</artifactId>
+              <executions>
+                <execution>
+                  <id>default-testCompile</id>
+                  <configuration>
+                    <compilerArgs combine.self="override">
+                      <arg>-Xlint:all,-processing,-serial,-classfile,-options</arg>
+                      <arg>-Werror</arg>
+                    </compilerArgs>
+                    <!-- With another list of sources, a later build with CI=true compiles and checks all tests. -->
+                    <testExcludes>
+                      <exclude>**/package-info.java</exclude>
+                    </testExcludes>
+                  </configuration>
+                </execution>
+              </executions>
+            </plugin>
+          </plugins>
+        </pluginManagement>
+      </build>
+    </profile>
     <!-- -Dquick builds the distribution without checks, tests and packages. -->
     <profile>
       <id>quick</id>
@@ -404,14 +436,6 @@
                   <exclude>**/package-info.java</exclude>
                 </testExcludes>
               </configuration>
-              <executions>
-                <execution>
-                  <id>default-testCompile</id>
-                  <configuration>
-                    <compilerArgs combine.self="override"/>
-                  </configuration>
-                </execution>
-              </executions>
             </plugin>
           </plugins>
         </pluginManagement>
