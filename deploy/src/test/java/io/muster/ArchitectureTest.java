@@ -8,6 +8,7 @@ import static com.tngtech.archunit.lang.syntax.ArchRuleDefinition.noClasses;
 import static com.tngtech.archunit.library.dependencies.SlicesRuleDefinition.slices;
 
 import com.tngtech.archunit.base.DescribedPredicate;
+import com.tngtech.archunit.core.domain.JavaAccess;
 import com.tngtech.archunit.core.domain.JavaClass;
 import com.tngtech.archunit.core.importer.ImportOption;
 import com.tngtech.archunit.junit.AnalyzeClasses;
@@ -15,6 +16,7 @@ import com.tngtech.archunit.junit.ArchTest;
 import com.tngtech.archunit.lang.ArchRule;
 import com.tngtech.archunit.lang.conditions.ArchConditions;
 import io.muster.codec.ValueCodec;
+import io.muster.core.Copies;
 import io.muster.core.DecisionClock;
 import io.muster.core.DecisionContext;
 import io.muster.rpc.transport.RpcLoop;
@@ -42,6 +44,22 @@ final class ArchitectureTest {
             .should(ArchConditions.have(DescribedPredicate.describe(
                     "at most eight components",
                     (JavaClass record) -> record.reflect().getRecordComponents().length <= 8)));
+
+    @ArchTest
+    static final ArchRule clientsKeys_areNeverProbedLinearly = noClasses()
+            .that()
+            .resideOutsideOfPackages("io.muster.cli.config", "io.muster.cli.quickstart", "io.muster.cli.server")
+            .and()
+            .doNotBelongToAnyOf(Copies.class)
+            .should()
+            .accessTargetWhere(
+                    DescribedPredicate.describe(
+                            "it copies into the JDK's immutable set or map",
+                            (JavaAccess<?> access) -> access.getTarget()
+                                    .getFullName()
+                                    .matches(
+                                            "java\\.util\\.((Set|Map)\\.copyOf|stream\\.Collectors\\.toUnmodifiable(Set|Map))\\(.*")))
+            .because("they take quadratic time for numbered names; use Copies");
 
     @ArchTest
     static final ArchRule core_knowsJdkValuesOnly = classes()

@@ -42,7 +42,7 @@ public sealed interface CommitCommand extends Command {
             Set<TopicPartition> partitions)
             implements CommitCommand {
         public Admit {
-            partitions = Set.copyOf(partitions);
+            partitions = Copies.setOf(partitions);
         }
 
         /** The same request with the connection as it is now. */
@@ -139,7 +139,7 @@ public sealed interface CommitCommand extends Command {
      */
     record AdmitDelete(String groupId, String admissionId, Set<String> topics) implements CommitCommand {
         public AdmitDelete {
-            topics = Set.copyOf(topics);
+            topics = Copies.setOf(topics);
         }
 
         @Override

@@ -32,7 +32,7 @@ public record CommitLedger(
     public record Admission(
             String memberId, String connectionId, long admittedAtMillis, Set<TopicPartition> partitions) {
         public Admission {
-            partitions = Set.copyOf(partitions);
+            partitions = Copies.setOf(partitions);
         }
     }
 

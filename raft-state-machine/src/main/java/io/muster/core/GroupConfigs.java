@@ -262,7 +262,7 @@ public final class GroupConfigs {
 
     private static Optional<String> tagsComplaint(String value) {
         List<String> tags = value.isBlank() ? List.of() : List.of(value.trim().split("\\s*,\\s*", -1));
-        if (Set.copyOf(tags).size() != tags.size()) {
+        if (Copies.setOf(tags).size() != tags.size()) {
             return Optional.of(STREAMS_RACK_AWARE_TAGS + " must not contain duplicate tag keys.");
         }
         return tags.contains("")

@@ -13,6 +13,6 @@ import java.util.Set;
 public record Hypothesis(List<List<String>> added, Set<String> removed, String assignor) {
     public Hypothesis {
         added = added.stream().map(List::copyOf).toList();
-        removed = Set.copyOf(removed);
+        removed = Copies.setOf(removed);
     }
 }

@@ -1,5 +1,6 @@
 package io.muster.doctor;
 
+import io.muster.core.Copies;
 import io.muster.doctor.Examination.Sample;
 import io.muster.rpc.proto.AdminWire.NodeFactsResponse;
 import io.muster.rpc.proto.AdminWire.NodeState;
@@ -124,7 +125,7 @@ final class MachineChecks {
                         .forEach((key, value) -> byKey.computeIfAbsent(key, unused -> new TreeMap<>())
                                 .put(node, value)));
         byKey.forEach((key, values) -> {
-            if (Set.copyOf(values.values()).size() > 1) {
+            if (Copies.setOf(values.values()).size() > 1) {
                 results.note(
                         key + " is " + CheckResults.byValue(values),
                         "Make it the same and restart the nodes that differ. Until then the cluster's behaviour depends on who leads.");

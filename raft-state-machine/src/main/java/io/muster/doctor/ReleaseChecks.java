@@ -1,5 +1,6 @@
 package io.muster.doctor;
 
+import io.muster.core.Copies;
 import io.muster.rpc.proto.AdminWire.NodeState;
 import io.muster.rpc.proto.AdminWire.ShardState;
 import java.util.IntSummaryStatistics;
@@ -17,7 +18,7 @@ final class ReleaseChecks {
     static void versions(Examination examination, CheckResults results) {
         Map<String, String> nodes = new TreeMap<>();
         examination.reachable().forEach(node -> nodes.put(node.getNodeId(), versionOf(node, examination)));
-        Set<String> versions = Set.copyOf(nodes.values());
+        Set<String> versions = Copies.setOf(nodes.values());
         if (versions.size() > 1) {
             results.note("the nodes differ: " + CheckResults.byValue(nodes), "Finish the upgrade, one node at a time.");
         } else if (examination.facts().isEmpty()) {

@@ -2,6 +2,7 @@ package io.muster.raft;
 
 import io.muster.codec.LogEntryCodec;
 import io.muster.codec.UnknownRecordException;
+import io.muster.core.Copies;
 import io.muster.runtime.LogEntry;
 import java.util.List;
 import java.util.Optional;
@@ -28,7 +29,7 @@ final class EntryAdmission {
     EntryAdmission(int shard, ClientId self, Set<SkippedEntry> skipped) {
         this.shard = shard;
         this.self = self;
-        this.skipped = Set.copyOf(skipped);
+        this.skipped = Copies.setOf(skipped);
     }
 
     /** Why a request is not appended; empty if it is. */

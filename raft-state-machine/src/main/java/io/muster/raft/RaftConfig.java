@@ -1,5 +1,6 @@
 package io.muster.raft;
 
+import io.muster.core.Copies;
 import io.muster.security.ClusterCredentials;
 import java.nio.file.Path;
 import java.util.List;
@@ -13,7 +14,7 @@ import org.jspecify.annotations.Nullable;
  */
 public record RaftConfig(Cluster cluster, Self self, Pace pace, Set<SkippedEntry> skippedEntries) {
     public RaftConfig {
-        skippedEntries = Set.copyOf(skippedEntries);
+        skippedEntries = Copies.setOf(skippedEntries);
     }
 
     /**

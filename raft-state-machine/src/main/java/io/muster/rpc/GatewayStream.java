@@ -6,6 +6,7 @@ import io.grpc.stub.StreamObserver;
 import io.muster.codec.ValueCodec;
 import io.muster.core.ClaimOutcome;
 import io.muster.core.Command;
+import io.muster.core.Copies;
 import io.muster.core.GroupError;
 import io.muster.core.Limits;
 import io.muster.core.Response;
@@ -33,7 +34,6 @@ import io.muster.wire.RefusalCodec;
 import io.muster.wire.ResponseCodec;
 import java.util.List;
 import java.util.Optional;
-import java.util.Set;
 import java.util.concurrent.Executor;
 import java.util.function.Consumer;
 import org.jspecify.annotations.Nullable;
@@ -282,7 +282,7 @@ final class GatewayStream implements StreamObserver<Wire.GatewayFrame>, Connecte
             case TOPIC_REPORT -> topicsReported(opened, frame.getTopicReport());
             case TOPICS_TOUCHED -> {
                 Wire.TopicsTouched touched = frame.getTopicsTouched();
-                opened.topicsTouched(Set.copyOf(touched.getNamesList()), Set.copyOf(touched.getDeletedList()));
+                opened.topicsTouched(Copies.setOf(touched.getNamesList()), Copies.setOf(touched.getDeletedList()));
             }
             case TROUBLES -> opened.troubles(frame.getTroubles().getTroublesList());
             case PRESENCE -> opened.presence(PresenceCodec.decode(frame.getPresence()));
@@ -338,8 +338,8 @@ final class GatewayStream implements StreamObserver<Wire.GatewayFrame>, Connecte
                 report.getLease(),
                 new TopicReport(
                         report.getPresentList().stream().map(ValueCodec::decode).toList(),
-                        Set.copyOf(report.getAbsentList()),
-                        Set.copyOf(report.getDeletedList())));
+                        Copies.setOf(report.getAbsentList()),
+                        Copies.setOf(report.getDeletedList())));
     }
 
     private void request(CoordinatorSession opened, Wire.Request request) {

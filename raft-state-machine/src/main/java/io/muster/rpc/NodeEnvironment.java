@@ -1,5 +1,6 @@
 package io.muster.rpc;
 
+import io.muster.core.Copies;
 import io.muster.rpc.proto.AdminWire.NodeFactsResponse.Certificate;
 import java.time.Instant;
 import java.util.Map;
@@ -16,6 +17,6 @@ public record NodeEnvironment(Map<String, String> settings, Supplier<Map<Certifi
     static final NodeEnvironment NONE = new NodeEnvironment(Map.of(), Map::of);
 
     public NodeEnvironment {
-        settings = Map.copyOf(settings);
+        settings = Copies.mapOf(settings);
     }
 }

@@ -1,5 +1,6 @@
 package io.muster.runtime;
 
+import io.muster.core.Copies;
 import io.muster.core.GroupState;
 import io.muster.core.GroupType;
 import java.util.Set;
@@ -15,8 +16,8 @@ public record GroupSelection(
     static final GroupSelection ALL = new GroupSelection("", "", Set.of(), Set.of(), "", Integer.MAX_VALUE);
 
     public GroupSelection {
-        types = Set.copyOf(types);
-        states = Set.copyOf(states);
+        types = Copies.setOf(types);
+        states = Copies.setOf(states);
     }
 
     /** Whether the group passes the filters and comes after the previous page. */

@@ -1,5 +1,6 @@
 package io.muster.runtime;
 
+import io.muster.core.Copies;
 import io.muster.core.TopicInfo;
 import java.util.List;
 import java.util.Set;
@@ -13,7 +14,7 @@ import java.util.Set;
 public record TopicReport(List<TopicInfo> present, Set<String> absent, Set<String> deleted) {
     public TopicReport {
         present = List.copyOf(present);
-        absent = Set.copyOf(absent);
-        deleted = Set.copyOf(deleted);
+        absent = Copies.setOf(absent);
+        deleted = Copies.setOf(deleted);
     }
 }

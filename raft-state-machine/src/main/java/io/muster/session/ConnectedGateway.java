@@ -2,6 +2,7 @@ package io.muster.session;
 
 import io.muster.core.ClaimMarks;
 import io.muster.core.ClaimOperation;
+import io.muster.core.Copies;
 import io.muster.core.FeatureLevel;
 import io.muster.version.MusterVersion;
 import java.util.List;
@@ -91,16 +92,16 @@ public interface ConnectedGateway {
      */
     record LeasedWatch(int shard, long lease, long version, Set<String> added, Set<String> removed, boolean ended) {
         public LeasedWatch {
-            added = Set.copyOf(added);
-            removed = Set.copyOf(removed);
+            added = Copies.setOf(added);
+            removed = Copies.setOf(removed);
         }
     }
 
     /** @param deleted those of the names that a successful DeleteTopics named */
     record TopicLook(int shard, long lease, Set<String> names, Set<String> deleted) {
         public TopicLook {
-            names = Set.copyOf(names);
-            deleted = Set.copyOf(deleted);
+            names = Copies.setOf(names);
+            deleted = Copies.setOf(deleted);
         }
     }
 }

@@ -1,5 +1,6 @@
 package io.muster.session;
 
+import io.muster.core.Copies;
 import java.time.Duration;
 import java.util.Set;
 
@@ -19,7 +20,7 @@ public record GatewayPresence(String host, int basePort, Set<Integer> brokerIds,
     public static final Duration LIFETIME = Duration.ofSeconds(3);
 
     public GatewayPresence {
-        brokerIds = Set.copyOf(brokerIds);
+        brokerIds = Copies.setOf(brokerIds);
     }
 
     /** {@code host:basePort}, which identifies the gateway across restarts. */

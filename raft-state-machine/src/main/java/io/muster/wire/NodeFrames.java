@@ -4,6 +4,7 @@ import io.muster.codec.NodeDirectoryCodec;
 import io.muster.codec.UnknownRecordException;
 import io.muster.codec.ValueCodec;
 import io.muster.codec.proto.Values;
+import io.muster.core.Copies;
 import io.muster.rpc.proto.Wire;
 import io.muster.runtime.NodeDirectory;
 import io.muster.session.ConnectedGateway.LeasedWatch;
@@ -12,7 +13,6 @@ import io.muster.session.ConnectedGateway.RequestedClaim;
 import io.muster.session.ConnectedGateway.TopicLook;
 import io.muster.session.NodeIdentity;
 import io.muster.session.ShardLeadership;
-import java.util.Set;
 import java.util.TreeSet;
 
 /** Translates the messages from a node to a gateway. */
@@ -115,8 +115,8 @@ public final class NodeFrames {
                 message.getShard(),
                 message.getLease(),
                 message.getVersion(),
-                Set.copyOf(message.getAddedList()),
-                Set.copyOf(message.getRemovedList()),
+                Copies.setOf(message.getAddedList()),
+                Copies.setOf(message.getRemovedList()),
                 message.getEnded());
     }
 
@@ -134,8 +134,8 @@ public final class NodeFrames {
         return new TopicLook(
                 message.getShard(),
                 message.getLease(),
-                Set.copyOf(message.getNamesList()),
-                Set.copyOf(message.getDeletedList()));
+                Copies.setOf(message.getNamesList()),
+                Copies.setOf(message.getDeletedList()));
     }
 
     /** How a node introduces itself to other nodes. */

@@ -1,9 +1,9 @@
 package io.muster.wire;
 
+import io.muster.core.Copies;
 import io.muster.rpc.proto.Wire;
 import io.muster.session.GatewayPresence;
 import java.util.List;
-import java.util.Set;
 import java.util.TreeSet;
 
 /** Translates what gateways learn of each other. */
@@ -30,7 +30,10 @@ public final class PresenceCodec {
     /** One gateway's announcement. */
     public static GatewayPresence decode(Wire.GatewayPresence message) {
         return new GatewayPresence(
-                message.getHost(), message.getBasePort(), Set.copyOf(message.getBrokerIdsList()), message.getCutOff());
+                message.getHost(),
+                message.getBasePort(),
+                Copies.setOf(message.getBrokerIdsList()),
+                message.getCutOff());
     }
 
     /** A node's answer. */

@@ -14,7 +14,7 @@ import java.util.stream.Collectors;
 record ConsumerHandOvers(ClaimRules claims) {
     private static final Derivation<Map<String, TopicInfo>, Map<UUID, String>> NAMES =
             new Derivation<>((draft, basis) -> basis.values().stream()
-                    .collect(Collectors.toUnmodifiableMap(TopicInfo::id, TopicInfo::name, (first, last) -> last)));
+                    .collect(Collectors.toMap(TopicInfo::id, TopicInfo::name, (first, last) -> last)));
 
     /** The names of the topics in the group's basis, by id. */
     static Map<UUID, String> topicNames(GroupDraft draft) {

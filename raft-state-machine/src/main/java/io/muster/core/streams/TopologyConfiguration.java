@@ -30,8 +30,8 @@ final class TopologyConfiguration {
 
     private static final Derivation<Topologies, Map<Integer, ConfiguredTopology>> BY_EPOCH =
             new Derivation<>((draft, topologies) -> topologies.byEpoch().values().stream()
-                    .collect(Collectors.toUnmodifiableMap(
-                            Topology::epoch, topology -> configure(topology, KnownTopics.of(draft)))));
+                    .collect(
+                            Collectors.toMap(Topology::epoch, topology -> configure(topology, KnownTopics.of(draft)))));
 
     private TopologyConfiguration() {}
 

@@ -1,5 +1,6 @@
 package io.muster.gateway.coordinator;
 
+import io.muster.core.Copies;
 import io.muster.session.RefusalTable;
 import io.muster.session.RefusalTally;
 import java.util.HashMap;
@@ -72,7 +73,7 @@ final class RefusalReports {
 
     private synchronized Map<NodeSession, RefusalTable> sessions() {
         unsent.keySet().removeIf(NodeSession::hasEnded);
-        return Map.copyOf(unsent);
+        return Copies.mapOf(unsent);
     }
 
     private synchronized void pauseEnded() {

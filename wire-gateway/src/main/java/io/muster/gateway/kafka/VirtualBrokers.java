@@ -1,5 +1,6 @@
 package io.muster.gateway.kafka;
 
+import io.muster.core.Copies;
 import java.util.Collections;
 import java.util.Comparator;
 import java.util.List;
@@ -90,7 +91,7 @@ public final class VirtualBrokers {
 
     /** Records which brokers exist now. Problems with other brokers are not reported until they return. */
     public void present(Set<Integer> brokerIds) {
-        listed = Set.copyOf(brokerIds);
+        listed = Copies.setOf(brokerIds);
         ports.forEach((brokerId, port) -> {
             if (port instanceof BrokerPort.Failed && !brokerIds.contains(brokerId)) {
                 ports.remove(brokerId, port);
@@ -227,7 +228,7 @@ public final class VirtualBrokers {
 
     /** Shows these brokers at these gateway addresses from now on, and all others at this gateway. */
     public void showAt(Map<Integer, BrokerAddress> addresses) {
-        spread = Map.copyOf(addresses);
+        spread = Copies.mapOf(addresses);
         movedAtNanos = OptionalLong.of(System.nanoTime());
     }
 

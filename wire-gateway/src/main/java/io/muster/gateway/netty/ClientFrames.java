@@ -18,7 +18,7 @@ record ClientFrames(ConnectionLimits limits, RequestMemory requests, ReplyMemory
     private static final int REPLY_MEMORY_PARTS = 4;
 
     private static final Set<Short> GROUP_REQUESTS =
-            ApiRegistry.groupRequests().stream().map(api -> api.id).collect(Collectors.toUnmodifiableSet());
+            ApiRegistry.groupRequests().stream().map(api -> api.id).collect(Collectors.toSet());
 
     KafkaFrameDecoder requestsOf(Channel client) {
         return new KafkaFrameDecoder(

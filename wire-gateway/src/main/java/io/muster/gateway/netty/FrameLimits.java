@@ -1,5 +1,6 @@
 package io.muster.gateway.netty;
 
+import io.muster.core.Copies;
 import io.muster.gateway.kafka.KafkaFrames;
 import io.netty.buffer.ByteBuf;
 import io.netty.handler.codec.CorruptedFrameException;
@@ -15,7 +16,7 @@ import java.util.Set;
  */
 record FrameLimits(int least, int most, Set<Short> smaller, int mostOfSmaller) {
     FrameLimits {
-        smaller = Set.copyOf(smaller);
+        smaller = Copies.setOf(smaller);
     }
 
     /** Bytes that must be there, the length included, before a large frame can be judged. */

@@ -1,5 +1,6 @@
 package io.muster.gateway.upstream;
 
+import io.muster.core.Copies;
 import java.util.List;
 import java.util.Locale;
 import java.util.Map;
@@ -49,8 +50,8 @@ public record UpstreamConfig(
 
     public UpstreamConfig {
         bootstrapServers = List.copyOf(bootstrapServers);
-        clientProperties = Map.copyOf(clientProperties);
-        shared = Set.copyOf(shared);
+        clientProperties = Copies.mapOf(clientProperties);
+        shared = Copies.setOf(shared);
         if (bootstrapServers.isEmpty()) {
             throw new IllegalArgumentException("no bootstrap server of the upstream cluster is given");
         }

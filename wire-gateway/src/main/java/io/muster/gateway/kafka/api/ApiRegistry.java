@@ -1,6 +1,7 @@
 package io.muster.gateway.kafka.api;
 
 import io.muster.core.CoordinatorConfig;
+import io.muster.core.Copies;
 import io.muster.gateway.coordinator.Coordinator;
 import io.muster.gateway.kafka.Api;
 import io.muster.gateway.kafka.LiveBrokers;
@@ -22,7 +23,7 @@ public final class ApiRegistry {
     private static final int MOST_REMEMBERED = 100_000;
     private static final Duration REMEMBERED_FOR = Duration.ofMinutes(5);
 
-    private static final Set<ApiKeys> GROUP_REQUESTS = Set.copyOf(EnumSet.of(
+    private static final Set<ApiKeys> GROUP_REQUESTS = Copies.setOf(EnumSet.of(
             ApiKeys.CONSUMER_GROUP_HEARTBEAT,
             ApiKeys.CONSUMER_GROUP_DESCRIBE,
             ApiKeys.STREAMS_GROUP_HEARTBEAT,

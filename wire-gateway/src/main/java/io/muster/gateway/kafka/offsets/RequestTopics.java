@@ -1,6 +1,7 @@
 package io.muster.gateway.kafka.offsets;
 
 import io.muster.core.CommitCommand.TopicPartition;
+import io.muster.core.Copies;
 import java.util.HashMap;
 import java.util.HashSet;
 import java.util.Map;
@@ -18,8 +19,8 @@ import org.apache.kafka.common.Uuid;
  */
 record RequestTopics(boolean byId, boolean translated, Map<Uuid, String> names, Set<TopicPartition> unheard) {
     RequestTopics {
-        names = Map.copyOf(names);
-        unheard = Set.copyOf(unheard);
+        names = Copies.mapOf(names);
+        unheard = Copies.setOf(unheard);
     }
 
     boolean isKnown(Uuid id) {

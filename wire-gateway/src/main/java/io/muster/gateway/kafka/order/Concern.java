@@ -1,5 +1,6 @@
 package io.muster.gateway.kafka.order;
 
+import io.muster.core.Copies;
 import java.util.Collection;
 import java.util.Collections;
 import java.util.HashSet;
@@ -48,7 +49,7 @@ public record Concern(Kind kind, Set<String> groups, String memberId, String ins
     }
 
     public Concern {
-        groups = Set.copyOf(groups);
+        groups = Copies.setOf(groups);
     }
 
     /** A request that is not a modern heartbeat, about one group. */
