@@ -18,15 +18,29 @@ public final class KafkaRequest {
     private final int correlationId;
     private final @Nullable String clientId;
     private final ByteBuffer body;
+    private final RequestBytes bytes;
+    private final int headerSize;
+    private final DecodeMemory memory;
     private final long deadlineNanos;
+    private long decodedBytes;
     private @Nullable ApiMessage read;
 
-    private KafkaRequest(ApiKeys api, short version, RequestHeaderData header, ByteBuffer body, long deadlineNanos) {
+    private KafkaRequest(
+            ApiKeys api,
+            short version,
+            RequestHeaderData header,
+            RequestBytes bytes,
+            int headerSize,
+            DecodeMemory memory,
+            long deadlineNanos) {
         this.api = api;
         this.version = version;
         this.correlationId = header.correlationId();
         this.clientId = header.clientId();
-        this.body = body;
+        this.body = bytes.head();
+        this.bytes = bytes;
+        this.headerSize = headerSize;
+        this.memory = memory;
         this.deadlineNanos = deadlineNanos;
     }
 
@@ -35,13 +49,21 @@ public final class KafkaRequest {
         return parse(frame, NO_DEADLINE);
     }
 
+    /** Like {@link #parse(RequestBytes, long, DecodeMemory)}, for a request in one piece and with no limit on memory. */
+    public static KafkaRequest parse(ByteBuffer frame, long deadlineNanos) throws MalformedRequestException {
+        return parse(RequestBytes.of(frame), deadlineNanos, DecodeMemory.UNLIMITED);
+    }
+
     /**
      * Reads the header of a frame without its length. ApiVersions may have any version, since Kafka answers each.
      *
      * @param deadlineNanos see {@link #deadlineNanos()}
      * @throws MalformedRequestException for an unknown API, a version newer than is known, or a header that cannot be read
      */
-    public static KafkaRequest parse(ByteBuffer frame, long deadlineNanos) throws MalformedRequestException {
+    public static KafkaRequest parse(RequestBytes bytes, long deadlineNanos, DecodeMemory memory)
+            throws MalformedRequestException {
+        ByteBuffer frame = bytes.head();
+        int start = frame.position();
         if (frame.remaining() < BYTES_BEFORE_CLIENT_ID) {
             throw new MalformedRequestException("a frame of " + frame.remaining() + " bytes");
         }
@@ -57,7 +79,7 @@ public final class KafkaRequest {
         try {
             RequestHeaderData header =
                     new RequestHeaderData(new ByteBufferAccessor(frame), api.requestHeaderVersion(version));
-            return new KafkaRequest(api, version, header, frame, deadlineNanos);
+            return new KafkaRequest(api, version, header, bytes, frame.position() - start, memory, deadlineNanos);
         } catch (RuntimeException e) {
             throw new MalformedRequestException("the header of a request cannot be read", e);
         }
@@ -106,14 +128,23 @@ public final class KafkaRequest {
         if (!api.isVersionSupported(version)) {
             throw new MalformedRequestException(api.name + " of version " + version);
         }
+        if (!memory.take(bytes.size(), DecodeMemory.Need.REQUIRED)) {
+            throw new MalformedRequestException("there is no memory to decode " + api.name);
+        }
+        decodedBytes = bytes.size();
         try {
             ApiMessage message = api.messageType.newRequest();
-            message.read(new ByteBufferAccessor(bodyBytes()), version);
+            message.read(new ByteBufferAccessor(bytes.whole().get().position(headerSize)), version);
             read = message;
             return type.cast(message);
         } catch (RuntimeException e) {
             throw new MalformedRequestException(api.name + " of version " + version + " cannot be read", e);
         }
+    }
+
+    /** What decoding the body has taken from the connection's {@link DecodeMemory}. */
+    public long decodedBytes() {
+        return decodedBytes;
     }
 
     /** The body if it was parsed, even after its frame is released. */

@@ -8,6 +8,7 @@ import io.muster.gateway.upstream.ClientUpstreamConnection;
 import io.netty.buffer.ByteBuf;
 import io.netty.buffer.Unpooled;
 import java.io.IOException;
+import java.nio.ByteBuffer;
 import java.util.List;
 import java.util.Optional;
 import java.util.concurrent.TimeUnit;
@@ -70,6 +71,11 @@ final class Authentication {
         return exchange == Exchange.NONE;
     }
 
+    /** Whether the broker has accepted the client's credentials, or asks the client for none. */
+    boolean isLoggedIn() {
+        return named || upstream.logsIn();
+    }
+
     /**
      * A request arrives.
      *
@@ -87,8 +93,6 @@ final class Authentication {
             throw new MalformedRequestException(api.name + " after the end of the client's SASL session");
         }
         if (exchange != Exchange.NONE) {
-            // The broker closes the connection if it rejects the tokens.
-            named |= exchange == Exchange.TOKENS;
             if (named && exchange == Exchange.REQUESTS) {
                 testSession();
             }
@@ -117,13 +121,29 @@ final class Authentication {
     /** The broker answered a step of the exchange; only the last answer says how long the session lasts, if any does. */
     void answered(SaslAuthenticateResponseData answer) {
         if (answer.errorCode() == 0) {
-            named = true;
+            named |= !isChallenge(ByteBuffer.wrap(answer.authBytes()));
             authenticatedNanos = System.nanoTime();
             sessionNanos = TimeUnit.MILLISECONDS.toNanos(answer.sessionLifetimeMs());
             if (answer.sessionLifetimeMs() > 0) {
                 end();
             }
         }
+    }
+
+    /** The broker answered a bare token. It closes the connection instead if it rejects one. */
+    void answered(ByteBuf token) {
+        int size = token.readableBytes() - KafkaFrames.LENGTH_BYTES;
+        named |= !isChallenge(token.nioBuffer(token.readerIndex() + KafkaFrames.LENGTH_BYTES, size));
+    }
+
+    /**
+     * Whether a broker sends this token to a client without valid credentials too: the first of SCRAM (RFC 5802), or the error of
+     * OAUTHBEARER (RFC 7628). PLAIN and GSSAPI answer only valid ones.
+     */
+    private static boolean isChallenge(ByteBuffer token) {
+        int start = token.position();
+        return token.remaining() >= 2
+                && (token.get(start) == '{' || (token.get(start) == 'r' && token.get(start + 1) == '='));
     }
 
     /** Whether a request belongs to the exchange. */
@@ -156,7 +176,7 @@ final class Authentication {
             return false;
         }
         try {
-            KafkaRequest.parse(frame.nioBuffer(start, size));
+            KafkaRequest.parse(frame.nioBuffer(start, Math.min(size, FrameMemory.SMALL_BYTES)));
             return true;
         } catch (MalformedRequestException token) {
             return false;

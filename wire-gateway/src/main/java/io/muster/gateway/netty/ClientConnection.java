@@ -65,6 +65,7 @@ final class ClientConnection extends ChannelInboundHandlerAdapter implements Cli
     private final PassedRequests passed;
     private final AnsweredRequests answered;
     private final ConnectionRefusals refusals;
+    private final DecodedMemory.Account decoded;
     private final CompletableFuture<Void> finished = new CompletableFuture<>();
     private boolean gone;
     private boolean draining;
@@ -106,11 +107,17 @@ final class ClientConnection extends ChannelInboundHandlerAdapter implements Cli
         this.refusals = new ConnectionRefusals(services.offsets().coordinator(), end.host());
         this.passed = new PassedRequests(upstream, authentication, silence, end, refusals);
         this.answered = new AnsweredRequests(thread, end, refusals, this::finishIfDone);
+        this.decoded = services.frames().decoded().of(new MemoryEvents());
     }
 
     /** See {@link ClientUpstreamConnection#logInBy}. */
     void logInBy(ScramLogin login) {
         upstream.logInBy(login);
+    }
+
+    /** Whether the client has logged in, or need not. */
+    boolean isLoggedIn() {
+        return authentication.isLoggedIn();
     }
 
     /** Must precede this handler in the pipeline. */
@@ -207,8 +214,13 @@ final class ClientConnection extends ChannelInboundHandlerAdapter implements Cli
 
     private KafkaRequest parse(ByteBuf frame, long arrivedNanos) throws MalformedRequestException {
         return KafkaRequest.parse(
-                ClientFrames.toParse(frame),
-                arrivedNanos + services.patience().request().toNanos());
+                services.frames().toParse(frame),
+                arrivedNanos + services.patience().request().toNanos(),
+                decoded);
+    }
+
+    private ResponseOrderer.Slot slotOf(KafkaRequest request) {
+        return orderer.next(decoded.awaitsAnswer(request));
     }
 
     @Override
@@ -240,7 +252,7 @@ final class ClientConnection extends ChannelInboundHandlerAdapter implements Cli
         int bytes = frame.bytesLeft();
         if (memory.beginStream(bytes)) {
             Consumer<ByteBuf> finish = piece -> {
-                passed.passLastPiece(piece, request, pass, orderer::next);
+                passed.passLastPiece(piece, request, pass, () -> slotOf(request));
                 pressure.inFlight(orderer.inFlight());
             };
             frame.take(new StreamedRequest(channel, passed::passPiece, finish, () -> memory.endStream(bytes)));
@@ -253,12 +265,12 @@ final class ClientConnection extends ChannelInboundHandlerAdapter implements Cli
             authentication.arrived(request.api());
             Concern concern = dispatcher.concern(request);
             if (concern.kind() == Concern.Kind.NONE) {
-                route(frame.retain(), request, orderer::next);
+                route(frame.retain(), request, () -> slotOf(request));
             } else {
                 order.enter(
                         concern,
                         request.deadlineNanos(),
-                        new Ordered(frame.retain(), request, concern, orderer.next()));
+                        new Ordered(frame.retain(), request, concern, slotOf(request)));
             }
         } catch (MalformedRequestException e) {
             end.malformed(e);
@@ -296,6 +308,7 @@ final class ClientConnection extends ChannelInboundHandlerAdapter implements Cli
     private void finishIfDone() {
         if (gone && !answered.any() && order.isEmpty()) {
             upstream.closeOnceIdle();
+            var unused = finished.thenRun(decoded::close);
         }
     }
 
@@ -313,6 +326,7 @@ final class ClientConnection extends ChannelInboundHandlerAdapter implements Cli
                 .addKeyValue("client", end.host())
                 .log("requests of a client that is gone were not finished in time");
         upstream.close();
+        decoded.close();
     }
 
     /** After the delay, reads no more requests and closes the connection once those that were read are answered. Any thread. */
@@ -389,6 +403,7 @@ final class ClientConnection extends ChannelInboundHandlerAdapter implements Cli
 
         @Override
         public void token(ByteBuf frame) {
+            authentication.answered(frame);
             write(frame);
         }
 
@@ -407,6 +422,22 @@ final class ClientConnection extends ChannelInboundHandlerAdapter implements Cli
         public void ended() {
             pressure.upstreamWritable(true);
             passed.upstreamEnded();
+        }
+    }
+
+    private final class MemoryEvents implements DecodedMemory.Holder {
+        @Override
+        public void pause(boolean paused) {
+            ReadGate.of(channel).close(ReadGate.PauseReason.DECODED_MEMORY, paused);
+        }
+
+        @Override
+        public void evict() {
+            CloseReason.REQUEST_MEMORY_FULL.note(channel, null);
+            channel.eventLoop().execute(() -> {
+                end.close(CloseReason.REQUEST_MEMORY_FULL);
+                upstream.close();
+            });
         }
     }
 

@@ -1,16 +1,17 @@
 package io.muster.gateway.netty;
 
+import io.muster.core.ClientLimit;
 import io.muster.gateway.kafka.KafkaFrames;
+import io.muster.gateway.kafka.RequestBytes;
 import io.muster.gateway.kafka.api.ApiRegistry;
 import io.netty.buffer.ByteBuf;
 import io.netty.channel.Channel;
-import java.nio.ByteBuffer;
 import java.util.Set;
+import java.util.function.BooleanSupplier;
 import java.util.stream.Collectors;
-import org.apache.kafka.common.protocol.ApiKeys;
 
 /** The size and memory limits for clients' requests and replies. */
-record ClientFrames(ConnectionLimits limits, RequestMemory requests, ReplyMemory replies) {
+record ClientFrames(ConnectionLimits limits, RequestMemory requests, DecodedMemory decoded, ReplyMemory replies) {
     /** A bare token of an authentication may be empty. */
     private static final int LEAST_BYTES = 0;
 
@@ -20,18 +21,21 @@ record ClientFrames(ConnectionLimits limits, RequestMemory requests, ReplyMemory
     private static final Set<Short> GROUP_REQUESTS =
             ApiRegistry.groupRequests().stream().map(api -> api.id).collect(Collectors.toSet());
 
-    KafkaFrameDecoder requestsOf(Channel client) {
-        return new KafkaFrameDecoder(
-                new FrameLimits(LEAST_BYTES, limits.requestBytes(), GROUP_REQUESTS, limits.groupRequestBytes()),
-                requests.of(client));
+    /** Before the login, a client gets no more memory than a broker gives it ({@code sasl.server.max.receive.size}). */
+    KafkaFrameDecoder requestsOf(Channel client, BooleanSupplier isLoggedIn) {
+        FrameLimits usual =
+                new FrameLimits(LEAST_BYTES, limits.requestBytes(), GROUP_REQUESTS, limits.groupRequestBytes());
+        FrameLimits beforeLogin = usual.atMost(ClientLimit.REQUEST_BYTES_BEFORE_LOGIN.max());
+        return new KafkaFrameDecoder(() -> isLoggedIn.getAsBoolean() ? usual : beforeLogin, requests.of(client));
     }
 
-    /** A request without its length. Of a large Produce only the first piece, because nobody reads the records and joining copies them. */
-    static ByteBuffer toParse(ByteBuf frame) {
+    /** A request without its length. The pieces of a large one are joined only if it is decoded, because joining copies them. */
+    RequestBytes toParse(ByteBuf frame) {
         int start = frame.readerIndex() + KafkaFrames.LENGTH_BYTES;
-        boolean records = frame instanceof TrackedBuf && frame.getShort(start) == ApiKeys.PRODUCE.id;
-        return frame.nioBuffer(
-                start, (records ? FrameMemory.SMALL_BYTES : frame.readableBytes()) - KafkaFrames.LENGTH_BYTES);
+        int size = frame.readableBytes() - KafkaFrames.LENGTH_BYTES;
+        int headSize = frame instanceof TrackedBuf ? FrameMemory.SMALL_BYTES - KafkaFrames.LENGTH_BYTES : size;
+        return new RequestBytes(
+                frame.nioBuffer(start, headSize), size, limits.groupRequestBytes(), () -> frame.nioBuffer(start, size));
     }
 
     UntakenReplies repliesTo(Channel client) {

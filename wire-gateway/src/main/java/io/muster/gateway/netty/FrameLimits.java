@@ -26,6 +26,11 @@ record FrameLimits(int least, int most, Set<Short> smaller, int mostOfSmaller) {
         return new FrameLimits(least, most, Set.of(), most);
     }
 
+    /** These limits, with no frame above this size. */
+    FrameLimits atMost(int bytes) {
+        return new FrameLimits(least, Math.min(most, bytes), smaller, mostOfSmaller);
+    }
+
     /**
      * The size of the frame that begins at the reader index, its length not counted.
      *

@@ -99,6 +99,7 @@ public final class Gateway implements AutoCloseable {
                 new ClientFrames(
                         config.limits(),
                         new RequestMemory(config.limits().requestMemoryBytes(), System::nanoTime),
+                        new DecodedMemory(config.limits().requestMemoryBytes(), System::nanoTime),
                         replies),
                 ConnectionPatience.of(config.patience(), defaults),
                 new Services.Offsets(coordinator, new TopicNames()),
@@ -251,7 +252,7 @@ public final class Gateway implements AutoCloseable {
         unfinished.add(connection);
         var unused = connection.finished().thenRun(() -> unfinished.remove(connection));
         channel.config().setOption(ChannelOption.ALLOW_HALF_CLOSURE, true); // the decoder closes it
-        KafkaFrameDecoder requests = services.frames().requestsOf(channel);
+        KafkaFrameDecoder requests = services.frames().requestsOf(channel, connection::isLoggedIn);
         ConnectionTimes times =
                 ConnectionTimes.of(config.limits(), requests, ReadGate.of(channel), connection::owesReplies);
         channel.pipeline()

@@ -11,6 +11,7 @@ import io.netty.handler.codec.CorruptedFrameException;
 import java.util.ArrayDeque;
 import java.util.Deque;
 import java.util.concurrent.TimeUnit;
+import java.util.function.Supplier;
 import org.jspecify.annotations.Nullable;
 
 /**
@@ -24,7 +25,7 @@ final class KafkaFrameDecoder extends ChannelDuplexHandler {
     private static final int FIRST_BYTES = 512;
     private static final int STEPS_PER_TURN = 128;
 
-    private final FrameLimits limits;
+    private final Supplier<FrameLimits> limits;
     private final FrameMemory memory;
     private final Deque<ByteBuf> received = new ArrayDeque<>();
     private @Nullable ByteBuf half;
@@ -35,6 +36,11 @@ final class KafkaFrameDecoder extends ChannelDuplexHandler {
     private boolean ended;
 
     KafkaFrameDecoder(FrameLimits limits, FrameMemory memory) {
+        this(() -> limits, memory);
+    }
+
+    /** @param limits those that hold for the next frame */
+    KafkaFrameDecoder(Supplier<FrameLimits> limits, FrameMemory memory) {
         this.limits = limits;
         this.memory = memory;
     }
@@ -144,7 +150,7 @@ final class KafkaFrameDecoder extends ChannelDuplexHandler {
             return true;
         }
         if (half == null && next.readableBytes() >= KafkaFrames.LENGTH_BYTES) {
-            int whole = KafkaFrames.LENGTH_BYTES + limits.sizeOf(next);
+            int whole = KafkaFrames.LENGTH_BYTES + limits.get().sizeOf(next);
             if (next.readableBytes() >= whole) {
                 context.fireChannelRead(next.readRetainedSlice(whole));
                 return true;
@@ -199,7 +205,7 @@ final class KafkaFrameDecoder extends ChannelDuplexHandler {
         if (frame.readableBytes() < KafkaFrames.LENGTH_BYTES) {
             return KafkaFrames.LENGTH_BYTES;
         }
-        int whole = KafkaFrames.LENGTH_BYTES + limits.sizeOf(frame);
+        int whole = KafkaFrames.LENGTH_BYTES + limits.get().sizeOf(frame);
         return whole > FrameMemory.SMALL_BYTES && frame.readableBytes() < FrameLimits.HEAD_BYTES
                 ? FrameLimits.HEAD_BYTES
                 : whole;

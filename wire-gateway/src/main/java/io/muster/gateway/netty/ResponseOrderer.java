@@ -40,7 +40,12 @@ final class ResponseOrderer {
 
     /** Reserves the slot for the next request's response. */
     Slot next() {
-        Slot slot = new Slot();
+        return next(() -> {});
+    }
+
+    /** @param whenSent runs after the response is sent, but not if it is dropped */
+    Slot next(Runnable whenSent) {
+        Slot slot = new Slot(whenSent);
         slots.add(slot);
         return slot;
     }
@@ -61,15 +66,21 @@ final class ResponseOrderer {
         for (Slot first = slots.peek(); first != null && first.frame != null; first = slots.peek()) {
             slots.remove();
             first.letOut();
+            first.whenSent.run();
         }
     }
 
     /** One request's place. */
     final class Slot {
+        private final Runnable whenSent;
         private @Nullable ByteBuf frame;
         private Optional<Supplier<ByteBuf>> whenLate = Optional.empty();
         private long readyNanos;
         private boolean waited;
+
+        private Slot(Runnable whenSent) {
+            this.whenSent = whenSent;
+        }
 
         /** Whether all earlier responses are sent, so that nothing else is written before this one completes. */
         boolean isFirst() {

@@ -29,7 +29,9 @@ import org.jspecify.annotations.Nullable;
 public final class ClientUpstreamConnection {
 
     /** Requests without a response count against no other limit. */
-    private static final int MOST_BEHIND_LOGIN = 256;
+    private static final int MAX_UNSENT = 256;
+
+    private static final int MAX_UNSENT_BYTES = 256 * 1024;
 
     /** Receives the outcome of a request. */
     public interface Reply {
@@ -157,7 +159,15 @@ public final class ClientUpstreamConnection {
         behindLogin.add(outgoing);
         if (behindLogin.size() == 1) {
             own.run(this, this::loginEnded);
-        } else if (behindLogin.size() >= MOST_BEHIND_LOGIN) {
+        } else {
+            pauseIfFull(behindLogin);
+        }
+    }
+
+    /** Stops the client while too much waits for the connection or its login. */
+    private void pauseIfFull(List<Outgoing> unsent) {
+        if (unsent.size() >= MAX_UNSENT
+                || unsent.stream().mapToLong(one -> one.frame().readableBytes()).sum() >= MAX_UNSENT_BYTES) {
             listener.writable(false);
         }
     }
@@ -216,6 +226,7 @@ public final class ClientUpstreamConnection {
             open.channel().flush();
         } else if (state instanceof State.Connecting connecting) {
             connecting.waiting().add(outgoing);
+            pauseIfFull(connecting.waiting());
         } else if (state instanceof State.Closed closed) {
             lose(List.of(outgoing), closed.reason());
             return;
@@ -293,6 +304,7 @@ public final class ClientUpstreamConnection {
         }
         breakOffExchange(reason);
         listener.closed();
+        listener.writable(true);
     }
 
     /** Held-back requests must not be sent without the authentication that they waited for. */
@@ -332,6 +344,7 @@ public final class ClientUpstreamConnection {
             ReadGate.of(open.channel()).close(ReadGate.PauseReason.REPLIES_UNREAD, !reading);
             connecting.waiting().forEach(outgoing -> write(open, outgoing));
             open.channel().flush();
+            listener.writable(open.channel().isWritable());
             closeIfIdle();
         }
     }

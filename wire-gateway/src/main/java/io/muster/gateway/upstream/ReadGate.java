@@ -26,6 +26,8 @@ public final class ReadGate {
         PIECE_UNSENT,
         /** There is no memory for the next frame. */
         NO_MEMORY,
+        /** The unanswered requests hold much memory. */
+        DECODED_MEMORY,
         /** The gateway is stopping. */
         DRAINING,
         /** It had its share of the event loop for now. */

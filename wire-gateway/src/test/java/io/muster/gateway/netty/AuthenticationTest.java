@@ -34,6 +34,8 @@ import org.apache.kafka.common.protocol.ApiKeys;
 import org.apache.kafka.common.protocol.ApiMessage;
 import org.junit.jupiter.api.AfterEach;
 import org.junit.jupiter.api.Test;
+import org.junit.jupiter.params.ParameterizedTest;
+import org.junit.jupiter.params.provider.ValueSource;
 
 class AuthenticationTest {
     private final EventLoop loop = new DefaultEventLoop();
@@ -86,10 +88,39 @@ class AuthenticationTest {
         assertThat(asked.takes(token("\0\u0012\0\0abcdefgh"))).isTrue();
         assertThat(asked.takes(token("c=biws,r=fyko"))).isTrue();
         assertThat(asked.takes(token(""))).isTrue();
+        asked.answered(token("v=rmF9"));
         assertThat(asked.takes(frame(ApiKeys.CONSUMER_GROUP_HEARTBEAT, 1, new ConsumerGroupHeartbeatRequestData())))
                 .isFalse();
         asked.arrived(ApiKeys.CONSUMER_GROUP_HEARTBEAT);
         assertThat(asked.takes(token("c=biws,r=fyko"))).isFalse();
+    }
+
+    @ParameterizedTest
+    @ValueSource(strings = {"r=fyko,s=QSXC,i=4096", "{\"status\":\"invalid_token\"}"})
+    void challenge_thatAnybodyGets_isNoLogin(String challenge) {
+        // Given
+        Authentication asked = new Authentication(true, upstream, permissions);
+
+        // When
+        asked.answered(token(challenge));
+        asked.answered(new SaslAuthenticateResponseData().setAuthBytes(challenge.getBytes(StandardCharsets.UTF_8)));
+
+        // Then
+        assertThat(asked.isLoggedIn()).isFalse();
+        assertThatThrownBy(() -> asked.arrived(ApiKeys.METADATA)).isInstanceOf(MalformedRequestException.class);
+    }
+
+    @Test
+    void request_afterATokenThatTheBrokerHasNotAnswered_endsTheConnection() throws MalformedRequestException {
+        // Given
+        Authentication asked = new Authentication(true, upstream, permissions);
+        asked.passes(handshake(0));
+
+        // When
+        assertThat(asked.takes(token("\0A\0B"))).isTrue();
+
+        // Then
+        assertThatThrownBy(() -> asked.arrived(ApiKeys.METADATA)).isInstanceOf(MalformedRequestException.class);
     }
 
     @Test

@@ -218,7 +218,11 @@ class FailedRequestsTest {
                         pulse,
                         new UpstreamWiring(Transport.best(), names, Optional.empty(), replies),
                         true),
-                new ClientFrames(ConnectionLimits.defaults(), new RequestMemory(1, System::nanoTime), replies),
+                new ClientFrames(
+                        ConnectionLimits.defaults(),
+                        new RequestMemory(1, System::nanoTime),
+                        new DecodedMemory(1 << 20, System::nanoTime),
+                        replies),
                 new ConnectionPatience(ALWAYS_LATE, PATIENCE, PATIENCE, PATIENCE, PATIENCE),
                 new Services.Offsets(new NoGroups(), new TopicNames()),
                 PermissionRefresh.every(Duration.ofMinutes(1)),
