@@ -33,6 +33,9 @@ final class CaseRun {
     private final CaseSetup setup;
     private final Map<String, Pending> pending = new HashMap<>();
 
+    /** Whether a step has changed configs, and no later one has waited for them yet. */
+    private boolean configsChanged;
+
     private CaseRun(ConformanceCase script, CaseConnections connections) {
         String suffix = suffix();
         this.script = script;
@@ -126,6 +129,12 @@ final class CaseRun {
         ApiMessageType api = JsonMessages.api(step.get("api").asText());
         short version = (short) step.path("v").asInt(api.highestSupportedVersion(true));
         Call call = new Call(api, version, step);
+        if (configsChanged && !altersConfigs(api)) {
+            configsChanged = false;
+            if (!step.has("repeatUntil")) {
+                setup.awaitConfigs();
+            }
+        }
         if (step.path("async").asBoolean(false)) {
             pending.put(record.id(), send(call, "async-" + record.id()));
             Deadline.pass(step.path("settleMs").asInt(SENT_MILLIS));
@@ -137,7 +146,14 @@ final class CaseRun {
             receive(send(call, "a"), call);
         }
         variables.set("i", IntNode.valueOf(times));
-        finish(record, call, answer(record, call));
+        JsonNode response = answer(record, call);
+        configsChanged |= altersConfigs(api)
+                && response.findValues("errorCode").stream().anyMatch(code -> code.asInt() == Errors.NONE.code());
+        finish(record, call, response);
+    }
+
+    private static boolean altersConfigs(ApiMessageType api) {
+        return api == ApiMessageType.ALTER_CONFIGS || api == ApiMessageType.INCREMENTAL_ALTER_CONFIGS;
     }
 
     /** The last answer: the one that the step waits for, or the one that came when the time was over. */

@@ -94,7 +94,14 @@ final class CaseSetup {
         while (!groupConfigsUp(wanted)) {
             pollUntil(deadline, "group configs do not become visible: " + wanted);
         }
-        // A broker learns of changes in their order: once the coordinator sees a later topic, it has seen the configs.
+        awaitConfigs();
+    }
+
+    /**
+     * Waits until every change of configs that was answered is in force. Kafka answers when the controller has the change. A broker
+     * learns of changes in their order: once the coordinator sees a later topic, it has seen the configs.
+     */
+    void awaitConfigs() throws IOException {
         createTopics(NODES.objectNode().put("after-configs-" + Uuid.randomUuid(), 1));
     }
 
