@@ -1,9 +1,12 @@
 package io.muster.gateway.kafka.api;
 
 import io.muster.gateway.kafka.api.GroupConfigChange.Refusal;
+import java.util.Comparator;
 import java.util.List;
+import java.util.Map;
 import java.util.Optional;
 import java.util.Set;
+import java.util.TreeMap;
 import org.apache.kafka.common.protocol.ApiMessage;
 
 /** A request that alters configs, in one of Kafka's two forms, and the responses to it. */
@@ -38,10 +41,12 @@ interface AlterConfigsMessages {
     record Results(List<Outcome> outcomes, int throttleTimeMillis) {
         static final Results NONE = new Results(List.of(), 0);
 
-        Optional<Outcome> of(Resource resource) {
-            return outcomes.stream()
-                    .filter(outcome -> outcome.resource().equals(resource))
-                    .findFirst();
+        /** The first outcome of each resource. */
+        Map<Resource, Outcome> byResource() {
+            Map<Resource, Outcome> first =
+                    new TreeMap<>(Comparator.comparing(Resource::name).thenComparing(Resource::type));
+            outcomes.forEach(outcome -> first.putIfAbsent(outcome.resource(), outcome));
+            return first;
         }
     }
 

@@ -8,10 +8,12 @@ import io.muster.gateway.kafka.api.AlterConfigsMessages.Resource;
 import io.muster.gateway.kafka.api.AlterConfigsMessages.Results;
 import io.muster.gateway.kafka.api.GroupConfigChange.Refusal;
 import java.util.List;
+import java.util.Map;
 import java.util.Optional;
 import java.util.Set;
 import java.util.concurrent.CompletableFuture;
 import java.util.stream.Collectors;
+import java.util.stream.Stream;
 import org.apache.kafka.common.protocol.ApiMessage;
 import org.apache.kafka.common.protocol.Errors;
 
@@ -34,7 +36,7 @@ final class AlterConfigsPipeline {
 
     /** @param messages read from the request */
     static Route route(AlterConfigsMessages messages, KafkaRequest request, ClientSession session) {
-        List<GroupConfigChange> groups = messages.groupChanges();
+        List<GroupConfigChange> groups = GroupConfigRules.refusingDuplicates(messages.groupChanges());
         return groups.isEmpty()
                 ? Route.Pass.UNREAD
                 : Route.Answer.of(new AlterConfigsPipeline(messages, request, session).answer(groups));
@@ -59,21 +61,29 @@ final class AlterConfigsPipeline {
     }
 
     private CompletableFuture<List<Outcome>> made(List<GroupConfigChange> checked, Results said) {
-        return Answers.all(checked.stream().map(change -> made(change, said)).toList());
+        Map<Resource, Outcome> outcomes = said.byResource();
+        return Answers.all(
+                checked.stream().map(change -> made(change, outcomes)).toList());
     }
 
-    private CompletableFuture<Outcome> made(GroupConfigChange change, Results said) {
+    private CompletableFuture<Outcome> made(GroupConfigChange change, Map<Resource, Outcome> said) {
         Resource group = new Resource(GroupConfigChanges.GROUP, change.groupId());
-        return changes.made(change, said.of(group).map(Outcome::result).orElse(UNSAID), messages.validateOnly())
+        return changes.made(
+                        change,
+                        Optional.ofNullable(said.get(group))
+                                .map(Outcome::result)
+                                .orElse(UNSAID),
+                        messages.validateOnly())
                 .thenApply(refusal -> new Outcome(group, refusal.orElse(NONE)));
     }
 
     /** In the order of the request. */
     private Results merged(List<Outcome> own, Results upstream) {
-        Results ours = new Results(own, upstream.throttleTimeMillis());
+        Map<Resource, Outcome> outcomes = upstream.byResource();
+        own.forEach(outcome -> outcomes.put(outcome.resource(), outcome));
         return new Results(
                 messages.resources().stream()
-                        .flatMap(one -> ours.of(one).or(() -> upstream.of(one)).stream())
+                        .flatMap(one -> Stream.ofNullable(outcomes.get(one)))
                         .toList(),
                 upstream.throttleTimeMillis());
     }

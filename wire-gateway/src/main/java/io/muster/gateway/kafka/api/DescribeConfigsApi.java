@@ -61,66 +61,62 @@ final class DescribeConfigsApi implements Api {
             // Upstream answers no part of a request that it cannot fully parse.
             return Route.Pass.UNREAD;
         }
-        CompletableFuture<List<Response>> own = Answers.all(groups.stream()
-                .map(group -> session.ask(new GroupCommand.DescribeConfigs(group.resourceName()), request))
-                .toList());
-        CompletableFuture<ApiMessage> upstream = session.upstream().call(key(), request.version(), asked);
-        return Route.Answer.of(upstream.thenCompose(answer -> authorized((DescribeConfigsResponseData) answer, session)
-                .thenCombine(
-                        own, (allowed, responses) -> merged(groups, responses, allowed, asked.includeSynonyms()))));
+        return Route.Answer.of(session.upstream()
+                .call(key(), request.version(), asked)
+                .thenCompose(answer -> authorized((DescribeConfigsResponseData) answer, session))
+                .thenCompose(answer -> merged(groups, answer, asked.includeSynonyms(), request, session)));
     }
 
-    /** An upstream without group configs cannot authorize them, so the client needs permission to describe the cluster's configs. */
+    /** Replaces the errors of a broker without group configs, by the client's permission to describe the cluster's configs. */
     private static CompletableFuture<DescribeConfigsResponseData> authorized(
             DescribeConfigsResponseData upstream, ClientSession session) {
         List<DescribeConfigsResult> unknown = upstream.results().stream()
                 .filter(result -> result.resourceType() == GroupConfigChanges.GROUP
                         && result.errorCode() != Errors.NONE.code()
-                        && !isRefused(result))
+                        && !result.resourceName().isEmpty()
+                        && !GroupConfigRights.isFinal(result.errorCode(), session.upstream()))
                 .toList();
         if (unknown.isEmpty()) {
             return CompletableFuture.completedFuture(upstream);
         }
         return session.permissions().mayOnCluster(AclOperation.DESCRIBE_CONFIGS).thenApply(may -> {
-            if (!may) {
-                unknown.forEach(result -> result.setErrorCode(Errors.CLUSTER_AUTHORIZATION_FAILED.code())
-                        .setErrorMessage("Cluster authorization failed."));
-            }
+            Errors error = may ? Errors.NONE : Errors.CLUSTER_AUTHORIZATION_FAILED;
+            unknown.forEach(result -> result.setErrorCode(error.code()).setErrorMessage(error.message()));
             return upstream;
         });
     }
 
-    private static boolean isRefused(DescribeConfigsResult result) {
-        return result.errorCode() == Errors.GROUP_AUTHORIZATION_FAILED.code()
-                || result.errorCode() == Errors.CLUSTER_AUTHORIZATION_FAILED.code();
-    }
-
-    private ApiMessage merged(
+    /** Asks the coordinator once about each group that the client may see. */
+    private CompletableFuture<ApiMessage> merged(
             List<DescribeConfigsResource> groups,
-            List<Response> responses,
             DescribeConfigsResponseData upstream,
-            boolean synonyms) {
+            boolean synonyms,
+            KafkaRequest request,
+            ClientSession session) {
         // Upstream answers about one name in the order of the request, which may name it more than once.
-        Map<String, Deque<Integer>> places = new HashMap<>();
-        for (int i = 0; i < groups.size(); i++) {
-            places.computeIfAbsent(groups.get(i).resourceName(), name -> new ArrayDeque<>())
-                    .add(i);
-        }
+        Map<String, Deque<DescribeConfigsResource>> asked = new HashMap<>();
+        groups.forEach(group -> asked.computeIfAbsent(group.resourceName(), name -> new ArrayDeque<>())
+                .add(group));
+        Map<String, CompletableFuture<Response>> own = new HashMap<>();
+        List<CompletableFuture<Void>> merges = new ArrayList<>();
         for (DescribeConfigsResult result : upstream.results()) {
-            Deque<Integer> left = places.get(result.resourceName());
-            Integer place = result.resourceType() == GroupConfigChanges.GROUP && left != null ? left.poll() : null;
-            if (place != null) {
-                merge(result, groups.get(place), responses.get(place), synonyms);
+            Deque<DescribeConfigsResource> left = asked.get(result.resourceName());
+            DescribeConfigsResource group =
+                    result.resourceType() == GroupConfigChanges.GROUP && left != null ? left.poll() : null;
+            if (group != null
+                    && result.errorCode() == Errors.NONE.code()
+                    && !group.resourceName().isEmpty()) {
+                merges.add(own.computeIfAbsent(
+                                group.resourceName(),
+                                name -> session.ask(new GroupCommand.DescribeConfigs(name), request))
+                        .thenAccept(response -> merge(result, group, response, synonyms)));
             }
         }
-        return upstream;
+        return Answers.all(merges).thenApply(done -> upstream);
     }
 
     private void merge(
             DescribeConfigsResult result, DescribeConfigsResource asked, Response response, boolean synonyms) {
-        if (isRefused(result) || result.resourceName().isEmpty()) {
-            return;
-        }
         if (!(response instanceof Response.Configs own)) {
             Response.Refused refused = Answers.refusal(response);
             result.setErrorCode(ErrorMapper.codeOf(refused.error()))

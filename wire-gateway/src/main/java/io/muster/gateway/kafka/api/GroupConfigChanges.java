@@ -8,7 +8,6 @@ import io.muster.gateway.kafka.ErrorMapper;
 import io.muster.gateway.kafka.KafkaRequest;
 import io.muster.gateway.kafka.api.GroupConfigChange.Refusal;
 import java.util.Optional;
-import java.util.Set;
 import java.util.concurrent.CompletableFuture;
 import org.apache.kafka.common.acl.AclOperation;
 import org.apache.kafka.common.config.ConfigResource;
@@ -20,9 +19,6 @@ import org.apache.kafka.common.protocol.Errors;
  */
 final class GroupConfigChanges {
     static final byte GROUP = ConfigResource.Type.GROUP.id();
-
-    private static final Set<Short> AUTHORIZATION_ERRORS =
-            Set.of(Errors.GROUP_AUTHORIZATION_FAILED.code(), Errors.CLUSTER_AUTHORIZATION_FAILED.code());
 
     private static final Refusal NOT_ALLOWED =
             new Refusal(Errors.CLUSTER_AUTHORIZATION_FAILED.code(), Optional.of("Cluster authorization failed."));
@@ -51,30 +47,30 @@ final class GroupConfigChanges {
     /**
      * Applies a validated change after upstream has applied its part. Skips a refused change.
      *
-     * @param upstream upstream's result for the group. If upstream has no group configs, the client needs permission to alter the
-     *     cluster's configs
+     * @param upstream upstream's result for the group
      * @return why it was not made, empty if it was
      */
     CompletableFuture<Optional<Refusal>> made(GroupConfigChange change, Refusal upstream, boolean validateOnly) {
         if (change.refusal().isPresent()) {
             return CompletableFuture.completedFuture(change.refusal());
         }
-        boolean refusedUpstream = AUTHORIZATION_ERRORS.contains(upstream.errorCode())
-                || (change.hasUpstreams() && upstream.errorCode() != Errors.NONE.code());
-        if (refusedUpstream) {
+        return refusal(change, upstream)
+                .thenCompose(refusal ->
+                        refusal.isPresent() || validateOnly || change.own().isEmpty()
+                                ? CompletableFuture.completedFuture(refusal)
+                                : submit(change, false));
+    }
+
+    private CompletableFuture<Optional<Refusal>> refusal(GroupConfigChange change, Refusal upstream) {
+        if (upstream.errorCode() == Errors.NONE.code()) {
+            return CompletableFuture.completedFuture(Optional.empty());
+        }
+        if (change.hasUpstreams() || GroupConfigRights.isFinal(upstream.errorCode(), session.upstream())) {
             return CompletableFuture.completedFuture(Optional.of(upstream));
         }
-        CompletableFuture<Boolean> may = upstream.errorCode() == Errors.NONE.code()
-                ? CompletableFuture.completedFuture(true)
-                : session.permissions().mayOnCluster(AclOperation.ALTER_CONFIGS);
-        return may.thenCompose(allowed -> {
-            if (!allowed) {
-                return CompletableFuture.completedFuture(Optional.of(NOT_ALLOWED));
-            }
-            return validateOnly || change.own().isEmpty()
-                    ? CompletableFuture.completedFuture(Optional.empty())
-                    : submit(change, false);
-        });
+        return session.permissions()
+                .mayOnCluster(AclOperation.ALTER_CONFIGS)
+                .thenApply(may -> may ? Optional.empty() : Optional.of(NOT_ALLOWED));
     }
 
     private CompletableFuture<Optional<Refusal>> submit(GroupConfigChange change, boolean validateOnly) {

@@ -2,8 +2,10 @@ package io.muster.gateway.kafka.api;
 
 import java.util.HashSet;
 import java.util.List;
+import java.util.Map;
 import java.util.Optional;
 import java.util.Set;
+import java.util.stream.Collectors;
 import org.apache.kafka.common.protocol.Errors;
 
 /** Kafka's checks of a group config change that precede the validation of values. */
@@ -20,6 +22,20 @@ final class GroupConfigRules {
             return refused(groupId, "Null value not supported for : " + String.join(",", withoutValue));
         }
         return groupId.isEmpty() ? refused(groupId, "Default group resources are not allowed.") : Optional.empty();
+    }
+
+    /** Refuses every change of a group that the request names more than once. */
+    static List<GroupConfigChange> refusingDuplicates(List<GroupConfigChange> changes) {
+        Map<String, Long> counts =
+                changes.stream().collect(Collectors.groupingBy(GroupConfigChange::groupId, Collectors.counting()));
+        return changes.stream()
+                .map(change -> counts.getOrDefault(change.groupId(), 0L) > 1
+                        ? GroupConfigChange.refused(
+                                change.groupId(),
+                                Errors.INVALID_REQUEST.code(),
+                                "Each resource must appear at most once.")
+                        : change)
+                .toList();
     }
 
     private static Optional<GroupConfigChange> refused(String groupId, String message) {

@@ -49,6 +49,8 @@ import org.apache.kafka.common.protocol.ApiMessage;
 import org.apache.kafka.common.protocol.Errors;
 import org.jspecify.annotations.Nullable;
 import org.junit.jupiter.api.Test;
+import org.junit.jupiter.params.ParameterizedTest;
+import org.junit.jupiter.params.provider.EnumSource;
 
 /** The configs of one group, kept by a real core, before an upstream that answers as it is told. */
 class GroupConfigApisTest {
@@ -100,6 +102,7 @@ class GroupConfigApisTest {
     @Test
     void configs_beforeAnUpstreamThatKnowsNoGroupConfigs_areTheAdministratorsOnly() throws MalformedRequestException {
         // Given
+        upstream.hasGroupConfigs = false;
         upstream.error = Errors.INVALID_REQUEST;
 
         // Then
@@ -111,6 +114,7 @@ class GroupConfigApisTest {
     @Test
     void configs_beforeAnUpstreamThatKnowsNoGroupConfigs_areKept() throws MalformedRequestException {
         // Given
+        upstream.hasGroupConfigs = false;
         upstream.error = Errors.INVALID_REQUEST;
         upstream.cluster = Set.of(AclOperation.ALTER_CONFIGS, AclOperation.DESCRIBE_CONFIGS);
 
@@ -124,6 +128,45 @@ class GroupConfigApisTest {
             assertThat(config.configSource()).isEqualTo((byte) 8);
             assertThat(config.synonyms()).extracting(one -> one.name()).containsExactly(STANDBYS, "group." + STANDBYS);
         });
+    }
+
+    @ParameterizedTest
+    @EnumSource(
+            names = {
+                "INVALID_REQUEST",
+                "UNKNOWN_SERVER_ERROR",
+                "REQUEST_TIMED_OUT",
+                "NOT_CONTROLLER",
+                "POLICY_VIOLATION"
+            })
+    void configs_whenABrokerThatHasThemFails_areNeitherChangedNorShown(Errors error) throws MalformedRequestException {
+        // Given
+        upstream.error = error;
+        upstream.cluster = Set.of(AclOperation.ALTER_CONFIGS, AclOperation.DESCRIBE_CONFIGS);
+
+        // Then
+        assertThat(alter(set(STANDBYS, "2")).errorCode()).isEqualTo(error.code());
+        assertThat(coordinator.group.configs()).isEmpty();
+        assertThat(describe(STANDBYS)).isEmpty();
+    }
+
+    @Test
+    void alter_namingAGroupTwice_isRefusedAlsoWhereTheBrokerWouldNot() throws MalformedRequestException {
+        // Given
+        upstream.hasGroupConfigs = false;
+        upstream.error = Errors.INVALID_REQUEST;
+        upstream.cluster = Set.of(AclOperation.ALTER_CONFIGS);
+        IncrementalAlterConfigsRequestData twice = alteration(set(STANDBYS, "1"));
+        twice.resources().add(twice.resources().iterator().next().duplicate());
+
+        // When
+        ApiMessage answer = answer(new IncrementalAlterConfigsApi(), (short) 1, twice);
+
+        // Then
+        assertThat(((IncrementalAlterConfigsResponseData) answer).responses())
+                .extracting(AlterConfigsResourceResponse::errorCode)
+                .containsExactly(Errors.INVALID_REQUEST.code(), Errors.INVALID_REQUEST.code());
+        assertThat(coordinator.group.configs()).isEmpty();
     }
 
     @Test
@@ -298,10 +341,16 @@ class GroupConfigApisTest {
     private static final class Upstream extends OpenSession {
         private final List<String> altered = new ArrayList<>();
         private Errors error = Errors.NONE;
+        private boolean hasGroupConfigs = true;
         private Set<AclOperation> cluster = Set.of();
 
         Upstream(Coordinator coordinator) {
             super(coordinator);
+        }
+
+        @Override
+        public short maxVersion(ApiKeys api) {
+            return api == ApiKeys.DESCRIBE_GROUPS && !hasGroupConfigs ? 5 : super.maxVersion(api);
         }
 
         @Override
