@@ -3,9 +3,10 @@
   <appender name="stdout" class="ch.qos.logback.core.ConsoleAppender">
     <target>${muster.logtarget:-System.out}</target>
     <filter class="io.muster.cli.monitoring.DeadFollowerFilter"/>
-    <encoder>
-      <!-- Values may come from clients: a line break in one must not forge a line. -->
-      <pattern>%d{yyyy-MM-dd'T'HH:mm:ss.SSSX} %-5level [%thread] %logger{20} %msg %replace(%kvp){'[\x00-\x1f]', '?'}%n</pattern>
+    <encoder class="ch.qos.logback.core.encoder.LayoutWrappingEncoder">
+      <layout class="io.muster.cli.monitoring.TextLogLayout">
+        <pattern>%d{yyyy-MM-dd'T'HH:mm:ss.SSSX} %-5level [%thread] %logger{20} %msg %kvp</pattern>
+      </layout>
     </encoder>
   </appender>
   <logger name="org.apache.ratis" level="WARN"/>

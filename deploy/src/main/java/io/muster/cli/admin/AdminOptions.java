@@ -5,6 +5,7 @@ import io.muster.cli.config.ConfigException;
 import io.muster.cli.config.MusterConfig.Address;
 import io.muster.cli.config.SecretFile;
 import io.muster.cli.config.TlsDirectory;
+import io.muster.cli.text.Printable;
 import io.muster.rpc.proto.AdminServiceGrpc.AdminServiceBlockingStub;
 import io.muster.security.ClusterCredentials;
 import java.net.URI;
@@ -188,6 +189,10 @@ final class AdminOptions {
 
     /** An answer in human-readable and machine-readable form. */
     record Shown(String text, String json, int exitCode) {
+        Shown {
+            text = Printable.lines(text);
+        }
+
         Shown(String text, String json) {
             this(text, json, 0);
         }

@@ -132,8 +132,7 @@ final class AllGroupsRelease {
         lines.add("Released " + released.size() + " of " + (released.size() + reasons.size()) + " group(s).");
         if (!reasons.isEmpty()) {
             Table table = new Table("NOT RELEASED", "REASON");
-            reasons.forEach(
-                    (groupId, reason) -> table.row(RefusalOutput.printable(groupId), RefusalOutput.printable(reason)));
+            reasons.forEach(table::row);
             lines.add(table.toString());
         }
         if (!missingShards.isEmpty()) {

@@ -3,6 +3,7 @@ package io.muster.cli.admin;
 import io.grpc.Status;
 import io.grpc.StatusRuntimeException;
 import io.muster.cli.admin.AdminOptions.Shown;
+import io.muster.cli.text.Printable;
 import io.muster.doctor.Diagnosis;
 import io.muster.doctor.Examination;
 import io.muster.rpc.proto.AdminServiceGrpc.AdminServiceBlockingStub;
@@ -79,7 +80,7 @@ public final class DoctorCommand implements Callable<Integer> {
                 .toList();
         return new Shown(
                 "%s%nCluster %s: %s problem(s), %s warning(s)"
-                        .formatted(table, diagnosis.getClusterName(), problems, warnings),
+                        .formatted(table, Printable.line(diagnosis.getClusterName()), problems, warnings),
                 Json.write(new DiagnosisJson(diagnosis.getClusterName(), problems, warnings, results)),
                 problems > 0 ? ClusterHealth.UNHEALTHY_EXIT : warnings > 0 ? WARNINGS_EXIT : 0);
     }

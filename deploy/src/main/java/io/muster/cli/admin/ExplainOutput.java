@@ -1,6 +1,7 @@
 package io.muster.cli.admin;
 
 import io.muster.cli.admin.AdminOptions.Shown;
+import io.muster.cli.text.Printable;
 import io.muster.core.Durations;
 import io.muster.rpc.proto.AdminWire;
 import io.muster.rpc.proto.AdminWire.Finding;
@@ -34,9 +35,10 @@ final class ExplainOutput {
     private static String text(GroupExplanation explanation) {
         List<String> parts = new ArrayList<>();
         String kind = exists(explanation)
-                ? " (" + GroupText.type(explanation.getType()) + ", " + GroupText.state(explanation.getState()) + ")"
+                ? " (" + GroupText.type(explanation.getType()) + ", "
+                        + Printable.line(GroupText.state(explanation.getState())) + ")"
                 : "";
-        parts.add("Group " + explanation.getGroupId() + kind + NL + wrap("", explanation.getSummary()));
+        parts.add("Group " + Printable.line(explanation.getGroupId()) + kind + NL + wrap("", explanation.getSummary()));
         addSection(parts, "Waiting for", explanation.getWaitsList().stream().map(ExplainOutput::text));
         addSection(parts, "Findings", explanation.getFindingsList().stream().map(ExplainOutput::text));
         if (explanation.getWaitsCount() + explanation.getFindingsCount() == 0 && exists(explanation)) {
@@ -69,7 +71,7 @@ final class ExplainOutput {
         if (finding.getAdvice().isEmpty()) {
             return text;
         }
-        String[] adviceAndCommand = finding.getAdvice().split("(?<=:) (?=muster )", 2);
+        String[] adviceAndCommand = Printable.line(finding.getAdvice()).split("(?<=:) (?=muster )", 2);
         String label = " ".repeat(11) + "Try: ";
         return text
                 + NL
@@ -87,11 +89,7 @@ final class ExplainOutput {
                 case OUTCOME_EMPTY -> "(empty)";
                 case OUTCOME_NOT_RECORDED, OUTCOME_UNSPECIFIED, UNRECOGNIZED -> "-";
             };
-            table.row(
-                    RefusalOutput.toSeconds(each.getStartedAtMillis()),
-                    each.getGroupEpoch(),
-                    took,
-                    RefusalOutput.printable(each.getCause()));
+            table.row(RefusalOutput.toSeconds(each.getStartedAtMillis()), each.getGroupEpoch(), took, each.getCause());
         }
         return table.toString();
     }
@@ -100,7 +98,7 @@ final class ExplainOutput {
     static String wrap(String label, String text) {
         List<String> lines = new ArrayList<>();
         StringBuilder line = new StringBuilder();
-        for (String word : RefusalOutput.printable(text).split(" ", -1)) {
+        for (String word : Printable.line(text).split(" ", -1)) {
             if (!line.isEmpty() && label.length() + line.length() + 1 + word.length() > WIDTH) {
                 lines.add(line.toString());
                 line.setLength(0);

@@ -1,5 +1,6 @@
 package io.muster.cli.admin;
 
+import io.muster.cli.text.Printable;
 import io.muster.core.GroupState;
 import io.muster.rpc.proto.AdminWire;
 import io.muster.rpc.proto.AdminWire.GroupDetails;
@@ -9,6 +10,7 @@ import java.util.ArrayList;
 import java.util.Collections;
 import java.util.List;
 import java.util.Locale;
+import java.util.stream.Collectors;
 import java.util.stream.Stream;
 
 /** Groups as text and tables. */
@@ -33,7 +35,7 @@ final class GroupText {
         if (group.getHistoryCount() > 0) {
             lines.add("Last rebalance:   " + sentence(lastCause(group.getHistoryList())));
         }
-        return String.join(NL, lines) + NL + NL + members(group);
+        return lines.stream().map(Printable::line).collect(Collectors.joining(NL)) + NL + NL + members(group);
     }
 
     /** @param entries oldest first */
@@ -47,7 +49,7 @@ final class GroupText {
                 reason(entry),
                 orDash(entry.getMemberId()),
                 orDash(entry.getDetail())));
-        return "Group " + groupId + " " + end(newestFirst) + NL + NL + table;
+        return Printable.line("Group " + groupId + " " + end(newestFirst)) + NL + NL + table;
     }
 
     private static String end(List<GroupHistoryEntry> newestFirst) {

@@ -1,6 +1,7 @@
 package io.muster.cli.admin;
 
 import io.muster.cli.admin.AdminOptions.Shown;
+import io.muster.cli.text.Printable;
 import io.muster.rpc.proto.AdminWire.GroupLagResponse;
 import io.muster.rpc.proto.AdminWire.PartitionLag;
 import java.util.LinkedHashMap;
@@ -39,7 +40,8 @@ final class LagOutput {
                     each.getMemberId().isEmpty() ? "-" : each.getMemberId(),
                     each.getClientId().isEmpty() ? "-" : each.getClientId());
         }
-        String trouble = lag.getTrouble().isEmpty() ? "" : NL + "End offsets are missing: " + lag.getTrouble();
+        String trouble =
+                lag.getTrouble().isEmpty() ? "" : NL + "End offsets are missing: " + Printable.line(lag.getTrouble());
         return table + NL + NL + "Total lag: " + lag.getTotalLag() + trouble;
     }
 

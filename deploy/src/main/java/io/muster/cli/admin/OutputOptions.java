@@ -1,6 +1,7 @@
 package io.muster.cli.admin;
 
 import io.muster.cli.admin.AdminOptions.Shown;
+import io.muster.cli.text.Printable;
 import java.io.PrintWriter;
 import org.jspecify.annotations.Nullable;
 import picocli.CommandLine.Model.CommandSpec;
@@ -45,7 +46,7 @@ final class OutputOptions {
     /** Prints a line to standard error, where it does not disturb JSON. */
     void progress(String line) {
         PrintWriter err = spec.commandLine().getErr();
-        err.println(line);
+        err.println(Printable.lines(line));
         err.flush();
     }
 

@@ -1,6 +1,7 @@
 package io.muster.cli.admin;
 
 import io.muster.cli.admin.AdminOptions.Shown;
+import io.muster.cli.text.Printable;
 import io.muster.rpc.proto.AdminWire.Refusal;
 import java.time.Instant;
 import java.util.LinkedHashMap;
@@ -31,7 +32,7 @@ final class RefusalOutput {
                         each.getClientHost(),
                         orDash(each.getMemberId()),
                         orDash(each.getMessage())));
-        return refusal.getRequest() + ": " + refusal.getError() + ", "
+        return Printable.line(refusal.getRequest() + ": " + refusal.getError()) + ", "
                 + (refusal.getCount() == 1
                         ? "once"
                         : refusal.getCount() + " times since " + toSeconds(refusal.getFirstAtMillis()))
@@ -83,12 +84,7 @@ final class RefusalOutput {
         return Instant.ofEpochSecond(millis / 1_000);
     }
 
-    /** Even clients that may do nothing choose their ids, and must not control the operator's terminal. */
-    static String printable(String text) {
-        return text.replaceAll("\\p{Cc}", "?");
-    }
-
     private static String orDash(String text) {
-        return text.isEmpty() ? "-" : printable(text);
+        return text.isEmpty() ? "-" : text;
     }
 }

@@ -1,10 +1,11 @@
 package io.muster.cli.admin;
 
+import io.muster.cli.text.Printable;
 import java.util.ArrayList;
 import java.util.Arrays;
 import java.util.List;
 
-/** Columns as wide as their content. */
+/** Columns as wide as their content. No cell can break its line or act on the terminal. */
 final class Table {
     private final List<List<String>> rows = new ArrayList<>();
 
@@ -13,7 +14,7 @@ final class Table {
     }
 
     Table row(Object... cells) {
-        rows.add(Arrays.stream(cells).map(String::valueOf).toList());
+        rows.add(Arrays.stream(cells).map(String::valueOf).map(Printable::line).toList());
         return this;
     }
 

@@ -1,5 +1,6 @@
 package io.muster.cli.config;
 
+import io.muster.cli.text.Printable;
 import java.util.ArrayList;
 import java.util.Collection;
 import java.util.Comparator;
@@ -33,7 +34,7 @@ final class ConfigReading {
     void fault(String path, String message) {
         boolean follows = faults.stream().anyMatch(fault -> isWithin(path, fault.path()));
         if (!follows) {
-            faults.add(new Fault(path, document.lineOf(path), message.replaceAll("[\\p{Cc}\\p{Zl}\\p{Zp}]", "?")));
+            faults.add(new Fault(path, document.lineOf(path), Printable.line(message)));
         }
     }
 

@@ -6,6 +6,7 @@ import com.google.protobuf.util.JsonFormat;
 import io.grpc.Channel;
 import io.grpc.Status;
 import io.grpc.StatusRuntimeException;
+import io.muster.cli.text.Printable;
 import io.muster.rpc.proto.AdminServiceGrpc;
 import io.muster.rpc.proto.AdminServiceGrpc.AdminServiceBlockingStub;
 import io.muster.rpc.proto.AdminWire.GroupRequest;
@@ -67,7 +68,7 @@ final class ConsoleQueries {
     /** Protobuf's standard JSON, on one line. */
     static String json(Message message) {
         try {
-            return JSON.print(message);
+            return Printable.json(JSON.print(message));
         } catch (InvalidProtocolBufferException e) {
             throw new IllegalStateException("an admin message cannot be written as JSON", e);
         }

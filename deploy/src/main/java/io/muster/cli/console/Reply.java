@@ -1,6 +1,7 @@
 package io.muster.cli.console;
 
 import com.sun.net.httpserver.HttpExchange;
+import io.muster.cli.text.Printable;
 import java.io.IOException;
 import java.net.HttpURLConnection;
 import java.nio.charset.StandardCharsets;
@@ -15,7 +16,7 @@ record Reply(int status, String mediaType, String body) {
 
     /** Plain text, so that a browser never interprets what the message quotes. */
     static Reply error(int status, String message) {
-        return new Reply(status, "text/plain", message + "\n");
+        return new Reply(status, "text/plain", Printable.line(message) + "\n");
     }
 
     void send(HttpExchange exchange) throws IOException {

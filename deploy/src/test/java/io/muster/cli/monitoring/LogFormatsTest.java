@@ -10,6 +10,7 @@ import ch.qos.logback.core.OutputStreamAppender;
 import com.fasterxml.jackson.databind.JsonNode;
 import com.fasterxml.jackson.databind.ObjectMapper;
 import java.io.IOException;
+import java.nio.charset.StandardCharsets;
 import java.util.List;
 import org.jspecify.annotations.Nullable;
 import org.junit.jupiter.api.Test;
@@ -18,7 +19,7 @@ import org.slf4j.event.KeyValuePair;
 
 /** No value can break a line of the log, in either format. */
 class LogFormatsTest {
-    private static final String HOSTILE = "g\"\nforged";
+    private static final String HOSTILE = "g\"\nforged\u009b\u2028";
 
     private final Logger root = (Logger) LoggerFactory.getLogger(Logger.ROOT_LOGGER_NAME);
 
@@ -28,7 +29,11 @@ class LogFormatsTest {
         String line = new JsonLogLayout().doLayout(event(new IOException("broken")));
 
         // Then
-        assertThat(line).hasLineCount(1).endsWith("\n").contains("\"level\":\"INFO\"", "\"_level\":4");
+        assertThat(line)
+                .hasLineCount(1)
+                .endsWith("\n")
+                .contains("\"level\":\"INFO\"", "\"_level\":4")
+                .doesNotContain("\u009b", "\u2028");
         JsonNode json = new ObjectMapper().readTree(line);
         assertThat(json.get("groupId").asText()).isEqualTo(HOSTILE);
         assertThat(json.get("exception").asText()).startsWith("java.io.IOException: broken");
@@ -41,8 +46,19 @@ class LogFormatsTest {
         assertThat(stdout.getEncoder().encode(event(null)))
                 .asString()
                 .hasLineCount(1)
-                .contains("joined groupId=\"g\"?forged\" level=\"4\"")
+                .contains("joined groupId=\"g\"?forged??\" level=\"4\"")
                 .endsWith("\n");
+    }
+
+    @Test
+    void text_replacesControlCharactersInMessagesAndExceptions() {
+        var stdout = (OutputStreamAppender<ILoggingEvent>) root.getAppender("stdout");
+        LoggingEvent event = new LoggingEvent("", root, Level.WARN, HOSTILE, new IOException(HOSTILE), null);
+
+        assertThat(new String(stdout.getEncoder().encode(event), StandardCharsets.UTF_8).lines())
+                .satisfies(lines -> assertThat(lines.get(0)).contains("g\"?forged??"))
+                .contains("java.io.IOException: g\"?forged??")
+                .anyMatch(line -> line.startsWith("\tat io.muster"));
     }
 
     private LoggingEvent event(@Nullable Throwable cause) {
