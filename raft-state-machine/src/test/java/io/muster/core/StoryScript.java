@@ -134,6 +134,7 @@ public abstract class StoryScript {
             case "thaw" -> new GroupCommand.Thaw(group);
             case "shorten" -> new GroupCommand.ShortenSession(group, words.get(1));
             case "delete" -> new GroupCommand.Delete(group);
+            case "delete-offsets" -> new CommitCommand.AdmitDelete(group, words.get(1), Set.of(words.get(2)));
             case "commit" -> commit(words, options);
             case "fetch" -> new CommitCommand.AdmitFetch(group, words.get(1), Integer.parseInt(words.get(2)));
             case "settled" -> new CommitCommand.Settled(group, words.get(1), false);

@@ -154,6 +154,8 @@ public final class StoryText {
                             result.error() == null ? "removed" : result.error().toString())
                     .toList()
                     .toString();
+        } else if (response instanceof Response.TopicsAllowed topics) {
+            return "may delete the offsets of " + topics.allowed();
         } else if (response instanceof Response.ConsumerHeartbeatAnswer answer) {
             epochs.put(answer.memberId(), answer.memberEpoch());
         } else if (response instanceof Response.ClassicJoined joined) {

@@ -7,6 +7,7 @@ import io.muster.core.ClaimOutcome;
 import io.muster.core.ClaimOutcome.Occupants;
 import io.muster.core.ClassicCommand;
 import io.muster.core.GroupCommand.MemberKey;
+import io.muster.gateway.kafka.MusterMembers;
 import java.util.List;
 import java.util.OptionalInt;
 import java.util.concurrent.CompletableFuture;
@@ -127,7 +128,7 @@ final class ClaimConversation {
         if (joined.members().size() > 1) {
             // The placeholder of an operation that failed does not rejoin, and so is gone from the next generation.
             long others = joined.members().stream()
-                            .filter(member -> !PlaceholderMember.isOne(member.groupInstanceId()))
+                            .filter(member -> !MusterMembers.isPlaceholder(member.groupInstanceId()))
                             .count()
                     - 1;
             return completedFuture(new Entry(
@@ -257,7 +258,7 @@ final class ClaimConversation {
         if (!protocolType.equals(PROTOCOL_TYPE)) {
             return Occupants.OTHER_CLASSIC_MEMBERS;
         }
-        return group.protocolData().startsWith(UpstreamConfig.CLAIM_PREFIX)
+        return group.protocolData().startsWith(MusterMembers.CLAIM_PREFIX)
                 ? Occupants.CONSUMERS
                 : Occupants.CLASSIC_CONSUMERS;
     }

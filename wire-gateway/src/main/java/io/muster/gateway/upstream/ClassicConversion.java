@@ -13,6 +13,7 @@ import io.muster.core.Limits;
 import io.muster.core.ObservedGroup;
 import io.muster.core.Partitions;
 import io.muster.gateway.kafka.EmbeddedProtocol;
+import io.muster.gateway.kafka.MusterMembers;
 import java.util.ArrayList;
 import java.util.Comparator;
 import java.util.HashMap;
@@ -60,7 +61,7 @@ final class ClassicConversion {
         if (group.members().isEmpty() || !group.protocolType().equals(ClassicCommand.CONSUMER_PROTOCOL)) {
             return new ClaimOutcome.Unavailable("the classic members have just left");
         }
-        if (group.members().stream().anyMatch(member -> PlaceholderMember.isOne(member.groupInstanceId()))) {
+        if (group.members().stream().anyMatch(member -> MusterMembers.isPlaceholder(member.groupInstanceId()))) {
             return new ClaimOutcome.Unavailable("the classic members have just returned to the brokers");
         }
         if (group.members().size() > asked.maxSize()) {

@@ -3,6 +3,7 @@ package io.muster.gateway.upstream;
 import static java.util.concurrent.CompletableFuture.completedFuture;
 
 import io.muster.core.GroupCommand.MemberKey;
+import io.muster.gateway.kafka.MusterMembers;
 import java.util.HashSet;
 import java.util.List;
 import java.util.Objects;
@@ -16,7 +17,6 @@ import org.apache.kafka.common.message.DescribeGroupsResponseData.DescribedGroup
 import org.apache.kafka.common.message.JoinGroupRequestData.JoinGroupRequestProtocol;
 import org.apache.kafka.common.protocol.Errors;
 import org.apache.kafka.common.utils.Utils;
-import org.jspecify.annotations.Nullable;
 
 /**
  * A second member of Muster's, which keeps a group from being empty while the claim and classic members change places
@@ -26,7 +26,6 @@ import org.jspecify.annotations.Nullable;
  * operation, and is confined to the network's thread.
  */
 final class PlaceholderMember {
-    private static final String SUFFIX = ".placeholder";
 
     /** The least that a broker takes by default. A broker that refuses it gets no placeholder. */
     private static final int SESSION_TIMEOUT_MILLIS = 6_000;
@@ -46,12 +45,7 @@ final class PlaceholderMember {
         this.shared = shared;
         this.connections = connections;
         this.task = task;
-        this.instanceId = shared.claimName() + SUFFIX;
-    }
-
-    /** Whether a member with this instance id is the placeholder of a Muster cluster. */
-    static boolean isOne(@Nullable String instanceId) {
-        return instanceId != null && instanceId.startsWith(UpstreamConfig.CLAIM_PREFIX) && instanceId.endsWith(SUFFIX);
+        this.instanceId = shared.claimName() + MusterMembers.PLACEHOLDER_SUFFIX;
     }
 
     /**

@@ -1,6 +1,7 @@
 package io.muster.gateway.upstream;
 
 import io.muster.core.Copies;
+import io.muster.gateway.kafka.MusterMembers;
 import java.util.List;
 import java.util.Locale;
 import java.util.Map;
@@ -23,9 +24,6 @@ public record UpstreamConfig(
         Map<String, String> clientProperties,
         Set<SharedRight> shared,
         BrokerWatchConfig watch) {
-    /** How the protocol names of all Muster clusters begin. */
-    static final String CLAIM_PREFIX = "muster-";
-
     /** What clients may do as Muster's own principal. */
     public enum SharedRight {
         /** Everything: their connections show Muster's certificate to brokers that take it as the principal. */
@@ -97,7 +95,7 @@ public record UpstreamConfig(
 
     /** Both the protocol name, which no other Muster cluster shares, and the static member's instance id. */
     public String claimName() {
-        return CLAIM_PREFIX + clusterName;
+        return MusterMembers.CLAIM_PREFIX + clusterName;
     }
 
     /** Leaves out the client properties, which hold passwords. */

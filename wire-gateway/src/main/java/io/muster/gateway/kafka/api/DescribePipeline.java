@@ -2,6 +2,7 @@ package io.muster.gateway.kafka.api;
 
 import io.muster.core.GroupCommand;
 import io.muster.core.GroupDescription;
+import io.muster.core.GroupError;
 import io.muster.core.GroupType;
 import io.muster.core.Response;
 import io.muster.gateway.coordinator.Coordinator;
@@ -16,6 +17,7 @@ import java.util.Set;
 import java.util.TreeSet;
 import java.util.concurrent.CompletableFuture;
 import java.util.function.Function;
+import org.apache.kafka.common.errors.RetriableException;
 import org.apache.kafka.common.protocol.Errors;
 import org.jspecify.annotations.Nullable;
 
@@ -27,6 +29,9 @@ import org.jspecify.annotations.Nullable;
 final class DescribePipeline<D extends GroupDescription> {
     private static final String HIDDEN_TOPICS =
             "The group has described topic(s) that the client is not authorized to describe.";
+
+    private static final Response NO_LEADER =
+            new Response.Refused(GroupError.COORDINATOR_NOT_AVAILABLE, "The group's shard has no leader.");
 
     private final Coordinator coordinator;
     private final GroupType type;
@@ -76,10 +81,27 @@ final class DescribePipeline<D extends GroupDescription> {
             Errors error = access == null ? Errors.COORDINATOR_NOT_AVAILABLE : access.error();
             return CompletableFuture.completedFuture(Outcome.refused(groupId, error, null));
         }
+        // A request for a shard without a leader would wait for one, which a group of the brokers does not need.
+        CompletableFuture<Response> own = coordinator.owns(groupId) || coordinator.hasLeader(groupId)
+                ? ask(groupId, upstream)
+                : GroupsUpstream.unlessTheirs(NO_LEADER, groupId, type, upstream)
+                        .thenCompose(response -> Answers.isNotFound(response)
+                                ? CompletableFuture.completedFuture(response)
+                                : ask(groupId, upstream));
+        return own.thenApply(response -> outcome(groupId, response, access));
+    }
+
+    private CompletableFuture<Response> ask(String groupId, ClientUpstream upstream) {
         return coordinator
                 .submit(new GroupCommand.Describe(groupId, type))
-                .thenCompose(response -> GroupsUpstream.explainNotFound(response, groupId, type, upstream))
-                .thenApply(response -> outcome(groupId, response, access));
+                .thenCompose(response -> isUnavailable(response) && !coordinator.owns(groupId)
+                        ? GroupsUpstream.unlessTheirs(response, groupId, type, upstream)
+                        : GroupsUpstream.explainNotFound(response, groupId, type, upstream));
+    }
+
+    private static boolean isUnavailable(Response response) {
+        return response instanceof Response.Refused refused
+                && ErrorMapper.errorOf(refused.error()).exception() instanceof RetriableException;
     }
 
     private Outcome<D> outcome(String groupId, Response response, GroupAccess access) {

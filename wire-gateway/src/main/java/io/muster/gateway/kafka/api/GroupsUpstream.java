@@ -3,9 +3,11 @@ package io.muster.gateway.kafka.api;
 import io.muster.core.GroupError;
 import io.muster.core.GroupType;
 import io.muster.core.Response;
+import io.muster.gateway.kafka.MusterMembers;
 import io.muster.gateway.kafka.offsets.ClientUpstream;
 import java.util.List;
 import java.util.concurrent.CompletableFuture;
+import java.util.function.Predicate;
 import org.apache.kafka.common.message.DescribeGroupsRequestData;
 import org.apache.kafka.common.message.DescribeGroupsResponseData;
 import org.apache.kafka.common.message.DescribeGroupsResponseData.DescribedGroup;
@@ -26,21 +28,58 @@ final class GroupsUpstream {
      */
     static CompletableFuture<Response> explainNotFound(
             Response response, String groupId, GroupType type, ClientUpstream upstream) {
-        boolean unknown =
-                response instanceof Response.Refused refused && refused.error() == GroupError.GROUP_ID_NOT_FOUND;
-        if (!unknown) {
-            return CompletableFuture.completedFuture(response);
-        }
+        return Answers.isNotFound(response)
+                ? ofAnotherTypeIf(GroupsUpstream::exists, response, groupId, type, upstream)
+                : CompletableFuture.completedFuture(response);
+    }
+
+    /**
+     * Replaces the refusal of a coordinator that cannot be asked, if the brokers have the group and Muster has no member in it. Tools
+     * then go on to describe it as a classic group.
+     */
+    static CompletableFuture<Response> unlessTheirs(
+            Response unavailable, String groupId, GroupType type, ClientUpstream upstream) {
+        return ofAnotherTypeIf(
+                group -> exists(group)
+                        && group.members().stream().noneMatch(member -> MusterMembers.isOurs(member.groupInstanceId())),
+                unavailable,
+                groupId,
+                type,
+                upstream);
+    }
+
+    /**
+     * Whether the broker may not know yet what the members of a group that was just handed back subscribe to. It learns that at the end
+     * of their first rebalance; until then it knows only the placeholder, which subscribes to nothing (ADR 15).
+     */
+    static CompletableFuture<Boolean> awaitsMembers(String groupId, ClientUpstream upstream) {
+        return describe(groupId, upstream)
+                .thenApply(group -> group.groupState().endsWith("Rebalance")
+                        || group.members().stream()
+                                .anyMatch(member -> MusterMembers.isPlaceholder(member.groupInstanceId())));
+    }
+
+    private static CompletableFuture<Response> ofAnotherTypeIf(
+            Predicate<DescribedGroup> isTheirs,
+            Response otherwise,
+            String groupId,
+            GroupType type,
+            ClientUpstream upstream) {
+        return describe(groupId, upstream)
+                .thenApply(group -> isTheirs.test(group)
+                        ? new Response.Refused(
+                                GroupError.GROUP_ID_NOT_FOUND,
+                                "Group " + groupId + " is not a " + type.word() + " group.")
+                        : otherwise)
+                .exceptionally(away -> otherwise);
+    }
+
+    private static CompletableFuture<DescribedGroup> describe(String groupId, ClientUpstream upstream) {
         DescribeGroupsRequestData request = new DescribeGroupsRequestData().setGroups(List.of(groupId));
         short version = (short) Math.min(DESCRIBE_GROUPS, upstream.maxVersion(ApiKeys.DESCRIBE_GROUPS));
         return upstream.call(ApiKeys.DESCRIBE_GROUPS, version, request)
-                .thenApply(answer ->
-                        exists(((DescribeGroupsResponseData) answer).groups().get(0))
-                                ? new Response.Refused(
-                                        GroupError.GROUP_ID_NOT_FOUND,
-                                        "Group " + groupId + " is not a " + type.word() + " group.")
-                                : response)
-                .exceptionally(away -> response);
+                .thenApply(
+                        answer -> ((DescribeGroupsResponseData) answer).groups().get(0));
     }
 
     private static boolean exists(DescribedGroup group) {

@@ -1,6 +1,7 @@
 package io.muster.gateway.kafka.api;
 
 import io.muster.core.GroupState;
+import io.muster.core.GroupType;
 import io.muster.gateway.coordinator.Coordinator;
 import io.muster.gateway.kafka.Api;
 import io.muster.gateway.kafka.ClientSession;
@@ -18,6 +19,7 @@ import java.util.Optional;
 import java.util.Set;
 import java.util.concurrent.CompletableFuture;
 import java.util.stream.Collectors;
+import java.util.stream.Stream;
 import org.apache.kafka.common.acl.AclOperation;
 import org.apache.kafka.common.message.ListGroupsRequestData;
 import org.apache.kafka.common.message.ListGroupsResponseData;
@@ -54,6 +56,10 @@ final class ListGroupsApi implements Api {
     public Route route(KafkaRequest request, ClientSession session) throws MalformedRequestException {
         ListGroupsRequestData asked = request.body(ListGroupsRequestData.class);
         CompletableFuture<ListGroupsResponseData> upstream = upstream(asked, request.version(), session.upstream());
+        if (Stream.of(GroupType.values()).noneMatch(type -> isAskedFor(type, asked))) {
+            // The brokers' own types can be listed without a quorum.
+            return Route.Answer.of(upstream.thenApply(theirs -> merged(theirs, List.of())));
+        }
         CompletableFuture<Optional<List<GroupSummary>>> own = coordinator
                 .listGroups()
                 .thenCompose(listed -> listed.complete()
@@ -146,12 +152,15 @@ final class ListGroupsApi implements Api {
     }
 
     private static boolean fits(GroupSummary group, ListGroupsRequestData asked) {
-        return (asked.typesFilter().isEmpty()
-                        || asked.typesFilter().stream().anyMatch(group.type().word()::equalsIgnoreCase))
+        return isAskedFor(group.type(), asked)
                 && (asked.statesFilter().isEmpty()
                         || asked.statesFilter().stream()
                                 .map(state -> state.toLowerCase(Locale.ROOT).trim())
                                 .anyMatch(filterNameOf(group.state())::equals));
+    }
+
+    private static boolean isAskedFor(GroupType type, ListGroupsRequestData asked) {
+        return asked.typesFilter().isEmpty() || asked.typesFilter().stream().anyMatch(type.word()::equalsIgnoreCase);
     }
 
     /** Kafka filters by its constants' names, {@code NOT_READY}, and shows {@code NotReady}. */

@@ -17,6 +17,7 @@ import java.util.Optional;
 import java.util.Set;
 import java.util.SortedMap;
 import java.util.SortedSet;
+import java.util.TreeSet;
 import java.util.concurrent.CompletableFuture;
 import java.util.stream.Collectors;
 import org.apache.kafka.common.message.OffsetDeleteRequestData;
@@ -49,19 +50,27 @@ final class OffsetDeleteApi implements Api {
     @Override
     public Concern concern(KafkaRequest request) throws MalformedRequestException {
         String groupId = request.body(OffsetDeleteRequestData.class).groupId();
-        return Concern.of(Concern.Kind.WRITE, groupId, !Ownership.mayBeOwned(coordinator, groupId));
+        return Concern.of(Concern.Kind.WRITE, groupId, !concernsMuster(groupId));
     }
 
     @Override
     public Route route(KafkaRequest request, ClientSession session) throws MalformedRequestException {
         OffsetDeleteRequestData deletion = request.body(OffsetDeleteRequestData.class);
-        return Ownership.mayBeOwned(coordinator, deletion.groupId())
+        return concernsMuster(deletion.groupId())
                 ? Route.Answer.of(answer(session, deletion, request.deadlineNanos()))
                 : Route.Pass.UNREAD;
     }
 
+    private boolean concernsMuster(String groupId) {
+        return Ownership.mayBeOwned(coordinator, groupId) || wasJustReleased(groupId);
+    }
+
+    private boolean wasJustReleased(String groupId) {
+        return coordinator.observedGroups().wasJustReleased(groupId);
+    }
+
     /** Checks permissions first, so the claim is never released for a request that will be refused. */
-    private static CompletableFuture<ApiMessage> answer(
+    private CompletableFuture<ApiMessage> answer(
             ClientSession session, OffsetDeleteRequestData request, long deadlineNanos) {
         return session.permissions().groups(List.of(request.groupId())).thenCompose(groups -> {
             Optional<Errors> withheld = GroupDeletions.withheld(groups.get(request.groupId()));
@@ -78,7 +87,7 @@ final class OffsetDeleteApi implements Api {
         });
     }
 
-    private static CompletableFuture<ApiMessage> withoutRefused(
+    private CompletableFuture<ApiMessage> withoutRefused(
             ClientSession session,
             OffsetDeleteRequestData request,
             SortedMap<String, Errors> errors,
@@ -102,8 +111,11 @@ final class OffsetDeleteApi implements Api {
         });
     }
 
-    private static CompletableFuture<ApiMessage> admitted(
+    private CompletableFuture<ApiMessage> admitted(
             ClientSession session, OffsetDeleteRequestData request, long deadlineNanos) {
+        if (!Ownership.mayBeOwned(coordinator, request.groupId())) {
+            return byBroker(session.offsets(), request);
+        }
         String admissionId = OffsetRequests.freshAdmissionId();
         Set<String> topics =
                 request.topics().stream().map(OffsetDeleteRequestTopic::name).collect(Collectors.toSet());
@@ -112,7 +124,7 @@ final class OffsetDeleteApi implements Api {
                 .thenCompose(response -> judged(session, request, admissionId, response));
     }
 
-    private static CompletableFuture<ApiMessage> judged(
+    private CompletableFuture<ApiMessage> judged(
             ClientSession session, OffsetDeleteRequestData request, String admissionId, Response response) {
         OffsetRequests connection = session.offsets();
         if (response instanceof Response.TopicsAllowed allowed) {
@@ -120,13 +132,25 @@ final class OffsetDeleteApi implements Api {
                     .thenApply(answer -> withSubscribed(answer, request, allowed.allowed()));
         }
         if (response instanceof Response.CommitRefused refused && !refused.claimed()) {
-            return connection.upstream().call(ApiKeys.OFFSET_DELETE, VERSION, request);
+            return byBroker(connection, request);
         }
         GroupError error = response instanceof Response.CommitRefused refused
                 ? refused.error()
                 : response instanceof Response.Refused other ? other.error() : GroupError.COORDINATOR_NOT_AVAILABLE;
         return CompletableFuture.completedFuture(
                 new OffsetDeleteResponseData().setErrorCode(ErrorMapper.codeOf(error)));
+    }
+
+    /** The group is the brokers'. If Muster had it until just now, its members may still be on their way there. */
+    private CompletableFuture<ApiMessage> byBroker(OffsetRequests connection, OffsetDeleteRequestData request) {
+        String groupId = request.groupId();
+        CompletableFuture<Boolean> awaitsMembers = coordinator.owns(groupId) || wasJustReleased(groupId)
+                ? GroupsUpstream.awaitsMembers(groupId, connection.upstream())
+                : CompletableFuture.completedFuture(false);
+        return awaitsMembers.thenCompose(awaits -> awaits
+                ? CompletableFuture.completedFuture(
+                        withSubscribed(new OffsetDeleteResponseData(), request, new TreeSet<>()))
+                : connection.upstream().call(ApiKeys.OFFSET_DELETE, VERSION, request));
     }
 
     private static CompletableFuture<OffsetDeleteResponseData> delete(

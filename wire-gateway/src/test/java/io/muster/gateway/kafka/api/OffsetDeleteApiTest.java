@@ -6,6 +6,7 @@ import io.muster.core.Command;
 import io.muster.core.CommitCommand;
 import io.muster.core.Response;
 import io.muster.gateway.coordinator.Coordinator;
+import io.muster.gateway.coordinator.ObservedGroups;
 import io.muster.gateway.kafka.KafkaFrames;
 import io.muster.gateway.kafka.KafkaRequest;
 import io.muster.gateway.kafka.MalformedRequestException;
@@ -19,6 +20,7 @@ import org.apache.kafka.common.acl.AclOperation;
 import org.apache.kafka.common.message.DescribeGroupsRequestData;
 import org.apache.kafka.common.message.DescribeGroupsResponseData;
 import org.apache.kafka.common.message.DescribeGroupsResponseData.DescribedGroup;
+import org.apache.kafka.common.message.DescribeGroupsResponseData.DescribedGroupMember;
 import org.apache.kafka.common.message.MetadataRequestData;
 import org.apache.kafka.common.message.MetadataResponseData;
 import org.apache.kafka.common.message.MetadataResponseData.MetadataResponseTopic;
@@ -29,7 +31,11 @@ import org.apache.kafka.common.message.OffsetDeleteResponseData;
 import org.apache.kafka.common.protocol.ApiKeys;
 import org.apache.kafka.common.protocol.ApiMessage;
 import org.apache.kafka.common.protocol.Errors;
+import org.jspecify.annotations.Nullable;
 import org.junit.jupiter.api.Test;
+import org.junit.jupiter.params.ParameterizedTest;
+import org.junit.jupiter.params.provider.CsvSource;
+import org.junit.jupiter.params.provider.ValueSource;
 
 class OffsetDeleteApiTest {
     private static final int DELETE = 1 << AclOperation.DELETE.code();
@@ -98,6 +104,35 @@ class OffsetDeleteApiTest {
                         admit -> assertThat(admit.topics()).containsExactly("t"));
     }
 
+    @ParameterizedTest
+    @CsvSource({"PreparingRebalance,", "CompletingRebalance,", "Stable,muster-blue.placeholder"})
+    void deletion_whileTheMembersOfADowngradeArriveAtTheBroker_isRefused(String state, @Nullable String instanceId)
+            throws MalformedRequestException {
+        // Given
+        coordinator.release();
+        session.group.setGroupState(state).members().add(new DescribedGroupMember().setGroupInstanceId(instanceId));
+
+        // Then
+        assertThat(delete("t").topics().find("t").partitions().find(0).errorCode())
+                .isEqualTo(Errors.GROUP_SUBSCRIBED_TO_TOPIC.code());
+        assertThat(session.deletions).isZero();
+    }
+
+    @ParameterizedTest
+    @ValueSource(strings = {"Stable", "Empty"})
+    void deletion_onceADowngradeIsOverAtTheBroker_isTheBrokers(String state) throws MalformedRequestException {
+        // Given
+        coordinator.release();
+        session.group.setGroupState(state);
+
+        // When
+        delete("t");
+
+        // Then
+        assertThat(session.deletions).isOne();
+        assertThat(coordinator.heard).isEmpty();
+    }
+
     private OffsetDeleteResponseData delete(String... topics) throws MalformedRequestException {
         OffsetDeleteRequestData request = new OffsetDeleteRequestData().setGroupId("g");
         for (String topic : topics) {
@@ -114,11 +149,21 @@ class OffsetDeleteApiTest {
     /** Its members consume every topic. */
     private static final class Claimed extends GroupOwner {
         private final List<Command> heard = new ArrayList<>();
+        private final ObservedGroups observed = new ObservedGroups(() -> 0);
         private boolean known = true;
+
+        void release() {
+            observed.released("g");
+        }
+
+        @Override
+        public ObservedGroups observedGroups() {
+            return observed;
+        }
 
         @Override
         public boolean owns(String groupId) {
-            return known;
+            return known && !observed.wasJustReleased(groupId);
         }
 
         @Override
@@ -137,6 +182,7 @@ class OffsetDeleteApiTest {
     private static final class Session extends OpenSession {
         private final DescribedGroup group =
                 new DescribedGroup().setGroupId("g").setAuthorizedOperations(DELETE);
+        private int deletions;
 
         Session(Coordinator coordinator) {
             super(coordinator);
@@ -144,6 +190,10 @@ class OffsetDeleteApiTest {
 
         @Override
         public CompletableFuture<ApiMessage> call(ApiKeys key, short version, ApiMessage request) {
+            if (request instanceof OffsetDeleteRequestData) {
+                deletions++;
+                return CompletableFuture.completedFuture(new OffsetDeleteResponseData());
+            }
             return CompletableFuture.completedFuture(
                     request instanceof DescribeGroupsRequestData
                             ? new DescribeGroupsResponseData().setGroups(List.of(group))
