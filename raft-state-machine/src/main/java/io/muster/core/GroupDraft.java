@@ -79,6 +79,11 @@ public final class GroupDraft {
         group = evolver.apply(group, record);
     }
 
+    /** How many records this decision has emitted so far. */
+    public int recordCount() {
+        return records.size();
+    }
+
     /** The ids of the members that this decision has removed so far. */
     public Set<String> removedMembers() {
         Set<String> removed = new HashSet<>();

@@ -1,10 +1,12 @@
 package io.muster.core;
 
 import java.util.ArrayList;
+import java.util.Collections;
 import java.util.List;
 import java.util.Objects;
 import java.util.Optional;
 import java.util.function.BiConsumer;
+import java.util.function.BiFunction;
 import org.jspecify.annotations.Nullable;
 
 /** An immutable sorted map with structural sharing (an AVL tree): a change costs O(log n). Holds the per-member state of large groups. */
@@ -53,6 +55,37 @@ public final class PersistentMap<K extends Comparable<? super K>, V> {
     /** A map without the key. */
     public PersistentMap<K, V> without(K key) {
         return containsKey(key) ? new PersistentMap<>(remove(root, key), size - 1) : this;
+    }
+
+    /**
+     * Changes many keys at once, which is several times cheaper than one at a time.
+     *
+     * @param keys strictly ascending
+     * @param change gets each key and its value, and returns the new value; null stands for none
+     */
+    public PersistentMap<K, V> changed(List<K> keys, BiFunction<K, @Nullable V, @Nullable V> change) {
+        if (keys.isEmpty()) {
+            return this;
+        }
+        int[] growth = {0};
+        Node<K, V> next = change(root, keys, 0, keys.size(), (key, before) -> {
+            V after = change.apply(key, before);
+            growth[0] += (after == null ? 0 : 1) - (before == null ? 0 : 1);
+            return after;
+        });
+        return new PersistentMap<>(next, size + growth[0]);
+    }
+
+    /** The greatest key that is not above this one. */
+    public Optional<K> floorKey(K key) {
+        K floor = null;
+        Node<K, V> node = root;
+        while (node != null) {
+            boolean fits = node.key.compareTo(key) <= 0;
+            floor = fits ? node.key : floor;
+            node = fits ? node.right : node.left;
+        }
+        return Optional.ofNullable(floor);
     }
 
     /** The keys in their order. */
@@ -151,6 +184,37 @@ public final class PersistentMap<K extends Comparable<? super K>, V> {
         }
         Node<K, V> next = first(node.right);
         return balanced(Node.of(next, node.left, remove(node.right, next.key)));
+    }
+
+    private static <K extends Comparable<? super K>, V> @Nullable Node<K, V> change(
+            @Nullable Node<K, V> node, List<K> keys, int from, int to, BiFunction<K, @Nullable V, @Nullable V> change) {
+        if (from == to) {
+            return node;
+        }
+        int place = node == null ? (to - from) / 2 : Collections.binarySearch(keys.subList(from, to), node.key);
+        int split = from + (place < 0 ? -place - 1 : place);
+        K key = node == null ? keys.get(split) : node.key;
+        V before = node == null ? null : node.value;
+        Node<K, V> left = change(node == null ? null : node.left, keys, from, split, change);
+        V value = place < 0 ? before : change.apply(key, before);
+        Node<K, V> right = change(node == null ? null : node.right, keys, place < 0 ? split : split + 1, to, change);
+        if (value != null) {
+            return join(left, key, value, right);
+        } else if (right == null) {
+            return left;
+        }
+        Node<K, V> next = first(right);
+        return join(left, next.key, next.value, remove(right, next.key));
+    }
+
+    /** Joins two trees of any heights around a key that lies between them. */
+    private static <K, V> Node<K, V> join(@Nullable Node<K, V> left, K key, V value, @Nullable Node<K, V> right) {
+        if (left != null && left.height > height(right) + 1) {
+            return balanced(Node.of(left, left.left, join(left.right, key, value, right)));
+        } else if (right != null && right.height > height(left) + 1) {
+            return balanced(Node.of(right, join(left, key, value, right.left), right.right));
+        }
+        return new Node<>(key, value, left, right, 1 + Math.max(height(left), height(right)));
     }
 
     private static <K, V> Node<K, V> first(Node<K, V> node) {

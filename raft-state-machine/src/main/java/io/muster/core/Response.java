@@ -106,6 +106,13 @@ public sealed interface Response
 
     /** A status of a Streams group; the code's meaning is Kafka's (kip-1071). */
     record StreamsStatus(Code code, String detail) {
+        /** A string of Kafka's protocol holds 32,767 bytes, and a character takes up to three. */
+        public static final int MAX_DETAIL_LENGTH = 10_000;
+
+        public StreamsStatus {
+            detail = HistoryMessages.cut(detail, MAX_DETAIL_LENGTH);
+        }
+
         /** Kafka's status codes in their order, from 0. */
         public enum Code {
             STALE_TOPOLOGY,
