@@ -137,7 +137,15 @@ groups:
         labels: {severity: critical}
         annotations:
           summary: "{{ $labels.instance }} refuses new groups, because its disk is nearly full."
-          description: "Make room now: the node stops at the next watermark (docs/operations.md)."
+          description: "Make room now: the coordinator stops at the next watermark (docs/operations.md)."
+
+      - alert: MusterDiskFull
+        expr: muster_disk_state{state="stopping"} == 1
+        for: 1m
+        labels: {severity: critical}
+        annotations:
+          summary: "The coordinator of {{ $labels.instance }} is stopped, because its disk is full."
+          description: "Make room, and it starts again by itself. Its gateway still passes records (docs/operations.md)."
 
       - alert: MusterDiskFillsUp
         expr: predict_linear(muster_disk_free_bytes[1h], 4 * 3600) < 0 and muster_disk_free_bytes / muster_disk_size_bytes < 0.2

@@ -233,8 +233,8 @@ disk:
   # warnBelowMegabytes: 1024
   # Below this the shards that the node leads refuse new groups. MB, 0 to 16777216. Default: 256, at most a tenth of the disk.
   # refuseBelowMegabytes: 256
-  # Below this the node hands its shards over and exits with 70, and does not start. MB, 0 to 16777216. Default: 64, at most a twentieth of
-  # the disk.
+  # Below this the coordinator hands its shards over and stops until there is room again; the gateway goes on. MB, 0 to 16777216.
+  # Default: 64, at most a twentieth of the disk.
   # stopBelowMegabytes: 64
   # The size at which a shard takes a snapshot and cuts its log down to half. MB, 32 to 16777216. Default: 256, or less so that all logs
   # fit into a quarter of the disk.

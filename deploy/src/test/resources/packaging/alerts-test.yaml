@@ -134,6 +134,13 @@ tests:
 
   - interval: 1m
     input_series:
+      - {series: 'muster_disk_state{job="muster",instance="a",state="stopping"}', values: 0x20 1x40}
+    promql_expr_test:
+      - *quiet
+      - {expr: 'count(ALERTS{alertname="MusterDiskFull",alertstate="firing"})', eval_time: 50m, exp_samples: *once}
+
+  - interval: 1m
+    input_series:
       - {series: 'muster_disk_free_bytes{job="muster",instance="a"}', values: 1500x20 1500-30x40}
       - {series: 'muster_disk_size_bytes{job="muster",instance="a"}', values: 10000x60}
     promql_expr_test:

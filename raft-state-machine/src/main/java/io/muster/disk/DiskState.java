@@ -7,7 +7,7 @@ public enum DiskState {
     LOW,
     /** The shards that the node leads refuse new groups. */
     REFUSING_NEW_GROUPS,
-    /** The node hands its shards over and exits. */
+    /** The coordinator is stopped until there is room again. The gateway goes on. */
     STOPPING;
 
     public boolean isWorseThan(DiskState other) {

@@ -4,10 +4,17 @@ import java.io.IOException;
 import java.nio.file.FileStore;
 import java.nio.file.Files;
 import java.nio.file.Path;
+import java.util.List;
+import java.util.Objects;
+import java.util.Optional;
+import java.util.concurrent.CopyOnWriteArrayList;
 import java.util.concurrent.Executors;
 import java.util.concurrent.ScheduledExecutorService;
 import java.util.concurrent.TimeUnit;
 import java.util.function.Consumer;
+import java.util.regex.Pattern;
+import java.util.stream.Stream;
+import org.jspecify.annotations.Nullable;
 import org.slf4j.Logger;
 import org.slf4j.LoggerFactory;
 import org.slf4j.spi.LoggingEventBuilder;
@@ -19,6 +26,21 @@ public final class DiskWatch implements AutoCloseable {
     /** No file system announces its free space. */
     private static final long PERIOD_MILLIS = 1_000;
 
+    /** With less than this, any write may fail: Ratis extends a log by a megabyte at a time. */
+    private static final long WRITABLE_BYTES = 2 * ByteSizes.MEGABYTE;
+
+    /** The room that a failed write waits for, whatever the watermarks are. */
+    private static final long RESUME_BYTES = 4 * WRITABLE_BYTES;
+
+    /** A quota or a lack of inodes does not show in the free space, so writes are tried again after a pause that doubles. */
+    private static final int MIN_PAUSE_LOOKS = 2;
+
+    private static final int MAX_PAUSE_LOOKS = 64;
+
+    /** Neither Java nor RocksDB gives the error's number. */
+    private static final Pattern NO_SPACE =
+            Pattern.compile("No space left on device|Disk quota exceeded|Quota exceeded");
+
     private final Path directory;
     private final Space space;
     private final ScheduledExecutorService timer = Executors.newSingleThreadScheduledExecutor(task -> {
@@ -26,7 +48,14 @@ public final class DiskWatch implements AutoCloseable {
         thread.setDaemon(true);
         return thread;
     });
+    private final List<Consumer<DiskState>> listeners = new CopyOnWriteArrayList<>();
     private volatile DiskReading reading;
+
+    /** The message of the failed write that holds the state at STOPPING; empty if none does. */
+    private volatile String failedWrite = "";
+
+    private int pauseLooks;
+    private long looksSinceChange;
 
     /** Measures a file system, in bytes. */
     interface Space {
@@ -63,14 +92,18 @@ public final class DiskWatch implements AutoCloseable {
         });
     }
 
-    /** Reports the present state on the caller's thread, and each later one on the watch's own. */
-    public void start(Consumer<DiskState> listener) {
+    /** Reports the present state at once, and each later one. The listener must not block. */
+    public synchronized void listen(Consumer<DiskState> listener) {
+        listeners.add(listener);
+        listener.accept(reading.state());
+    }
+
+    /** Begins to look every second. */
+    public void start() {
         if (reading.state() != DiskState.OK) {
             log();
         }
-        listener.accept(reading.state());
-        var unused =
-                timer.scheduleWithFixedDelay(() -> look(listener), PERIOD_MILLIS, PERIOD_MILLIS, TimeUnit.MILLISECONDS);
+        var unused = timer.scheduleWithFixedDelay(this::look, PERIOD_MILLIS, PERIOD_MILLIS, TimeUnit.MILLISECONDS);
     }
 
     /** The latest look. */
@@ -78,29 +111,78 @@ public final class DiskWatch implements AutoCloseable {
         return reading;
     }
 
-    /** Why the node cannot run in state {@link DiskState#STOPPING}, in one line. */
+    /** Why the coordinator cannot run in state {@link DiskState#STOPPING}, in one line. */
     public String stopReason() {
         DiskReading now = reading;
-        return "the disk of %s has %s free, which is below disk.stopBelowMegabytes (%s): make room, then start the node"
-                .formatted(
-                        directory,
-                        ByteSizes.text(now.freeBytes()),
-                        ByteSizes.text(now.limits().stopBelowBytes()));
+        String failure = failedWrite;
+        String free = "the disk of %s has %s free".formatted(directory, ByteSizes.text(now.freeBytes()));
+        return failure.isEmpty()
+                ? "%s, which is too little for disk.stopBelowMegabytes (%s)"
+                        .formatted(free, ByteSizes.text(now.limits().stopBelowBytes()))
+                : free + ", and a write failed: " + failure;
     }
 
-    void look(Consumer<DiskState> listener) {
-        DiskReading before = reading;
+    /** Whether there is room for small writes at this moment; true if that is unknown. */
+    public boolean isWritable() {
         try {
-            long freeBytes = space.free();
-            reading = new DiskReading(
-                    before.limits().stateAfter(before.state(), freeBytes), freeBytes, space.total(), before.limits());
+            return space.free() >= WRITABLE_BYTES;
+        } catch (IOException e) {
+            return true;
+        }
+    }
+
+    /**
+     * Enters {@link DiskState#STOPPING} if a full disk explains the failure. A disk without room explains any failure, because Ratis
+     * reports some without their cause. One that had another cause comes again when there is room.
+     *
+     * @return whether it does
+     */
+    public boolean blame(@Nullable Throwable failure) {
+        Optional<String> message = Stream.iterate(failure, Objects::nonNull, Throwable::getCause)
+                .map(each -> String.valueOf(each.getMessage()))
+                .filter(NO_SPACE.asPredicate())
+                .reduce((outer, inner) -> inner)
+                .or(() -> isWritable() ? Optional.empty() : Optional.of(String.valueOf(failure)));
+        message.ifPresent(this::writeFailed);
+        return message.isPresent();
+    }
+
+    private synchronized void writeFailed(String message) {
+        if (reading.state() != DiskState.STOPPING) {
+            boolean recurs = looksSinceChange < MAX_PAUSE_LOOKS;
+            pauseLooks = Math.max(MIN_PAUSE_LOOKS, recurs ? Math.min(MAX_PAUSE_LOOKS, 2 * pauseLooks) : 0);
+            failedWrite = message;
+            looksSinceChange = 0;
+            update();
+        }
+    }
+
+    synchronized void look() {
+        looksSinceChange++;
+        update();
+    }
+
+    private void update() {
+        DiskReading before = reading;
+        long freeBytes = before.freeBytes();
+        long totalBytes = before.totalBytes();
+        try {
+            freeBytes = space.free();
+            totalBytes = space.total();
         } catch (IOException e) {
             // A broken disk stops the node at its next write.
             LOG.debug("the free space of {} is unknown", directory, e);
         }
-        if (reading.state() != before.state()) {
+        if (looksSinceChange >= pauseLooks && freeBytes >= RESUME_BYTES) {
+            failedWrite = "";
+        }
+        DiskState state =
+                failedWrite.isEmpty() ? before.limits().stateAfter(before.state(), freeBytes) : DiskState.STOPPING;
+        reading = new DiskReading(state, freeBytes, totalBytes, before.limits());
+        if (state != before.state()) {
+            looksSinceChange = 0;
             log();
-            listener.accept(reading.state());
+            listeners.forEach(listener -> listener.accept(state));
         }
     }
 
@@ -111,7 +193,11 @@ public final class DiskWatch implements AutoCloseable {
             case LOW -> LOG.atWarn().setMessage("the disk is low on room");
             case REFUSING_NEW_GROUPS ->
                 LOG.atError().setMessage("the disk is nearly full: the shards that this node leads refuse new groups");
-            case STOPPING -> LOG.atError().setMessage("the disk is full: this node stops");
+            case STOPPING ->
+                LOG.atError()
+                        .setMessage(
+                                "the disk is full: the coordinator stops until there is room, and a gateway goes on")
+                        .addKeyValue("reason", stopReason());
         };
         line.addKeyValue("directory", directory)
                 .addKeyValue("free", ByteSizes.text(now.freeBytes()))

@@ -19,7 +19,11 @@ final class ClusterChecks {
 
     static void quorum(Examination examination, CheckResults results) {
         for (NodeState node : examination.status().getNodesList()) {
-            if (!node.getReachable()) {
+            if (!node.getReachable() && node.hasDisk()) {
+                results.problem(
+                        node.getNodeId() + " does not coordinate: " + node.getTrouble(),
+                        "It comes back once its disk has room. Stop no other node until then.");
+            } else if (!node.getReachable()) {
                 results.problem(
                         "%s does not answer at %s: %s"
                                 .formatted(node.getNodeId(), node.getRpcAddress(), node.getTrouble()),

@@ -21,6 +21,9 @@ public final class Diagnosis {
             new Check("clocks", true, MachineChecks::clocks),
             new Check("configuration", true, MachineChecks::configuration));
 
+    /** The checks that have something to say when full disks have stopped every coordinator. */
+    private static final List<String> WITHOUT_COORDINATORS = List.of("quorum", "disk");
+
     private Diagnosis() {}
 
     /** At least one result per check, always in the same order of checks. */
@@ -35,7 +38,11 @@ public final class Diagnosis {
 
     private static List<CheckResult> run(Check check, Examination examination) {
         CheckResults results = new CheckResults(check.name());
-        if (check.needsFacts() && examination.facts().isEmpty()) {
+        if (examination.reachable().isEmpty() && !WITHOUT_COORDINATORS.contains(check.name())) {
+            results.note("not checked: no coordinator runs", "");
+        } else if (check.needsFacts()
+                && examination.facts().isEmpty()
+                && !examination.reachable().isEmpty()) {
             results.note("not checked: the node that was asked is too old", "");
         } else {
             check.run().accept(examination, results);

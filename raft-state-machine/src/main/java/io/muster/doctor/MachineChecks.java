@@ -26,8 +26,9 @@ final class MachineChecks {
 
     /** Each node judges its disk by its own watermarks. */
     static void disk(Examination examination, CheckResults results) {
-        List<NodeState> nodes =
-                examination.reachable().stream().filter(NodeState::hasDisk).toList();
+        List<NodeState> nodes = examination.status().getNodesList().stream()
+                .filter(NodeState::hasDisk)
+                .toList();
         for (NodeState node : nodes) {
             String summary = node.getNodeId() + " has " + node.getDisk().getFreeBytes() / MEGABYTE + " MB free";
             switch (node.getDisk().getState()) {
@@ -36,7 +37,9 @@ final class MachineChecks {
                     results.warning(summary, "Make room, or enlarge the disk (docs/operations.md).");
                 case STATE_REFUSING_NEW_GROUPS ->
                     results.problem(summary + ", and refuses new groups", "Make room now, before it stops.");
-                case STATE_STOPPING -> results.problem(summary + ", and stops", "Make room, and start it again.");
+                case STATE_STOPPING ->
+                    results.problem(
+                            summary + ", and its coordinator is stopped", "Make room. It starts again by itself.");
             }
         }
         long least = nodes.stream()

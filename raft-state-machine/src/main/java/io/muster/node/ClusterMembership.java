@@ -43,6 +43,7 @@ public final class ClusterMembership implements AutoCloseable {
     private final ScheduledExecutorService timer =
             Executors.newSingleThreadScheduledExecutor(DaemonThreads.named("identity"));
     private volatile @Nullable RatisNode raft;
+    private boolean saveFailed;
 
     private ClusterMembership(MembershipConfig config, IdentityFile file, boolean empty, NodeDirectory nodes) {
         this.config = config;
@@ -55,11 +56,15 @@ public final class ClusterMembership implements AutoCloseable {
                 new KnownNodes(nodes, this::incarnation, this::save));
     }
 
-    /** @throws StartException if the data directory belongs to another node or cluster */
+    /**
+     * Writes nothing, so it works on a full disk.
+     *
+     * @throws StartException if the data directory belongs to another node or cluster
+     */
     public static ClusterMembership check(MembershipConfig config) throws StartException {
         boolean empty = IdentityFile.isEmpty(config.dataDirectory());
         NodeDirectory nodes = savedNodes(config);
-        return new ClusterMembership(config, IdentityFile.check(config, nodes), empty, nodes);
+        return new ClusterMembership(config, IdentityFile.read(config, nodes), empty, nodes);
     }
 
     private static NodeDirectory savedNodes(MembershipConfig config) throws StartException {
@@ -80,6 +85,11 @@ public final class ClusterMembership implements AutoCloseable {
                                 .map(node -> node.memberId() + "=" + node.state())
                                 .toList())
                 .log("the cluster's nodes have changed");
+    }
+
+    /** Writes the identity into a data directory that has none. Call it before Raft starts. */
+    public void markDirectory() throws StartException {
+        file.writeIfMissing();
     }
 
     /** The identity that this node presents to other nodes and to gateways. */
@@ -151,8 +161,11 @@ public final class ClusterMembership implements AutoCloseable {
                         null);
             }
         }
+        boolean first = raft == null;
         raft = started;
-        var unused = timer.scheduleWithFixedDelay(this::saveIncarnation, 0, SAVE_INTERVAL_SECONDS, TimeUnit.SECONDS);
+        if (first) {
+            timer.execute(this::saveIncarnation);
+        }
     }
 
     /** Only shard 0 stores the cluster's incarnation, so the incarnations of other shards are not compared. */
@@ -169,14 +182,18 @@ public final class ClusterMembership implements AutoCloseable {
                 : started.incarnation();
     }
 
+    /** Repeats itself until the incarnation is known and written. */
     private void saveIncarnation() {
         try {
             file.note(incarnation());
-            if (!file.cluster().incarnation().isEmpty()) {
-                timer.shutdown();
-            }
         } catch (IOException e) {
-            LOG.warn("the identity of the data directory cannot be written", e);
+            if (!saveFailed) {
+                LOG.warn("the identity of the data directory cannot be written", e);
+            }
+            saveFailed = true;
+        }
+        if (file.cluster().incarnation().isEmpty()) {
+            var unused = timer.schedule(this::saveIncarnation, SAVE_INTERVAL_SECONDS, TimeUnit.SECONDS);
         }
     }
 

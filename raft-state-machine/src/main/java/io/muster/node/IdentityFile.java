@@ -66,12 +66,17 @@ final class IdentityFile {
 
     /** Like {@link #check(MembershipConfig)}, but the listed nodes may differ once the directory of nodes is stored. */
     static IdentityFile check(MembershipConfig config, NodeDirectory nodes) throws StartException {
+        IdentityFile identity = read(config, nodes);
+        identity.writeIfMissing();
+        return identity;
+    }
+
+    /** Checks the configuration against the directory, and writes nothing. */
+    static IdentityFile read(MembershipConfig config, NodeDirectory nodes) throws StartException {
         Path file = config.dataDirectory().resolve(NAME);
         try {
             if (!Files.exists(file)) {
-                IdentityFile written = new IdentityFile(config.dataDirectory(), Content.of(config, ""));
-                written.write();
-                return written;
+                return new IdentityFile(config.dataDirectory(), Content.of(config, ""));
             }
             Content stored = MAPPER.readValue(file.toFile(), Content.class);
             Optional<String> difference = difference(stored, Content.of(config, ""), nodes);
@@ -89,7 +94,19 @@ final class IdentityFile {
                             + " directory if the other nodes are well",
                     e);
         } catch (IOException e) {
-            throw new StartException(file + " cannot be read or written: " + e.getMessage(), e);
+            throw new StartException(file + " cannot be read: " + e.getMessage(), e);
+        }
+    }
+
+    /** Must succeed before anything else of the node is stored. */
+    void writeIfMissing() throws StartException {
+        Path file = directory.resolve(NAME);
+        try {
+            if (!Files.exists(file)) {
+                write(content);
+            }
+        } catch (IOException e) {
+            throw new StartException(file + " cannot be written: " + e.getMessage(), e);
         }
     }
 
@@ -118,24 +135,23 @@ final class IdentityFile {
     /** Notes the cluster's incarnation, once the node knows it; nothing happens if it is noted already. */
     void note(String incarnation) throws IOException {
         if (content.cluster().incarnation().isEmpty() && !incarnation.isEmpty()) {
-            content = new Content(content.nodeId(), content.cluster().of(incarnation), content.raftAddresses());
-            write();
+            write(new Content(content.nodeId(), content.cluster().of(incarnation), content.raftAddresses()));
         }
     }
 
     /** Gives the directory the identity of a recovered cluster. */
     void renew(MembershipConfig config, String incarnation) throws IOException {
-        content = Content.of(config, incarnation);
-        write();
+        write(Content.of(config, incarnation));
     }
 
     /** Writes atomically: a crash leaves the old file or the new one. */
-    private void write() throws IOException {
+    private void write(Content next) throws IOException {
         Path unfinished = directory.resolve(NAME + ".tmp");
-        Files.write(unfinished, MAPPER.writeValueAsBytes(content));
+        Files.write(unfinished, MAPPER.writeValueAsBytes(next));
         try (FileChannel channel = FileChannel.open(unfinished, StandardOpenOption.WRITE)) {
             channel.force(true);
         }
         Files.move(unfinished, directory.resolve(NAME), StandardCopyOption.ATOMIC_MOVE);
+        content = next;
     }
 }

@@ -14,8 +14,10 @@ import io.muster.disk.ShardSizes;
 import io.muster.raft.FatalHandler;
 import io.muster.raft.RatisNode;
 import io.muster.raft.ShardStatus;
+import io.muster.raft.StoredGroups;
 import io.muster.rpc.LocalNode;
 import io.muster.rpc.transport.DaemonThreads;
+import io.muster.runtime.AppliedGroups;
 import io.muster.runtime.ClaimCounts;
 import io.muster.runtime.Clock;
 import io.muster.runtime.ClusterIdentity;
@@ -43,22 +45,26 @@ import java.util.concurrent.ScheduledExecutorService;
 import java.util.concurrent.TimeUnit;
 import java.util.concurrent.atomic.AtomicReferenceArray;
 import java.util.concurrent.locks.LockSupport;
+import java.util.stream.IntStream;
 import org.jspecify.annotations.Nullable;
 import org.slf4j.Logger;
 import org.slf4j.LoggerFactory;
 
-/** The shards of this node: each a leader-to-be over its Raft log, and the gateways that work for them. */
+/**
+ * The shards of this node: each a leader-to-be over its Raft log, and the gateways that work for them. They outlive the Raft server,
+ * which stops on a full disk. Without one, no shard has a leader here, and the gateways stay connected (ADR 19).
+ */
 public final class NodeShards implements LocalShards, LocalNode, AutoCloseable {
     private static final Logger LOG = LoggerFactory.getLogger(NodeShards.class);
     private static final int NO_SHARD = -1;
     private static final long DRAIN_MILLIS = 500;
+    private static final long DETACH_MILLIS = 10_000;
     private static final long DRAIN_POLL_MILLIS = 2;
     private static final long ANNOUNCE_AGAIN_MILLIS = 1_000;
 
     private final String nodeId;
     private final boolean takeOverClaims;
 
-    private final RatisNode raft;
     private final ShardRouter router;
     private final ConnectedGateways gateways;
     private final ExecutorService aside = Executors.newFixedThreadPool(2, DaemonThreads.named("shard-aside"));
@@ -74,17 +80,17 @@ public final class NodeShards implements LocalShards, LocalNode, AutoCloseable {
     private volatile int leaving = NO_SHARD;
 
     private volatile @Nullable DiskWatch disk;
+    private volatile @Nullable RatisNode attached;
+    private volatile List<Leadership> listeners = List.of();
 
     /**
-     * Nothing is led before {@link #listen}.
+     * Nothing is led before {@link #attach}.
      *
      * @param fatalHandler called when a shard's thread fails: the process must end
      */
-    public NodeShards(NodeConfig config, RatisNode raft, FatalHandler fatalHandler) {
+    public NodeShards(NodeConfig config, FatalHandler fatalHandler) {
         this.nodeId = config.nodeId();
         this.takeOverClaims = config.takeOverClaims();
-
-        this.raft = raft;
         int shards = config.cluster().shards();
         this.router = new ShardRouter(shards);
         this.leaderships = new AtomicReferenceArray<>(shards);
@@ -104,8 +110,8 @@ public final class NodeShards implements LocalShards, LocalNode, AutoCloseable {
                     engine,
                     config.coordinator(),
                     new ShardPorts(
-                            raft.log(shard),
-                            raft.appliedGroups(shard),
+                            new AttachedLog(shard, () -> Optional.ofNullable(attached)),
+                            appliedGroups(shard),
                             new ShardPorts.UpstreamPorts(gateways.upstreamClaims(), gateways.topicWatch(shard)),
                             gateways,
                             thread,
@@ -115,28 +121,43 @@ public final class NodeShards implements LocalShards, LocalNode, AutoCloseable {
         }
     }
 
-    /** Begins to lead what Raft gives this node to lead. */
-    public void listen() {
-        for (int shard = 0; shard < count(); shard++) {
-            raft.listen(shard, new Leadership(shard));
-        }
+    private AppliedGroups appliedGroups(int shard) {
+        return new StoredGroups(() -> raft().store(shard));
     }
 
-    /**
-     * Starts the watch, acts on the disk's state from now on, and closes the watch with the shards.
-     *
-     * @param fatalHandler called when the disk is full, after the shards were handed over
-     */
-    public void follow(DiskWatch watch, FatalHandler fatalHandler) {
+    /** Begins to lead what this Raft server gives this node to lead. */
+    public void attach(RatisNode raft) {
+        attached = raft;
+        listeners = IntStream.range(0, count()).mapToObj(Leadership::new).toList();
+        listeners.forEach(listener -> raft.listen(listener.shard, listener));
+    }
+
+    /** Ends every leadership, and waits until the shards' threads have let go of the Raft server, which may then be closed. */
+    public void detach() {
+        listeners.forEach(Leadership::end);
+        leaders.stream()
+                .map(leader -> leader.isDrained().completeOnTimeout(false, DETACH_MILLIS, TimeUnit.MILLISECONDS))
+                .toList()
+                .forEach(CompletableFuture::join);
+        attached = null;
+    }
+
+    private RatisNode raft() {
+        RatisNode raft = attached;
+        if (raft == null) {
+            throw new IllegalStateException("the coordinator of this node is stopped");
+        }
+        return raft;
+    }
+
+    private Optional<ShardStatus> status(int shard) {
+        return Optional.ofNullable(attached).map(raft -> raft.status(shard));
+    }
+
+    /** Reports the disk from now on, and refuses new groups while it is nearly full. */
+    public void follow(DiskWatch watch) {
         disk = watch;
-        raft.limitLogs(watch.reading().limits().logBytes());
-        watch.start(state -> {
-            leaders.forEach(leader -> leader.refuseNewGroups(state.isWorseThan(DiskState.LOW)));
-            if (state == DiskState.STOPPING) {
-                handOverAll();
-                fatalHandler.fatal(watch.stopReason(), null);
-            }
-        });
+        watch.listen(state -> leaders.forEach(leader -> leader.refuseNewGroups(state.isWorseThan(DiskState.LOW))));
     }
 
     @Override
@@ -146,12 +167,12 @@ public final class NodeShards implements LocalShards, LocalNode, AutoCloseable {
 
     @Override
     public void backup(boolean allowStale, OutputStream target) throws IOException {
-        new NodeBackup(nodeId, count(), raft).write(allowStale, target);
+        new NodeBackup(nodeId, count(), raft()).write(allowStale, target);
     }
 
     @Override
     public ShardSizes sizes(int shard) {
-        return raft.sizes(shard);
+        return raft().sizes(shard);
     }
 
     /** The gateways that are connected to this node. */
@@ -167,10 +188,8 @@ public final class NodeShards implements LocalShards, LocalNode, AutoCloseable {
 
     /** Whether this node leads the shard or follows a leader. Without a quorum, both end after the election timeout. */
     public boolean hasLeader(int shard) {
-        ShardStatus status = raft.status(shard);
-        return status.leaderId().equals(nodeId)
-                ? leaderships.get(shard).here()
-                : !status.leaderId().isEmpty();
+        String leaderId = status(shard).map(ShardStatus::leaderId).orElse("");
+        return leaderId.equals(nodeId) ? leaderships.get(shard).here() : !leaderId.isEmpty();
     }
 
     /** The shards that this node leads now. */
@@ -200,8 +219,9 @@ public final class NodeShards implements LocalShards, LocalNode, AutoCloseable {
         if (known.here()) {
             return shard == leaving ? new ShardLeadership(shard, known.term(), "", false) : known;
         }
-        ShardStatus status = raft.status(shard);
-        return new ShardLeadership(shard, status.term(), status.leaderId(), false);
+        return status(shard)
+                .map(status -> new ShardLeadership(shard, status.term(), status.leaderId(), false))
+                .orElse(known);
     }
 
     @Override
@@ -226,7 +246,7 @@ public final class NodeShards implements LocalShards, LocalNode, AutoCloseable {
 
     @Override
     public ClaimMarks claimMarks(int shard) {
-        List<String> known = raft.appliedGroups(shard).claimMarks();
+        List<String> known = appliedGroups(shard).claimMarks();
         return new ClaimMarks(known.isEmpty() ? "" : known.get(known.size() - 1), known, takeOverClaims);
     }
 
@@ -239,14 +259,14 @@ public final class NodeShards implements LocalShards, LocalNode, AutoCloseable {
     public List<ShardState> shardStates() {
         List<ShardState> states = new ArrayList<>();
         for (int shard = 0; shard < count(); shard++) {
-            ShardStatus status = raft.status(shard);
+            ShardStatus status = raft().status(shard);
             states.add(new ShardState(
                     shard,
                     status.role(),
                     status.leaderId(),
                     status.term(),
                     new LogPositions(status.appliedIndex(), status.commitIndex(), status.snapshotIndex()),
-                    raft.appliedGroups(shard).featureLevel(),
+                    appliedGroups(shard).featureLevel(),
                     status.leaderChanges()));
         }
         return states;
@@ -259,22 +279,22 @@ public final class NodeShards implements LocalShards, LocalNode, AutoCloseable {
 
     @Override
     public String storeDigest(int shard) {
-        return HexFormat.of().formatHex(raft.digest(shard));
+        return HexFormat.of().formatHex(raft().digest(shard));
     }
 
     /** Ratis fails all proposals during a transfer, so the shard is drained first, unless the transfer may take long. */
     @Override
     public synchronized void transferLeadership(int shard, String toNodeId) throws IOException {
-        Optional<String> successor = raft.transfers(shard).readySuccessor(toNodeId);
+        Optional<String> successor = raft().transfers(shard).readySuccessor(toNodeId);
         if (successor.isEmpty()) {
-            raft.transfers(shard).moveTo(toNodeId);
+            raft().transfers(shard).moveTo(toNodeId);
             return;
         }
         leaving = shard;
         try {
             gateways.announce(shard);
             drain(leaders.get(shard));
-            raft.transfers(shard).moveTo(successor.get());
+            raft().transfers(shard).moveTo(successor.get());
         } finally {
             leaving = NO_SHARD;
             if (leaderships.get(shard).here()) {
@@ -285,7 +305,7 @@ public final class NodeShards implements LocalShards, LocalNode, AutoCloseable {
 
     /** Transfers every shard that this node leads, so that the other nodes need not detect its stop. Failures are only logged. */
     public void handOverAll() {
-        if (raft.transfers(0).isAlone()) {
+        if (led().isEmpty() || raft().transfers(0).isAlone()) {
             return;
         }
         for (int shard : led()) {
@@ -321,17 +341,16 @@ public final class NodeShards implements LocalShards, LocalNode, AutoCloseable {
 
     @Override
     public CompletableFuture<Boolean> proposeNodes(NodeDirectory next) {
-        return raft.changes().propose(next);
+        return raft().changes().propose(next);
     }
 
     @Override
     public long takeSnapshot(int shard) throws IOException {
-        return raft.takeSnapshot(shard);
+        return raft().takeSnapshot(shard);
     }
 
     @Override
     public void close() {
-        Optional.ofNullable(disk).ifPresent(DiskWatch::close);
         threads.forEach(ShardThread::close);
         ticker.shutdownNow();
         aside.shutdownNow();
@@ -341,13 +360,17 @@ public final class NodeShards implements LocalShards, LocalNode, AutoCloseable {
     /** Passes leadership on: first to what gateways are told, then to the shard's thread. */
     private final class Leadership implements LeadershipListener {
         private final int shard;
+        private boolean ended;
 
         Leadership(int shard) {
             this.shard = shard;
         }
 
         @Override
-        public void leaderReady(long term) {
+        public synchronized void leaderReady(long term) {
+            if (ended) {
+                return;
+            }
             ShardLeadership leadership = new ShardLeadership(shard, term, nodeId, true);
             leaderships.set(shard, leadership);
             leaders.get(shard).leaderReady(term);
@@ -355,12 +378,21 @@ public final class NodeShards implements LocalShards, LocalNode, AutoCloseable {
         }
 
         @Override
-        public void leaderLost() {
+        public synchronized void leaderLost() {
+            if (ended) {
+                return;
+            }
             ShardLeadership lost =
                     new ShardLeadership(shard, leaderships.get(shard).term(), "", false);
             leaderships.set(shard, lost);
             leaders.get(shard).leaderLost();
             gateways.leadershipChanged(lost);
+        }
+
+        /** Whatever the Raft server reports from now on is ignored. */
+        synchronized void end() {
+            leaderLost();
+            ended = true;
         }
     }
 }

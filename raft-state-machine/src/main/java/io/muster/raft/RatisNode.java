@@ -76,6 +76,7 @@ public final class RatisNode implements AutoCloseable {
     });
     private volatile long logLimitBytes = Long.MAX_VALUE;
     private final List<CatchUp> catchUps = new ArrayList<>();
+    private final Map<Integer, ReplicatedLog> logs = new ConcurrentHashMap<>();
     private final Map<Integer, LongConsumer> commitObservers = new ConcurrentHashMap<>();
     private final Map<RaftGroupId, FastFailover> failovers = new ConcurrentHashMap<>();
     private final Candidacies candidacies = new Candidacies();
@@ -398,6 +399,10 @@ public final class RatisNode implements AutoCloseable {
     }
 
     public ReplicatedLog log(int shard) {
+        return logs.computeIfAbsent(shard, this::newLog);
+    }
+
+    private ReplicatedLog newLog(int shard) {
         return new RatisReplicatedLog(
                 division(shard),
                 clientId,
@@ -419,7 +424,8 @@ public final class RatisNode implements AutoCloseable {
         return new StoreCopies(this, config.self().directory());
     }
 
-    ShardStore store(int shard) {
+    /** The shard's store of the moment. Throws IllegalStateException while it is being replaced, and once it is closed. */
+    public ShardStore store(int shard) {
         return machineOf(shard).store();
     }
 
@@ -504,5 +510,7 @@ public final class RatisNode implements AutoCloseable {
         peers.close();
         machines.values().forEach(ShardStateMachine::expectClose);
         server.close();
+        // The stores of divisions that have failed are still open.
+        machines.values().forEach(ShardStateMachine::close);
     }
 }

@@ -246,13 +246,18 @@ final class ShardStateMachine extends BaseStateMachine {
         fatalHandler.fatal(reason, cause);
     }
 
-    /** Ratis closes a division on any error of its own and lets the process live; a node that is half dead must stop. */
+    /**
+     * Ratis closes a division on any error of its own and lets the process live; a node that is half dead must stop. Decisions may read
+     * the store until then, so it stays open until the node closes.
+     */
     @Override
     public void close() {
         if (!closing && !failed && !leaving.getAsBoolean()) {
             fatal("the Raft division " + getGroupId() + " closed", new IllegalStateException("division closed"));
         }
-        closing = true;
+        if (!closing) {
+            return;
+        }
         applying.lock();
         try {
             closeStore();

@@ -9,6 +9,7 @@ import io.muster.rpc.client.AdminPeers.Peer;
 import io.muster.rpc.proto.AdminServiceGrpc;
 import io.muster.rpc.proto.AdminWire;
 import io.muster.rpc.transport.DaemonThreads;
+import io.muster.rpc.transport.ErrorDetails;
 import io.muster.runtime.ClaimCounts;
 import io.muster.session.ConnectedGateways;
 import io.muster.session.NodeIdentity;
@@ -91,14 +92,20 @@ final class NodeStates implements AutoCloseable {
                                 .setDigests(digests)
                                 .build(),
                         digests ? timeoutMillis : CallDeadlines.partMillis(timeoutMillis))
-                .exceptionally(failure -> AdminWire.NodeState.newBuilder()
-                        .setNodeId(peer.nodeId())
-                        .setTrouble(trouble(Status.fromThrowable(failure)))
-                        .build())
+                .exceptionally(failure -> unreachable(peer, failure))
                 .thenApply(state -> state.toBuilder()
                         .setRpcAddress(peer.address())
                         .setReachable(state.getTrouble().isEmpty())
                         .build());
+    }
+
+    /** A node whose coordinator is stopped names its disk in the refusal. */
+    private static AdminWire.NodeState unreachable(Peer peer, Throwable failure) {
+        AdminWire.NodeState.Builder state = AdminWire.NodeState.newBuilder()
+                .setNodeId(peer.nodeId())
+                .setTrouble(trouble(Status.fromThrowable(failure)));
+        ErrorDetails.find(failure, AdminWire.DiskStatus.class).ifPresent(state::setDisk);
+        return state.build();
     }
 
     /** Why a node did not answer. gRPC describes every failed connection as "io exception", so its cause says more. */

@@ -11,6 +11,8 @@ import org.junit.jupiter.api.Test;
 
 final class DiskWatchTest implements DiskWatch.Space {
     private static final long MB = ByteSizes.MEGABYTE;
+    private static final DiskLimits NO_WATERMARKS = new DiskLimits(0, 0, 0, MB);
+    private static final int MAX_LOOKS = 1_000;
 
     private long freeMegabytes = 2_000;
     private boolean broken;
@@ -33,19 +35,67 @@ final class DiskWatchTest implements DiskWatch.Space {
         List<String> changes = new ArrayList<>();
 
         try (DiskWatch watch = new DiskWatch(Path.of("/data"), DiskLimits.defaults(total(), 1), this)) {
+            watch.listen(state -> changes.add(freeMegabytes + " " + state));
             for (long free : new long[] {1024, 1023, 1025, 1000, 255, 257, 1100, 1200, 63}) {
                 freeMegabytes = free;
-                watch.look(state -> changes.add(free + " " + state));
+                watch.look();
             }
             broken = true;
-            watch.look(state -> changes.add("broken"));
+            watch.look();
 
             assertThat(watch.stopReason())
-                    .startsWith("the disk of /data has 63 MB free, which is below disk.stopBelowMegabytes (64 MB)");
+                    .startsWith(
+                            "the disk of /data has 63 MB free, which is too little for disk.stopBelowMegabytes (64 MB)");
         }
 
         assertThat(changes)
-                .containsExactly("1023 LOW", "255 REFUSING_NEW_GROUPS", "1100 LOW", "1200 OK", "63 STOPPING");
+                .containsExactly(
+                        "2000 OK", "1023 LOW", "255 REFUSING_NEW_GROUPS", "1100 LOW", "1200 OK", "63 STOPPING");
+    }
+
+    @Test
+    void failedWrite_withoutWatermarks_stopsUntilThereIsRoom() throws IOException {
+        try (DiskWatch watch = new DiskWatch(Path.of("/data"), NO_WATERMARKS, this)) {
+            freeMegabytes = 0;
+            assertThat(watch.blame(new IllegalStateException("division closed")))
+                    .isTrue();
+
+            freeMegabytes = 7;
+            assertThat(looksUntilRoom(watch)).isEqualTo(MAX_LOOKS);
+            freeMegabytes = 8;
+            assertThat(looksUntilRoom(watch)).isOne();
+        }
+    }
+
+    @Test
+    void failedWrites_ofADiskThatShowsRoom_areTriedAgainEverMoreSlowly() throws IOException {
+        try (DiskWatch watch = new DiskWatch(Path.of("/data"), NO_WATERMARKS, this)) {
+            List<Integer> pauses = new ArrayList<>();
+            for (int i = 0; i < 7; i++) {
+                watch.blame(new IOException("no flush", new IOException("Disk quota exceeded")));
+                assertThat(watch.stopReason()).endsWith("a write failed: Disk quota exceeded");
+                pauses.add(looksUntilRoom(watch));
+            }
+
+            assertThat(pauses).containsExactly(2, 4, 8, 16, 32, 64, 64);
+        }
+    }
+
+    @Test
+    void otherFailure_ofADiskWithRoom_isNotBlamedOnIt() throws IOException {
+        try (DiskWatch watch = new DiskWatch(Path.of("/data"), NO_WATERMARKS, this)) {
+            assertThat(watch.blame(new IOException("Input/output error"))).isFalse();
+            assertThat(watch.blame(null)).isFalse();
+            assertThat(watch.reading().state()).isEqualTo(DiskState.OK);
+        }
+    }
+
+    private static int looksUntilRoom(DiskWatch watch) {
+        int looks = 0;
+        for (; looks < MAX_LOOKS && watch.reading().state() == DiskState.STOPPING; looks++) {
+            watch.look();
+        }
+        return looks;
     }
 
     @Test

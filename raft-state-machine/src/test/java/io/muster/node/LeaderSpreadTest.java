@@ -165,11 +165,10 @@ final class LeaderSpreadTest {
         RatisNode raft = RatisNode.start(config, onFatal);
         NodeShards shards = new NodeShards(
                 new NodeConfig(id, new ClusterIdentity("test", "", 3, IDS), false, CoordinatorConfig.defaults("test")),
-                raft,
                 onFatal);
         SpreadingNode node = new SpreadingNode(raft, shards, new LeaderSpread(raft, shards));
         nodes.put(id, node);
-        shards.listen();
+        shards.attach(raft);
         node.spread().start(Duration.ofMillis(250));
         return node;
     }

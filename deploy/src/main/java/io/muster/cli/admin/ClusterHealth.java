@@ -39,7 +39,8 @@ record ClusterHealth(
                 .count();
         return new ClusterHealth(
                 nodes.stream()
-                        .filter(node -> !node.getReachable())
+                        .filter(node -> !node.getReachable()
+                                && node.getDisk().getState() != AdminWire.DiskStatus.State.STATE_STOPPING)
                         .map(AdminWire.NodeState::getNodeId)
                         .toList(),
                 IntStream.range(0, status.getShards())
@@ -80,7 +81,7 @@ record ClusterHealth(
         nodesDown.forEach(node -> problems.add("node " + node + " is down"));
         shardsWithoutLeader.forEach(shard -> problems.add("shard " + shard + " has no leader"));
         problems.addAll(diskProblems);
-        if (gateways == 0) {
+        if (gateways == 0 && diskProblems.isEmpty()) { // a stopped coordinator does not report its gateways
             problems.add("no gateway is connected");
         }
         if (gatewaysWithoutUpstream > 0) {

@@ -39,7 +39,7 @@ final class DiskText {
                 + ByteSizes.text(node.getDisk().getFreeBytes()) + " of disk left";
         return switch (node.getDisk().getState()) {
             case STATE_REFUSING_NEW_GROUPS -> Optional.of(free + " and refuses new groups");
-            case STATE_STOPPING -> Optional.of(free + " and stops");
+            case STATE_STOPPING -> Optional.of(free + ", and its coordinator is stopped");
             case STATE_OK, STATE_LOW, STATE_UNSPECIFIED, UNRECOGNIZED -> Optional.empty();
         };
     }

@@ -40,7 +40,7 @@ public final class ShardMeters {
     }
 
     /** Registers the meters of all of a node's shards. The warm-up's scratch shard is none of them. */
-    public static void register(NodeShards shards, RatisNode raft, Meters meters) {
+    public static void register(NodeShards shards, Meters meters) {
         meters.gauge("muster.coordinator.gateways", "Gateways connected to this node", shards.gateways()::count);
         if (shards.disk().isPresent()) {
             registerDisk(() -> shards.disk().orElseThrow(), meters);
@@ -49,8 +49,20 @@ public final class ShardMeters {
             ShardMeters one = new ShardMeters(shard, shards, meters);
             one.registerDecisions(shards.leader(shard).counters());
             one.registerGroups();
-            one.registerRaft(raft);
         }
+    }
+
+    /** Registers the meters that last as long as a Raft server. */
+    public static void registerRaft(NodeShards shards, RatisNode raft, Meters meters) {
+        for (int shard = 0; shard < shards.count(); shard++) {
+            new ShardMeters(shard, shards, meters).registerRaft(raft);
+        }
+    }
+
+    /** Removes what {@link #registerRaft(NodeShards, RatisNode, Meters)} has registered. */
+    public static void removeRaft(Meters meters) {
+        meters.removeAll("muster.raft.");
+        meters.removeAll("muster.store.");
     }
 
     private static void registerDisk(Supplier<DiskReading> disk, Meters meters) {

@@ -1,32 +1,29 @@
 package io.muster.cli.server;
 
+import io.grpc.ServerInterceptors;
 import io.muster.cli.config.MusterConfig;
 import io.muster.cli.monitoring.Readiness;
 import io.muster.cli.monitoring.ShardMeters;
-import io.muster.codec.NewerLevelException;
 import io.muster.disk.DiskState;
 import io.muster.disk.DiskWatch;
 import io.muster.gateway.metrics.Meters;
 import io.muster.gateway.upstream.GroupOffsetReader;
 import io.muster.node.ClusterMembership;
-import io.muster.node.LeaderSpread;
 import io.muster.node.MembershipConfig;
 import io.muster.node.NodeConfig;
 import io.muster.node.NodeShards;
 import io.muster.node.RefusalFile;
 import io.muster.node.StartException;
 import io.muster.raft.FatalHandler;
-import io.muster.raft.NodeChanges;
-import io.muster.raft.NotAMemberException;
 import io.muster.raft.RaftConfig;
 import io.muster.raft.RaftMember;
-import io.muster.raft.RatisNode;
 import io.muster.raft.SkippedEntry;
 import io.muster.rpc.AdminService;
 import io.muster.rpc.CoordinatorService;
 import io.muster.rpc.NodeEnvironment;
 import io.muster.rpc.PeerService;
 import io.muster.rpc.RpcServer;
+import io.muster.rpc.StoppedCoordinatorInterceptor;
 import io.muster.rpc.client.AdminPeers;
 import io.muster.rpc.proto.AdminWire.NodeFactsResponse.Certificate;
 import io.muster.security.ClusterTls;
@@ -41,67 +38,145 @@ import java.util.List;
 import java.util.Map;
 import java.util.Optional;
 import java.util.Set;
+import java.util.concurrent.CompletableFuture;
+import java.util.concurrent.ExecutionException;
+import java.util.concurrent.TimeUnit;
 import java.util.function.Supplier;
 import java.util.stream.IntStream;
-import org.slf4j.Logger;
-import org.slf4j.LoggerFactory;
 
-/** The coordinator of a process: Raft, shards and services. */
+/**
+ * The coordinator of a process. Its shards and services last as long as the process, so gateways still learn of each other and operators
+ * get a status while a full disk keeps the {@link CoordinatorRun} stopped.
+ */
 final class CoordinatorNode implements AutoCloseable {
-    private static final Logger LOG = LoggerFactory.getLogger(CoordinatorNode.class);
-    private static final Duration SPREAD_AFTER = Duration.ofSeconds(5);
-
+    private final MusterConfig config;
     private final ClusterMembership membership;
-    private final RatisNode raft;
-    private final NodeShards shards;
-    private final LeaderSpread spread;
-    private final AdminService admin;
+    private final DiskWatch disk;
     private final RpcServer server;
-    private final LocalCoordinator local;
-    private Optional<RefusalFile> refusals = Optional.empty();
+    private final Host host;
+    private final NodeShards shards;
+    private final AdminService admin;
+    private final RefusalFile refusals;
+    private final CoordinatorSupervisor supervisor;
+    private final CompletableFuture<Optional<Exception>> firstStart;
     private Optional<GroupOffsetReader> offsets = Optional.empty();
 
-    private CoordinatorNode(ClusterMembership membership, Started started, NodeShards shards, AdminService admin) {
+    /**
+     * What a coordinator gets from its process.
+     *
+     * @param skippedEntries entries of the Raft logs that are passed over
+     * @param meters where to publish metrics, if anywhere
+     * @param stop stops the process in good order, once this node has been removed
+     */
+    record Host(
+            Set<SkippedEntry> skippedEntries,
+            Optional<Meters> meters,
+            PidFile pidFile,
+            Runnable stop,
+            FatalHandler fatalHandler) {}
+
+    private CoordinatorNode(
+            MusterConfig config, ClusterMembership membership, DiskWatch disk, RpcServer server, Host host) {
+        this.config = config;
         this.membership = membership;
-        this.raft = started.raft();
-        this.shards = shards;
-        this.spread = new LeaderSpread(raft, shards);
-        this.admin = admin;
-        this.server = started.server();
-        this.local = new LocalCoordinator(shards.gateways(), shards, membership.identity());
+        this.disk = disk;
+        this.server = server;
+        this.host = host;
+        this.shards = new NodeShards(
+                new NodeConfig(
+                        config.node().id(),
+                        config.cluster().identity(),
+                        config.cluster().takeOverClaims(),
+                        config.coordinator()),
+                host.fatalHandler());
+        NodeIdentity identity = membership.identity();
+        AdminPeers peers = new AdminPeers(List.of(), config.cluster().credentials());
+        identity.nodes().follow(directory -> peers.follow(AdminPeers.of(directory)));
+        this.admin = new AdminService(identity, shards, shards, peers, shards.gateways());
+        admin.describe(environment(config, Optional::empty));
+        this.refusals = RefusalFile.open(
+                config.node().dataDirectory(), shards.gateways().refusals());
+        shards.follow(disk);
+        disk.start();
+        this.supervisor = new CoordinatorSupervisor(disk, this::startRun, host.fatalHandler());
+        this.firstStart = supervisor.start();
     }
 
     /**
-     * Starts it.
+     * Opens its port and begins its start; {@link #awaitStart} completes that.
      *
-     * @param skippedEntries entries of the Raft logs that are passed over
-     * @throws StartException if a port or the data directory cannot be had, or the directory or the other nodes belong to another
-     *     cluster
+     * @throws StartException if a port or the data directory cannot be had, or the directory belongs to another cluster
      */
-    static CoordinatorNode start(MusterConfig config, Set<SkippedEntry> skippedEntries, FatalHandler fatalHandler)
-            throws StartException {
+    static CoordinatorNode open(MusterConfig config, Host host) throws StartException {
         MusterConfig.ConfiguredNode self = config.self();
-        Ports.requireFree("nodes[" + self.id() + "].raft", config.bound(self.raft()));
+        requireRaftPort(config);
         Ports.requireFree("nodes[" + self.id() + "].rpc", config.bound(self.rpc()));
         DiskWatch disk = measureDisk(config);
         ClusterMembership membership = ClusterMembership.check(membershipConfig(config));
         RpcServer server = listen(config, membership);
         try {
-            membership.meetPeers(
-                    AdminPeers.of(membership.identity().nodes().current()),
-                    config.cluster().credentials());
-            RatisNode raft = startRaft(raftConfig(config, skippedEntries), membership, fatalHandler);
-            try {
-                membership.adoptStoredIdentity(raft);
-                return serve(config, membership, new Started(raft, server, disk), fatalHandler);
-            } catch (StartException | RuntimeException e) {
-                close(raft);
-                throw e;
-            }
-        } catch (StartException | RuntimeException e) {
+            return new CoordinatorNode(config, membership, disk, server, host);
+        } catch (RuntimeException e) {
             server.close();
             throw e;
         }
+    }
+
+    private static void requireRaftPort(MusterConfig config) throws StartException {
+        Ports.requireFree(
+                "nodes[" + config.self().id() + "].raft",
+                config.bound(config.self().raft()));
+    }
+
+    private CoordinatorRun startRun(FatalHandler failures) throws StartException {
+        requireRaftPort(config);
+        host.pidFile().writeIfEmpty();
+        CoordinatorRun run = CoordinatorRun.start(
+                raftConfig(config, host.skippedEntries()), membership, shards, host.meters(), failures);
+        run.followNodes(host.stop(), host.fatalHandler());
+        return run;
+    }
+
+    /** Waits until the start has ended in any way, but no longer than this. Returns whether it has. */
+    boolean endsStartWithin(Duration timeout) {
+        return firstStart
+                .handle((result, failure) -> true)
+                .completeOnTimeout(false, timeout.toMillis(), TimeUnit.MILLISECONDS)
+                .join();
+    }
+
+    /** Lets the gateways of other processes connect. */
+    void serveGateways() {
+        server.add(new CoordinatorService(shards.gateways(), shards, membership.identity(), server.loop()));
+    }
+
+    /**
+     * Waits until the coordinator runs or waits for room on its disk, however long that takes, and then serves all calls.
+     *
+     * @throws StartException if it cannot start
+     */
+    void awaitStart() throws StartException {
+        Optional<Exception> failure;
+        try {
+            failure = firstStart.get();
+        } catch (InterruptedException e) {
+            Thread.currentThread().interrupt();
+            throw new StartException("interrupted while starting", e);
+        } catch (ExecutionException e) {
+            throw new IllegalStateException("the coordinator did not start", e.getCause());
+        }
+        if (failure.isPresent()) {
+            throw failure.get() instanceof StartException known
+                    ? known
+                    : new StartException("the coordinator did not start: " + failure.get(), failure.get());
+        }
+        readLag(config);
+        host.meters().ifPresent(meters -> ShardMeters.register(shards, meters));
+        serveGateways();
+        server.add(() ->
+                ServerInterceptors.intercept(admin, new StoppedCoordinatorInterceptor(supervisor::isRunning, disk)));
+        server.setServing(true);
+        disk.listen(state -> server.setServing(state != DiskState.STOPPING));
     }
 
     static MembershipConfig membershipConfig(MusterConfig config) {
@@ -114,11 +189,7 @@ final class CoordinatorNode implements AutoCloseable {
 
     private static DiskWatch measureDisk(MusterConfig config) throws StartException {
         try {
-            DiskWatch disk = DiskWatch.of(config.node().dataDirectory(), config.disk());
-            if (disk.reading().state() == DiskState.STOPPING) {
-                throw new StartException(disk.stopReason(), null);
-            }
-            return disk;
+            return DiskWatch.of(config.node().dataDirectory(), config.disk());
         } catch (IOException e) {
             throw new StartException(
                     "the free space of " + config.node().dataDirectory() + " is unknown: " + rootOf(e), e);
@@ -134,56 +205,6 @@ final class CoordinatorNode implements AutoCloseable {
         } catch (IOException e) {
             throw new StartException(config.self().rpc() + " cannot be listened on: " + rootOf(e), e);
         }
-    }
-
-    private static RatisNode startRaft(RaftConfig config, ClusterMembership membership, FatalHandler fatalHandler)
-            throws StartException {
-        try {
-            return RatisNode.start(config, membership.identity().nodes(), fatalHandler);
-        } catch (NotAMemberException e) {
-            throw new StartException(String.valueOf(e.getMessage()), e);
-        } catch (IOException | RuntimeException e) {
-            Optional<NewerLevelException> newer = NewerLevelException.in(e);
-            if (newer.isPresent()) {
-                throw new StartException(String.valueOf(newer.get().getMessage()), e);
-            }
-            throw new StartException(
-                    "the Raft log in " + config.self().directory() + " cannot be opened: " + rootOf(e), e);
-        }
-    }
-
-    private record Started(RatisNode raft, RpcServer server, DiskWatch disk) {}
-
-    private static CoordinatorNode serve(
-            MusterConfig config, ClusterMembership membership, Started started, FatalHandler fatalHandler) {
-        NodeShards shards = new NodeShards(
-                new NodeConfig(
-                        config.node().id(),
-                        config.cluster().identity(),
-                        config.cluster().takeOverClaims(),
-                        config.coordinator()),
-                started.raft(),
-                fatalHandler);
-        NodeIdentity identity = membership.identity();
-        AdminPeers peers = new AdminPeers(List.of(), config.cluster().credentials());
-        identity.nodes().follow(directory -> peers.follow(AdminPeers.of(directory)));
-        AdminService admin = new AdminService(identity, shards, shards, peers, shards.gateways());
-        admin.describe(environment(config, Optional::empty));
-        RpcServer server = started.server();
-        RefusalFile refusals = RefusalFile.open(
-                config.node().dataDirectory(), shards.gateways().refusals());
-        server.add(new CoordinatorService(shards.gateways(), shards, identity, server.loop()));
-        CoordinatorNode node = new CoordinatorNode(membership, started, shards, admin);
-        node.refusals = Optional.of(refusals);
-        node.readLag(config);
-        server.add(admin);
-        shards.follow(started.disk(), fatalHandler);
-        shards.listen();
-        if (config.raft().spreadLeaders()) {
-            node.spread.start(SPREAD_AFTER);
-        }
-        server.setServing(true);
-        return node;
     }
 
     private static List<RaftMember> members(MusterConfig config) {
@@ -216,39 +237,10 @@ final class CoordinatorNode implements AutoCloseable {
         }
     }
 
-    /**
-     * Takes part in changes of the cluster's nodes from now on.
-     *
-     * @param stop stops the process in good order, once this node has been removed
-     */
-    void followNodes(Runnable stop, FatalHandler fatalHandler) {
-        raft.changes().start(new NodeChanges.Host() {
-            @Override
-            public void handOver(int shard) throws IOException {
-                shards.transferLeadership(shard, "");
-            }
-
-            @Override
-            public void removed(String reason) {
-                LOG.atWarn().addKeyValue("reason", reason).log("this node is no longer a member, and stops");
-                stop.run();
-            }
-
-            @Override
-            public void superseded(String reason) {
-                fatalHandler.fatal(reason, null);
-            }
-        });
-    }
-
-    /** Publishes the metrics of all shards. */
-    void measure(Meters meters) {
-        ShardMeters.register(shards, raft, meters);
-    }
-
-    /** A coordinator is ready while it knows a leader of every shard. It does not need upstream. */
+    /** A coordinator is ready while it knows a leader of every shard, and its disk is not full. It does not need upstream. */
     void addChecks(Readiness readiness) {
         readiness.require("quorum", () -> IntStream.range(0, shards.count()).allMatch(shards::hasLeader));
+        readiness.require("disk", () -> disk.reading().state() != DiskState.STOPPING);
     }
 
     /** Includes the certificate of this process's gateway in what {@code muster doctor} checks. */
@@ -279,37 +271,29 @@ final class CoordinatorNode implements AutoCloseable {
 
     /** For the gateway of this process. */
     LocalCoordinator local() {
-        return local;
+        return new LocalCoordinator(shards.gateways(), shards, membership.identity());
     }
 
     /** Prepares for a stop: reports the node as not serving and hands its shards to other nodes. */
     void handOver() {
+        disk.close();
         server.setServing(false);
-        spread.close();
-        shards.handOverAll();
+        supervisor.handOver();
     }
 
     @Override
     public void close() {
-        spread.close();
-        membership.close();
+        disk.close();
         server.close();
         admin.close();
-        refusals.ifPresent(RefusalFile::close);
+        supervisor.close();
+        membership.close();
+        refusals.close();
         offsets.ifPresent(GroupOffsetReader::close);
         shards.close();
-        close(raft);
     }
 
-    private static void close(RatisNode raft) {
-        try {
-            raft.close();
-        } catch (IOException e) {
-            LOG.warn("the Raft server did not close cleanly", e);
-        }
-    }
-
-    private static String rootOf(Throwable failure) {
+    static String rootOf(Throwable failure) {
         Throwable root = failure;
         while (root.getCause() != null) {
             root = root.getCause();

@@ -14,8 +14,10 @@ import io.muster.raft.SkippedEntry;
 import io.muster.rpc.transport.DaemonThreads;
 import io.muster.security.ClusterTls;
 import java.net.InetSocketAddress;
+import java.time.Duration;
 import java.util.Optional;
 import java.util.Set;
+import java.util.concurrent.CompletableFuture;
 import java.util.concurrent.CountDownLatch;
 import java.util.concurrent.atomic.AtomicBoolean;
 import org.jspecify.annotations.Nullable;
@@ -26,9 +28,13 @@ import org.slf4j.LoggerFactory;
 public final class MusterServer {
     private static final Logger LOG = LoggerFactory.getLogger(MusterServer.class);
 
+    /** How long the gateway waits for a coordinator that is still starting, as when it waits for other nodes. */
+    private static final Duration GATEWAY_DELAY = Duration.ofSeconds(10);
+
     private final MusterConfig config;
     private final Set<SkippedEntry> skippedEntries;
     private final FatalHandler fatalHandler;
+    private final CompletableFuture<Boolean> started = new CompletableFuture<>();
     private final CountDownLatch stopped = new CountDownLatch(1);
     private final AtomicBoolean dying = new AtomicBoolean();
     private final Readiness readiness = new Readiness();
@@ -52,31 +58,30 @@ public final class MusterServer {
         this.skippedEntries = Set.copyOf(skippedEntries);
     }
 
-    /** Starts all roles; returns when their ports are open, which may be before there is a quorum or a broker. */
+    /** Starts all roles; returns when their ports are open, which may be before there is a quorum, a broker or room on the disk. */
     public void start() throws StartException {
         checkSkippedEntries();
         if (config.cluster().credentials() instanceof ClusterTls tls) {
             ExpiryWarning.start(tls.expiry());
         }
-        pidFile = PidFile.take(config.node().dataDirectory());
+        PidFile lock = PidFile.take(config.node().dataDirectory());
+        pidFile = lock;
         try {
-            startRoles(startMonitoring());
+            startRoles(startMonitoring(), lock);
         } catch (StartException | RuntimeException e) {
             stop();
             throw e;
         }
         running = true;
-        if (coordinator != null) {
-            coordinator.followNodes(this::stop, this::fatal);
-        }
+        started.complete(true);
     }
 
     /** Logs that the node has started and when it is ready, and begins the warm-up. */
     void announce() {
         logStart();
         if (config.raft().warmUp() && config.cluster().nodes().size() > 1) {
-            Optional<GatewayNode> started = Optional.ofNullable(gateway);
-            DaemonThreads.named("warm-up").newThread(() -> warmUp(started)).start();
+            Optional<GatewayNode> own = Optional.ofNullable(gateway);
+            DaemonThreads.named("warm-up").newThread(() -> warmUp(own)).start();
         }
     }
 
@@ -96,12 +101,30 @@ public final class MusterServer {
         return Optional.of(monitoring.meters());
     }
 
-    private void startRoles(Optional<Meters> meters) throws StartException {
-        if (config.node().has(Role.COORDINATOR)) {
-            coordinator = CoordinatorNode.start(config, skippedEntries, this::fatal);
-            coordinator.addChecks(readiness);
-            meters.ifPresent(coordinator::measure);
+    private void startRoles(Optional<Meters> meters, PidFile lock) throws StartException {
+        if (!config.node().has(Role.COORDINATOR)) {
+            startConsoleAndGateway(meters);
+            return;
         }
+        CoordinatorNode node = CoordinatorNode.open(
+                config, new CoordinatorNode.Host(skippedEntries, meters, lock, this::stopOnceStarted, this::fatal));
+        coordinator = node;
+        node.addChecks(readiness);
+        if (node.endsStartWithin(GATEWAY_DELAY)) {
+            node.awaitStart();
+            startConsoleAndGateway(meters);
+        } else {
+            node.serveGateways();
+            startConsoleAndGateway(meters);
+            node.awaitStart();
+        }
+    }
+
+    private void stopOnceStarted() {
+        var unused = started.thenRun(this::stop);
+    }
+
+    private void startConsoleAndGateway(Optional<Meters> meters) throws StartException {
         if (config.monitoring().console().isOn()) {
             console = ConsoleServer.start(
                     config.monitoring().console(),
@@ -118,12 +141,12 @@ public final class MusterServer {
     }
 
     /** A failure costs only speed. */
-    private void warmUp(Optional<GatewayNode> started) {
+    private void warmUp(Optional<GatewayNode> own) {
         try {
             if (config.node().has(Role.COORDINATOR)) {
                 WarmUp.run();
             }
-            started.ifPresent(GatewayNode::warmUp);
+            own.ifPresent(GatewayNode::warmUp);
             LOG.info("the warm-up is done");
         } catch (RuntimeException e) {
             LOG.warn("the warm-up failed", e);

@@ -34,11 +34,27 @@ final class PidFile implements AutoCloseable {
                 channel.close();
                 throw new StartException("another Muster process uses " + dataDirectory, null);
             }
-            Path file = dataDirectory.resolve("muster.pid");
-            Files.writeString(file, ProcessHandle.current().pid() + "\n", StandardCharsets.US_ASCII);
-            return new PidFile(file, channel);
+            PidFile taken = new PidFile(dataDirectory.resolve("muster.pid"), channel);
+            taken.write();
+            return taken;
         } catch (IOException e) {
             throw new StartException(dataDirectory + " cannot be written: " + e.getMessage(), e);
+        }
+    }
+
+    /** Only the lock is needed to run, so a full disk does not keep a gateway from starting. */
+    private void write() {
+        try {
+            Files.writeString(file, ProcessHandle.current().pid() + "\n", StandardCharsets.US_ASCII);
+        } catch (IOException e) {
+            LOG.atWarn().addKeyValue("reason", e.getMessage()).log("muster.pid cannot be written");
+        }
+    }
+
+    /** Makes up for a write that has failed. */
+    void writeIfEmpty() {
+        if (file.toFile().length() == 0) {
+            write();
         }
     }
 

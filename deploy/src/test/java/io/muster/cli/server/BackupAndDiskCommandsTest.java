@@ -1,11 +1,9 @@
 package io.muster.cli.server;
 
 import static org.assertj.core.api.Assertions.assertThat;
-import static org.assertj.core.api.Assertions.assertThatThrownBy;
 
 import io.muster.cli.CommandRun;
 import io.muster.cli.config.ConfigFile;
-import io.muster.node.StartException;
 import io.muster.testing.TestPorts;
 import java.io.IOException;
 import java.nio.file.Files;
@@ -94,12 +92,13 @@ class BackupAndDiskCommandsTest {
     }
 
     @Test
-    void start_belowTheLastWatermark_isRefused() throws Exception {
-        Path config = config("full", "name: test", "stopBelowMegabytes: " + HUGE);
+    void start_belowTheLastWatermark_leavesTheCoordinatorStopped_andSaysWhy() throws Exception {
+        start(config("full", "name: test", "stopBelowMegabytes: " + HUGE));
 
-        assertThatThrownBy(() -> start(config))
-                .isInstanceOf(StartException.class)
-                .hasMessageContaining("below disk.stopBelowMegabytes");
+        admin("cluster status").assertFailed(3, "of disk left, and its coordinator is stopped");
+        admin("doctor").assertFailed(3, "MB free, and its coordinator is stopped");
+        admin("cluster snapshot").assertFailed(1, "too little for disk.stopBelowMegabytes");
+        assertThat(directory.resolve("full").toFile().list()).containsOnly("muster.lock", "muster.pid");
     }
 
     private void start(Path config) throws Exception {

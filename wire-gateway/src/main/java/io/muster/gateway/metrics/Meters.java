@@ -72,6 +72,13 @@ public record Meters(MeterRegistry registry, Tags labels) {
         gauge(name, help, () -> value.getAsBoolean() ? 1 : 0);
     }
 
+    /** Removes all meters whose names begin like this, whatever their labels. */
+    public void removeAll(String prefix) {
+        registry.getMeters().stream()
+                .filter(meter -> meter.getId().getName().startsWith(prefix))
+                .forEach(registry::remove);
+    }
+
     /** A latency histogram. All have the same buckets. */
     public Timer histogram(String name, String help) {
         return Timer.builder(name)

@@ -1,0 +1,36 @@
+package io.muster.node;
+
+import io.muster.raft.RatisNode;
+import io.muster.runtime.LogEntry;
+import io.muster.runtime.ProposalOutcome;
+import io.muster.runtime.ReplicatedLog;
+import java.util.Optional;
+import java.util.concurrent.CompletableFuture;
+import java.util.function.Supplier;
+
+/** A shard's log in the Raft server that runs at the moment, if one does. */
+final class AttachedLog implements ReplicatedLog {
+    private static final ProposalOutcome STOPPED = new ProposalOutcome.Unknown("the coordinator is stopped");
+
+    private final int shard;
+    private final Supplier<Optional<RatisNode>> server;
+
+    AttachedLog(int shard, Supplier<Optional<RatisNode>> server) {
+        this.shard = shard;
+        this.server = server;
+    }
+
+    @Override
+    public CompletableFuture<ProposalOutcome> propose(LogEntry entry) {
+        return server.get()
+                .map(raft -> raft.log(shard).propose(entry))
+                .orElseGet(() -> CompletableFuture.completedFuture(STOPPED));
+    }
+
+    @Override
+    public CompletableFuture<Boolean> confirmLeadership(long term) {
+        return server.get()
+                .map(raft -> raft.log(shard).confirmLeadership(term))
+                .orElseGet(() -> CompletableFuture.completedFuture(false));
+    }
+}
