@@ -11,7 +11,10 @@ import java.util.concurrent.TimeUnit;
 import org.slf4j.Logger;
 import org.slf4j.LoggerFactory;
 
-/** The one thread that decides for a shard. What fails in it unexpectedly stops the process: its state could be wrong. */
+/**
+ * The one thread that decides for a shard. The leader handles what a decision throws. Only what it lets through stops the
+ * process: an error of the JVM, such as a class that cannot be loaded.
+ */
 final class ShardThread implements TimerService, AutoCloseable {
     private static final Logger LOG = LoggerFactory.getLogger(ShardThread.class);
 
@@ -74,7 +77,7 @@ final class ShardThread implements TimerService, AutoCloseable {
             try {
                 task.run();
             } catch (RuntimeException | Error e) {
-                fatalHandler.fatal("a decision failed", e);
+                fatalHandler.fatal("a shard's thread failed", e);
             }
         };
     }

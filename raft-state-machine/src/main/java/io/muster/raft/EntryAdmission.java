@@ -50,6 +50,8 @@ final class EntryAdmission {
             return Optional.empty();
         } catch (UnknownRecordException e) {
             return Optional.of(String.valueOf(e.getMessage()));
+        } catch (RuntimeException | StackOverflowError e) {
+            return Optional.of(e.toString());
         }
     }
 

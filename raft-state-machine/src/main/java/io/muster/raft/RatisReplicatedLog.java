@@ -7,6 +7,7 @@ import io.muster.runtime.ProposalOutcome;
 import io.muster.runtime.ProposalOutcome.Judged;
 import io.muster.runtime.ProposalOutcome.TooLarge;
 import io.muster.runtime.ProposalOutcome.Unknown;
+import io.muster.runtime.ProposalOutcome.Unwritable;
 import io.muster.runtime.ProposalOutcome.Verdict;
 import io.muster.runtime.ReplicatedLog;
 import java.io.IOException;
@@ -61,6 +62,9 @@ final class RatisReplicatedLog implements ReplicatedLog {
         if (reply == null || failure != null) {
             return new Unknown(String.valueOf(failure));
         }
+        if (reply.getException() != null && reply.getException().getCause() instanceof EntryRefusedException refused) {
+            return new Unwritable(refused);
+        }
         if (!reply.isSuccess()) {
             return new Unknown(String.valueOf(reply.getException()));
         }
@@ -88,7 +92,7 @@ final class RatisReplicatedLog implements ReplicatedLog {
                 .build();
         try {
             return ((RaftClientAsynchronousProtocol) division).submitClientRequestAsync(request);
-        } catch (IOException e) {
+        } catch (IOException | RuntimeException e) {
             return CompletableFuture.failedFuture(e);
         }
     }

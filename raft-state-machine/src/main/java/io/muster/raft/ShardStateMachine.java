@@ -286,7 +286,7 @@ final class ShardStateMachine extends BaseStateMachine {
                     .addKeyValue("clientId", request.getClientId())
                     .addKeyValue("reason", reason)
                     .log("an entry is not appended");
-            transaction.setException(new IOException(reason));
+            transaction.setException(new EntryRefusedException(reason));
         });
         return transaction;
     }

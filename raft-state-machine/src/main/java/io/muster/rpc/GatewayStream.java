@@ -71,6 +71,7 @@ final class GatewayStream implements StreamObserver<Wire.GatewayFrame>, Connecte
     private final SendQueue<OwnedChange> newGroups;
     private final Consumer<NodeDirectory> nodesFollower = this::nodesChanged;
     private final RefusalLog unknown = new RefusalLog("a message of a newer gateway is refused; finish the upgrade");
+    private final RefusalLog unencodable = new RefusalLog("an answer cannot be encoded; please report this defect");
     private final GatewaySilence silence;
     private String gatewayId = "";
     private volatile String version = "";
@@ -400,7 +401,7 @@ final class GatewayStream implements StreamObserver<Wire.GatewayFrame>, Connecte
         Wire.Replies.Builder replies = Wire.Replies.newBuilder();
         int bytes = 0;
         for (Answered next = answered.poll(); next != null; next = answered.poll()) {
-            Wire.Reply reply = encode(next);
+            Wire.Reply reply = encodeOrRefuse(next);
             replies.addReplies(reply);
             bytes += reply.getSerializedSize();
             unanswered--;
@@ -412,6 +413,18 @@ final class GatewayStream implements StreamObserver<Wire.GatewayFrame>, Connecte
         }
         if (replies.getRepliesCount() > 0) {
             write(Wire.NodeFrame.newBuilder().setReplies(replies).build());
+        }
+    }
+
+    /** A reply that cannot be encoded must not take the others of its frame with it. */
+    private Wire.Reply encodeOrRefuse(Answered answered) {
+        try {
+            return encode(answered);
+        } catch (RuntimeException | StackOverflowError e) {
+            unencodable.add(gatewayId, e.toString());
+            Response refusal = new Response.Refused(
+                    GroupError.COORDINATOR_NOT_AVAILABLE, "The coordinator failed to encode its answer.");
+            return encode(new Answered(answered.correlationId(), new CoordinatorAnswer.Decided(refusal)));
         }
     }
 

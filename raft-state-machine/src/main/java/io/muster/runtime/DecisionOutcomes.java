@@ -1,8 +1,10 @@
 package io.muster.runtime;
 
+import io.muster.core.ClaimOutcome.Unavailable;
 import io.muster.core.Decision;
 import io.muster.core.GroupError;
 import io.muster.core.InternalCommand;
+import io.muster.core.InternalCommand.ClaimReported;
 import io.muster.core.InternalCommand.TargetComputed;
 import io.muster.core.TimerChange;
 import io.muster.runtime.ProposalOutcome.TooLarge;
@@ -13,20 +15,27 @@ import org.slf4j.LoggerFactory;
 
 /** Updates a group and answers its commands once a decision is applied, is too large, or fails. Confined to the shard's thread. */
 final class DecisionOutcomes implements Proposals.Steps {
-    private static final String FAILED = "The coordinator failed to decide on the request; its log says why.";
+    static final String FAILED = "The coordinator failed to decide on the request; its log says why.";
     private static final Logger LOG = LoggerFactory.getLogger(DecisionOutcomes.class);
 
     private final ShardParts parts;
     private final LeaderRounds rounds;
     private final OwnedGroupsAnnouncer owned;
     private final StartedEffects effects;
+    private final FailingGroups failing;
     private final DecisionLog decisionLog;
 
-    DecisionOutcomes(ShardParts parts, LeaderRounds rounds, OwnedGroupsAnnouncer owned, StartedEffects effects) {
+    DecisionOutcomes(
+            ShardParts parts,
+            LeaderRounds rounds,
+            OwnedGroupsAnnouncer owned,
+            StartedEffects effects,
+            FailingGroups failing) {
         this.parts = parts;
         this.rounds = rounds;
         this.owned = owned;
         this.effects = effects;
+        this.failing = failing;
         this.decisionLog = new DecisionLog(parts.shard());
     }
 
@@ -117,7 +126,8 @@ final class DecisionOutcomes implements Proposals.Steps {
             parts.deliver(new TargetComputed(mailbox.groupId(), Optional.empty()));
             return;
         }
-        giveUp(mailbox); // a timer of the group, or the outcome of an effect, is among what is dropped
+        // A timer of the group, or the outcome of an effect, is among what is dropped.
+        giveUp(mailbox, LeaderRounds.RETRY_MILLIS);
     }
 
     /** Drops the group from memory, with its timers; the next decision reloads it from the store. */
@@ -138,37 +148,72 @@ final class DecisionOutcomes implements Proposals.Steps {
                     mailbox.doubt();
                 } else {
                     poison(mailbox);
-                    rounds.visitLater(mailbox.groupId());
+                    rounds.visitLater(mailbox.groupId(), LeaderRounds.RETRY_MILLIS);
                 }
             });
         }
     }
 
-    /** Handles a defect or an unreadable store. */
+    /**
+     * Handles a decision that threw, or whose records cannot be written. It has changed nothing, so the group keeps its memory and its
+     * timers. The commands are decided again in parts, and only one that fails by itself is refused.
+     */
     @Override
-    public void failed(GroupMailbox mailbox, List<PendingCommand> commands, RuntimeException cause) {
-        parts.counters().failed();
-        LOG.atError()
-                .addKeyValue("groupId", mailbox.groupId())
-                .addKeyValue("shard", parts.shard())
-                .setCause(cause)
-                .log("no decision on the group's commands");
-        commands.forEach(command -> command.refuse(GroupError.COORDINATOR_NOT_AVAILABLE, FAILED));
-        if (!isOurs(mailbox)) {
+    public void undecided(GroupMailbox mailbox, List<PendingCommand> commands, Throwable cause) {
+        failing.add(mailbox.groupId(), cause);
+        parts.mailboxes().touch(mailbox);
+        if (mailbox.splitFailed(commands)) {
             return;
         }
-        giveUp(mailbox);
+        for (PendingCommand pending : commands) {
+            pending.refuse(GroupError.COORDINATOR_NOT_AVAILABLE, FAILED);
+            if (pending.command() instanceof InternalCommand command) {
+                recover(mailbox, command);
+            }
+        }
+    }
+
+    /** Nobody repeats an internal command. Those not named here need no repetition: a heartbeat, a timer or a sweep follows them. */
+    private void recover(GroupMailbox mailbox, InternalCommand failed) {
+        String groupId = mailbox.groupId();
+        long delayMillis = failing.retryDelayMillis(groupId);
+        if (failed instanceof InternalCommand.TimerFired fired) {
+            parts.timers()
+                    .apply(groupId, List.of(new TimerChange.ArmUnlessArmed(fired.timer(), delayMillis, fired.epoch())));
+        } else if (failed instanceof TargetComputed computed
+                && computed.target().isPresent()) {
+            parts.deliver(new TargetComputed(groupId, Optional.empty()));
+        } else if (failed instanceof ClaimReported reported && !(reported.outcome() instanceof Unavailable)) {
+            if (reported.outcome().isFinal()) {
+                parts.deliver(new ClaimReported(groupId, reported.operation(), new Unavailable(FAILED)));
+            }
+        } else if (failed instanceof InternalCommand.Loaded
+                || failed instanceof TargetComputed
+                || failed instanceof ClaimReported) {
+            giveUp(mailbox, delayMillis); // the leader memory would wait for ever
+        }
+    }
+
+    /** Handles an unreadable group, or a defect that may have left its mailbox half updated. */
+    @Override
+    public void failed(GroupMailbox mailbox, List<PendingCommand> commands, Throwable cause) {
+        failing.add(mailbox.groupId(), cause);
+        commands.forEach(command -> command.refuse(GroupError.COORDINATOR_NOT_AVAILABLE, FAILED));
+        if (isOurs(mailbox)) {
+            giveUp(mailbox, failing.retryDelayMillis(mailbox.groupId()));
+        }
     }
 
     /**
      * Refuses all pending commands, because an immediate retry would fail too. The next command reloads the group. A visit is also
      * scheduled, because the group's timers are lost.
      */
-    private void giveUp(GroupMailbox mailbox) {
+    private void giveUp(GroupMailbox mailbox, long visitDelayMillis) {
         poison(mailbox);
+        parts.mailboxes().untouch(mailbox);
         mailbox.takeAll().forEach(command -> command.refuse(GroupError.COORDINATOR_NOT_AVAILABLE, FAILED));
-        if (mailbox.failed()) {
-            rounds.visitAgain(mailbox.groupId(), mailbox.failures());
+        if (mailbox.awaitVisit()) {
+            rounds.visitLater(mailbox.groupId(), visitDelayMillis);
         }
     }
 }

@@ -67,6 +67,7 @@ final class DecisionRounds {
                 decide(mailbox, round);
             }
         }
+        parts.inbox().threadWatch().beginStep("");
         if (!round.changing().isEmpty()) {
             proposals.propose(round.changing());
         }
@@ -76,6 +77,7 @@ final class DecisionRounds {
     }
 
     private void decide(GroupMailbox mailbox, Round round) {
+        parts.inbox().threadWatch().beginStep(mailbox.groupId());
         List<PendingCommand> commands = List.of();
         try {
             decider.load(mailbox);
@@ -86,12 +88,22 @@ final class DecisionRounds {
             if (commands.isEmpty()) {
                 settle(mailbox);
             } else {
-                follow(mailbox, new PendingReplies(decider.decide(mailbox, commands), commands), round);
+                decide(mailbox, commands, round);
             }
-            mailbox.decided();
-        } catch (RuntimeException e) {
+        } catch (RuntimeException | StackOverflowError e) {
             outcomes.failed(mailbox, commands, e);
         }
+    }
+
+    private void decide(GroupMailbox mailbox, List<PendingCommand> commands, Round round) {
+        Decision decision;
+        try {
+            decision = decider.decide(mailbox, commands);
+        } catch (RuntimeException | StackOverflowError e) {
+            outcomes.undecided(mailbox, commands, e);
+            return;
+        }
+        follow(mailbox, new PendingReplies(decision, commands), round);
     }
 
     /** Adds the decision to the round last, because the round proposes or confirms it even if a later step fails. */

@@ -41,10 +41,15 @@ final class GroupMailbox {
     /** Whether the last decision covered part of a split batch, without the waiting commands. */
     private boolean waitingLeftOut;
 
+    /** Whether the last decision covered part of a split batch. */
+    private boolean tookPart;
+
+    /** The answers of the last whole batch on which a decision failed. They identify its commands. */
+    private List<?> failedBatch = List.of();
+
     private boolean inFlight;
     private boolean doubted;
     private boolean forgotten;
-    private int failures;
     private long neededUntilMillis = LeaderMemory.NEVER;
     private boolean toBeVisited;
     private ClaimStatus countedClaim = ClaimStatus.NONE;
@@ -160,22 +165,11 @@ final class GroupMailbox {
         inFlight = next;
     }
 
-    /** Resets the failure count. */
-    void decided() {
-        failures = 0;
-    }
-
-    /** Counts a failed decision; returns true if no visit is scheduled yet. */
-    boolean failed() {
-        failures++;
+    /** Notes that the group needs a visit; returns true if none is scheduled yet. */
+    boolean awaitVisit() {
         boolean arrange = !toBeVisited;
         toBeVisited = true;
         return arrange;
-    }
-
-    /** The number of consecutive failed decisions. */
-    int failures() {
-        return failures;
     }
 
     /** Notes that the scheduled visit has started. */
@@ -209,6 +203,25 @@ final class GroupMailbox {
         arrived.split(tooLarge);
     }
 
+    /**
+     * Splits the batch that was taken last, to find the command that made its decision fail. Returns false if there is nothing left to
+     * find: the batch is one command, or its commands each wait when alone, and have now failed together again.
+     */
+    boolean splitFailed(List<PendingCommand> failed) {
+        if (failed.size() <= 1) {
+            return false;
+        }
+        if (!tookPart) {
+            List<?> answers = failed.stream().map(PendingCommand::answer).toList();
+            if (answers.equals(failedBatch)) {
+                return false;
+            }
+            failedBatch = answers;
+        }
+        split(failed);
+        return true;
+    }
+
     /** Drops a fired timer that has since been re-armed or cancelled. */
     void withdraw(TimerKey timer) {
         arrived.withdraw(timer);
@@ -233,7 +246,8 @@ final class GroupMailbox {
 
     /** Like {@link #takeAll}, but takes only the next part of a split batch. */
     List<PendingCommand> take() {
-        if (!arrived.isSplit()) {
+        tookPart = arrived.isSplit();
+        if (!tookPart) {
             return takeAll();
         }
         waitingLeftOut = hasWaiting();

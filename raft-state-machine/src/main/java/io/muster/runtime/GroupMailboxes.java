@@ -56,6 +56,11 @@ final class GroupMailboxes {
         touched.add(mailbox);
     }
 
+    /** Leaves the mailbox out of the next round. */
+    void untouch(GroupMailbox mailbox) {
+        touched.remove(mailbox);
+    }
+
     boolean hasTouched() {
         return !touched.isEmpty();
     }

@@ -74,7 +74,7 @@ final class GroupReader {
             SortedSet<String> ids;
             try {
                 ids = current.scan();
-            } catch (RuntimeException e) {
+            } catch (RuntimeException | StackOverflowError e) {
                 LOG.atWarn().addKeyValue("shard", shard).setCause(e).log("the shard's groups cannot be read");
                 failed.run();
                 return;
@@ -109,7 +109,7 @@ final class GroupReader {
                         found.outlived().add(remnant.groupId());
                     }
                 });
-            } catch (RuntimeException e) {
+            } catch (RuntimeException | StackOverflowError e) {
                 LOG.atWarn().addKeyValue("shard", shard).setCause(e).log("what is left of groups cannot be read");
                 failed.run();
                 return;
@@ -119,13 +119,13 @@ final class GroupReader {
     }
 
     /** Gives a summary of every selected group to {@code then}, or calls {@code failed}, on some other thread. */
-    void summarize(GroupSelection selection, Consumer<List<GroupSummary>> then, Consumer<RuntimeException> failed) {
+    void summarize(GroupSelection selection, Consumer<List<GroupSummary>> then, Consumer<Throwable> failed) {
         GroupDirectory current = directory;
         service.executeAside(() -> {
             List<GroupSummary> summaries;
             try {
                 summaries = current.list(selection);
-            } catch (RuntimeException e) {
+            } catch (RuntimeException | StackOverflowError e) {
                 LOG.atWarn().addKeyValue("shard", shard).setCause(e).log("the shard's groups cannot be listed");
                 failed.accept(e);
                 return;

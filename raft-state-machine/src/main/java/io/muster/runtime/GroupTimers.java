@@ -53,9 +53,14 @@ final class GroupTimers {
         int standstills = watch.standstills();
         if (standstills != standstillsSeen) {
             standstillsSeen = standstills;
-            timers.restartAll(now);
+            restartAll();
         }
         return timers.takeDue(now, busy);
+    }
+
+    /** Gives every timer its full delay again, after a time in which no heartbeat was accepted. */
+    void restartAll() {
+        timers.restartAll(clock.monotonicMillis());
     }
 
     void apply(String groupId, List<TimerChange> changes) {

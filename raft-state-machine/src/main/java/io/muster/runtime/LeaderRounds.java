@@ -15,7 +15,6 @@ import java.util.function.UnaryOperator;
 final class LeaderRounds {
     static final long RETRY_MILLIS = 1_000;
     private static final long MOST_BETWEEN_SWEEPS_MILLIS = 3_600_000;
-    private static final int MOST_DOUBLINGS = 6;
 
     /** A shard with fewer groups visits them all at once. */
     private static final int FEW_GROUPS = 100;
@@ -64,15 +63,9 @@ final class LeaderRounds {
         return ofTerm != 0 && term == ofTerm;
     }
 
-    /** Visits a group after a delay, to avoid a busy loop while the leadership cannot be confirmed. */
-    void visitLater(String groupId) {
-        later(RETRY_MILLIS, () -> visits.visit().accept(groupId));
-    }
-
-    /** Retries a group whose decision failed, with back-off. */
-    void visitAgain(String groupId, int failures) {
-        long delay = RETRY_MILLIS << Math.min(failures - 1, MOST_DOUBLINGS);
-        later(delay, () -> visits.visit().accept(groupId));
+    /** Visits a group after a delay, which avoids a busy loop while a failure lasts. */
+    void visitLater(String groupId, long delayMillis) {
+        later(delayMillis, () -> visits.visit().accept(groupId));
     }
 
     private void readIds(long ofTerm) {

@@ -22,6 +22,9 @@ public sealed interface ProposalOutcome {
      */
     record TooLarge(int bytes, int limitBytes) implements ProposalOutcome {}
 
+    /** The entry was not appended: its records cannot be encoded, or could not be read back. */
+    record Unwritable(Throwable cause) implements ProposalOutcome {}
+
     /** The guard's verdict on one batch. */
     enum Verdict {
         APPLIED,

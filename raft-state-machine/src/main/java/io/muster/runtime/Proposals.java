@@ -3,6 +3,7 @@ package io.muster.runtime;
 import io.muster.runtime.ProposalOutcome.Judged;
 import io.muster.runtime.ProposalOutcome.TooLarge;
 import io.muster.runtime.ProposalOutcome.Unknown;
+import io.muster.runtime.ProposalOutcome.Unwritable;
 import io.muster.runtime.ProposalOutcome.Verdict;
 import java.util.List;
 import java.util.concurrent.CompletableFuture;
@@ -27,6 +28,9 @@ final class Proposals {
         /** The decision is too large for the log and was not proposed. */
         void tooLarge(Proposed proposed, TooLarge outcome);
 
+        /** A decision on these commands has failed, and changed nothing. */
+        void undecided(GroupMailbox mailbox, List<PendingCommand> commands, Throwable cause);
+
         /** The group's in-memory state may be wrong. */
         void poison(GroupMailbox mailbox);
 
@@ -34,7 +38,7 @@ final class Proposals {
         void settled(GroupMailbox mailbox);
 
         /** One of these steps failed: a defect. */
-        void failed(GroupMailbox mailbox, List<PendingCommand> commands, RuntimeException cause);
+        void failed(GroupMailbox mailbox, List<PendingCommand> commands, Throwable cause);
     }
 
     private final ShardPorts ports;
@@ -76,20 +80,24 @@ final class Proposals {
         LogEntry entry = nextEntry(proposed.stream().map(Proposed::batch).toList());
         CompletableFuture<ProposalOutcome> outcome = proposal(entry);
         if (proposed.size() > 1 && outcome.isDone() && outcome.join() instanceof TooLarge) {
-            propose(proposed.subList(0, proposed.size() / 2));
-            propose(proposed.subList(proposed.size() / 2, proposed.size()));
+            proposeInHalves(proposed);
             return;
         }
         CompletableFuture<Void> unused =
                 outcome.thenAccept(end -> shardThread.execute(() -> conclude(entry, proposed, end)));
     }
 
+    private void proposeInHalves(List<Proposed> proposed) {
+        propose(proposed.subList(0, proposed.size() / 2));
+        propose(proposed.subList(proposed.size() / 2, proposed.size()));
+    }
+
     /** Never completes exceptionally: a failure or timeout is an unknown outcome. */
     private CompletableFuture<ProposalOutcome> proposal(LogEntry entry) {
         try {
             return ports.log().propose(entry).exceptionally(failure -> new Unknown(String.valueOf(failure)));
-        } catch (RuntimeException e) {
-            return CompletableFuture.completedFuture(new Unknown(String.valueOf(e)));
+        } catch (RuntimeException | StackOverflowError e) {
+            return CompletableFuture.completedFuture(new Unwritable(e));
         }
     }
 
@@ -116,21 +124,31 @@ final class Proposals {
     }
 
     private void conclude(LogEntry entry, List<Proposed> proposed, ProposalOutcome outcome) {
+        if (outcome instanceof Unwritable
+                && proposed.size() > 1
+                && proposed.stream().allMatch(each -> isCurrent(entry, each))) {
+            proposeInHalves(proposed);
+            return;
+        }
         for (int i = 0; i < proposed.size(); i++) {
             Proposed each = proposed.get(i);
             try {
-                if (term != entry.evalTerm() || !steps.isOurs(each.mailbox())) {
+                if (!isCurrent(entry, each)) {
                     each.replies().refuse();
                 } else {
                     conclude(each, entry.token(), outcome, i);
                 }
-            } catch (RuntimeException e) {
+            } catch (RuntimeException | StackOverflowError e) {
                 steps.failed(each.mailbox(), each.replies().open(), e);
             }
         }
         if (outcome instanceof Unknown) {
             settle(entry.evalTerm(), proposed.stream().map(Proposed::mailbox).toList());
         }
+    }
+
+    private boolean isCurrent(LogEntry entry, Proposed proposed) {
+        return term == entry.evalTerm() && steps.isOurs(proposed.mailbox());
     }
 
     /** @param position of the decision in its entry */
@@ -142,6 +160,11 @@ final class Proposals {
         } else if (outcome instanceof TooLarge tooLarge) {
             steps.settled(mailbox);
             steps.tooLarge(proposed, tooLarge);
+        } else if (outcome instanceof Unwritable unwritable) {
+            steps.settled(mailbox);
+            // If none is open, the waiting commands caused the change and would cause it again.
+            List<PendingCommand> open = proposed.replies().open();
+            steps.undecided(mailbox, open.isEmpty() ? mailbox.takeWaiting() : open, unwritable.cause());
         } else {
             counters.unknownOutcome();
             steps.poison(mailbox);

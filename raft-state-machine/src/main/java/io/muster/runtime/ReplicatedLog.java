@@ -6,7 +6,7 @@ import java.util.concurrent.CompletableFuture;
 public interface ReplicatedLog {
     /**
      * Proposes an entry; entries are appended in call order. An oversized entry is not proposed, and its future is already complete.
-     * Never completes exceptionally.
+     * Never completes exceptionally, and throws only if the entry cannot be encoded.
      */
     CompletableFuture<ProposalOutcome> propose(LogEntry entry);
 

@@ -14,6 +14,7 @@ final class ShardInbox {
     private final TimerService service;
     private final ShardCounters counters;
     private final Runnable afterTasks;
+    private final StuckThreadWatch threadWatch;
     private final Queue<Runnable> tasks = new ConcurrentLinkedQueue<>();
     private final AtomicBoolean scheduled = new AtomicBoolean();
 
@@ -23,6 +24,7 @@ final class ShardInbox {
         this.service = service;
         this.counters = counters;
         this.afterTasks = afterTasks;
+        this.threadWatch = new StuckThreadWatch(shard, this::wakeUp);
     }
 
     void put(Runnable task) {
@@ -36,6 +38,10 @@ final class ShardInbox {
         return shard;
     }
 
+    StuckThreadWatch threadWatch() {
+        return threadWatch;
+    }
+
     /** Triggers the after-tasks step even if no task is queued. */
     void wakeUp() {
         put(() -> {});
@@ -44,6 +50,7 @@ final class ShardInbox {
     private void drain() {
         scheduled.set(false);
         for (Runnable task = tasks.poll(); task != null; task = tasks.poll()) {
+            threadWatch.beginStep("");
             runSafely(task);
         }
         runSafely(afterTasks);
@@ -53,7 +60,7 @@ final class ShardInbox {
     void runSafely(Runnable task) {
         try {
             task.run();
-        } catch (RuntimeException e) {
+        } catch (RuntimeException | StackOverflowError e) {
             counters.failed();
             LOG.atError().addKeyValue("shard", shard).setCause(e).log("a task of the shard's leader failed");
         }

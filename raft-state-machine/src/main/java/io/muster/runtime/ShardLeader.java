@@ -14,7 +14,10 @@ import io.muster.core.Response;
 import io.muster.core.TimerKey;
 import java.util.List;
 import java.util.Optional;
+import java.util.Set;
 import java.util.concurrent.CompletableFuture;
+import java.util.concurrent.ConcurrentHashMap;
+import java.util.concurrent.atomic.AtomicInteger;
 import org.jspecify.annotations.Nullable;
 import org.slf4j.Logger;
 import org.slf4j.LoggerFactory;
@@ -41,6 +44,13 @@ public final class ShardLeader implements LeadershipListener, GroupQueries {
     private final DecisionRounds decisions;
     private final NewGroupGate newGroups;
     private final RestoredMembers restored;
+    private final FailingGroups failing;
+
+    /** The answers that are still owed, so that another thread can give them. */
+    private final Set<CompletableFuture<Response>> unanswered = ConcurrentHashMap.newKeySet();
+
+    /** Losses of the leadership that the shard's thread has not seen yet. */
+    private final AtomicInteger queuedLosses = new AtomicInteger();
 
     /** Raft term of this leadership, 0 while this node does not lead. */
     private long term;
@@ -62,8 +72,9 @@ public final class ShardLeader implements LeadershipListener, GroupQueries {
                 this::enqueue,
                 new LeaderRounds.Visits(
                         ids -> owned.start(term, ids, parts.mailboxes().all()), this::visit, parts::deliver));
-        StartedEffects effects = new StartedEffects(shard, ports, this::report);
-        DecisionOutcomes outcomes = new DecisionOutcomes(parts, rounds, owned, effects);
+        this.failing = new FailingGroups(shard, ports.clock(), parts.counters());
+        StartedEffects effects = new StartedEffects(failing, ports, this::report);
+        DecisionOutcomes outcomes = new DecisionOutcomes(parts, rounds, owned, effects, failing);
         this.proposals = new Proposals(ports, parts.counters(), this::enqueue, outcomes);
         this.changes = new ShardChanges(ports.groups(), proposals);
         this.decider = new GroupDecider(parts, engine, config, changes);
@@ -71,13 +82,43 @@ public final class ShardLeader implements LeadershipListener, GroupQueries {
     }
 
     /** Hands a command to its group; NOT_COORDINATOR if this node does not lead. Never completes exceptionally. */
+    @SuppressWarnings("CollectionUndefinedEquality") // futures are compared by identity
     public CompletableFuture<Response> submit(Command command) {
         long now = ports.clock().monotonicMillis();
         long patienceEnds = now + config.patienceMillis();
         String freshId = needsName(command) ? ports.ids().freshId() : "";
         PendingCommand pending = new PendingCommand(command, now, patienceEnds, freshId, new CompletableFuture<>());
+        unanswered.add(pending.answer());
+        var unused = pending.answer().thenRun(() -> unanswered.remove(pending.answer()));
         enqueue(() -> receive(pending));
         return pending.answer();
+    }
+
+    /**
+     * Answers all open commands in place of a stuck thread, because they take up their gateways' capacity for other shards. The timers
+     * restart when the thread goes on, since the members could not renew their sessions.
+     */
+    public void abandonCommands() {
+        unanswered.forEach(answer -> answer.complete(PendingReplies.OUTCOME_UNKNOWN));
+        enqueue(parts.timers()::restartAll);
+    }
+
+    /** Watches the shard's thread, if the caller makes it tick. */
+    public StuckThreadWatch threadWatch() {
+        return parts.inbox().threadWatch();
+    }
+
+    /** Needs no help from the shard's thread. */
+    public ShardHealth health() {
+        return new ShardHealth(
+                threadWatch().stuckThread(),
+                failing.list(),
+                parts.topics().deadlines().overdue());
+    }
+
+    /** Allows for this time between a gateway's polls before a topic's report is overdue. */
+    public void setTopicPollInterval(long millis) {
+        parts.topics().deadlines().setPollInterval(millis);
     }
 
     /** Random ids are slow to generate, and only a heartbeat without a member id needs one. */
@@ -211,7 +252,11 @@ public final class ShardLeader implements LeadershipListener, GroupQueries {
 
     @Override
     public void leaderLost() {
-        enqueue(this::end);
+        queuedLosses.incrementAndGet();
+        enqueue(() -> {
+            queuedLosses.decrementAndGet();
+            end();
+        });
     }
 
     private void enqueue(Runnable task) {
@@ -223,17 +268,33 @@ public final class ShardLeader implements LeadershipListener, GroupQueries {
             decisions.keepAlives().release(term);
             fireTimers();
             decisions.run(term);
-            parts.topics().publish();
+            parts.inbox().runSafely(this::publishTopics);
             parts.admissions().publish();
             parts.timers().scheduleLook(parts.inbox()::wakeUp);
         }
     }
 
+    /** The watch has ended with the leadership. A late update would begin one that the next leadership takes for its own. */
+    private void publishTopics() {
+        if (queuedLosses.get() == 0) {
+            parts.topics().publish(ports.clock().monotonicMillis());
+        }
+    }
+
     private void receive(PendingCommand pending) {
-        if (term == 0) {
+        if (term == 0 || pending.answer().isDone()) {
             pending.refuse(GroupError.NOT_COORDINATOR, NOT_LEADER);
             return;
         }
+        try {
+            accept(pending);
+        } catch (RuntimeException | StackOverflowError e) {
+            failing.add(pending.command().groupId(), e);
+            pending.refuse(GroupError.COORDINATOR_NOT_AVAILABLE, DecisionOutcomes.FAILED);
+        }
+    }
+
+    private void accept(PendingCommand pending) {
         if (newGroups.refuses(pending, parts.mailboxes())) {
             return;
         }

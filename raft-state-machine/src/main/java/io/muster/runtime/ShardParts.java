@@ -25,7 +25,7 @@ record ShardParts(
                 new GroupReader(shard, engine, ports),
                 new GroupMailboxes(),
                 new GroupTimers(ports.clock(), ports.timers(), inbox::wakeUp),
-                new ShardTopics(ports.upstream().topics()),
+                new ShardTopics(shard, ports.upstream().topics()),
                 new AdmissionClock(shard, ports.announcements()::connectionRecorded),
                 counters);
     }

@@ -10,13 +10,19 @@ final class ShardTopics {
     private final TopicRegistry registry = new TopicRegistry();
     private final TopicInterest interest = new TopicInterest();
     private final TopicWatch watch;
+    private final TopicDeadlines deadlines;
     private SortedSet<String> watched = new TreeSet<>();
     private boolean interestChanged;
     private long version;
     private long createdAtMillis = LeaderMemory.NEVER;
 
-    ShardTopics(TopicWatch watch) {
+    ShardTopics(int shard, TopicWatch watch) {
         this.watch = watch;
+        this.deadlines = new TopicDeadlines(shard);
+    }
+
+    TopicDeadlines deadlines() {
+        return deadlines;
     }
 
     TopicCatalogue catalogue() {
@@ -43,6 +49,7 @@ final class ShardTopics {
     SortedSet<String> apply(TopicReport report, long nowMillis) {
         SortedSet<String> groupIds = new TreeSet<>();
         SortedSet<String> changed = registry.apply(report, nowMillis);
+        deadlines.reported(report, nowMillis);
         version += changed.size();
         changed.forEach(name -> groupIds.addAll(interest.groupsInterestedIn(name)));
         if (!watched.containsAll(changed)) {
@@ -61,19 +68,22 @@ final class ShardTopics {
         interestChanged |= interest.add(mailbox.groupId(), mailbox.interest());
     }
 
-    /** Tells the watch which topics matter, if that changed. */
-    void publish() {
+    /** Tells the watch which topics matter, if that changed, and checks that it reports on them. */
+    void publish(long nowMillis) {
         if (interestChanged) {
             interestChanged = false;
             watched = interest.topics();
             registry.watchOnly(watched);
+            deadlines.watchOnly(watched, nowMillis);
             watch.watch(watched);
         }
+        deadlines.check(nowMillis, interest);
     }
 
     void clear() {
         registry.clear();
         interest.clear();
+        deadlines.clear();
         watched = new TreeSet<>();
         interestChanged = false;
     }

@@ -1,19 +1,16 @@
 package io.muster.runtime;
 
+import io.muster.core.ClaimOutcome;
 import io.muster.core.Effect;
 import io.muster.core.InternalCommand;
 import io.muster.core.TargetComputation;
 import io.muster.core.TargetComputation.ComputedTarget;
 import java.util.Optional;
 import java.util.function.Consumer;
-import org.slf4j.Logger;
-import org.slf4j.LoggerFactory;
 
 /** Starts the effects of decisions, and returns their outcomes as commands to the leadership that started them. */
 final class StartedEffects {
-    private static final Logger LOG = LoggerFactory.getLogger(StartedEffects.class);
-
-    private final int shard;
+    private final FailingGroups failing;
     private final ShardPorts ports;
     private final Outcomes outcomes;
 
@@ -23,8 +20,8 @@ final class StartedEffects {
         void take(long term, InternalCommand outcome);
     }
 
-    StartedEffects(int shard, ShardPorts ports, Outcomes outcomes) {
-        this.shard = shard;
+    StartedEffects(FailingGroups failing, ShardPorts ports, Outcomes outcomes) {
+        this.failing = failing;
         this.ports = ports;
         this.outcomes = outcomes;
     }
@@ -33,13 +30,10 @@ final class StartedEffects {
     void start(long term, Effect effect) {
         Consumer<InternalCommand> report = outcome -> outcomes.take(term, outcome);
         if (effect instanceof Effect.ClaimUpstream claim) {
-            ports.upstream()
-                    .claims()
-                    .start(
-                            claim.groupId(),
-                            claim.operation(),
-                            outcome -> report.accept(
-                                    new InternalCommand.ClaimReported(claim.groupId(), claim.operation(), outcome)));
+            claim(
+                    claim,
+                    outcome -> report.accept(
+                            new InternalCommand.ClaimReported(claim.groupId(), claim.operation(), outcome)));
         } else if (effect instanceof Effect.ComputeTarget compute) {
             String groupId = compute.groupId();
             ports.timers()
@@ -50,15 +44,20 @@ final class StartedEffects {
         }
     }
 
+    private void claim(Effect.ClaimUpstream claim, Consumer<ClaimOutcome> report) {
+        try {
+            ports.upstream().claims().start(claim.groupId(), claim.operation(), report);
+        } catch (RuntimeException | StackOverflowError e) {
+            failing.add(claim.groupId(), e);
+            report.accept(new ClaimOutcome.Unavailable(DecisionOutcomes.FAILED));
+        }
+    }
+
     private Optional<ComputedTarget> compute(String groupId, TargetComputation computation) {
         try {
             return Optional.of(computation.compute());
-        } catch (RuntimeException e) {
-            LOG.atError()
-                    .addKeyValue("groupId", groupId)
-                    .addKeyValue("shard", shard)
-                    .setCause(e)
-                    .log("the group's target cannot be computed");
+        } catch (RuntimeException | StackOverflowError e) {
+            failing.add(groupId, e);
             return Optional.empty();
         }
     }

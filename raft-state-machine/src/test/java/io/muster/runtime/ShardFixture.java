@@ -19,9 +19,6 @@ import io.muster.core.Response;
 import io.muster.core.Response.ConsumerHeartbeatAnswer;
 import io.muster.core.ShardTime;
 import io.muster.core.TopicInfo;
-import io.muster.core.claim.ClaimLogic;
-import io.muster.core.consumer.ConsumerGroupLogic;
-import io.muster.core.streams.StreamsGroupLogic;
 import io.muster.raft.EntryApplier;
 import io.muster.raft.StoredGroups;
 import io.muster.runtime.ProposalOutcome.Judged;
@@ -64,6 +61,7 @@ final class ShardFixture implements ReplicatedLog, TimerService, AppliedGroups, 
     private final List<Runnable> held = new ArrayList<>();
     private final List<String> fenced = new ArrayList<>();
     private final ShardLeader leader;
+    private final Defects defects;
     private @Nullable ProposalOutcome nextOutcome;
     private long claimMillis;
     private Set<String> watched = Set.of();
@@ -91,8 +89,12 @@ final class ShardFixture implements ReplicatedLog, TimerService, AppliedGroups, 
     }
 
     ShardFixture(CoordinatorConfig config) {
-        ClaimLogic claims = new ClaimLogic();
-        GroupEngine engine = new GroupEngine(new ConsumerGroupLogic(claims), new StreamsGroupLogic(claims), claims);
+        this(config, new Defects());
+    }
+
+    ShardFixture(CoordinatorConfig config, Defects defects) {
+        GroupEngine engine = defects.engine();
+        this.defects = defects;
         ShardPorts ports = new ShardPorts(
                 this,
                 this,
@@ -190,6 +192,7 @@ final class ShardFixture implements ReplicatedLog, TimerService, AppliedGroups, 
 
     @Override
     public CompletableFuture<ProposalOutcome> propose(LogEntry entry) {
+        entry.batches().forEach(batch -> batch.records().forEach(defects::encoding));
         byte[] bytes = LogEntryCodec.encode(entry);
         if (bytes.length > mostBytes) {
             tooLarge++;
@@ -421,6 +424,12 @@ final class ShardFixture implements ReplicatedLog, TimerService, AppliedGroups, 
 
     void topicsAreSilent() {
         topicsSilent = true;
+    }
+
+    /** Reports all watched topics, as a gateway does every minute. */
+    void reportTopics() {
+        topicsSilent = false;
+        watch(watched);
     }
 
     Set<String> watched() {

@@ -1,0 +1,103 @@
+package io.muster.runtime;
+
+import java.util.List;
+import java.util.Map;
+import java.util.TreeMap;
+import org.slf4j.Logger;
+import org.slf4j.LoggerFactory;
+
+/** Counts and logs the exceptions of a shard's groups, and remembers which groups had one lately. Thread-safe. */
+final class FailingGroups {
+    /** A group counts as failing for this long after its last exception, and is logged once in this time. */
+    static final long WINDOW_MILLIS = 60_000;
+
+    /** Below the window, so that a group whose retries fail never drops out of the list. */
+    private static final long MAX_RETRY_MILLIS = 30_000;
+
+    private static final int MAX_GROUPS = 1_000;
+    private static final int MAX_LINES_PER_WINDOW = 10;
+    private static final Logger LOG = LoggerFactory.getLogger(FailingGroups.class);
+
+    private final int shard;
+    private final Clock clock;
+    private final ShardCounters counters;
+    private final Map<String, Failures> byGroup = new TreeMap<>();
+    private long windowEndsMillis = Long.MIN_VALUE;
+    private int linesInWindow;
+    private long suppressed;
+
+    /** One group's exceptions, with less than a window between any two. */
+    private static final class Failures {
+        private final long firstMillis;
+        private long lastMillis;
+        private long nextLineMillis = Long.MIN_VALUE;
+        private long count;
+        private String exception = "";
+
+        Failures(long firstMillis) {
+            this.firstMillis = firstMillis;
+        }
+    }
+
+    FailingGroups(int shard, Clock clock, ShardCounters counters) {
+        this.shard = shard;
+        this.clock = clock;
+        this.counters = counters;
+    }
+
+    synchronized void add(String groupId, Throwable cause) {
+        counters.failed();
+        long now = clock.monotonicMillis();
+        forgetRecovered(now);
+        Failures failures = byGroup.getOrDefault(groupId, new Failures(now));
+        failures.lastMillis = now;
+        failures.count++;
+        failures.exception = cause.getClass().getName();
+        if (byGroup.size() < MAX_GROUPS) {
+            byGroup.put(groupId, failures);
+        }
+        if (now < failures.nextLineMillis || !takeLine(now)) {
+            suppressed++;
+            return;
+        }
+        failures.nextLineMillis = now + WINDOW_MILLIS;
+        LOG.atError()
+                .addKeyValue("groupId", groupId)
+                .addKeyValue("shard", shard)
+                .addKeyValue("suppressed", suppressed)
+                .setCause(cause)
+                .log("a decision on the group failed");
+        suppressed = 0;
+    }
+
+    /** How long to wait before a retry: as long as the group has been failing, which doubles the delay each time. */
+    synchronized long retryDelayMillis(String groupId) {
+        Failures failures = byGroup.get(groupId);
+        return failures == null
+                ? MAX_RETRY_MILLIS
+                : Math.max(
+                        LeaderRounds.RETRY_MILLIS,
+                        Math.min(MAX_RETRY_MILLIS, failures.lastMillis - failures.firstMillis));
+    }
+
+    /** Ordered by id. */
+    synchronized List<ShardHealth.FailingGroup> list() {
+        forgetRecovered(clock.monotonicMillis());
+        return byGroup.entrySet().stream()
+                .map(each ->
+                        new ShardHealth.FailingGroup(each.getKey(), each.getValue().count, each.getValue().exception))
+                .toList();
+    }
+
+    private void forgetRecovered(long nowMillis) {
+        byGroup.values().removeIf(failures -> nowMillis - failures.lastMillis >= WINDOW_MILLIS);
+    }
+
+    private boolean takeLine(long nowMillis) {
+        if (nowMillis >= windowEndsMillis) {
+            windowEndsMillis = nowMillis + WINDOW_MILLIS;
+            linesInWindow = 0;
+        }
+        return linesInWindow++ < MAX_LINES_PER_WINDOW;
+    }
+}
