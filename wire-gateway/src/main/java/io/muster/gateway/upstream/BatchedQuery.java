@@ -1,5 +1,8 @@
 package io.muster.gateway.upstream;
 
+import java.util.ArrayDeque;
+import java.util.ArrayList;
+import java.util.Deque;
 import java.util.LinkedHashMap;
 import java.util.List;
 import java.util.Map;
@@ -11,12 +14,15 @@ import org.jspecify.annotations.Nullable;
 
 /**
  * Asks one question about many groups in one request. One request is in flight at a time; the groups that come meanwhile go into the
- * next one, so no timer delays a group and no answer is older than its question. Confined to the network's thread.
+ * next one, so no timer delays a group and no answer is older than its question. A batch that
+ * fails for another reason than the broker's silence is halved, until the group that causes it fails alone. Confined to the network's
+ * thread.
  */
 final class BatchedQuery<T> {
     private final Executor thread;
     private final Function<List<String>, CompletableFuture<Map<String, T>>> request;
     private final Map<String, CompletableFuture<T>> waiting = new LinkedHashMap<>();
+    private final Deque<Map<String, CompletableFuture<T>>> halves = new ArrayDeque<>();
     private int mostGroups;
     private boolean busy;
 
@@ -34,14 +40,14 @@ final class BatchedQuery<T> {
     }
 
     private void sendSoon() {
-        if (!busy && !waiting.isEmpty()) {
+        if (!busy && !(waiting.isEmpty() && halves.isEmpty())) {
             busy = true;
             thread.execute(this::send);
         }
     }
 
     private void send() {
-        Map<String, CompletableFuture<T>> batch = take(mostGroups);
+        Map<String, CompletableFuture<T>> batch = halves.isEmpty() ? take(waiting, mostGroups) : halves.pop();
         var unused = CompletableFuture.completedFuture(List.copyOf(batch.keySet()))
                 .thenCompose(request)
                 .whenComplete((answers, failure) -> {
@@ -55,10 +61,10 @@ final class BatchedQuery<T> {
                 });
     }
 
-    private Map<String, CompletableFuture<T>> take(int most) {
+    private Map<String, CompletableFuture<T>> take(Map<String, CompletableFuture<T>> from, int most) {
         Map<String, CompletableFuture<T>> batch = new LinkedHashMap<>();
-        waiting.entrySet().stream().limit(most).forEach(entry -> batch.put(entry.getKey(), entry.getValue()));
-        batch.keySet().forEach(waiting::remove);
+        from.entrySet().stream().limit(most).forEach(entry -> batch.put(entry.getKey(), entry.getValue()));
+        batch.keySet().forEach(from::remove);
         return batch;
     }
 
@@ -75,12 +81,21 @@ final class BatchedQuery<T> {
             // The broker has no version of the request for several groups.
             mostGroups = 1;
             batch.forEach(this::askAgain);
-            return;
+        } else if (failure instanceof UpstreamException) {
+            // Each further batch would wait out a silent broker's timeout again.
+            List<CompletableFuture<T>> all = new ArrayList<>(batch.values());
+            halves.forEach(half -> all.addAll(half.values()));
+            all.addAll(waiting.values());
+            halves.clear();
+            waiting.clear();
+            all.forEach(answer -> answer.completeExceptionally(failure));
+        } else if (batch.size() > 1) {
+            Map<String, CompletableFuture<T>> first = take(batch, batch.size() / 2);
+            halves.push(batch);
+            halves.push(first);
+        } else {
+            batch.values().forEach(answer -> answer.completeExceptionally(failure));
         }
-        // Each further batch would wait out a silent broker's timeout again.
-        Map<String, CompletableFuture<T>> rest = take(waiting.size());
-        batch.values().forEach(answer -> answer.completeExceptionally(failure));
-        rest.values().forEach(answer -> answer.completeExceptionally(failure));
     }
 
     private void askAgain(String groupId, CompletableFuture<T> answer) {

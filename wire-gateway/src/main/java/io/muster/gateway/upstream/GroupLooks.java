@@ -16,6 +16,7 @@ import org.apache.kafka.common.message.OffsetFetchRequestData;
 import org.apache.kafka.common.message.OffsetFetchRequestData.OffsetFetchRequestGroup;
 import org.apache.kafka.common.message.OffsetFetchResponseData.OffsetFetchResponseGroup;
 import org.apache.kafka.common.protocol.Errors;
+import org.apache.kafka.common.requests.AbstractResponse;
 import org.apache.kafka.common.requests.DescribeGroupsRequest;
 import org.apache.kafka.common.requests.DescribeGroupsResponse;
 import org.apache.kafka.common.requests.OffsetFetchRequest;
@@ -113,7 +114,7 @@ final class GroupLooks {
         DescribeGroupsRequestData data = new DescribeGroupsRequestData().setGroups(groupIds);
         return connections
                 .call(new DescribeGroupsRequest.Builder(data), ConnectionPool.TIMEOUT_MILLIS)
-                .thenApply(response -> ((DescribeGroupsResponse) response)
+                .thenApply(response -> ((DescribeGroupsResponse) unlessAllFailed(response, groupIds))
                         .data().groups().stream().collect(Collectors.toMap(DescribedGroup::groupId, group -> group)));
     }
 
@@ -125,8 +126,18 @@ final class GroupLooks {
                         .toList());
         return connections
                 .call(OffsetFetchRequest.Builder.forTopicNames(data, false), ConnectionPool.TIMEOUT_MILLIS)
+                .thenApply(response -> unlessAllFailed(response, groupIds))
                 .thenApply(response ->
                         groupIds.stream().collect(Collectors.toMap(id -> id, ((OffsetFetchResponse) response)::group)));
+    }
+
+    /** A broker that cannot write its answer about one group, as with a member's name that is not UTF-8, fails all of the request. */
+    private static AbstractResponse unlessAllFailed(AbstractResponse response, List<String> groupIds) {
+        if (groupIds.size() > 1
+                && response.errorCounts().getOrDefault(Errors.UNKNOWN_SERVER_ERROR, 0) >= groupIds.size()) {
+            throw Errors.UNKNOWN_SERVER_ERROR.exception();
+        }
+        return response;
     }
 
     /** An offset that an open transaction may change comes as -1, and so counts as changed. */

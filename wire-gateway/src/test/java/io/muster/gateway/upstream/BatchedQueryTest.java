@@ -68,6 +68,25 @@ class BatchedQueryTest {
         assertThat(tasks).isEmpty();
     }
 
+    @Test
+    void group_thatFailsItsBatch_failsAlone() {
+        // Given
+        List<CompletableFuture<Integer>> answers =
+                Stream.of("bad", "b", "c").map(query::ask).toList();
+
+        // When
+        send().completeExceptionally(new RuntimeException("too long to be serialized"));
+        send().completeExceptionally(new RuntimeException("too long to be serialized"));
+        send().complete(Map.of("b", 2));
+        send().complete(Map.of("c", 3));
+
+        // Then
+        assertThat(asked).containsExactly(List.of("bad", "b"), List.of("bad"), List.of("b"), List.of("c"));
+        assertThat(answers.get(0)).isCompletedExceptionally();
+        assertThat(answers.get(1)).isCompletedWithValue(2);
+        assertThat(answers.get(2)).isCompletedWithValue(3);
+    }
+
     private CompletableFuture<Map<String, Integer>> send() {
         tasks.remove().run();
         return inFlight.remove();
