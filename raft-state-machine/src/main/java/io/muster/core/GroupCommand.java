@@ -110,7 +110,13 @@ public sealed interface GroupCommand extends Command {
     }
 
     /** A member by its id, its instance id, or both; an empty string stands for "not given". */
-    record MemberKey(String memberId, String instanceId) {}
+    record MemberKey(String memberId, String instanceId) implements Comparable<MemberKey> {
+        @Override
+        public int compareTo(MemberKey other) {
+            int order = memberId.compareTo(other.memberId);
+            return order == 0 ? instanceId.compareTo(other.instanceId) : order;
+        }
+    }
 
     /** Sets (value present) or removes (empty) group configs; outlives the group. */
     record AlterConfigs(String groupId, SortedMap<String, Optional<String>> changes, boolean validateOnly)

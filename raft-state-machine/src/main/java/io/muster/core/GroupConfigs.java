@@ -261,7 +261,9 @@ public final class GroupConfigs {
     }
 
     private static Optional<String> tagsComplaint(String value) {
-        List<String> tags = value.isBlank() ? List.of() : List.of(value.trim().split("\\s*,\\s*", -1));
+        List<String> tags = value.isBlank()
+                ? List.of()
+                : Stream.of(value.split(",", -1)).map(String::trim).toList();
         if (Copies.setOf(tags).size() != tags.size()) {
             return Optional.of(STREAMS_RACK_AWARE_TAGS + " must not contain duplicate tag keys.");
         }

@@ -5,7 +5,7 @@ package io.muster.core;
  *
  * @param subject a member id, or empty for a timer of the whole group
  */
-public record TimerKey(Kind kind, String subject) {
+public record TimerKey(Kind kind, String subject) implements Comparable<TimerKey> {
     /** Releases the claim of an empty group, and from then on looks whether upstream keeps its offsets. */
     public static final TimerKey RELEASE = new TimerKey(Kind.CLAIM_RELEASE, "");
 
@@ -30,5 +30,12 @@ public record TimerKey(Kind kind, String subject) {
         CLAIM_SETTLE,
         /** The deadline of waiting commands. Only the runtime arms it. */
         PATIENCE
+    }
+
+    /** Keeps a hash map fast when a client chooses member ids that collide. */
+    @Override
+    public int compareTo(TimerKey other) {
+        int order = kind.compareTo(other.kind);
+        return order == 0 ? subject.compareTo(other.subject) : order;
     }
 }

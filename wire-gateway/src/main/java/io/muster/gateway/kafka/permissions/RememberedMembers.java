@@ -15,7 +15,14 @@ public final class RememberedMembers {
     private final LongSupplier nanoClock;
     private volatile Generations generations;
 
-    private record Member(String groupId, String memberId) {}
+    /** Comparable, so that a hash map stays fast when a client chooses ids that collide. */
+    private record Member(String groupId, String memberId) implements Comparable<Member> {
+        @Override
+        public int compareTo(Member other) {
+            int order = groupId.compareTo(other.groupId);
+            return order == 0 ? memberId.compareTo(other.memberId) : order;
+        }
+    }
 
     /** The members seen in the current and the previous generation. */
     private record Generations(Map<Member, ClientInfo> current, Map<Member, ClientInfo> before, long sinceNanos) {}
