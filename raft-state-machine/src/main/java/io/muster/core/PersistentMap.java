@@ -1,7 +1,9 @@
 package io.muster.core;
 
+import java.util.ArrayDeque;
 import java.util.ArrayList;
 import java.util.Collections;
+import java.util.Deque;
 import java.util.List;
 import java.util.Objects;
 import java.util.Optional;
@@ -100,6 +102,73 @@ public final class PersistentMap<K extends Comparable<? super K>, V> {
         List<V> values = new ArrayList<>(size);
         forEach((key, value) -> values.add(value));
         return values;
+    }
+
+    /**
+     * The keys that the other map lacks, in their order. Shared subtrees are skipped, so this costs O(log n) for each change that
+     * lies between the two maps, and O(n) at most.
+     */
+    public List<K> keysNotIn(PersistentMap<K, V> other) {
+        List<K> keys = new ArrayList<>();
+        Cursor<K, V> mine = new Cursor<>(root);
+        Cursor<K, V> theirs = new Cursor<>(other.root);
+        for (Node<K, V> one = mine.next(); one != null; one = mine.next()) {
+            Node<K, V> another = theirs.next();
+            if (isSame(one, another)) {
+                mine.skip();
+                theirs.skip();
+            } else if (one.height > 0 || height(another) > 0) {
+                (one.height >= height(another) ? mine : theirs).open();
+            } else {
+                int order = another == null ? -1 : one.key.compareTo(another.key);
+                if (order < 0) {
+                    keys.add(one.key);
+                }
+                if (order <= 0) {
+                    mine.skip();
+                }
+                if (order >= 0) {
+                    theirs.skip();
+                }
+            }
+        }
+        return keys;
+    }
+
+    private static boolean isSame(Object one, @Nullable Object other) {
+        return one == other;
+    }
+
+    /** What is left of a walk in key order: whole subtrees, and single entries as nodes of height 0. */
+    private static final class Cursor<K, V> {
+        private final Deque<Node<K, V>> ahead = new ArrayDeque<>();
+
+        Cursor(@Nullable Node<K, V> root) {
+            push(root);
+        }
+
+        @Nullable
+        Node<K, V> next() {
+            return ahead.peek();
+        }
+
+        void skip() {
+            ahead.pop();
+        }
+
+        /** Replaces the next subtree by its parts. */
+        void open() {
+            Node<K, V> node = ahead.pop();
+            push(node.right);
+            push(new Node<>(node.key, node.value, null, null, 0));
+            push(node.left);
+        }
+
+        private void push(@Nullable Node<K, V> node) {
+            if (node != null) {
+                ahead.push(node);
+            }
+        }
     }
 
     /** Visits all entries in the order of their keys. */

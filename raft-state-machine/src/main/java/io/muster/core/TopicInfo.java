@@ -10,9 +10,25 @@ import java.util.UUID;
  * @param racks where the partitions have replicas, as far as is known
  */
 public record TopicInfo(String name, UUID id, int partitions, PartitionRacks racks) {
+    private static final int MAX_NAME_LENGTH = 249;
+
     /** A topic with unknown racks. */
     public TopicInfo(String name, UUID id, int partitions) {
         this(name, id, partitions, PartitionRacks.UNKNOWN);
+    }
+
+    /** Whether Kafka would create a topic of this name. A member may subscribe to any other, but no broker need be asked about it. */
+    public static boolean isLegalName(String name) {
+        if (name.isEmpty() || name.length() > MAX_NAME_LENGTH || name.equals(".") || name.equals("..")) {
+            return false;
+        }
+        for (int place = 0; place < name.length(); place++) {
+            char c = name.charAt(place);
+            if (c != '.' && c != '_' && c != '-' && !(c < 0x80 && Character.isLetterOrDigit(c))) {
+                return false;
+            }
+        }
+        return true;
     }
 
     public TopicInfo withRacks(PartitionRacks next) {

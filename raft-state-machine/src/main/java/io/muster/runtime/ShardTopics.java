@@ -1,7 +1,10 @@
 package io.muster.runtime;
 
+import io.muster.core.ClientLimit;
 import io.muster.core.LeaderMemory;
+import io.muster.core.NameSet;
 import io.muster.core.TopicCatalogue;
+import java.util.List;
 import java.util.SortedSet;
 import java.util.TreeSet;
 
@@ -11,7 +14,8 @@ final class ShardTopics {
     private final TopicInterest interest = new TopicInterest();
     private final TopicWatch watch;
     private final TopicDeadlines deadlines;
-    private SortedSet<String> watched = new TreeSet<>();
+
+    private NameSet watched = NameSet.EMPTY;
     private boolean interestChanged;
     private long version;
     private long createdAtMillis = LeaderMemory.NEVER;
@@ -52,29 +56,33 @@ final class ShardTopics {
         deadlines.reported(report, nowMillis);
         version += changed.size();
         changed.forEach(name -> groupIds.addAll(interest.groupsInterestedIn(name)));
-        if (!watched.containsAll(changed)) {
-            // A late report. Keep the topics that are still watched, because the watch reports nothing twice.
-            registry.watchOnly(watched);
-        }
+        // A late report may name topics that are no longer watched.
+        registry.forget(changed.stream().filter(name -> !watched.contains(name)).toList());
         return groupIds;
     }
 
     void noteInterest(GroupMailbox mailbox) {
-        interestChanged |= interest.set(mailbox.groupId(), mailbox.interest());
+        onInterest(interest.set(mailbox.groupId(), mailbox.interest()));
     }
 
     /** Keeps the group's interest while its decision is in flight. It is recomputed afterwards. */
     void keepInterest(GroupMailbox mailbox) {
-        interestChanged |= interest.add(mailbox.groupId(), mailbox.interest());
+        onInterest(interest.add(mailbox.groupId(), mailbox.interest()));
+    }
+
+    private void onInterest(boolean changed) {
+        interestChanged |= changed;
+        registry.setWatchFull(interest.topics().size() > ClientLimit.WATCHED_TOPICS.max());
     }
 
     /** Tells the watch which topics matter, if that changed, and checks that it reports on them. */
     void publish(long nowMillis) {
         if (interestChanged) {
             interestChanged = false;
+            List<String> dropped = watched.notIn(interest.topics());
+            registry.forget(dropped);
+            deadlines.change(interest.topics().notIn(watched), dropped, nowMillis);
             watched = interest.topics();
-            registry.watchOnly(watched);
-            deadlines.watchOnly(watched, nowMillis);
             watch.watch(watched);
         }
         deadlines.check(nowMillis, interest);
@@ -84,7 +92,8 @@ final class ShardTopics {
         registry.clear();
         interest.clear();
         deadlines.clear();
-        watched = new TreeSet<>();
+
+        watched = NameSet.EMPTY;
         interestChanged = false;
     }
 }

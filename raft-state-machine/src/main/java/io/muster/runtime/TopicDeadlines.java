@@ -5,7 +5,6 @@ import java.util.HashMap;
 import java.util.List;
 import java.util.Map;
 import java.util.Optional;
-import java.util.Set;
 import org.slf4j.Logger;
 import org.slf4j.LoggerFactory;
 
@@ -34,10 +33,10 @@ final class TopicDeadlines {
         pollIntervalMillis = millis;
     }
 
-    void watchOnly(Set<String> names, long nowMillis) {
-        dueMillis.keySet().retainAll(names);
+    void change(List<String> added, List<String> dropped, long nowMillis) {
+        dropped.forEach(dueMillis::remove);
         Long firstDue = nowMillis + FIRST_REPORT_MILLIS;
-        names.forEach(name -> dueMillis.putIfAbsent(name, firstDue));
+        added.forEach(name -> dueMillis.put(name, firstDue));
     }
 
     void reported(TopicReport report, long nowMillis) {

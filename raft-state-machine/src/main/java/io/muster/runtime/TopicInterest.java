@@ -1,17 +1,21 @@
 package io.muster.runtime;
 
+import io.muster.core.NameSet;
+import io.muster.core.TopicInfo;
+import java.util.ArrayList;
 import java.util.Collections;
 import java.util.HashMap;
+import java.util.List;
 import java.util.Map;
 import java.util.Set;
 import java.util.SortedSet;
-import java.util.TreeMap;
 import java.util.TreeSet;
 
-/** Which topics matter to which groups of a shard. Confined to the shard's thread. */
+/** Which topics matter to which groups of a shard. Illegal names are left out. Confined to the shard's thread. */
 final class TopicInterest {
     private final Map<String, SortedSet<String>> topicsByGroup = new HashMap<>();
-    private final TreeMap<String, TreeSet<String>> groupsByTopic = new TreeMap<>();
+    private final Map<String, TreeSet<String>> groupsByTopic = new HashMap<>();
+    private NameSet all = NameSet.EMPTY;
 
     /** Replaces a group's interest; returns whether the set of all topics changed. */
     boolean set(String groupId, SortedSet<String> topics) {
@@ -21,30 +25,45 @@ final class TopicInterest {
             topicsByGroup.replace(groupId, topics);
             return false;
         }
-        boolean changed = false;
+        List<String> dropped = new ArrayList<>();
         for (String topic : before) {
-            changed |= !topics.contains(topic) && remove(topic, groupId);
+            if (!topics.contains(topic) && remove(topic, groupId)) {
+                dropped.add(topic);
+            }
         }
+        List<String> added = new ArrayList<>();
         for (String topic : topics) {
-            TreeSet<String> groups = groupsByTopic.computeIfAbsent(topic, name -> new TreeSet<>());
-            changed |= groups.isEmpty();
-            groups.add(groupId);
+            if (!before.contains(topic) && TopicInfo.isLegalName(topic) && add(topic, groupId)) {
+                added.add(topic);
+            }
         }
         if (topics.isEmpty()) {
             topicsByGroup.remove(groupId);
         } else {
             topicsByGroup.put(groupId, topics);
         }
-        return changed;
+        all = all.without(dropped).with(added);
+        return !dropped.isEmpty() || !added.isEmpty();
     }
 
     /** Adds to a group's interest; returns whether the set of all topics changed. */
     boolean add(String groupId, SortedSet<String> topics) {
-        SortedSet<String> all = new TreeSet<>(topics);
-        all.addAll(topicsByGroup.getOrDefault(groupId, Collections.emptySortedSet()));
-        return set(groupId, all);
+        SortedSet<String> before = topicsByGroup.getOrDefault(groupId, Collections.emptySortedSet());
+        if (before.equals(topics)) {
+            return false;
+        }
+        SortedSet<String> both = new TreeSet<>(topics);
+        both.addAll(before);
+        return set(groupId, both);
     }
 
+    /** Returns whether the group is the topic's first. */
+    private boolean add(String topic, String groupId) {
+        TreeSet<String> groups = groupsByTopic.computeIfAbsent(topic, name -> new TreeSet<>());
+        return groups.add(groupId) && groups.size() == 1;
+    }
+
+    /** Returns whether the group was the topic's last. */
     private boolean remove(String topic, String groupId) {
         TreeSet<String> groups = groupsByTopic.get(topic);
         if (groups == null || !groups.remove(groupId) || !groups.isEmpty()) {
@@ -58,12 +77,13 @@ final class TopicInterest {
         return Collections.unmodifiableSet(groupsByTopic.getOrDefault(topic, new TreeSet<>()));
     }
 
-    SortedSet<String> topics() {
-        return new TreeSet<>(groupsByTopic.keySet());
+    NameSet topics() {
+        return all;
     }
 
     void clear() {
         topicsByGroup.clear();
         groupsByTopic.clear();
+        all = NameSet.EMPTY;
     }
 }

@@ -7,6 +7,7 @@ import io.muster.core.TopicCatalogue.Former;
 import io.muster.core.TopicCatalogue.Knowledge;
 import io.muster.core.TopicCatalogue.Present;
 import io.muster.core.TopicInfo;
+import java.util.Collection;
 import java.util.HashMap;
 import java.util.LinkedHashSet;
 import java.util.Map;
@@ -79,12 +80,18 @@ final class TopicRegistry {
         return new TreeSet<>(changes.keySet());
     }
 
-    /** Forgets all other topics, because they will get no more updates. */
-    void watchOnly(Set<String> names) {
-        catalogue = catalogue.watching(names);
-        absentSinceMillis.keySet().retainAll(names);
-        returns.keySet().retainAll(names);
-        movements.keySet().retainAll(names);
+    /** Forgets these topics, because they will get no more updates. */
+    void forget(Collection<String> names) {
+        catalogue = catalogue.forgetting(names);
+        for (String name : names) {
+            absentSinceMillis.remove(name);
+            returns.remove(name);
+            movements.remove(name);
+        }
+    }
+
+    void setWatchFull(boolean full) {
+        catalogue = catalogue.withWatchFull(full);
     }
 
     private boolean isBelievable(TopicInfo topic, long nowMillis) {
@@ -144,7 +151,7 @@ final class TopicRegistry {
     }
 
     private boolean isGone(String name, Set<String> deleted, long nowMillis) {
-        Knowledge known = catalogue.topics().get(name);
+        Knowledge known = catalogue.topics().find(name).orElse(null);
         if (known == null || known instanceof Former) {
             return true;
         }

@@ -1,5 +1,7 @@
 package io.muster.session;
 
+import io.muster.core.Copies;
+import io.muster.core.NameSet;
 import io.muster.runtime.TopicReport;
 import io.muster.session.ConnectedGateway.LeasedWatch;
 import io.muster.session.ConnectedGateway.TopicLook;
@@ -9,7 +11,6 @@ import java.util.List;
 import java.util.Map;
 import java.util.Set;
 import java.util.TreeSet;
-import java.util.stream.Collectors;
 import org.jspecify.annotations.Nullable;
 
 /** Tracks which gateway watches each shard's topics. Only reports under the current lease count. */
@@ -26,11 +27,11 @@ final class TopicLeases {
 
     /** A shard's topics and the lease holder, if any gateway is connected. */
     private static final class Lease {
-        private TreeSet<String> names = new TreeSet<>();
+        private NameSet names = NameSet.EMPTY;
         /** Names last sent to the holder that have been dropped at some point since. */
         private final TreeSet<String> dropped = new TreeSet<>();
 
-        private TreeSet<String> sentNames = new TreeSet<>();
+        private NameSet sentNames = NameSet.EMPTY;
         private @Nullable ConnectedGateway holder;
         private long number;
         private long version;
@@ -39,8 +40,8 @@ final class TopicLeases {
 
     synchronized void watch(int shard, Set<String> names) {
         Lease lease = leases.computeIfAbsent(shard, key -> new Lease());
-        lease.names = new TreeSet<>(names);
-        lease.sentNames.stream().filter(name -> !names.contains(name)).forEach(lease.dropped::add);
+        lease.names = NameSet.copyOf(names);
+        lease.dropped.addAll(lease.sentNames.notIn(lease.names));
         lease.version++;
         lease.sent = false;
         ConnectedGateway holder = lease.holder;
@@ -122,7 +123,7 @@ final class TopicLeases {
                             .thenComparing(ConnectedGateway::gatewayId))
                     .orElse(null);
             lease.number = ++lastLease;
-            lease.sentNames = new TreeSet<>();
+            lease.sentNames = NameSet.EMPTY;
         }
         if (lease.holder == null || lease.sent || !lease.holder.isReady()) {
             return;
@@ -132,8 +133,8 @@ final class TopicLeases {
                 shard,
                 lease.number,
                 lease.version,
-                minus(lease.names, lease.sentNames),
-                minus(lease.sentNames, lease.names),
+                Copies.setOf(lease.names.notIn(lease.sentNames)),
+                Copies.setOf(lease.sentNames.notIn(lease.names)),
                 false));
         // The holder sees no change in a topic that was dropped and added again, but the shard forgot its report.
         lease.dropped.retainAll(lease.names);
@@ -142,9 +143,5 @@ final class TopicLeases {
         }
         lease.dropped.clear();
         lease.sentNames = lease.names;
-    }
-
-    private static Set<String> minus(Set<String> names, Set<String> others) {
-        return names.stream().filter(name -> !others.contains(name)).collect(Collectors.toSet());
     }
 }

@@ -42,6 +42,7 @@ public final class GroupStory {
     private final Deque<TargetComputation> computations = new ArrayDeque<>();
     private final TreeMap<Long, HistoryEntry> history = new TreeMap<>();
     private CoordinatorConfig config = CoordinatorConfig.defaults("blue");
+    private Map<String, TopicCatalogue.Knowledge> catalogued = Map.of();
     private TopicCatalogue catalogue = TopicCatalogue.EMPTY;
     private Group group = Group.absent(GROUP);
     private LeaderMemory memory = LeaderMemory.UNKNOWN;
@@ -235,8 +236,9 @@ public final class GroupStory {
     private Scene once(List<? extends Command> commands) {
         List<Arrival> arrivals = new ArrayList<>(waiting);
         commands.forEach(command -> arrivals.add(new Arrival(command, nowMillis, "fresh", true)));
-        if (!catalogue.topics().equals(topics)) {
-            catalogue = new TopicCatalogue(topics);
+        if (!catalogued.equals(topics)) {
+            catalogued = new TreeMap<>(topics);
+            catalogue = TopicCatalogue.EMPTY.with(topics);
         }
         Decision decision = engine.decide(group, arrivals, context(memory));
         checkFolds(decision);

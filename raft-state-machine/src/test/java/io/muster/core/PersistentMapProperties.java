@@ -21,6 +21,7 @@ class PersistentMapProperties {
             @ForAll @Size(max = 200) List<@IntRange(min = -40, max = 40) Integer> changes) {
         PersistentMap<Integer, Integer> map = PersistentMap.empty();
         TreeMap<Integer, Integer> model = new TreeMap<>();
+        PersistentMap<Integer, Integer> earlier = map;
         int time = 0;
         for (int change : changes) {
             PersistentMap<Integer, Integer> before = map;
@@ -35,6 +36,11 @@ class PersistentMapProperties {
             }
             check(map, model);
             check(before, modelBefore);
+            checkDifference(map, before);
+            checkDifference(before, map);
+            checkDifference(map, earlier);
+            checkDifference(earlier, map);
+            earlier = time % 25 == 0 ? map : earlier;
         }
     }
 
@@ -42,5 +48,12 @@ class PersistentMapProperties {
         assertThat(map.size()).isEqualTo(model.size());
         assertThat(map.keys()).isEqualTo(new ArrayList<>(model.keySet()));
         assertThat(map.values()).isEqualTo(new ArrayList<>(model.values()));
+    }
+
+    private static void checkDifference(PersistentMap<Integer, Integer> one, PersistentMap<Integer, Integer> other) {
+        assertThat(one.keysNotIn(other))
+                .isEqualTo(one.keys().stream()
+                        .filter(key -> !other.containsKey(key))
+                        .toList());
     }
 }

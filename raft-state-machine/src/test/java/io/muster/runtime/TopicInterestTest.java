@@ -32,6 +32,13 @@ class TopicInterestTest {
         assertThat(interest.topics()).containsExactly("t", "u");
     }
 
+    @Test
+    void illegalNames_areNotWatched() {
+        interest.set("a", names("", ".", "a b", "é", "x".repeat(250), "\uFFFD".repeat(11_000), "x".repeat(249)));
+
+        assertThat(interest.topics()).containsExactly("x".repeat(249));
+    }
+
     private static SortedSet<String> names(String... names) {
         return new TreeSet<>(Arrays.asList(names));
     }

@@ -46,12 +46,12 @@ final class TopicRegistryTest {
         registry.apply(absent("payments"), 0);
 
         // When
-        registry.watchOnly(Set.of());
+        registry.forget(Set.of("orders", "payments"));
 
         // Then
         assertThat(registry.catalogue().knows("orders")).isFalse();
         assertThat(registry.catalogue().find("orders")).isEmpty();
-        assertThat(registry.catalogue().names()).containsEntry(FIRST, "orders");
+        assertThat(registry.catalogue().namesOf(Set.of(FIRST))).containsEntry(FIRST, "orders");
         assertThat(registry.catalogue().knows("payments")).isFalse();
         assertThat(registry.apply(present(orders(FIRST, 3)), 1)).containsExactly("orders");
     }

@@ -43,9 +43,7 @@ final class ConsumerDescriptions {
         }
         others.removeAll(names.keySet());
         if (!others.isEmpty()) {
-            SortedMap<UUID, String> known = topics.names();
-            known.keySet().retainAll(others);
-            names.putAll(known);
+            names.putAll(topics.namesOf(others));
         }
         return names;
     }

@@ -1,12 +1,10 @@
 package io.muster.gateway.coordinator;
 
+import io.muster.core.NameSet;
 import io.muster.session.ConnectedGateway.LeasedWatch;
 import io.muster.session.ConnectedGateway.TopicLook;
-import java.util.Collections;
 import java.util.HashMap;
-import java.util.HashSet;
 import java.util.Map;
-import java.util.Set;
 
 /** The topic watches that nodes leased to this gateway. They end with their session. */
 final class LeasedTopics {
@@ -15,7 +13,7 @@ final class LeasedTopics {
 
     private record Source(NodeSession session, int shard) {}
 
-    private record Watched(TopicLease lease, Set<String> names) {}
+    private record Watched(TopicLease lease, NameSet names) {}
 
     LeasedTopics(TopicWatcher watcher) {
         this.watcher = watcher;
@@ -25,16 +23,16 @@ final class LeasedTopics {
         Source source = new Source(session, watch.shard());
         TopicLease lease = new TopicLease(session.nodeId(), watch.shard(), watch.lease());
         Watched before = leases.remove(source);
-        Set<String> names = new HashSet<>(watch.added());
+        NameSet kept = NameSet.EMPTY;
         if (before != null && (watch.ended() || !before.lease().equals(lease))) {
             watcher.end(before.lease());
         } else if (before != null) {
-            names.addAll(before.names());
-            names.removeAll(watch.removed());
+            kept = before.names().without(watch.removed());
         }
         if (!watch.ended()) {
+            NameSet names = kept.with(watch.added());
             leases.put(source, new Watched(lease, names));
-            watcher.watch(lease, Collections.unmodifiableSet(names), report -> session.topicsReported(lease, report));
+            watcher.watch(lease, names, report -> session.topicsReported(lease, report));
         }
     }
 

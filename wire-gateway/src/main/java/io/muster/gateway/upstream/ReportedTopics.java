@@ -6,7 +6,6 @@ import java.util.Collection;
 import java.util.HashMap;
 import java.util.Map;
 import java.util.Optional;
-import java.util.Set;
 import java.util.concurrent.TimeUnit;
 import java.util.stream.Collectors;
 
@@ -51,10 +50,6 @@ final class ReportedTopics {
     /** Treats the next findings about these topics as new. */
     void forget(Collection<String> names) {
         names.forEach(byName::remove);
-    }
-
-    void keepOnly(Set<String> names) {
-        byName.keySet().retainAll(names);
     }
 
     private boolean takeIfDue(String name, Optional<TopicInfo> finding, long nowNanos) {

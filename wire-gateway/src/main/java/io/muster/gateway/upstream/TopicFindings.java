@@ -6,6 +6,7 @@ import io.muster.runtime.TopicReport;
 import java.util.ArrayList;
 import java.util.Collection;
 import java.util.HashMap;
+import java.util.HashSet;
 import java.util.List;
 import java.util.Map;
 import java.util.Set;
@@ -15,13 +16,15 @@ import org.apache.kafka.common.Uuid;
 import org.apache.kafka.common.protocol.Errors;
 import org.apache.kafka.common.requests.MetadataResponse;
 
-/** The topics that one broker reported as present or absent. Topics with other errors are in neither set. */
+/** Collects the topics that one broker reports as present or absent. Topics with other errors are in neither set. */
 record TopicFindings(Map<String, TopicInfo> present, Set<String> absent) {
+    static TopicFindings none() {
+        return new TopicFindings(new HashMap<>(), new HashSet<>());
+    }
+
     /** @param racks is updated with the brokers in the answer */
-    static TopicFindings of(MetadataResponse response, BrokerRacks racks) {
+    void add(MetadataResponse response, BrokerRacks racks) {
         racks.see(response.data().brokers());
-        Map<String, TopicInfo> present = new HashMap<>();
-        Set<String> absent = new TreeSet<>();
         response.data().topics().forEach(topic -> {
             Errors error = Errors.forCode(topic.errorCode());
             if (error == Errors.UNKNOWN_TOPIC_OR_PARTITION || error == Errors.INVALID_TOPIC_EXCEPTION) {
@@ -34,7 +37,6 @@ record TopicFindings(Map<String, TopicInfo> present, Set<String> absent) {
                         new TopicInfo(topic.name(), id, topic.partitions().size(), racks.of(topic.partitions())));
             }
         });
-        return new TopicFindings(present, absent);
     }
 
     TopicReport about(Collection<String> names, Set<String> deleted) {

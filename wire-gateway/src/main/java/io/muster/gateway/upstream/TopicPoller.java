@@ -1,13 +1,17 @@
 package io.muster.gateway.upstream;
 
+import io.muster.core.NameSet;
+import io.muster.core.TopicInfo;
 import io.muster.gateway.coordinator.TopicLease;
 import io.muster.gateway.coordinator.TopicWatcher;
 import io.muster.runtime.TopicReport;
+import java.util.ArrayDeque;
 import java.util.ArrayList;
 import java.util.Collection;
 import java.util.HashMap;
 import java.util.List;
 import java.util.Map;
+import java.util.Queue;
 import java.util.Set;
 import java.util.TreeSet;
 import java.util.concurrent.Executors;
@@ -30,12 +34,24 @@ public final class TopicPoller implements TopicWatcher, AutoCloseable {
     private static final int TIMEOUT_MILLIS = 5_000;
     private static final long RETRY_MILLIS = 250;
 
+    /** Kafka's messages keep topics in a table that probes linearly, here and on the broker. Clients can choose names that collide. */
+    private static final int NAMES_PER_REQUEST = 2_000;
+
+    /** Keeps a report well below the size of a message to a node, and the wait of other groups short. */
+    private static final int CHARACTERS_PER_PORTION = 1_000_000;
+
+    /** What a name costs in a report besides its characters. */
+    private static final int NAME_OVERHEAD = 20;
+
     /** Brokers learn of a change one by one, so poll after each of these delays, in milliseconds. */
     private static final long[] LOOKS_MILLIS = {0, 50, 150, 400, 1_000};
 
     private final ScheduledExecutorService thread =
             Executors.newSingleThreadScheduledExecutor(UpstreamClaimExecutor.threads("topic-poller"));
     private final Map<TopicLease, Watch> watches = new HashMap<>();
+    /** The portions that the current look at all topics has yet to ask about. */
+    private final Queue<List<String>> round = new ArrayDeque<>();
+
     private final BrokerSession session;
     private final BrokerRacks racks = new BrokerRacks();
     private List<Node> brokers;
@@ -43,9 +59,13 @@ public final class TopicPoller implements TopicWatcher, AutoCloseable {
     private boolean complained;
 
     /** The names and the receiver of one lease. */
-    private record Watch(Set<String> names, Consumer<TopicReport> report, ReportedTopics reported) {
-        void reportChanges(TopicFindings findings) {
-            TopicReport due = reported.due(findings.about(names, Set.of()), System.nanoTime());
+    private record Watch(NameSet names, Consumer<TopicReport> report, ReportedTopics reported) {
+        List<String> among(Collection<String> some) {
+            return some.stream().filter(names::contains).toList();
+        }
+
+        void reportChanges(List<String> asked, TopicFindings findings) {
+            TopicReport due = reported.due(findings.about(among(asked), Set.of()), System.nanoTime());
             if (!due.present().isEmpty() || !due.absent().isEmpty()) {
                 report.accept(due);
             }
@@ -64,12 +84,11 @@ public final class TopicPoller implements TopicWatcher, AutoCloseable {
     public void watch(TopicLease lease, Set<String> names, Consumer<TopicReport> report) {
         run(
                 () -> {
-                    Watch before = watches.getOrDefault(lease, new Watch(Set.of(), report, new ReportedTopics()));
-                    before.reported().keepOnly(names);
-                    watches.put(lease, new Watch(names, report, before.reported()));
-                    Set<String> fresh = new TreeSet<>(names);
-                    fresh.removeAll(before.names());
-                    poll(lease, fresh, Set.of());
+                    Watch before = watches.getOrDefault(lease, new Watch(NameSet.EMPTY, report, new ReportedTopics()));
+                    NameSet now = NameSet.copyOf(names);
+                    before.reported().forget(before.names().notIn(now));
+                    watches.put(lease, new Watch(now, report, before.reported()));
+                    pollInPortions(lease, now.notIn(before.names()), Set.of());
                 },
                 0);
     }
@@ -77,7 +96,7 @@ public final class TopicPoller implements TopicWatcher, AutoCloseable {
     @Override
     public void look(TopicLease lease, Set<String> names, Set<String> deleted) {
         for (long delay : LOOKS_MILLIS) {
-            run(() -> poll(lease, names, deleted), delay);
+            run(() -> pollInPortions(lease, names, deleted), delay);
         }
     }
 
@@ -115,21 +134,40 @@ public final class TopicPoller implements TopicWatcher, AutoCloseable {
     }
 
     private void pollAll() {
-        Set<String> names = new TreeSet<>();
-        watches.values().forEach(watch -> names.addAll(watch.names()));
-        if (names.isEmpty()) {
+        if (round.isEmpty()) {
+            Set<String> names = new TreeSet<>();
+            watches.values().forEach(watch -> names.addAll(watch.names()));
+            round.addAll(portions(names));
+            continueRound();
+        }
+    }
+
+    /** Each portion is a task of its own, so that a group's first look at its topics does not wait for the whole round. */
+    private void continueRound() {
+        List<String> names = round.poll();
+        if (names == null) {
             return;
+        }
+        if (!round.isEmpty()) {
+            run(this::continueRound, 0);
         }
         try {
             TopicFindings findings = ask(names);
-            watches.values().forEach(watch -> watch.reportChanges(findings));
+            watches.values()
+                    .forEach(watch ->
+                            guarded(() -> watch.reportChanges(names, findings)).run());
         } catch (UpstreamException e) {
             complain(e);
         }
     }
 
-    private void poll(TopicLease lease, Collection<String> names, Set<String> deleted) {
+    private void pollInPortions(TopicLease lease, Collection<String> names, Set<String> deleted) {
+        portions(names).forEach(portion -> run(() -> poll(lease, portion, deleted), 0));
+    }
+
+    private void poll(TopicLease lease, List<String> portion, Set<String> deleted) {
         Watch watch = watches.get(lease);
+        List<String> names = watch == null ? List.of() : watch.among(portion);
         if (watch == null || names.isEmpty()) {
             return;
         }
@@ -142,12 +180,40 @@ public final class TopicPoller implements TopicWatcher, AutoCloseable {
         }
     }
 
-    private TopicFindings ask(Collection<String> names) throws UpstreamException {
+    private static List<List<String>> portions(Collection<String> names) {
+        List<List<String>> portions = new ArrayList<>();
+        int room = 0;
+        for (String name : names) {
+            if (room <= 0) {
+                portions.add(new ArrayList<>());
+                room = CHARACTERS_PER_PORTION;
+            }
+            portions.get(portions.size() - 1).add(name);
+            room -= name.length() + NAME_OVERHEAD;
+        }
+        return portions;
+    }
+
+    /** An illegal name is absent without asking: it may not even fit into a request, which would then fail for all names. */
+    private TopicFindings ask(List<String> names) throws UpstreamException {
+        TopicFindings findings = TopicFindings.none();
+        List<String> legal = new ArrayList<>();
+        for (String name : names) {
+            (TopicInfo.isLegalName(name) ? legal : findings.absent()).add(name);
+        }
         Node broker = brokers.get(Math.floorMod(turn++, brokers.size()));
+        for (int first = 0; first < legal.size(); first += NAMES_PER_REQUEST) {
+            List<String> some = legal.subList(first, Math.min(legal.size(), first + NAMES_PER_REQUEST));
+            findings.add(metadata(broker, some), racks);
+        }
+        return findings;
+    }
+
+    private MetadataResponse metadata(Node broker, List<String> names) throws UpstreamException {
         MetadataResponse response;
         try {
-            response = (MetadataResponse)
-                    session.call(broker, new MetadataRequest.Builder(new ArrayList<>(names), false), TIMEOUT_MILLIS);
+            response =
+                    (MetadataResponse) session.call(broker, new MetadataRequest.Builder(names, false), TIMEOUT_MILLIS);
         } catch (UpstreamException e) {
             brokers = session.bootstrap();
             throw e;
@@ -156,7 +222,7 @@ public final class TopicPoller implements TopicWatcher, AutoCloseable {
             brokers = List.copyOf(response.brokers());
         }
         complained = false;
-        return TopicFindings.of(response, racks);
+        return response;
     }
 
     private void complain(UpstreamException failure) {

@@ -19,6 +19,7 @@ import java.util.concurrent.ConcurrentHashMap;
 import java.util.concurrent.LinkedBlockingQueue;
 import java.util.concurrent.TimeUnit;
 import java.util.concurrent.atomic.AtomicInteger;
+import java.util.stream.IntStream;
 import org.apache.kafka.common.Uuid;
 import org.apache.kafka.common.message.MetadataRequestData;
 import org.apache.kafka.common.message.MetadataRequestData.MetadataRequestTopic;
@@ -65,6 +66,41 @@ class TopicPollerTest {
             TopicReport report = next();
             assertThat(report.present()).extracting(TopicInfo::name).containsExactly("there");
             assertThat(report.absent()).containsExactly("absent");
+        }
+    }
+
+    @Test
+    void watch_withANameThatFitsIntoNoRequest_reportsAllNames() throws Exception {
+        // Given
+        partitions.put("there", 1);
+        String notUtf8 = "\uFFFD".repeat(11_000);
+        try (TopicPoller poller = poller(20)) {
+            // When
+            poller.watch(LEASE, Set.of("there", notUtf8, ""), reports::add);
+
+            // Then the first look and the periodic ones succeed
+            for (int look = 0; look < 2; look++) {
+                TopicReport report = next();
+                assertThat(report.present()).extracting(TopicInfo::name).containsExactly("there");
+                assertThat(report.absent()).containsExactlyInAnyOrder(notUtf8, "");
+            }
+        }
+    }
+
+    @Test
+    void watch_ofManyLongNames_reportsThemInPortions() throws Exception {
+        // Given
+        Set<String> names = new TreeSet<>();
+        IntStream.range(0, 5_000).forEach(number -> names.add("0".repeat(245) + number));
+        try (TopicPoller poller = poller(NEVER_MILLIS)) {
+            // When
+            poller.watch(LEASE, names, reports::add);
+
+            // Then
+            Set<String> reported = new TreeSet<>(next().absent());
+            assertThat(reported.size()).isLessThan(names.size());
+            reported.addAll(next().absent());
+            assertThat(reported.equals(names)).isTrue();
         }
     }
 
