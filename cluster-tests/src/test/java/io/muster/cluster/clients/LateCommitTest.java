@@ -52,6 +52,9 @@ class LateCommitTest {
                 minSessionTimeout: 3s
                 heartbeatInterval: 500ms
                 minHeartbeatInterval: 500ms
+            gateway:
+              # The gateway delivers the late commit, so that the fence is what stops it.
+              staleAfter: 10m
             """;
 
     private final Map<Integer, RpcProxy> toNodes = new ConcurrentHashMap<>();

@@ -22,6 +22,9 @@ import org.awaitility.Awaitility;
  * stay in {@code target/muster}.
  */
 public final class MusterCluster implements AutoCloseable {
+    /** The last extra section of a test whose clients close at once: their requests are carried out however slow the machine is. */
+    public static final String NEVER_STALE = "gateway:\n  staleAfter: 10m\n";
+
     private static final int NODES = 3;
     private static final int SHARD = 0;
     private static final Duration LEADER_LIMIT = Duration.ofSeconds(30);

@@ -190,12 +190,13 @@ record MusterLayout(
         }
     }
 
-    /** The text of a node's configuration file. */
+    /** The text of a node's configuration file. The last of the extra sections may add keys to {@code gateway}. */
     String config(Place place) {
         String nodes = places.stream()
                 .map(each -> "  - {id: %s, raft: '%s', rpc: '%s'}%n"
                         .formatted(each.id(), each.raft(), rpcSeenBy(place, each)))
                 .collect(Collectors.joining());
+        String[] sections = extra.split("(?m)^gateway:\n", 2);
         return """
                 cluster:
                   name: tests
@@ -210,7 +211,7 @@ record MusterLayout(
                   basePort: %d
                   advertisedHost: %s
                   advertise: %s
-                raft:
+                %sraft:
                   warmUp: %b
                 upstream:
                   bootstrapServers: [%s]
@@ -224,9 +225,10 @@ record MusterLayout(
                         place.gatewayPort(),
                         place.host().address(),
                         advertise,
+                        sections.length > 1 ? sections[1] : "",
                         Benchmark.isOn(),
                         quoted(upstream),
-                        extra);
+                        sections[0]);
     }
 
     private String rpcSeenBy(Place viewer, Place seen) {

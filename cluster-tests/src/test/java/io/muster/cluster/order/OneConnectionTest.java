@@ -61,7 +61,7 @@ class OneConnectionTest {
 
     @BeforeAll
     void start() throws Exception {
-        muster = MusterCluster.startOne(KAFKA.brokers(), SOON);
+        muster = MusterCluster.startOne(KAFKA.brokers(), SOON + MusterCluster.NEVER_STALE);
         clients = new OrdinaryClients(KAFKA.brokers().bootstrap(), muster.bootstrap());
         try (GroupConnection first = connection()) {
             var unused = first.join("m");

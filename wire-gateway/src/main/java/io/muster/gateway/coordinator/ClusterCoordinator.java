@@ -33,6 +33,7 @@ import java.util.concurrent.RejectedExecutionException;
 import java.util.concurrent.ScheduledExecutorService;
 import java.util.concurrent.TimeUnit;
 import java.util.concurrent.atomic.AtomicLong;
+import java.util.function.BooleanSupplier;
 import java.util.function.Consumer;
 import org.slf4j.Logger;
 import org.slf4j.LoggerFactory;
@@ -94,15 +95,20 @@ public final class ClusterCoordinator implements Coordinator, AutoCloseable {
 
     @Override
     public CompletableFuture<Response> submit(Command command) {
+        return submit(command, () -> true);
+    }
+
+    @Override
+    public CompletableFuture<Response> submit(Command command, BooleanSupplier wanted) {
         CompletableFuture<Response> decided = new CompletableFuture<>();
         long deadlineNanos = System.nanoTime() + config.answerPatience().toNanos();
-        ask(new Question.Decide(command), deadlineNanos, answer -> {
+        ask(new Question.Decide(command, wanted), deadlineNanos, answer -> {
             Response response = responseOf(answer);
             if (lostItsLeader(response)
                     && command instanceof MemberHeartbeat heartbeat
                     && heartbeat.isKeepAlive()
                     && System.nanoTime() - deadlineNanos < 0) {
-                repeat(heartbeat, response, deadlineNanos, decided);
+                repeat(heartbeat, wanted, response, deadlineNanos, decided);
             } else {
                 complete(command, response, decided);
             }
@@ -115,8 +121,12 @@ public final class ClusterCoordinator implements Coordinator, AutoCloseable {
      * member's epoch, and then only the full heartbeat that follows NOT_COORDINATOR saves the member from being fenced.
      */
     private void repeat(
-            MemberHeartbeat keepAlive, Response lost, long deadlineNanos, CompletableFuture<Response> decided) {
-        ask(new Question.Decide(keepAlive.asRepeatedKeepAlive()), deadlineNanos, answer -> {
+            MemberHeartbeat keepAlive,
+            BooleanSupplier wanted,
+            Response lost,
+            long deadlineNanos,
+            CompletableFuture<Response> decided) {
+        ask(new Question.Decide(keepAlive.asRepeatedKeepAlive(), wanted), deadlineNanos, answer -> {
             Response response = responseOf(answer);
             complete(keepAlive, response instanceof Response.Refused ? lost : response, decided);
         });

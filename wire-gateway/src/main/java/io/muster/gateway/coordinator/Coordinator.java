@@ -1,12 +1,14 @@
 package io.muster.gateway.coordinator;
 
 import io.muster.core.Command;
+import io.muster.core.GroupError;
 import io.muster.core.Response;
 import io.muster.core.ShardTime;
 import io.muster.runtime.GroupSummary;
 import java.util.List;
 import java.util.Set;
 import java.util.concurrent.CompletableFuture;
+import java.util.function.BooleanSupplier;
 
 /** The Raft cluster as a gateway sees it. Any thread; nothing blocks. */
 public interface Coordinator {
@@ -16,6 +18,18 @@ public interface Coordinator {
      * on any thread, maybe the shard's: what takes long is done elsewhere.
      */
     CompletableFuture<Response> submit(Command command);
+
+    /**
+     * The same for a client that may give the command up while it waits for a leader.
+     *
+     * @param wanted asked directly before the command is sent, on any thread; if not, the answer is COORDINATOR_NOT_AVAILABLE
+     */
+    default CompletableFuture<Response> submit(Command command, BooleanSupplier wanted) {
+        return wanted.getAsBoolean()
+                ? submit(command)
+                : CompletableFuture.completedFuture(
+                        new Response.Refused(GroupError.COORDINATOR_NOT_AVAILABLE, PendingRequest.STALE));
+    }
 
     /** Whether Muster owns the group, as last heard from its shard. No network. */
     boolean owns(String groupId);

@@ -2,6 +2,7 @@ package io.muster.gateway.coordinator;
 
 import io.muster.core.Command;
 import io.muster.session.CoordinatorAnswer;
+import java.util.function.BooleanSupplier;
 import java.util.function.Consumer;
 
 /**
@@ -14,10 +15,17 @@ import java.util.function.Consumer;
  */
 record PendingRequest(
         long number, Question asked, long waitUntilNanos, long answerUntilNanos, Consumer<CoordinatorAnswer> answer) {
+    static final String STALE = "The request has waited too long in the gateway.";
+
+    /** Whether it may still be sent. */
+    boolean isWanted() {
+        return !(asked instanceof Question.Decide decide) || decide.wanted().getAsBoolean();
+    }
+
     /** What is asked. */
     sealed interface Question {
-        /** That a command is decided. */
-        record Decide(Command command) implements Question {}
+        /** That a command is decided, if it is still wanted when its turn comes. */
+        record Decide(Command command, BooleanSupplier wanted) implements Question {}
 
         /** The groups of a shard. */
         record ListGroups(int shard) implements Question {}

@@ -46,7 +46,7 @@ final class ShardQueue {
         LeaderRoute known = route;
         if (known != null && !anyWaits && known.leader().tryAdd(request)) {
             if (known.equals(route)) {
-                known.leader().session().send(request);
+                send(request, known.leader());
                 return true;
             }
             // The leader changed meanwhile: either the request was answered with all that this leader had, or it is
@@ -95,7 +95,18 @@ final class ShardQueue {
             sending = true;
         }
         for (Outgoing next = takeFirst(); next != null; next = takeFirst()) {
-            next.leader().session().send(next.request());
+            send(next.request(), next.leader());
+        }
+    }
+
+    /** Sends a request that has its place at the leader, unless its client may have repeated it elsewhere (ADR 20). */
+    private static void send(PendingRequest request, SessionTraffic leader) {
+        if (request.isWanted()) {
+            leader.session().send(request);
+        } else if (leader.remove(request.number()) != null) {
+            LateAnswers answers = new LateAnswers();
+            answers.refuse(request, GroupError.COORDINATOR_NOT_AVAILABLE, PendingRequest.STALE);
+            answers.give();
         }
     }
 

@@ -24,6 +24,11 @@ public interface ClientSession {
     /** Whether the broker was abandoned as unresponsive. No requests may be sent to it. */
     boolean isBrokerSilent();
 
+    /** Whether the client's requests may still take effect. Otherwise it may have repeated them elsewhere (ADR 20). Any thread. */
+    default boolean isFresh() {
+        return true;
+    }
+
     /** Reports the broker's answer to an authentication step. */
     void authenticated(SaslAuthenticateResponseData answer);
 

@@ -7,7 +7,6 @@ import io.muster.gateway.netty.ConnectionMetrics.Outcome;
 import io.muster.gateway.upstream.BrokerSilentException;
 import io.netty.buffer.ByteBuf;
 import java.util.Optional;
-import java.util.OptionalLong;
 import java.util.concurrent.CompletableFuture;
 import java.util.concurrent.CompletionException;
 import java.util.function.Supplier;
@@ -22,7 +21,6 @@ final class AnsweredRequests {
     private final ConnectionRefusals refusals;
     private final Runnable whenAnswered;
     private int unanswered;
-    private long latestDeadlineNanos;
 
     /** @param whenAnswered runs whenever a request is answered or abandoned */
     AnsweredRequests(LoopThread thread, ConnectionEnd end, ConnectionRefusals refusals, Runnable whenAnswered) {
@@ -31,7 +29,6 @@ final class AnsweredRequests {
         this.end = end;
         this.metrics = ConnectionMetrics.of(end.channel());
         this.whenAnswered = whenAnswered;
-        this.latestDeadlineNanos = thread.nanoTime();
     }
 
     /** Whether some have no answer yet. */
@@ -39,19 +36,15 @@ final class AnsweredRequests {
         return unanswered > 0;
     }
 
-    /** The latest deadline of those that have no answer yet, on the thread's clock; empty if there are none. */
-    OptionalLong latestDeadlineNanos() {
-        return any() ? OptionalLong.of(latestDeadlineNanos) : OptionalLong.empty();
-    }
-
     /** Completes when the request has taken effect, or never will; the response goes to the slot. */
-    CompletableFuture<?> answer(KafkaRequest request, Route.Answer answer, ResponseOrderer.Slot slot) {
+    CompletableFuture<?> answer(KafkaRequest request, Route.Answer answer, Receipt receipt) {
+        ResponseOrderer.Slot slot = receipt.slot();
         Optional<Supplier<ByteBuf>> late = answer.late().map(body -> () -> frame(request, body.get()));
         unanswered++;
-        latestDeadlineNanos = Math.max(latestDeadlineNanos, request.deadlineNanos());
         return answer.message()
                 .whenComplete((body, failure) -> thread.execute(() -> {
                     unanswered--;
+                    receipt.entry().finish();
                     whenAnswered.run();
                     end.guard(request.api(), () -> {
                         if (failure == null) {

@@ -62,6 +62,7 @@ final class ClientConnection extends ChannelInboundHandlerAdapter implements Cli
     private final UntakenReplies pending;
     private final LoopThread thread;
     private final ConnectionEnd end;
+    private final Freshness freshness;
     private final PassedRequests passed;
     private final AnsweredRequests answered;
     private final ConnectionRefusals refusals;
@@ -73,7 +74,8 @@ final class ClientConnection extends ChannelInboundHandlerAdapter implements Cli
     /** No request that arrived after this one is carried out. */
     private long lastArrival = Long.MAX_VALUE;
 
-    ClientConnection(Channel channel, int brokerId, Services services) {
+    ClientConnection(Channel channel, int brokerId, Services services, Freshness freshness) {
+        this.freshness = freshness;
         this.channel = channel;
         this.services = services;
         this.thread = new LoopThread(channel.eventLoop());
@@ -91,7 +93,7 @@ final class ClientConnection extends ChannelInboundHandlerAdapter implements Cli
                 new UpstreamEvents());
         this.calls = new ClientCalls(
                 upstream, channel.eventLoop(), services.upstream().versions(), brokerId);
-        this.offsets = services.offsets().of(calls, thread);
+        this.offsets = services.offsets().of(calls, thread, freshness::isFresh);
         this.permissions = new Permissions(calls, services.permissions());
         this.pressure = new BackPressure(
                 ReadGate.of(channel), services.frames().limits().inFlight());
@@ -108,6 +110,7 @@ final class ClientConnection extends ChannelInboundHandlerAdapter implements Cli
         this.passed = new PassedRequests(upstream, authentication, silence, end, refusals);
         this.answered = new AnsweredRequests(thread, end, refusals, this::finishIfDone);
         this.decoded = services.frames().decoded().of(new MemoryEvents());
+        freshness.watch(new HeldRequests());
     }
 
     /** See {@link ClientUpstreamConnection#logInBy}. */
@@ -149,6 +152,11 @@ final class ClientConnection extends ChannelInboundHandlerAdapter implements Cli
     @Override
     public boolean isBrokerSilent() {
         return silence.hasGivenUp();
+    }
+
+    @Override
+    public boolean isFresh() {
+        return freshness.isFresh();
     }
 
     @Override
@@ -219,8 +227,8 @@ final class ClientConnection extends ChannelInboundHandlerAdapter implements Cli
                 decoded);
     }
 
-    private ResponseOrderer.Slot slotOf(KafkaRequest request) {
-        return orderer.next(decoded.awaitsAnswer(request));
+    private Receipt receiptOf(KafkaRequest request) {
+        return new Receipt(orderer.next(decoded.awaitsAnswer(request)), freshness.arrived(request.api()));
     }
 
     @Override
@@ -252,7 +260,7 @@ final class ClientConnection extends ChannelInboundHandlerAdapter implements Cli
         int bytes = frame.bytesLeft();
         if (memory.beginStream(bytes)) {
             Consumer<ByteBuf> finish = piece -> {
-                passed.passLastPiece(piece, request, pass, () -> slotOf(request));
+                passed.passLastPiece(piece, request, pass, () -> receiptOf(request));
                 pressure.inFlight(orderer.inFlight());
             };
             frame.take(new StreamedRequest(channel, passed::passPiece, finish, () -> memory.endStream(bytes)));
@@ -265,12 +273,12 @@ final class ClientConnection extends ChannelInboundHandlerAdapter implements Cli
             authentication.arrived(request.api());
             Concern concern = dispatcher.concern(request);
             if (concern.kind() == Concern.Kind.NONE) {
-                route(frame.retain(), request, () -> slotOf(request));
+                route(frame.retain(), request, () -> receiptOf(request));
             } else {
                 order.enter(
                         concern,
                         request.deadlineNanos(),
-                        new Ordered(frame.retain(), request, concern, slotOf(request)));
+                        new Ordered(frame.retain(), request, concern, receiptOf(request)));
             }
         } catch (MalformedRequestException e) {
             end.malformed(e);
@@ -293,8 +301,9 @@ final class ClientConnection extends ChannelInboundHandlerAdapter implements Cli
         gone = true;
         finishIfDone();
         if (!finished.isDone()) {
+            Duration staleAfter = services.frames().limits().timeouts().staleAfter();
             Runnable cancel =
-                    thread.schedule(untilDeadlines().plus(services.patience().finishWithin()), this::abandon);
+                    thread.schedule(staleAfter.plus(services.patience().finishWithin()), this::abandon);
             var unused = finished.thenRun(cancel);
         }
     }
@@ -304,7 +313,7 @@ final class ClientConnection extends ChannelInboundHandlerAdapter implements Cli
         return finished;
     }
 
-    /** Like a broker, finishes received requests even after the client disconnects, then closes the upstream connection. */
+    /** Like a broker, finishes fresh requests even after the client disconnects, then closes the upstream connection. */
     private void finishIfDone() {
         if (gone && !answered.any() && order.isEmpty()) {
             upstream.closeOnceIdle();
@@ -312,19 +321,9 @@ final class ClientConnection extends ChannelInboundHandlerAdapter implements Cli
         }
     }
 
-    /** The time until the last deadline of any queued or retrying request. */
-    private Duration untilDeadlines() {
-        long now = thread.nanoTime();
-        long waiting = order.latestDeadlineNanos().orElse(now) - now;
-        long answering = answered.latestDeadlineNanos().orElse(now) - now;
-        return Duration.ofNanos(Math.max(0, Math.max(waiting, answering)));
-    }
-
     private void abandon() {
         services.abandoned().increment();
-        LOG.atDebug()
-                .addKeyValue("client", end.host())
-                .log("requests of a client that is gone were not finished in time");
+        LOG.atDebug().addKeyValue("client", end.host()).log("requests of a closed connection were given up");
         upstream.close();
         decoded.close();
     }
@@ -360,15 +359,15 @@ final class ClientConnection extends ChannelInboundHandlerAdapter implements Cli
      * Lets a request take effect.
      *
      * @param frame released by the callee
-     * @param slot the place of the response, if there is one
+     * @param receipt called if there is a response
      */
-    private RequestOrder.Begun route(ByteBuf frame, KafkaRequest request, Supplier<ResponseOrderer.Slot> slot)
+    private RequestOrder.Begun route(ByteBuf frame, KafkaRequest request, Supplier<Receipt> receipt)
             throws MalformedRequestException {
         try {
             Route route = dispatcher.route(request, this);
             return route instanceof Route.Pass pass
-                    ? new RequestOrder.Begun(true, passed.pass(frame.retain(), request, pass, slot))
-                    : new RequestOrder.Begun(false, answered.answer(request, (Route.Answer) route, slot.get()));
+                    ? new RequestOrder.Begun(true, passed.pass(frame.retain(), request, pass, receipt))
+                    : new RequestOrder.Begun(false, answered.answer(request, (Route.Answer) route, receipt.get()));
         } finally {
             frame.release();
         }
@@ -394,6 +393,11 @@ final class ClientConnection extends ChannelInboundHandlerAdapter implements Cli
         @Override
         public void connected(ChannelFuture attempt) {
             ConnectionMetrics.of(channel).upstreamConnected(attempt);
+        }
+
+        @Override
+        public boolean mayWrite() {
+            return freshness.check();
         }
 
         @Override
@@ -425,6 +429,18 @@ final class ClientConnection extends ChannelInboundHandlerAdapter implements Cli
         }
     }
 
+    private final class HeldRequests implements Freshness.Holder {
+        @Override
+        public boolean holdsBytes() {
+            return handshakes.parked() > 0 || upstream.hasUnsent();
+        }
+
+        @Override
+        public void drop() {
+            abandon();
+        }
+    }
+
     private final class MemoryEvents implements DecodedMemory.Holder {
         @Override
         public void pause(boolean paused) {
@@ -447,13 +463,13 @@ final class ClientConnection extends ChannelInboundHandlerAdapter implements Cli
         private final ByteBuf frame;
         private final KafkaRequest request;
         private final Concern concern;
-        private final ResponseOrderer.Slot slot;
+        private final Receipt receipt;
 
-        Ordered(ByteBuf frame, KafkaRequest request, Concern concern, ResponseOrderer.Slot slot) {
+        Ordered(ByteBuf frame, KafkaRequest request, Concern concern, Receipt receipt) {
             this.frame = frame;
             this.request = request;
             this.concern = concern;
-            this.slot = slot;
+            this.receipt = receipt;
         }
 
         @Override
@@ -469,13 +485,13 @@ final class ClientConnection extends ChannelInboundHandlerAdapter implements Cli
         /** A request that cannot be handled ends its connection: those that arrived after it are dropped. */
         private RequestOrder.Begun begin(boolean late) {
             try {
-                if (arrival > lastArrival || (late && refused())) {
-                    return NOTHING;
+                if (arrival > lastArrival || !freshness.checkBacklog() || (late && refused())) {
+                    return dropped();
                 }
                 if (concern.mayChangeGroups()) {
                     offsets.endAdmissions(concern.groups());
                 }
-                return route(frame.retain(), request, () -> slot);
+                return route(frame.retain(), request, () -> receipt);
             } catch (MalformedRequestException e) {
                 lastArrival = Math.min(lastArrival, arrival);
                 end.malformed(e);
@@ -485,6 +501,11 @@ final class ClientConnection extends ChannelInboundHandlerAdapter implements Cli
             } finally {
                 frame.release();
             }
+            return dropped();
+        }
+
+        private RequestOrder.Begun dropped() {
+            receipt.entry().finish();
             return NOTHING;
         }
 
@@ -492,7 +513,7 @@ final class ClientConnection extends ChannelInboundHandlerAdapter implements Cli
             Optional<ApiMessage> refusal = dispatcher.late(request);
             refusal.ifPresent(body -> {
                 refusals.sent(request, body);
-                slot.complete(ResponseFrames.frame(request, body, channel.alloc()), Optional.empty());
+                receipt.slot().complete(ResponseFrames.frame(request, body, channel.alloc()), Optional.empty());
                 ConnectionMetrics.of(channel).finished(request, ConnectionMetrics.Outcome.FALLBACK);
             });
             return refusal.isPresent();

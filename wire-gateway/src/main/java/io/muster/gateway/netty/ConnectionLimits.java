@@ -57,11 +57,14 @@ public record ConnectionLimits(
      * @param request time from the first to the last byte of a request
      * @param idle time without a request or a reply after which a connection is closed
      * @param drain time in which a stopping gateway ends its connections between requests
+     * @param staleAfter the longest pause of the gateway that requests outlast, and the age up to which those of a closed connection are
+     *     carried out
      */
-    public record Timeouts(Duration firstRequest, Duration request, Duration idle, Duration drain) {
+    public record Timeouts(
+            Duration firstRequest, Duration request, Duration idle, Duration drain, Duration staleAfter) {
         public Timeouts {
             require(
-                    Stream.of(firstRequest, request, idle, drain).allMatch(time -> time.toMillis() > 0),
+                    Stream.of(firstRequest, request, idle, drain, staleAfter).allMatch(time -> time.toMillis() > 0),
                     "no time may be 0");
         }
     }
@@ -83,7 +86,11 @@ public record ConnectionLimits(
                 Math.max(share, 16 * MB),
                 new OpenConnections(20_000, 15_000),
                 new Timeouts(
-                        Duration.ofSeconds(30), Duration.ofSeconds(30), Duration.ofMinutes(10), Duration.ofSeconds(6)));
+                        Duration.ofSeconds(30),
+                        Duration.ofSeconds(30),
+                        Duration.ofMinutes(10),
+                        Duration.ofSeconds(6),
+                        Duration.ofSeconds(2)));
     }
 
     private static void require(boolean holds, String otherwise) {

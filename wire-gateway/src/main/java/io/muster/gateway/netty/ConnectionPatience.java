@@ -10,7 +10,7 @@ import java.time.Duration;
  * @param request how long after its arrival a request waits for earlier ones and is tried again
  * @param heartbeat how long a heartbeat waits for earlier requests
  * @param silence how long a reply waits for a silent broker
- * @param finishWithin how long received requests may keep running after the client disconnects
+ * @param finishWithin see {@link GatewayConfig.Patience#finishWithin}
  */
 record ConnectionPatience(
         Duration lateAfter, Duration request, Duration heartbeat, Duration silence, Duration finishWithin) {

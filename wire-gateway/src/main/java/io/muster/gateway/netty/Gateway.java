@@ -25,6 +25,7 @@ import io.netty.channel.group.ChannelGroup;
 import io.netty.channel.group.DefaultChannelGroup;
 import io.netty.channel.socket.SocketChannel;
 import io.netty.handler.flush.FlushConsolidationHandler;
+import io.netty.util.concurrent.EventExecutor;
 import io.netty.util.concurrent.GlobalEventExecutor;
 import java.io.IOException;
 import java.time.Duration;
@@ -40,6 +41,7 @@ import java.util.concurrent.TimeUnit;
 import java.util.concurrent.atomic.LongAdder;
 import java.util.function.Consumer;
 import java.util.function.Function;
+import java.util.function.LongSupplier;
 import org.slf4j.Logger;
 import org.slf4j.LoggerFactory;
 
@@ -75,12 +77,22 @@ public final class Gateway implements AutoCloseable {
      * @param defaults the cluster's defaults, which describe answers show
      */
     public Gateway(GatewayConfig config, UpstreamConfig upstream, Coordinator coordinator, CoordinatorConfig defaults) {
+        this(config, upstream, coordinator, defaults, System::nanoTime);
+    }
+
+    /** @param loopClock measures pauses and the age of requests, in nanoseconds */
+    Gateway(
+            GatewayConfig config,
+            UpstreamConfig upstream,
+            Coordinator coordinator,
+            CoordinatorConfig defaults,
+            LongSupplier loopClock) {
         IdentityRules.check(config.tls(), upstream);
         IdentityRules.warn(config.tls(), upstream);
         this.config = config;
         this.tls = config.tls().map(ClientTls::new);
         Transport transport = Transport.best();
-        this.ports = new GatewayPorts(config, transport, this::accept);
+        this.ports = new GatewayPorts(config, transport, loopClock, this::accept);
         this.troubles = new GatewayTroubles(coordinator::troubles);
         VirtualBrokers brokers = new VirtualBrokers(
                 config.advertisedHost(), config.basePort(), new BrokerListeners(), troubles::brokersLeftOut);
@@ -126,6 +138,10 @@ public final class Gateway implements AutoCloseable {
                 "muster.gateway.upstream.reachable",
                 "Whether a broker answered the last check",
                 this::isUpstreamReachable);
+        target.counter(
+                "muster.gateway.client.abandoned.connections",
+                "Connections whose requests were dropped, because their client may have repeated them elsewhere",
+                this::abandonedConnections);
         target.gauge(
                 "muster.gateway.request.memory.bytes",
                 "Memory of incomplete and large requests",
@@ -186,7 +202,12 @@ public final class Gateway implements AutoCloseable {
         return unfinished.size();
     }
 
-    /** Connections whose requests were not finished in time after the client was gone, since the start. */
+    /** See {@link GatewayPorts#loops}. */
+    List<EventExecutor> loops() {
+        return ports.loops();
+    }
+
+    /** Connections whose requests were given up as stale or unfinished, since the start. */
     public long abandonedConnections() {
         return services.abandoned().sum();
     }
@@ -236,18 +257,20 @@ public final class Gateway implements AutoCloseable {
             return;
         }
         Transport.sizeBuffers(channel.config());
+        Freshness freshness = ports.freshnessOf(channel);
         Consumer<Optional<ScramLogin>> serve =
-                login -> brokerOf.apply(channel).ifPresent(brokerId -> serve(channel, brokerId, login));
+                login -> brokerOf.apply(channel).ifPresent(brokerId -> serve(channel, brokerId, login, freshness));
         channels.add(channel);
         if (tls.isPresent()) {
             tls.get().accept(channel, serve);
         } else {
             serve.accept(Optional.empty());
         }
+        channel.pipeline().addFirst(freshness);
     }
 
-    private void serve(Channel channel, int brokerId, Optional<ScramLogin> login) {
-        ClientConnection connection = new ClientConnection(channel, brokerId, services);
+    private void serve(Channel channel, int brokerId, Optional<ScramLogin> login, Freshness freshness) {
+        ClientConnection connection = new ClientConnection(channel, brokerId, services, freshness);
         login.ifPresent(connection::logInBy);
         unfinished.add(connection);
         var unused = connection.finished().thenRun(() -> unfinished.remove(connection));

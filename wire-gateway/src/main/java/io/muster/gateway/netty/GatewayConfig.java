@@ -44,7 +44,7 @@ public record GatewayConfig(
      * @param lateAfter how long a decided heartbeat may wait for the replies before it
      * @param request how long after its arrival a request waits for earlier ones of its connection and is tried again; about as long as
      *     clients wait for an answer
-     * @param finishWithin how long received requests may keep running once the client has disconnected and none is queued or retrying
+     * @param finishWithin how long a disconnected client keeps its connection to the broker, beyond {@link ConnectionLimits.Timeouts#staleAfter}
      * @param silence how long a reply waits for a silent broker; if empty, a third of the shortest session timeout, 3 s at least
      */
     public record Patience(Duration lateAfter, Duration request, Duration finishWithin, Optional<Duration> silence) {}

@@ -4,6 +4,8 @@ import io.muster.gateway.kafka.BrokerAddress;
 import io.netty.bootstrap.ServerBootstrap;
 import io.netty.channel.Channel;
 import io.netty.channel.ChannelFuture;
+import io.netty.channel.ChannelHandlerContext;
+import io.netty.channel.ChannelInboundHandlerAdapter;
 import io.netty.channel.ChannelInitializer;
 import io.netty.channel.ChannelOption;
 import io.netty.channel.EventLoop;
@@ -12,11 +14,15 @@ import io.netty.channel.MultiThreadIoEventLoopGroup;
 import io.netty.channel.group.ChannelGroup;
 import io.netty.channel.group.DefaultChannelGroup;
 import io.netty.channel.socket.SocketChannel;
+import io.netty.util.AttributeKey;
 import io.netty.util.concurrent.DefaultThreadFactory;
+import io.netty.util.concurrent.EventExecutor;
 import io.netty.util.concurrent.GlobalEventExecutor;
 import java.io.IOException;
 import java.net.InetAddress;
 import java.net.InetSocketAddress;
+import java.util.ArrayList;
+import java.util.List;
 import java.util.Map;
 import java.util.OptionalInt;
 import java.util.concurrent.CompletableFuture;
@@ -24,6 +30,8 @@ import java.util.concurrent.ConcurrentHashMap;
 import java.util.concurrent.TimeUnit;
 import java.util.function.BiConsumer;
 import java.util.function.Function;
+import java.util.function.LongSupplier;
+import java.util.function.Supplier;
 import org.slf4j.Logger;
 import org.slf4j.LoggerFactory;
 
@@ -33,10 +41,18 @@ final class GatewayPorts implements AutoCloseable {
     private static final int BACKLOG = 1024;
     private static final long CLOSE_SECONDS = 5;
 
+    /** Netty accepts only a few connections for each event, so only a poll without events shows that none waits. */
+    private static final int FULL_ACCEPT_POLL = 1;
+
+    private static final AttributeKey<Freshness.Accepted> ACCEPTED =
+            AttributeKey.valueOf(GatewayPorts.class, "accepted");
+
     private final GatewayConfig config;
     private final InetSocketAddress bindAddress;
     private final Transport transport;
     private final BiConsumer<SocketChannel, Function<Channel, OptionalInt>> accept;
+    private final ClockedLoops acceptorClocks;
+    private final ClockedLoops workerClocks;
     private final EventLoopGroup acceptors;
     private final EventLoopGroup workers;
     private final Map<Integer, Channel> byBroker = new ConcurrentHashMap<>();
@@ -46,17 +62,19 @@ final class GatewayPorts implements AutoCloseable {
     GatewayPorts(
             GatewayConfig config,
             Transport transport,
+            LongSupplier nanoClock,
             BiConsumer<SocketChannel, Function<Channel, OptionalInt>> accept) {
         this.config = config;
         this.bindAddress = new InetSocketAddress(config.bindHost(), 0);
         this.transport = transport;
         this.accept = accept;
-        this.acceptors =
-                new MultiThreadIoEventLoopGroup(1, new DefaultThreadFactory("gateway-accept"), transport.ioHandlers());
+        Supplier<LoopClock> clocks =
+                () -> new LoopClock(nanoClock, config.limits().timeouts().staleAfter());
+        this.acceptorClocks = new ClockedLoops(transport.ioHandlers(), FULL_ACCEPT_POLL, clocks);
+        this.workerClocks = new ClockedLoops(transport.ioHandlers(), transport.fullPoll(), clocks);
+        this.acceptors = new MultiThreadIoEventLoopGroup(1, new DefaultThreadFactory("gateway-accept"), acceptorClocks);
         this.workers = new MultiThreadIoEventLoopGroup(
-                Runtime.getRuntime().availableProcessors(),
-                new DefaultThreadFactory("gateway"),
-                transport.ioHandlers());
+                Runtime.getRuntime().availableProcessors(), new DefaultThreadFactory("gateway"), workerClocks);
     }
 
     boolean hasAddress() {
@@ -65,6 +83,22 @@ final class GatewayPorts implements AutoCloseable {
 
     EventLoop nextLoop() {
         return workers.next();
+    }
+
+    /** Must be called once for a new connection, while it is taken. */
+    Freshness freshnessOf(Channel client) {
+        return new Freshness(
+                client,
+                workerClocks.clockOf(client.eventLoop()),
+                client.attr(ACCEPTED).get());
+    }
+
+    /** All event loops, the one that accepts connections first. */
+    List<EventExecutor> loops() {
+        List<EventExecutor> all = new ArrayList<>();
+        acceptors.forEach(all::add);
+        workers.forEach(all::add);
+        return all;
     }
 
     /** Where this process reaches a broker's port. TLS sends the address's name, which chooses the broker on a shared port. */
@@ -119,6 +153,7 @@ final class GatewayPorts implements AutoCloseable {
                 .option(ChannelOption.SO_BACKLOG, BACKLOG)
                 .option(ChannelOption.SO_REUSEADDR, true)
                 .childOption(ChannelOption.TCP_NODELAY, true)
+                .handler(new AcceptTimes())
                 .childHandler(new ChannelInitializer<SocketChannel>() {
                     @Override
                     protected void initChannel(SocketChannel channel) {
@@ -143,5 +178,14 @@ final class GatewayPorts implements AutoCloseable {
             }
         });
         return opened;
+    }
+
+    private final class AcceptTimes extends ChannelInboundHandlerAdapter {
+        @Override
+        public void channelRead(ChannelHandlerContext context, Object client) {
+            LoopClock clock = acceptorClocks.clockOf(context.channel().eventLoop());
+            ((Channel) client).attr(ACCEPTED).set(Freshness.Accepted.now(clock));
+            context.fireChannelRead(client);
+        }
     }
 }

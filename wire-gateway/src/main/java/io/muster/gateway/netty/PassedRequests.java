@@ -8,6 +8,7 @@ import io.muster.gateway.upstream.BrokerSilentException;
 import io.muster.gateway.upstream.ClientUpstreamConnection;
 import io.muster.gateway.upstream.LargeFrame;
 import io.netty.buffer.ByteBuf;
+import io.netty.channel.ChannelFuture;
 import java.io.IOException;
 import java.nio.ByteBuffer;
 import java.util.Optional;
@@ -57,18 +58,17 @@ final class PassedRequests {
      * Passes a request.
      *
      * @param frame released by the callee
-     * @param slot the place of the response, if there is one
+     * @param receipt called if there is a response
      * @return completes when upstream has answered, or never will
      */
-    CompletableFuture<?> pass(
-            ByteBuf frame, KafkaRequest request, Route.Pass pass, Supplier<ResponseOrderer.Slot> slot) {
+    CompletableFuture<?> pass(ByteBuf frame, KafkaRequest request, Route.Pass pass, Supplier<Receipt> receipt) {
         endsWithUpstream |= request.api() == ApiKeys.SASL_AUTHENTICATE;
         if (!pass.answered()) {
             noteUnanswered(request);
             passUnanswered(frame);
             return CompletableFuture.completedFuture(null);
         }
-        PassedReply reply = new PassedReply(request, pass, slot.get());
+        PassedReply reply = new PassedReply(request, pass, receipt.get());
         authentication.passes(request);
         if (Authentication.concerns(request.api())) {
             upstream.sendInExchange(frame, Optional.of(reply));
@@ -99,10 +99,10 @@ final class PassedRequests {
     }
 
     /** Passes the last piece of a request that is no part of a SASL exchange; the arguments are as for {@link #pass}. */
-    void passLastPiece(ByteBuf piece, KafkaRequest request, Route.Pass pass, Supplier<ResponseOrderer.Slot> slot) {
+    void passLastPiece(ByteBuf piece, KafkaRequest request, Route.Pass pass, Supplier<Receipt> receipt) {
         withinRequest = false;
         if (pass.answered()) {
-            upstream.sendLastPiece(piece, Optional.of(new PassedReply(request, pass, slot.get())));
+            upstream.sendLastPiece(piece, Optional.of(new PassedReply(request, pass, receipt.get())));
         } else {
             noteUnanswered(request);
             upstream.sendLastPiece(piece, Optional.empty());
@@ -129,17 +129,25 @@ final class PassedRequests {
         private final KafkaRequest request;
         private final Route.Pass pass;
         private final ResponseOrderer.Slot slot;
+        private final Backlog.Entry entry;
         private boolean answered;
         private boolean partlySent;
 
-        PassedReply(KafkaRequest request, Route.Pass pass, ResponseOrderer.Slot slot) {
+        PassedReply(KafkaRequest request, Route.Pass pass, Receipt receipt) {
             this.request = request;
             this.pass = pass;
-            this.slot = slot;
+            this.slot = receipt.slot();
+            this.entry = receipt.entry();
+        }
+
+        @Override
+        public void writing(ChannelFuture written) {
+            entry.writing(written);
         }
 
         @Override
         public void received(ByteBuf frame) {
+            entry.finish();
             if (answered) {
                 frame.release();
             } else {
@@ -189,6 +197,7 @@ final class PassedRequests {
 
         @Override
         public void lost(IOException reason) {
+            entry.finish();
             boolean silent = reason instanceof BrokerSilentException;
             if (silent && pass.whenSilent().isPresent()) {
                 var unused = thread.schedule(silence.step(), this::overdue);

@@ -1,10 +1,13 @@
 package io.muster.gateway.netty;
 
 import io.muster.core.Command;
+import io.muster.core.CommitCommand;
+import io.muster.core.GroupCommand;
 import io.muster.core.Response;
 import io.muster.core.ShardTime;
 import io.muster.gateway.coordinator.Coordinator;
 import io.muster.gateway.kafka.ApiDispatcher;
+import io.muster.gateway.kafka.ClientSession;
 import io.muster.gateway.kafka.offsets.ClientUpstream;
 import io.muster.gateway.kafka.offsets.GroupCoordinator;
 import io.muster.gateway.kafka.offsets.OffsetRequests;
@@ -14,12 +17,13 @@ import io.muster.gateway.kafka.permissions.PermissionRefresh;
 import java.util.List;
 import java.util.concurrent.CompletableFuture;
 import java.util.concurrent.atomic.LongAdder;
+import java.util.function.BooleanSupplier;
 
 /**
  * What the connections of a gateway share.
  *
  * @param permissions the refresh schedule for cached permissions
- * @param abandoned counts connections whose requests were not finished in time after the client was gone
+ * @param abandoned counts connections whose requests were given up as stale or unfinished
  */
 record Services(
         ApiDispatcher dispatcher,
@@ -31,16 +35,25 @@ record Services(
         LongAdder abandoned) {
     /** What the offset requests of all connections share. */
     record Offsets(Coordinator coordinator, TopicNames topicNames) {
-        OffsetRequests of(ClientUpstream upstream, ConnectionThread thread) {
-            return new OffsetRequests(new CommitCoordinator(coordinator), upstream, topicNames, thread);
+        /** @param fresh see {@link ClientSession#isFresh} */
+        OffsetRequests of(ClientUpstream upstream, ConnectionThread thread, BooleanSupplier fresh) {
+            return new OffsetRequests(new CommitCoordinator(coordinator, fresh), upstream, topicNames, thread);
         }
     }
 
     /** Decides on commits. */
-    private record CommitCoordinator(Coordinator coordinator) implements GroupCoordinator {
+    private record CommitCoordinator(Coordinator coordinator, BooleanSupplier fresh) implements GroupCoordinator {
         @Override
         public CompletableFuture<Response> ask(Command command) {
-            return coordinator.submit(command);
+            return coordinator.submit(command, () -> isWanted(command));
+        }
+
+        /** Cleaning up after a client does no harm, however late. */
+        @Override
+        public boolean isWanted(Command command) {
+            return command instanceof CommitCommand.Settled
+                    || command instanceof GroupCommand.ShortenSession
+                    || fresh.getAsBoolean();
         }
 
         @Override

@@ -36,6 +36,11 @@ record Transport(
         }
     }
 
+    /** A poll with fewer events than this has left none out. Netty takes 4096 from epoll at a time, and the JDK 256 or more. */
+    int fullPoll() {
+        return clientType == EpollSocketChannel.class ? 1024 : 256;
+    }
+
     static Transport best() {
         return Epoll.isAvailable()
                 ? new Transport(EpollIoHandler.newFactory(), EpollServerSocketChannel.class, EpollSocketChannel.class)

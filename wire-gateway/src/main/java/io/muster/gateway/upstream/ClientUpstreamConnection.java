@@ -9,6 +9,7 @@ import io.netty.channel.ChannelFuture;
 import io.netty.channel.ChannelFutureListener;
 import io.netty.channel.ChannelHandlerContext;
 import io.netty.channel.ChannelInboundHandlerAdapter;
+import io.netty.channel.ChannelOutboundHandlerAdapter;
 import io.netty.channel.ConnectTimeoutException;
 import java.io.IOException;
 import java.net.ConnectException;
@@ -42,6 +43,9 @@ public final class ClientUpstreamConnection {
         default Optional<LargeFrame.Receiver> inPieces() {
             return Optional.empty();
         }
+
+        /** The request is being written, and has left the gateway once {@code written} completes. */
+        default void writing(ChannelFuture written) {}
 
         /** There will be no response; upstream may or may not have acted on the request. */
         void lost(IOException reason);
@@ -79,6 +83,7 @@ public final class ClientUpstreamConnection {
     private final List<Outgoing> behindLogin = new ArrayList<>();
     private @Nullable ScramLogin login;
     private @Nullable Unfinished unfinished;
+    private @Nullable ChannelFuture lastWrite;
     private State state = new State.Idle();
     private boolean reading = true;
     private boolean closing;
@@ -127,7 +132,7 @@ public final class ClientUpstreamConnection {
             unfinished = new Unfinished((State.Open) state, renumber(piece), System.nanoTime());
             listener.waiting();
         }
-        var unused = unfinished.open().channel().writeAndFlush(piece);
+        lastWrite = unfinished.open().channel().writeAndFlush(piece);
     }
 
     /** Ends the request that {@link #sendPiece} began; the arguments are as for {@link #send}. */
@@ -139,7 +144,8 @@ public final class ClientUpstreamConnection {
             lose(List.of(new Outgoing(piece, reply, false, now)), new IOException("upstream closed the connection"));
         } else {
             reply.ifPresent(each -> request.open().inFlight().add(new InFlight(request.correlationId(), each, now)));
-            var unused = request.open().channel().writeAndFlush(piece);
+            write(request.open(), piece, reply);
+            request.open().channel().flush();
             listener.waiting();
         }
         takeHeld().forEach(outgoing -> send(outgoing.frame(), outgoing.reply()));
@@ -266,6 +272,14 @@ public final class ClientUpstreamConnection {
         all.forEach(Reply::overdue);
     }
 
+    /** Whether bytes wait for the connection, for its authentication or for room in its socket. */
+    public boolean hasUnsent() {
+        return !held.isEmpty()
+                || !behindLogin.isEmpty()
+                || state instanceof State.Connecting
+                || (lastWrite != null && !lastWrite.isDone());
+    }
+
     public boolean isClosed() {
         return state instanceof State.Closed;
     }
@@ -289,7 +303,10 @@ public final class ClientUpstreamConnection {
         giveUp(new IOException("the connection was closed"));
     }
 
-    /** Closes for good; requests in flight, and all that come, are lost for this reason. Does nothing if it was closed before. */
+    /**
+     * Closes for good; requests in flight, and all that come, are lost for this reason. What the broker has not received yet
+     * never reaches it. Does nothing if it was closed before.
+     */
     public void giveUp(IOException reason) {
         State before = state;
         if (before instanceof State.Closed) {
@@ -297,7 +314,7 @@ public final class ClientUpstreamConnection {
         }
         state = new State.Closed(reason);
         if (before instanceof State.Open open) {
-            var unused = open.channel().close();
+            Sockets.reset(open.channel());
             loseAll(open, reason);
         } else if (before instanceof State.Connecting connecting) {
             lose(connecting.waiting(), reason);
@@ -385,7 +402,13 @@ public final class ClientUpstreamConnection {
             outgoing.reply()
                     .ifPresent(reply -> open.inFlight().add(new InFlight(correlationId, reply, outgoing.sinceNanos())));
         }
-        var unused = open.channel().write(frame);
+        write(open, frame, outgoing.reply());
+    }
+
+    private void write(State.Open open, ByteBuf bytes, Optional<Reply> reply) {
+        ChannelFuture written = open.channel().write(bytes);
+        lastWrite = written;
+        reply.ifPresent(each -> each.writing(written));
     }
 
     private int renumber(ByteBuf request) {
@@ -413,7 +436,7 @@ public final class ClientUpstreamConnection {
         if (first != null) {
             first.reply().lost(new IOException("upstream answered out of order"));
         }
-        var unused = channel.close();
+        Sockets.reset(channel);
     }
 
     private void offered(Channel channel, LargeFrame frame) {
@@ -481,8 +504,25 @@ public final class ClientUpstreamConnection {
         }
     }
 
+    /** The handler next to the socket. Flushes are deferred, so an earlier check could be long ago. */
+    private final class LastCheck extends ChannelOutboundHandlerAdapter {
+        @Override
+        public void flush(ChannelHandlerContext context) {
+            if (listener.mayWrite()) {
+                context.flush();
+            } else {
+                Sockets.reset(context.channel());
+            }
+        }
+    }
+
     /** The end of the upstream channel's pipeline. */
     private final class Responses extends ChannelInboundHandlerAdapter {
+        @Override
+        public void handlerAdded(ChannelHandlerContext context) {
+            context.pipeline().addFirst(new LastCheck());
+        }
+
         @Override
         public void channelRead(ChannelHandlerContext context, Object message) {
             received(context.channel(), (ByteBuf) message);
@@ -507,7 +547,7 @@ public final class ClientUpstreamConnection {
 
         @Override
         public void exceptionCaught(ChannelHandlerContext context, Throwable cause) {
-            var unused = context.close();
+            Sockets.reset(context.channel());
         }
     }
 }

@@ -11,6 +11,7 @@ public final class ReadGate {
 
     private final Channel channel;
     private final Set<PauseReason> reasons = EnumSet.noneOf(PauseReason.class);
+    private Runnable whenOpened = () -> {};
     private long closedSinceNanos;
     private long closedNanos;
 
@@ -61,6 +62,11 @@ public final class ReadGate {
         }
     }
 
+    /** Sets what runs whenever a pause ends, before anything is read. */
+    public void whenOpened(Runnable listener) {
+        whenOpened = listener;
+    }
+
     public boolean isOpen() {
         return reasons.isEmpty();
     }
@@ -73,6 +79,7 @@ public final class ReadGate {
     private void turn() {
         if (isOpen()) {
             closedNanos += System.nanoTime() - closedSinceNanos;
+            whenOpened.run();
         } else {
             closedSinceNanos = System.nanoTime();
         }

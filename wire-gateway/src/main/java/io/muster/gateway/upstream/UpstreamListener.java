@@ -11,6 +11,11 @@ public interface UpstreamListener {
     /** An attempt to connect has succeeded or failed. */
     default void connected(ChannelFuture attempt) {}
 
+    /** Asked directly before bytes go to the socket. If they may not, the connection is reset. */
+    default boolean mayWrite() {
+        return true;
+    }
+
     /** Something came from upstream. */
     default void heard() {}
 

@@ -22,6 +22,7 @@ import java.util.concurrent.CountDownLatch;
 import java.util.concurrent.ExecutorService;
 import java.util.concurrent.Executors;
 import java.util.concurrent.TimeUnit;
+import java.util.concurrent.atomic.AtomicBoolean;
 import java.util.stream.LongStream;
 import org.jspecify.annotations.Nullable;
 import org.junit.jupiter.api.BeforeEach;
@@ -59,6 +60,22 @@ class ShardRoutingTest {
         routing.answered(one, 2, DONE);
         assertThat(answers.get(2L)).isCompleted();
         assertThat(answers.get(1L)).isNotDone();
+    }
+
+    @Test
+    void request_givenUpWhileItWaitsForALeader_isNotSent() {
+        // Given
+        AtomicBoolean wanted = new AtomicBoolean(true);
+        put(1, new Question.Decide(new GroupCommand.Delete("g"), wanted::get));
+        submit(2, 3, 4);
+
+        // When
+        wanted.set(false);
+        routing.leadership(one, leads(5));
+
+        // Then
+        assertThat(one.sent).containsExactly(2L, 3L, 4L);
+        assertThat(errorOf(1)).isEqualTo(GroupError.COORDINATOR_NOT_AVAILABLE);
     }
 
     @Test
@@ -265,7 +282,7 @@ class ShardRoutingTest {
             clients.execute(() -> LongStream.range(first, first + each)
                     .forEach(number -> routing.submit(new PendingRequest(
                             number,
-                            new Question.Decide(new GroupCommand.Delete("g")),
+                            new Question.Decide(new GroupCommand.Delete("g"), () -> true),
                             Long.MAX_VALUE / 2,
                             Long.MAX_VALUE / 2,
                             answer -> done.countDown()))));
@@ -281,7 +298,7 @@ class ShardRoutingTest {
 
     private void submit(long... numbers) {
         for (long number : numbers) {
-            put(number, new Question.Decide(new GroupCommand.Delete("g")));
+            put(number, new Question.Decide(new GroupCommand.Delete("g"), () -> true));
         }
     }
 

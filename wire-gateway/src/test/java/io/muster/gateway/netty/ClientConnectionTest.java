@@ -218,10 +218,10 @@ class ClientConnectionTest {
     }
 
     @Test
-    void leave_behindACommit_ofAClientThatIsGone_isCarriedOutHoweverLongTheCommitIsTriedAgain() throws Exception {
+    void leave_behindACommit_ofAClientThatIsGone_isCarriedOutWhileBothAreFresh() throws Exception {
         // Given
         broker.answers(ApiKeys.OFFSET_COMMIT, this::store);
-        try (OpenGateway gateway = open(config -> config.withFinishWithin(Duration.ZERO))) {
+        try (OpenGateway gateway = open()) {
             try (RawClient client = new RawClient(gateway.port(0))) {
                 client.send(together(commit(7), heartbeat("g", LEAVE)));
                 groups.await(CommitCommand.Admit.class);
@@ -265,8 +265,7 @@ class ClientConnectionTest {
     void requestsThatNobodyAnswers_ofAClientThatIsGone_areGivenUpAndCounted() throws Exception {
         // Given
         broker.answers(ApiKeys.OFFSET_COMMIT, this::keepSilent);
-        try (OpenGateway gateway = open(config ->
-                config.withRequestPatience(Duration.ofMillis(200)).withFinishWithin(Duration.ofMillis(100)))) {
+        try (OpenGateway gateway = open(config -> config.withFinishWithin(Duration.ZERO))) {
             try (RawClient client = new RawClient(gateway.port(0))) {
                 client.send(commit(7));
                 groups.answer(CommitCommand.Admit.class, admitted());

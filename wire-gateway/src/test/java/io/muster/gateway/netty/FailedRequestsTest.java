@@ -57,7 +57,9 @@ class FailedRequestsTest {
     private final Logger logger = (Logger) LoggerFactory.getLogger(ConnectionEnd.class.getPackageName());
     private final ScriptedApi api = new ScriptedApi();
     private final EmbeddedChannel channel = new SocketStandIn();
-    private final ClientConnection connection = new ClientConnection(channel, 0, services());
+    private final LoopClock clock = new LoopClock(() -> 0, PATIENCE);
+    private final ClientConnection connection =
+            new ClientConnection(channel, 0, services(), new Freshness(channel, clock, Freshness.Accepted.now(clock)));
 
     @BeforeEach
     void start() {

@@ -18,15 +18,18 @@ import java.time.Duration;
 import java.util.List;
 import java.util.Map;
 import java.util.concurrent.TimeUnit;
+import java.util.concurrent.atomic.AtomicLong;
 import java.util.function.UnaryOperator;
 
-/** A gateway that listens, before a stand-in broker. */
+/** A gateway that listens, before a stand-in broker. The clock of its event loops stands still, so no request gets stale by chance. */
 final class OpenGateway implements AutoCloseable {
     private final int basePort;
     private final Gateway gateway;
     private final MeterRegistry metrics;
+    private final AtomicLong loopNanos;
 
-    private OpenGateway(int basePort, Gateway gateway, MeterRegistry metrics) {
+    private OpenGateway(int basePort, Gateway gateway, MeterRegistry metrics, AtomicLong loopNanos) {
+        this.loopNanos = loopNanos;
         this.metrics = metrics;
         this.basePort = basePort;
         this.gateway = gateway;
@@ -40,11 +43,13 @@ final class OpenGateway implements AutoCloseable {
 
     static OpenGateway at(int basePort, StandInBroker broker, Coordinator groups, UnaryOperator<GatewayConfig> changed)
             throws Exception {
+        AtomicLong loopNanos = new AtomicLong();
         Gateway gateway = new Gateway(
                 changed.apply(GatewayConfig.of("127.0.0.1", "127.0.0.1", basePort)),
                 new UpstreamConfig(List.of("127.0.0.1:" + broker.port()), "test", Map.of()),
                 groups,
-                CoordinatorConfig.defaults("test"));
+                CoordinatorConfig.defaults("test"),
+                loopNanos::get);
         MeterRegistry metrics = new SimpleMeterRegistry();
         gateway.measure(new Meters(metrics));
         try {
@@ -53,7 +58,7 @@ final class OpenGateway implements AutoCloseable {
             gateway.close();
             throw e;
         }
-        return new OpenGateway(basePort, gateway, metrics);
+        return new OpenGateway(basePort, gateway, metrics, loopNanos);
     }
 
     int port(int brokerId) {
@@ -78,6 +83,11 @@ final class OpenGateway implements AutoCloseable {
                 .iterator()
                 .next()
                 .getValue();
+    }
+
+    /** Moves the clock of the event loops at once. */
+    void advance(Duration time) {
+        loopNanos.addAndGet(time.toNanos());
     }
 
     Gateway gateway() {

@@ -31,6 +31,7 @@ public final class StandInBroker implements AutoCloseable {
     private final ServerSocket server;
     private final CompletableFuture<Void> stoppedAccepting = new CompletableFuture<>();
     private final Set<Socket> clients = ConcurrentHashMap.newKeySet();
+    private final Map<Socket, String> clientIds = new ConcurrentHashMap<>();
     private final Map<Integer, Integer> ports = new ConcurrentHashMap<>();
     private final Map<ApiKeys, Answerer> answerers = new ConcurrentHashMap<>();
     final AtomicInteger requests = new AtomicInteger();
@@ -101,6 +102,11 @@ public final class StandInBroker implements AutoCloseable {
         return clients.size();
     }
 
+    /** The open connections whose last request had this client id. */
+    long connectionsOf(String clientId) {
+        return clientIds.values().stream().filter(clientId::equals).count();
+    }
+
     @Override
     public void close() throws IOException {
         server.close();
@@ -156,9 +162,12 @@ public final class StandInBroker implements AutoCloseable {
                 byte[] request = new byte[in.readInt()];
                 largestBegun.accumulateAndGet(request.length, Math::max);
                 in.readFully(request);
-                answer(client, KafkaRequest.parse(ByteBuffer.wrap(request)));
+                KafkaRequest parsed = KafkaRequest.parse(ByteBuffer.wrap(request));
+                clientIds.put(client, String.valueOf(parsed.clientId()));
+                answer(client, parsed);
             }
         } catch (IOException | MalformedRequestException e) {
+            clientIds.remove(client);
             clients.remove(client);
         }
     }

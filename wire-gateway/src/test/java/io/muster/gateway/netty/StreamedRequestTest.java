@@ -195,7 +195,8 @@ class StreamedRequestTest {
                 memoryBytes,
                 usual.replyMemoryBytes(),
                 usual.connections(),
-                new ConnectionLimits.Timeouts(times.firstRequest(), request, times.idle(), times.drain()));
+                new ConnectionLimits.Timeouts(
+                        times.firstRequest(), request, times.idle(), times.drain(), times.staleAfter()));
     }
 
     private static byte[] frame(int acks, int correlationId, int bytes) {

@@ -155,7 +155,7 @@ final class ClassicTraffic {
     CompletableFuture<Response> ask(ClassicCommand command, KafkaRequest request, ClientSession session) {
         return coordinator.owns(command.groupId())
                 ? session.ask(command, request)
-                : coordinator.submit(command).thenApplyAsync(Function.identity(), session.thread());
+                : coordinator.submit(command, session::isFresh).thenApplyAsync(Function.identity(), session.thread());
     }
 
     static JoinGroupResponseData joinRefusal(Errors error, short version) {

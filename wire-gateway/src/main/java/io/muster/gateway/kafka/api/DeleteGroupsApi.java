@@ -92,7 +92,7 @@ final class DeleteGroupsApi implements Api {
     private CompletableFuture<Response> delete(String groupId, ClientSession session, KafkaRequest request) {
         GroupCommand.Delete deletion = new GroupCommand.Delete(groupId);
         return coordinator
-                .submit(deletion)
+                .submit(deletion, session::isFresh)
                 .thenCompose(first -> OffsetRequests.passes(first)
                         ? session.ask(deletion, request)
                                 .thenApply(later -> isAbsent(later) ? new Response.Done() : later)

@@ -47,7 +47,7 @@ final class HeartbeatPipeline {
             return decide(heartbeat, session, deadlineNanos);
         }
         if (verdict.keepsAlive()) {
-            var unused = coordinator.submit(heartbeat.command().asKeepAlive());
+            var unused = coordinator.submit(heartbeat.command().asKeepAlive(), session::isFresh);
         }
         return CompletableFuture.completedFuture(heartbeat.refusal(verdict.error()));
     }
@@ -61,7 +61,9 @@ final class HeartbeatPipeline {
     private CompletableFuture<Response> decided(GroupHeartbeat heartbeat, ClientSession session, long deadlineNanos) {
         return heartbeat.command().leaves()
                 ? leaves.answer(new Leaves.Leave(heartbeat.command(), heartbeat.left(), deadlineNanos), session)
-                : coordinator.submit(heartbeat.command()).thenApplyAsync(Function.identity(), session.thread());
+                : coordinator
+                        .submit(heartbeat.command(), session::isFresh)
+                        .thenApplyAsync(Function.identity(), session.thread());
     }
 
     private CompletableFuture<Response> followed(GroupHeartbeat heartbeat, Response answer, ClientSession session) {

@@ -32,7 +32,7 @@ final class Leaves {
      */
     CompletableFuture<Response> answer(Leave leave, ClientSession session) {
         return coordinator
-                .submit(leave.heartbeat())
+                .submit(leave.heartbeat(), session::isFresh)
                 .thenCompose(first -> OffsetRequests.passes(first)
                         ? shortenSession(leave, session)
                         : CompletableFuture.completedFuture(first));

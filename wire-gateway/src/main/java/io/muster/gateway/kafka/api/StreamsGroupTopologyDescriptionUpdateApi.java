@@ -46,7 +46,9 @@ final class StreamsGroupTopologyDescriptionUpdateApi implements Api {
         return Route.Answer.of(Answers.forReader(
                 session,
                 data.groupId(),
-                () -> coordinator.submit(command).thenApply(StreamsGroupTopologyDescriptionUpdateApi::answer),
+                () -> coordinator
+                        .submit(command, session::isFresh)
+                        .thenApply(StreamsGroupTopologyDescriptionUpdateApi::answer),
                 error -> new StreamsGroupTopologyDescriptionUpdateResponseData().setErrorCode(error.code())));
     }
 

@@ -11,6 +11,11 @@ public interface GroupCoordinator {
     /** The coordinator's answer. Commands about one group are decided in the order of these calls. */
     CompletableFuture<Response> ask(Command command);
 
+    /** Whether this command may still be sent. If not, it is refused and must not be tried again. */
+    default boolean isWanted(Command command) {
+        return true;
+    }
+
     /** The latest logical times of shards that were heard of until now: by them coordinators tell which connection is newer. */
     default List<ShardTime> heardTimes() {
         return List.of();

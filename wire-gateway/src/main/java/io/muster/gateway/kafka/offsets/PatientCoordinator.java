@@ -79,11 +79,15 @@ final class PatientCoordinator {
 
     private CompletableFuture<Response> ask(Supplier<? extends Command> command, long deadlineNanos, int refusals) {
         long nextNanos = thread.nanoTime() + pauseNanos(refusals);
+        Command asked = command.get();
         return coordinator
-                .ask(command.get())
+                .ask(asked)
                 .exceptionally(failure -> UNAVAILABLE)
                 .thenComposeAsync(
-                        response -> passes(response) && nextNanos < deadlineNanos && !isOver(deadlineNanos)
+                        response -> passes(response)
+                                        && nextNanos < deadlineNanos
+                                        && !isOver(deadlineNanos)
+                                        && coordinator.isWanted(asked)
                                 ? askLater(command, deadlineNanos, refusals + 1, nextNanos)
                                 : CompletableFuture.completedFuture(response),
                         thread);

@@ -7,7 +7,6 @@ import java.util.Deque;
 import java.util.LinkedHashSet;
 import java.util.List;
 import java.util.Optional;
-import java.util.OptionalLong;
 import java.util.Set;
 import java.util.concurrent.CompletableFuture;
 
@@ -79,14 +78,6 @@ public final class RequestOrder {
     /** Whether no request waits or is under way. */
     public boolean isEmpty() {
         return unfinished.isEmpty();
-    }
-
-    /** The latest deadline of the requests that still wait for their turn, on the thread's clock; empty if none waits. */
-    public OptionalLong latestDeadlineNanos() {
-        return unfinished.stream()
-                .filter(entry -> !entry.begun)
-                .mapToLong(entry -> entry.deadlineNanos)
-                .max();
     }
 
     private void arm(Entry entry) {

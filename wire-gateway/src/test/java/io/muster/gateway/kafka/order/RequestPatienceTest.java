@@ -87,20 +87,6 @@ class RequestPatienceTest {
     }
 
     @Test
-    void latestDeadline_isThatOfTheRequestsThatWait() {
-        // Given
-        requests.enter("commit", commit("g"));
-        assertThat(requests.order().latestDeadlineNanos()).isEmpty();
-        requests.advance(Duration.ofSeconds(1));
-
-        // When
-        requests.enter("leave", leave("g", "a"));
-
-        // Then
-        assertThat(requests.order().latestDeadlineNanos()).hasValue(requests.deadlineNanos());
-    }
-
-    @Test
     void commits_thatLoseTheirPatience_keepTheirOrder() {
         // Given
         requests.enter("join", join("g", "a"));
