@@ -173,6 +173,13 @@ enum Fault {
                 return both ? Optional.of(() -> {}) : Optional.empty();
             });
         }
+    },
+    /** The gateway that clients are sent to is paused. Its round lets it continue last, when they have gone on through another. */
+    GATEWAY_HUNG {
+        @Override
+        Optional<Runnable> begin(Scene scene) {
+            return scene.takeNamedGateway().map(node -> with(List.of(node), MusterNode::pause, MusterNode::resume));
+        }
     };
 
     private static final int FURTHEST_CLOCK_SECONDS = 900;

@@ -9,7 +9,6 @@ import java.util.Random;
 import java.util.concurrent.CountDownLatch;
 import java.util.concurrent.ExecutionException;
 import java.util.concurrent.TimeUnit;
-import java.util.concurrent.atomic.AtomicInteger;
 import org.apache.kafka.clients.admin.Admin;
 import org.apache.kafka.clients.admin.AlterConfigOp;
 import org.apache.kafka.clients.admin.ConfigEntry;
@@ -30,7 +29,6 @@ final class RoamingGroup implements AutoCloseable {
     private final Counters counters;
     private final CountDownLatch over = new CountDownLatch(1);
     private final List<Thread> threads = new ArrayList<>();
-    private final AtomicInteger recoveries = new AtomicInteger();
     private volatile boolean calm;
 
     /**
@@ -93,16 +91,6 @@ final class RoamingGroup implements AutoCloseable {
     /** From now on, members neither come nor go; or do again. */
     void setCalm(boolean now) {
         calm = now;
-    }
-
-    /** All faults have ended and the cluster works again, so no gateway holds an abandoned request any more. */
-    void onRecovery() {
-        recoveries.incrementAndGet();
-    }
-
-    /** How often the cluster has {@linkplain #onRecovery recovered}. */
-    int recoveries() {
-        return recoveries.get();
     }
 
     boolean isCalm() {

@@ -82,24 +82,22 @@ final class RoamingMember {
         if (!connection.open()) {
             return;
         }
-        Membership.Sent sent =
-                new Membership.Sent(group.recoveries(), !partitions().isEmpty());
         ConsumerGroupHeartbeatRequestData full = body().setRebalanceTimeoutMs(REBALANCE_MILLIS)
                 .setSubscribedTopicNames(List.of(group.topic()))
                 .setTopicPartitions(membership.epoch() == 0 ? List.of() : owned);
         connection
                 .ask(ApiKeys.CONSUMER_GROUP_HEARTBEAT, 1, full, ConsumerGroupHeartbeatResponseData.class)
-                .ifPresentOrElse(answer -> told(sent, answer), () -> membership.heardNothing(group.recoveries()));
+                .ifPresentOrElse(this::told, membership::heardNothing);
     }
 
-    private void told(Membership.Sent sent, ConsumerGroupHeartbeatResponseData answer) {
+    private void told(ConsumerGroupHeartbeatResponseData answer) {
         Errors error = Errors.forCode(answer.errorCode());
         if (PASSING.contains(error)) {
-            membership.heardNothing(group.recoveries());
+            membership.heardNothing();
             connection.leave();
             return;
         }
-        membership.told(sent, answer);
+        membership.told(answer);
         if (error == Errors.NONE && refused) {
             group.violations().add(memberId + " is a member, but a commit of it was refused with UNKNOWN_MEMBER_ID");
         }

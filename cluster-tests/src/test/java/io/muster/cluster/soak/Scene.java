@@ -1,13 +1,19 @@
 package io.muster.cluster.soak;
 
 import io.muster.cluster.kafka.KafkaBrokers;
+import io.muster.cluster.kafka.RawKafka;
 import io.muster.cluster.nodes.MusterCluster;
 import io.muster.cluster.nodes.MusterNode;
 import io.muster.cluster.nodes.WallClock;
+import java.io.UncheckedIOException;
+import java.time.Duration;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.Optional;
 import java.util.Random;
+import org.apache.kafka.common.message.MetadataRequestData;
+import org.apache.kafka.common.message.MetadataResponseData;
+import org.apache.kafka.common.protocol.ApiKeys;
 
 /** Where the faults of one round happen: each node, the brokers and the network are struck once at most. */
 final class Scene {
@@ -16,6 +22,7 @@ final class Scene {
     private final KafkaBrokers brokers;
     private final Random random;
     private final MusterNode leader;
+    private final Optional<MusterNode> named;
     private final List<MusterNode> untouched;
     private boolean brokersTouched;
     private boolean networkTouched;
@@ -28,7 +35,21 @@ final class Scene {
         this.brokers = brokers;
         this.random = random;
         this.leader = muster.awaitLeader(muster.nodes());
+        this.named = namedBy(leader);
         this.untouched = new ArrayList<>(muster.nodes());
+    }
+
+    /** Empty if the node does not answer. */
+    private Optional<MusterNode> namedBy(MusterNode node) {
+        try (RawKafka raw = new RawKafka(node.host(), node.gatewayPort()).waitAtMost(Duration.ofSeconds(10))) {
+            MetadataResponseData metadata =
+                    raw.call(ApiKeys.METADATA, 12, new MetadataRequestData(), MetadataResponseData.class);
+            return muster.nodes().stream()
+                    .filter(each -> metadata.brokers().stream().anyMatch(broker -> broker.port() == each.gatewayPort()))
+                    .findFirst();
+        } catch (UncheckedIOException e) {
+            return Optional.empty();
+        }
     }
 
     Machines machines() {
@@ -68,6 +89,11 @@ final class Scene {
     /** The node that led when the round began, unless it was struck. */
     Optional<MusterNode> takeLeader() {
         return take(leader);
+    }
+
+    /** The node whose gateway stood for the broker when the round began, unless it was struck. */
+    Optional<MusterNode> takeNamedGateway() {
+        return named.flatMap(this::take);
     }
 
     /** Any node that was not struck. */

@@ -7,6 +7,7 @@ import java.util.Collections;
 import java.util.List;
 import java.util.Optional;
 import java.util.Random;
+import java.util.function.Supplier;
 import java.util.stream.Stream;
 import org.awaitility.Awaitility;
 
@@ -25,6 +26,8 @@ final class SoakRound {
     private final Random random;
     private final List<Runnable> ends = new ArrayList<>();
     private final List<Fault> happened = new ArrayList<>();
+    /** Ends the hang of a gateway, and returns what its clients went through. */
+    private Supplier<List<Situation>> endHang = List::of;
 
     SoakRound(Scene scene, SoakWorkload workload, Random random) {
         this.scene = scene;
@@ -46,7 +49,7 @@ final class SoakRound {
             Optional<Runnable> end = fault.begin(scene);
             if (end.isPresent()) {
                 happened.add(fault);
-                ends.add(end.get());
+                endLater(fault, end.get());
                 SoakTest.say("  " + fault);
                 pass(random.nextInt(BETWEEN_MILLIS));
             }
@@ -58,6 +61,19 @@ final class SoakRound {
             reached.add(Situation.TWO_CANDIDATES);
         }
         return reached;
+    }
+
+    private void endLater(Fault fault, Runnable end) {
+        if (fault != Fault.GATEWAY_HUNG) {
+            ends.add(end);
+            return;
+        }
+        Supplier<List<Situation>> clientsGoOn = workload.onGatewayHung();
+        endHang = () -> {
+            List<Situation> reached = clientsGoOn.get();
+            end.run();
+            return reached;
+        };
     }
 
     private Stream<String> forcedCandidacies() {
@@ -73,10 +89,11 @@ final class SoakRound {
         return scene.muster().nodes().stream().filter(MusterNode::isAlive);
     }
 
-    /** Ends the faults in any order, and starts nodes again that ended because of them. */
-    void setRight() {
+    /** Ends the faults in any order, and starts nodes again that ended because of them. Returns what that has reached. */
+    List<Situation> setRight() {
         Collections.shuffle(ends, random);
         ends.forEach(Runnable::run);
+        List<Situation> reached = endHang.get();
         for (MusterNode node : scene.muster().nodes()) {
             if (!node.isAlive()) {
                 mayEnd(node);
@@ -86,6 +103,7 @@ final class SoakRound {
         }
         scene.muster().nodes().forEach(MusterNode::awaitReady);
         workload.write(RECORDS);
+        return reached;
     }
 
     /** A node may give up when its disk is full, and only then. */

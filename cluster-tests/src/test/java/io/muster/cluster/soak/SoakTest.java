@@ -24,8 +24,9 @@ import org.slf4j.Logger;
 import org.slf4j.LoggerFactory;
 
 /**
- * Random faults for {@code soak.minutes} (10), drawn from {@code soak.seed}; {@code soak.faults} may name those that are drawn, separated
- * by commas. Consumers, Streams applications, new groups and raw members work all
+ * Random faults for {@code soak.minutes} (10) or until there were {@code soak.count}, drawn from {@code soak.seed}; {@code soak.faults} may
+ * name those that are drawn, separated by commas. Transactions follow Kafka 3's protocol unless {@code soak.transactionVersion} is 2.
+ * Consumers, Streams applications, new groups and raw members work all
  * the while; after each round of faults all must be well again within a bound. The logs of the nodes and brokers stay in
  * {@code target}.
  */
@@ -52,15 +53,18 @@ class SoakTest {
     @Test
     void randomFaults_nothingIsLostAndNobodyIsFenced() throws Exception {
         long seed = Long.getLong("soak.seed", new Random().nextInt());
-        Duration length = Duration.ofMinutes(Long.getLong("soak.minutes", 10));
-        say("soak of " + length + " with seed " + seed);
+        int count = Integer.getInteger("soak.count", 0);
+        Duration length = Duration.ofMinutes(Long.getLong("soak.minutes", count > 0 ? 0 : 10));
+        say("soak of " + length + " and at least " + count + " faults with seed " + seed);
         try (Machines machines = Machines.prepare();
                 KafkaBrokers brokers = KafkaBrokers.start(KafkaSetup.withoutModernGroups(KafkaVersion.V4_4)
+                        .feature("transaction.version", Integer.getInteger("soak.transactionVersion", 1))
                         .property("group.initial.rebalance.delay.ms", "1000")
                         .at(machines.brokersAddress()));
                 MusterCluster muster = MusterCluster.start(brokers, CONFIG, machines.hosts());
                 SoakWorkload workload = new SoakWorkload(brokers, muster, new Random(seed), stateDir)) {
-            new Soak(seed, random -> new Scene(machines, muster, brokers, random), workload).run(length, machines);
+            new Soak(seed, random -> new Scene(machines, muster, brokers, random), workload)
+                    .run(length, count, machines);
         }
     }
 
@@ -81,9 +85,9 @@ class SoakTest {
             this.workload = workload;
         }
 
-        void run(Duration length, Machines machines) {
+        void run(Duration length, int count, Machines machines) {
             Instant end = Instant.now().plus(length);
-            while (Instant.now().isBefore(end)) {
+            while (Instant.now().isBefore(end) || total() < count) {
                 playRound(Fault.selected());
             }
             for (Situation situation : Situation.values()) {
@@ -93,9 +97,12 @@ class SoakTest {
                     say("SKIPPED the check that the soak reaches " + situation);
                 }
             }
-            int total = counts.values().stream().mapToInt(Integer::intValue).sum();
             say("soak passed with seed %d: %d faults in %d rounds %s, reached %s, %s"
-                    .formatted(seed, total, rounds, counts, reached, workload.summary()));
+                    .formatted(seed, total(), rounds, counts, reached, workload.summary()));
+        }
+
+        private int total() {
+            return counts.values().stream().mapToInt(Integer::intValue).sum();
         }
 
         /** Adds rounds for a situation that chance has left out. */
@@ -122,7 +129,7 @@ class SoakTest {
         private void play(SoakRound round, List<Fault> faults) {
             workload.goOn();
             List<Situation> situations = new ArrayList<>(round.strike(faults));
-            round.setRight();
+            situations.addAll(round.setRight());
             Instant right = Instant.now();
             workload.awaitWell();
             situations.addAll(workload.awaitNewGroups());

@@ -19,13 +19,15 @@ import java.util.concurrent.ConcurrentHashMap;
 import java.util.concurrent.ConcurrentMap;
 import java.util.concurrent.ExecutionException;
 import java.util.function.Function;
+import java.util.function.Supplier;
 import java.util.stream.Collectors;
+import java.util.stream.Stream;
 import org.awaitility.Awaitility;
 import org.awaitility.core.ConditionFactory;
 
 /**
  * What works while faults happen: two consumers and two Streams applications, one of them exactly once, which must keep their places,
- * raw members that come and go, new groups in each round, and a reader of all committed offsets.
+ * raw members that come and go, new groups in each round, a transactional producer, a classic consumer, and a reader of all committed offsets.
  */
 final class SoakWorkload implements AutoCloseable {
     private static final int PARTITIONS = 4;
@@ -50,6 +52,7 @@ final class SoakWorkload implements AutoCloseable {
     private final OffsetWatch watch;
     private final RoamingGroup roamers;
     private final NewGroups newGroups;
+    private final ImpatientClients impatient;
     private final Map<String, GroupView> places;
 
     /** Starts all of it and waits until everybody has a place. */
@@ -67,7 +70,11 @@ final class SoakWorkload implements AutoCloseable {
                 new CopyApplication(muster.bootstrap(), ONCE, stateDir.resolve(ONCE.group())),
                 new CopyApplication(muster.bootstrap(), AT_LEAST_ONCE, stateDir.resolve(AT_LEAST_ONCE.group())));
         RoamingGroup.configure(muster.bootstrap());
-        this.watch = new OffsetWatch(brokers, ALL, violations);
+        this.watch = new OffsetWatch(
+                brokers,
+                Stream.concat(ALL.stream(), ImpatientClients.GROUPS.stream()).toList(),
+                violations);
+        this.impatient = new ImpatientClients(brokers, muster.bootstrap(), new Random(random.nextLong()), violations);
         this.roamers = new RoamingGroup(muster, ROAMED, random, violations);
         Awaitility.await("everybody has a place")
                 .atMost(LIMIT)
@@ -91,6 +98,11 @@ final class SoakWorkload implements AutoCloseable {
         newGroups.start();
     }
 
+    /** See {@link ImpatientClients#onGatewayHung}. */
+    Supplier<List<Situation>> onGatewayHung() {
+        return impatient.onGatewayHung();
+    }
+
     /** Waits until the round's new groups have ended well, and returns what they went through. */
     List<Situation> awaitNewGroups() {
         return newGroups.awaitEnd();
@@ -110,7 +122,7 @@ final class SoakWorkload implements AutoCloseable {
                     .formatted(group, Duration.between(begin, Instant.now()).toMillis()));
         });
         awaitProcessed();
-        roamers.onRecovery();
+        impatient.awaitWell(LIMIT, violations::assertNone);
         SoakTest.say("  all is processed after %d ms"
                 .formatted(Duration.between(begin, Instant.now()).toMillis()));
         assertThat(consumers).allSatisfy(each -> {
@@ -158,14 +170,15 @@ final class SoakWorkload implements AutoCloseable {
 
     /** What was done so far. */
     String summary() {
-        return "%d records, each consumed once; %d numbers counted by roaming members"
-                .formatted(numbers.eachOnce().size(), roamers.counters().total());
+        return "%d records, each consumed once; %d numbers counted by roaming members; %s"
+                .formatted(numbers.eachOnce().size(), roamers.counters().total(), impatient.summary());
     }
 
     @Override
     public void close() {
         newGroups.close();
         roamers.close();
+        impatient.close();
         watch.close();
         consumers.forEach(ConsumingMember::close);
         applications.forEach(CopyApplication::close);
