@@ -16,6 +16,10 @@ public final class Bytes {
         return new Bytes(content.clone());
     }
 
+    public int size() {
+        return content.length;
+    }
+
     public byte[] toArray() {
         return content.clone();
     }

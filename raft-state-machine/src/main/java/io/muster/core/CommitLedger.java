@@ -12,16 +12,21 @@ import java.util.Set;
  * @param known false until this leader has fenced or taken the claim
  * @param inFlight by admission id
  * @param byPartition the same admissions by partition, then by id
+ * @param heapBytes an estimate of the heap that they take
  */
 public record CommitLedger(
         boolean known,
         PersistentMap<String, Admission> inFlight,
-        PersistentMap<TopicPartition, PersistentMap<String, Admission>> byPartition) {
+        PersistentMap<TopicPartition, PersistentMap<String, Admission>> byPartition,
+        long heapBytes) {
+    private static final int ADMISSION_BYTES = 200;
+    private static final int INDEX_BYTES_PER_PARTITION = 90;
+
     /** The ledger of a new leader, whose predecessor may have admitted anything. */
-    public static final CommitLedger UNKNOWN = new CommitLedger(false, PersistentMap.empty(), PersistentMap.empty());
+    public static final CommitLedger UNKNOWN = new CommitLedger(false, PersistentMap.empty(), PersistentMap.empty(), 0);
 
     /** The ledger after a fence. */
-    public static final CommitLedger EMPTY = new CommitLedger(true, PersistentMap.empty(), PersistentMap.empty());
+    public static final CommitLedger EMPTY = new CommitLedger(true, PersistentMap.empty(), PersistentMap.empty(), 0);
 
     /**
      * A member's permission to commit these partitions on one connection.
@@ -38,13 +43,14 @@ public record CommitLedger(
 
     /** Adds an admission, or replaces the one with this id. */
     public CommitLedger with(String id, Admission admission) {
-        var index = without(id).byPartition;
+        CommitLedger others = without(id);
+        var index = others.byPartition;
         for (TopicPartition partition : admission.partitions()) {
             index = index.with(
                     partition,
                     index.find(partition).orElseGet(PersistentMap::empty).with(id, admission));
         }
-        return new CommitLedger(known, inFlight.with(id, admission), index);
+        return new CommitLedger(known, inFlight.with(id, admission), index, others.heapBytes + weigh(admission));
     }
 
     /** Removes an admission; an unknown id changes nothing. */
@@ -58,7 +64,14 @@ public record CommitLedger(
             var others = index.find(partition).orElseThrow().without(id);
             index = others.isEmpty() ? index.without(partition) : index.with(partition, others);
         }
-        return new CommitLedger(known, inFlight.without(id), index);
+        return new CommitLedger(known, inFlight.without(id), index, heapBytes - weigh(admission.get()));
+    }
+
+    private static long weigh(Admission admission) {
+        return ADMISSION_BYTES
+                + HeapBytes.of(admission.memberId())
+                + HeapBytes.ofTopicPartitions(admission.partitions())
+                + (long) INDEX_BYTES_PER_PARTITION * admission.partitions().size();
     }
 
     /** The admissions that include this partition. */

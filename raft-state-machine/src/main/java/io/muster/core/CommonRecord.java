@@ -103,7 +103,8 @@ public sealed interface CommonRecord extends GroupRecord {
     }
 
     /** A member commits by this connection now; forgotten with the member. */
-    record CommitConnectionSet(String memberId, CommitConnection connection) implements CommonRecord {
+    record CommitConnectionSet(String memberId, CommitConnection connection)
+            implements CommonRecord, GroupRecord.OfMember {
         @Override
         public <T> T accept(Handler<T> handler) {
             return handler.on(this);
@@ -115,7 +116,7 @@ public sealed interface CommonRecord extends GroupRecord {
      *
      * @param leftMillis 0 once the member has been heard again, which restores its full session
      */
-    record SessionRemainderSet(String memberId, int leftMillis) implements CommonRecord {
+    record SessionRemainderSet(String memberId, int leftMillis) implements CommonRecord, GroupRecord.OfMember {
         @Override
         public <T> T accept(Handler<T> handler) {
             return handler.on(this);

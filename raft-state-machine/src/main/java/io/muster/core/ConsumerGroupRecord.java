@@ -117,7 +117,8 @@ public sealed interface ConsumerGroupRecord extends GroupRecord {
     }
 
     /** The member's target assignment. */
-    record TargetSet(String memberId, Partitions<UUID> partitions) implements ConsumerGroupRecord {
+    record TargetSet(String memberId, Partitions<UUID> partitions)
+            implements ConsumerGroupRecord, GroupRecord.OfMember {
         @Override
         public <T> T accept(Handler<T> handler) {
             return handler.on(this);

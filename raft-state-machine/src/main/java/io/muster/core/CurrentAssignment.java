@@ -1,9 +1,7 @@
 package io.muster.core;
 
 /** A member's progress towards its target assignment. */
-public interface CurrentAssignment {
-    String memberId();
-
+public interface CurrentAssignment extends GroupRecord.OfMember {
     int memberEpoch();
 
     /** The previous member epoch. A member that missed a response may still use it. */

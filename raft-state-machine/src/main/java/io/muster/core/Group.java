@@ -65,6 +65,11 @@ public record Group(
                 && !typed.migration().isUnderWay();
     }
 
+    /** The partitions of all topics of the basis. Costs O(topics). */
+    public long partitionCount() {
+        return topicBasis.values().stream().mapToLong(TopicInfo::partitions).sum();
+    }
+
     public Group withTyped(TypedGroup next) {
         return new Group(id, next, claim, history, configs, topicBasis, notes, freeze);
     }

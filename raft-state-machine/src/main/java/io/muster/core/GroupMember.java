@@ -1,5 +1,6 @@
 package io.muster.core;
 
+import java.util.List;
 import java.util.Objects;
 
 /** The view of a member that is common to all group types. */
@@ -49,6 +50,9 @@ public interface GroupMember {
                 profile().processId(),
                 profile().client());
     }
+
+    /** The records that its group type keeps of it. */
+    List<GroupRecord> records();
 
     /** The record that removes this member. */
     GroupRecord removal();

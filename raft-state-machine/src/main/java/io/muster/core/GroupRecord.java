@@ -11,10 +11,13 @@ public sealed interface GroupRecord permits CommonRecord, ConsumerGroupRecord, S
         T on(StreamsGroupRecord record);
     }
 
-    /** A record that removes a member, in any group type. */
-    interface OfRemoval {
+    /** A record about one member, in any group type. */
+    interface OfMember {
         String memberId();
     }
+
+    /** A record that removes a member, in any group type. */
+    interface OfRemoval extends OfMember {}
 
     /** Calls the handler's method for this record's family. */
     <T> T accept(Handler<T> handler);

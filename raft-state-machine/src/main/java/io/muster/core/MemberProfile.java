@@ -3,7 +3,7 @@ package io.muster.core;
 import org.jspecify.annotations.Nullable;
 
 /** The metadata that a member reported. */
-public interface MemberProfile {
+public interface MemberProfile extends GroupRecord.OfMember {
     /**
      * The member metadata common to all group types.
      *
@@ -41,6 +41,7 @@ public interface MemberProfile {
 
     Details details();
 
+    @Override
     default String memberId() {
         return details().memberId();
     }

@@ -156,7 +156,7 @@ public sealed interface StreamsGroupRecord extends GroupRecord {
 
     /** The last task offsets that a member reported. */
     record TaskOffsetsSet(String memberId, List<TaskOffset> offsets, List<TaskOffset> endOffsets)
-            implements StreamsGroupRecord {
+            implements StreamsGroupRecord, GroupRecord.OfMember {
         public TaskOffsetsSet {
             offsets = List.copyOf(offsets);
             endOffsets = List.copyOf(endOffsets);
@@ -182,7 +182,7 @@ public sealed interface StreamsGroupRecord extends GroupRecord {
     }
 
     /** The member's target assignment. */
-    record TargetSet(String memberId, TaskAssignment tasks) implements StreamsGroupRecord {
+    record TargetSet(String memberId, TaskAssignment tasks) implements StreamsGroupRecord, GroupRecord.OfMember {
         @Override
         public <T> T accept(Handler<T> handler) {
             return handler.on(this);

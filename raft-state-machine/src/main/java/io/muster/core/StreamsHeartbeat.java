@@ -83,6 +83,19 @@ public record StreamsHeartbeat(
                 next, endpointInformationEpoch, topology, tasks, process, offsets, shutdownApplication, repeated);
     }
 
+    /** The same heartbeat without its report of task offsets. */
+    public StreamsHeartbeat withoutOffsets() {
+        return new StreamsHeartbeat(
+                sender,
+                endpointInformationEpoch,
+                topology,
+                tasks,
+                process,
+                OffsetReport.UNCHANGED,
+                shutdownApplication,
+                repeated);
+    }
+
     private StreamsHeartbeat keepAlive(boolean again) {
         return new StreamsHeartbeat(
                 sender.unchanged(),

@@ -1,5 +1,6 @@
 package io.muster.core;
 
+import java.util.List;
 import java.util.Optional;
 import java.util.SortedSet;
 
@@ -41,6 +42,11 @@ public interface TypedGroup {
 
     default Optional<GroupMember> findStatic(String instanceId) {
         return members().findStatic(instanceId).map(member -> member);
+    }
+
+    /** The records that belong to no member and that can be large. */
+    default List<GroupRecord> sharedRecords() {
+        return List.of();
     }
 
     /** The topics whose existence or partition count matters to the group. */

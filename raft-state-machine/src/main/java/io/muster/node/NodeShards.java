@@ -11,6 +11,7 @@ import io.muster.disk.DiskReading;
 import io.muster.disk.DiskState;
 import io.muster.disk.DiskWatch;
 import io.muster.disk.ShardSizes;
+import io.muster.memory.MemoryPlan;
 import io.muster.raft.FatalHandler;
 import io.muster.raft.RatisNode;
 import io.muster.raft.ShardStatus;
@@ -25,7 +26,9 @@ import io.muster.runtime.GroupSummary;
 import io.muster.runtime.IdSource;
 import io.muster.runtime.LeadershipListener;
 import io.muster.runtime.NodeDirectory;
+import io.muster.runtime.QueuedCommands;
 import io.muster.runtime.ShardLeader;
+import io.muster.runtime.ShardMemory;
 import io.muster.runtime.ShardPorts;
 import io.muster.runtime.ShardRouter;
 import io.muster.runtime.TopicReport;
@@ -98,6 +101,9 @@ public final class NodeShards implements LocalShards, LocalNode, AutoCloseable {
             leaderships.set(shard, new ShardLeadership(shard, 0, "", false));
         }
         this.gateways = new ConnectedGateways(this, timer);
+        MemoryPlan plan = MemoryPlan.ofThisJvm(shards);
+        ShardMemory memory = new ShardMemory(
+                plan.shardStateBytes(), plan.groupStateBytes(), new QueuedCommands(plan.queuedCommandBytes()));
         GroupEngine engine = newEngine();
         Clock clock = new SystemClock();
         IdSource ids = new RandomIds();
@@ -117,7 +123,8 @@ public final class NodeShards implements LocalShards, LocalNode, AutoCloseable {
                             thread,
                             clock,
                             ids,
-                            founding)));
+                            founding),
+                    memory));
         }
     }
 

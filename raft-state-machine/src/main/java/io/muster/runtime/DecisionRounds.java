@@ -17,6 +17,7 @@ final class DecisionRounds {
 
     private final ShardParts parts;
     private final GroupDecider decider;
+    private final StateBudget budget;
     private final Proposals proposals;
     private final DecisionOutcomes outcomes;
     private final KeepAlives keepAlives;
@@ -24,9 +25,15 @@ final class DecisionRounds {
     /** The decisions of one round: their replies are held back. */
     private record Round(long term, List<Proposed> changing, List<PendingReplies> quiet) {}
 
-    DecisionRounds(ShardParts parts, GroupDecider decider, Proposals proposals, DecisionOutcomes outcomes) {
+    DecisionRounds(
+            ShardParts parts,
+            GroupDecider decider,
+            StateBudget budget,
+            Proposals proposals,
+            DecisionOutcomes outcomes) {
         this.parts = parts;
         this.decider = decider;
+        this.budget = budget;
         this.proposals = proposals;
         this.outcomes = outcomes;
         this.keepAlives = new KeepAlives(parts, proposals, decider::sharedInputsVersion);
@@ -49,6 +56,7 @@ final class DecisionRounds {
             left -= mailboxes.size();
             runRound(term, mailboxes);
         }
+        budget.publish();
         if (parts.mailboxes().hasTouched()) {
             parts.inbox().wakeUp();
         }
@@ -58,6 +66,7 @@ final class DecisionRounds {
     void end() {
         keepAlives.end();
         decider.end();
+        budget.end();
     }
 
     private void runRound(long term, List<GroupMailbox> mailboxes) {
@@ -80,7 +89,7 @@ final class DecisionRounds {
         parts.inbox().threadWatch().beginStep(mailbox.groupId());
         List<PendingCommand> commands = List.of();
         try {
-            decider.load(mailbox);
+            budget.load(mailbox, decider);
             commands = mailbox.take();
             if (mailbox.hasMore()) {
                 parts.mailboxes().touch(mailbox);
@@ -96,14 +105,14 @@ final class DecisionRounds {
     }
 
     private void decide(GroupMailbox mailbox, List<PendingCommand> commands, Round round) {
-        Decision decision;
+        PendingReplies replies;
         try {
-            decision = decider.decide(mailbox, commands);
+            replies = budget.decide(mailbox, commands, decider::decide);
         } catch (RuntimeException | StackOverflowError e) {
             outcomes.undecided(mailbox, commands, e);
             return;
         }
-        follow(mailbox, new PendingReplies(decision, commands), round);
+        follow(mailbox, replies, round);
     }
 
     /** Adds the decision to the round last, because the round proposes or confirms it even if a later step fails. */

@@ -4,6 +4,7 @@ import io.muster.core.Claim;
 import io.muster.core.ClaimStatus;
 import io.muster.core.Decision;
 import io.muster.core.Group;
+import io.muster.core.GroupWeight;
 import io.muster.core.LeaderMemory;
 import io.muster.core.LeaderMemory.CommitConnections;
 import io.muster.core.TimerKey;
@@ -33,6 +34,11 @@ final class GroupMailbox {
     private @Nullable Group group;
     private SortedSet<String> groupTopics = Collections.emptySortedSet();
     private Token token = Token.NONE;
+    private GroupWeight weight = GroupWeight.NONE;
+
+    /** Of the group after the last decision. */
+    private GroupWeight decidedWeight = GroupWeight.NONE;
+
     private LeaderMemory memory = LeaderMemory.UNKNOWN;
 
     /** By member id; null if the group has changed since the last one. */
@@ -94,6 +100,7 @@ final class GroupMailbox {
         group = loaded;
         groupTopics = topicsOf(loaded);
         token = loadedToken;
+        weight = GroupWeight.of(loaded);
         memory = LeaderMemory.UNKNOWN.withConnections(
                 CommitConnections.completeSince(forgotten ? nowMillis : leadsSinceMillis));
         countClaim();
@@ -126,6 +133,21 @@ final class GroupMailbox {
         return memory;
     }
 
+    GroupWeight groupWeight() {
+        return weight;
+    }
+
+    /** The heap that the loaded group takes, with its commits in flight, in bytes. */
+    long weight() {
+        return weight.bytes() + memory.commits().heapBytes();
+    }
+
+    /** The weight after a decision on the loaded group, which becomes its weight if the decision is {@linkplain #applied applied}. */
+    long weigh(Decision decision) {
+        decidedWeight = weight.after(group(), decision);
+        return decidedWeight.bytes() + decision.memory().commits().heapBytes();
+    }
+
     void remember(LeaderMemory next) {
         if (!next.answersKeepAlivesLike(memory)) {
             keepAlives = null;
@@ -153,6 +175,7 @@ final class GroupMailbox {
         group = decision.after();
         groupTopics = topicsOf(group);
         token = next;
+        weight = decidedWeight;
         memory = decision.memory();
         countClaim();
     }

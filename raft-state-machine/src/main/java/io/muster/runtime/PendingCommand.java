@@ -21,6 +21,11 @@ record PendingCommand(
         String freshId,
         CompletableFuture<Response> answer) {
 
+    /** Another command that gets the same answer. */
+    PendingCommand with(Command next) {
+        return new PendingCommand(next, arrivedAtMillis, patienceEndsMillis, freshId, answer);
+    }
+
     Arrival arrival(boolean mayWait) {
         return new Arrival(command, arrivedAtMillis, freshId, mayWait);
     }

@@ -8,6 +8,7 @@ import io.muster.core.Group;
 import io.muster.core.GroupCommand;
 import io.muster.core.GroupEngine;
 import io.muster.core.GroupError;
+import io.muster.core.GroupWeight;
 import io.muster.core.InternalCommand;
 import io.muster.core.MemberHeartbeat;
 import io.muster.core.Response;
@@ -15,6 +16,7 @@ import io.muster.core.TimerKey;
 import java.util.List;
 import java.util.Optional;
 import java.util.Set;
+import java.util.SortedSet;
 import java.util.concurrent.CompletableFuture;
 import java.util.concurrent.ConcurrentHashMap;
 import java.util.concurrent.atomic.AtomicInteger;
@@ -43,6 +45,8 @@ public final class ShardLeader implements LeadershipListener, GroupQueries {
     private final GroupDecider decider;
     private final DecisionRounds decisions;
     private final NewGroupGate newGroups;
+    private final StateBudget budget;
+    private final QueuedCommands queue;
     private final RestoredMembers restored;
     private final FailingGroups failing;
 
@@ -57,12 +61,19 @@ public final class ShardLeader implements LeadershipListener, GroupQueries {
     /** Whether the first change of this leadership is applied: nothing is decided before. */
     private boolean begun;
 
+    /** A leader whose state has no budget. */
     public ShardLeader(int shard, GroupEngine engine, CoordinatorConfig config, ShardPorts ports) {
+        this(shard, engine, config, ports, ShardMemory.unlimited());
+    }
+
+    public ShardLeader(int shard, GroupEngine engine, CoordinatorConfig config, ShardPorts ports, ShardMemory memory) {
         this.shard = shard;
         this.config = config;
         this.ports = ports;
         this.restored = new RestoredMembers(ports.clock());
         this.newGroups = new NewGroupGate(ports.groups());
+        this.budget = new StateBudget(shard, memory, ports.clock());
+        this.queue = memory.queue();
         this.parts = ShardParts.of(shard, engine, ports, this::decideAll);
         this.owned = new OwnedGroupsAnnouncer(shard, ports.announcements());
         this.rounds = new LeaderRounds(
@@ -70,15 +81,14 @@ public final class ShardLeader implements LeadershipListener, GroupQueries {
                 parts.reader(),
                 ports,
                 this::enqueue,
-                new LeaderRounds.Visits(
-                        ids -> owned.start(term, ids, parts.mailboxes().all()), this::visit, parts::deliver));
+                new LeaderRounds.Visits(this::scanned, this::visit, parts::deliver));
         this.failing = new FailingGroups(shard, ports.clock(), parts.counters());
         StartedEffects effects = new StartedEffects(failing, ports, this::report);
         DecisionOutcomes outcomes = new DecisionOutcomes(parts, rounds, owned, effects, failing);
         this.proposals = new Proposals(ports, parts.counters(), this::enqueue, outcomes);
         this.changes = new ShardChanges(ports.groups(), proposals);
         this.decider = new GroupDecider(parts, engine, config, changes);
-        this.decisions = new DecisionRounds(parts, decider, proposals, outcomes);
+        this.decisions = new DecisionRounds(parts, decider, budget, proposals, outcomes);
     }
 
     /** Hands a command to its group; NOT_COORDINATOR if this node does not lead. Never completes exceptionally. */
@@ -88,6 +98,9 @@ public final class ShardLeader implements LeadershipListener, GroupQueries {
         long patienceEnds = now + config.patienceMillis();
         String freshId = needsName(command) ? ports.ids().freshId() : "";
         PendingCommand pending = new PendingCommand(command, now, patienceEnds, freshId, new CompletableFuture<>());
+        if (queue.refuses(pending)) {
+            return pending.answer();
+        }
         unanswered.add(pending.answer());
         var unused = pending.answer().thenRun(() -> unanswered.remove(pending.answer()));
         enqueue(() -> receive(pending));
@@ -220,6 +233,11 @@ public final class ShardLeader implements LeadershipListener, GroupQueries {
                 .map(GroupMailbox::group);
     }
 
+    /** The weight that is kept of a {@link #settledGroup}. On the shard's thread. */
+    GroupWeight weightOf(String groupId) {
+        return parts.mailboxes().find(groupId).orElseThrow().groupWeight();
+    }
+
     /** Whether the group has left memory, except for its timer. On the shard's thread. */
     boolean isEvicted(String groupId) {
         return parts.mailboxes().find(groupId).isEmpty() && parts.timers().isArmed(groupId, TimerKey.RELEASE);
@@ -230,6 +248,11 @@ public final class ShardLeader implements LeadershipListener, GroupQueries {
         GroupCensus census = new GroupCensus(parts.mailboxes().claims());
         parts.reader().directory().forEachRead(census::add);
         return census;
+    }
+
+    /** The room for this shard's groups. */
+    public StateBudget budget() {
+        return budget;
     }
 
     /** What this shard's leader did so far. */
@@ -295,7 +318,7 @@ public final class ShardLeader implements LeadershipListener, GroupQueries {
     }
 
     private void accept(PendingCommand pending) {
-        if (newGroups.refuses(pending, parts.mailboxes())) {
+        if (newGroups.refuses(pending, parts.mailboxes()) || budget.refusesNewGroup(pending)) {
             return;
         }
         GroupMailbox mailbox = parts.mailboxes().of(pending.command().groupId());
@@ -374,6 +397,14 @@ public final class ShardLeader implements LeadershipListener, GroupQueries {
                 .log("the first entry of this leadership could not be stored; it is tried again");
         parts.mailboxes().refuseAll(GroupError.COORDINATOR_NOT_AVAILABLE, NOT_BEGUN);
         rounds.later(LeaderRounds.RETRY_MILLIS, () -> proposeFirstChange(ofTerm));
+    }
+
+    /** Takes the ids of the stored groups; returns those to visit. */
+    private SortedSet<String> scanned(SortedSet<String> storedIds) {
+        SortedSet<String> groupIds =
+                owned.start(term, storedIds, parts.mailboxes().all());
+        budget.scanned(groupIds);
+        return groupIds;
     }
 
     private void visit(String groupId) {

@@ -1,6 +1,7 @@
 package io.muster.runtime;
 
 import io.muster.core.Group;
+import io.muster.core.GroupWeight;
 import java.util.Optional;
 
 /** Looks into a leader's memory, for the simulation. */
@@ -15,6 +16,11 @@ public final class InspectedLeader {
     /** The group as the leader has it in memory; empty if it is not there, or a change of it is on its way. */
     public static Optional<Group> settledGroup(ShardLeader leader, String groupId) {
         return leader.settledGroup(groupId);
+    }
+
+    /** The weight that the leader has kept up for a {@link #settledGroup}. */
+    public static GroupWeight weightOf(ShardLeader leader, String groupId) {
+        return leader.weightOf(groupId);
     }
 
     /** Whether the group has left the leader's memory, except for its timer. */

@@ -93,6 +93,14 @@ final class ShardFixture implements ReplicatedLog, TimerService, AppliedGroups, 
     }
 
     ShardFixture(CoordinatorConfig config, Defects defects) {
+        this(config, defects, ShardMemory.unlimited());
+    }
+
+    ShardFixture(CoordinatorConfig config, ShardMemory memory) {
+        this(config, new Defects(), memory);
+    }
+
+    private ShardFixture(CoordinatorConfig config, Defects defects, ShardMemory memory) {
         GroupEngine engine = defects.engine();
         this.defects = defects;
         ShardPorts ports = new ShardPorts(
@@ -104,7 +112,7 @@ final class ShardFixture implements ReplicatedLog, TimerService, AppliedGroups, 
                 this,
                 () -> "id-" + ++lastId,
                 new ClusterIdentity("test", "incarnation", 1, List.of("1")));
-        this.leader = new ShardLeader(0, engine, config, ports);
+        this.leader = new ShardLeader(0, engine, config, ports, memory);
     }
 
     ShardLeader leader() {
@@ -277,6 +285,17 @@ final class ShardFixture implements ReplicatedLog, TimerService, AppliedGroups, 
     }
 
     // ---- the store
+
+    /** Takes over another shard's store as it is. */
+    void copyStoreOf(ShardFixture other) {
+        StoreBatch batch = new StoreBatch();
+        other.store.scan(new byte[0], (key, value) -> {
+            batch.put(key, value);
+            return true;
+        });
+        term = Math.max(term, other.term);
+        store.apply(batch, new AppliedIndex(term, index++));
+    }
 
     /** Takes over what a restore makes of another shard's store. */
     void restoreFrom(ShardFixture backedUp) {

@@ -7,6 +7,7 @@ import io.muster.core.CoordinatorConfig;
 import io.muster.core.Group;
 import io.muster.core.GroupEngine;
 import io.muster.core.GroupError;
+import io.muster.core.GroupWeight;
 import io.muster.core.Response;
 import io.muster.core.ShardTime;
 import io.muster.core.claim.ClaimLogic;
@@ -215,6 +216,11 @@ final class SimulatedCluster {
                     if (!inMemory.equals(stored)) {
                         throw new AssertionError("group " + groupId + " in the memory of " + process.node()
                                 + " is not what its store says:\n" + inMemory + "\n" + stored);
+                    }
+                    GroupWeight kept = InspectedLeader.weightOf(process.shard(), groupId);
+                    if (!kept.equals(GroupWeight.of(stored))) {
+                        throw new AssertionError(
+                                "group " + groupId + " is charged " + kept + ", and weighs " + GroupWeight.of(stored));
                     }
                 }));
     }

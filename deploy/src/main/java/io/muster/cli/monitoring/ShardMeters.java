@@ -14,6 +14,7 @@ import io.muster.raft.ShardStatus;
 import io.muster.runtime.ClaimCounts;
 import io.muster.runtime.GroupCensus;
 import io.muster.runtime.ShardCounters;
+import io.muster.runtime.StateBudget;
 import java.util.EnumSet;
 import java.util.Map;
 import java.util.concurrent.TimeUnit;
@@ -49,6 +50,7 @@ public final class ShardMeters {
             ShardMeters one = new ShardMeters(shard, shards, meters);
             one.registerDecisions(shards.leader(shard).counters());
             one.registerGroups();
+            one.registerState(shards.leader(shard).budget());
         }
     }
 
@@ -119,6 +121,17 @@ public final class ShardMeters {
         registerClaims(ClaimStatus.HELD, ClaimCounts::held);
         registerClaims(ClaimStatus.WAITING, ClaimCounts::waiting);
         registerClaims(ClaimStatus.IN_TROUBLE, ClaimCounts::inTrouble);
+    }
+
+    private void registerState(StateBudget budget) {
+        meters.gauge(
+                "muster.coordinator.state.used.bytes", "Heap that the leader charges to the groups", budget::usedBytes);
+        meters.gauge(
+                "muster.coordinator.state.budget.bytes",
+                "Heap for the groups; beyond it new state is refused",
+                budget::limitBytes);
+        meters.counter(
+                "muster.coordinator.state.refusals", "Requests for new state that found no room", budget::refusals);
     }
 
     private void registerClaims(ClaimStatus status, ToLongFunction<ClaimCounts> count) {

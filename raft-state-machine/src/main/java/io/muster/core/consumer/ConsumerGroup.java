@@ -1,12 +1,17 @@
 package io.muster.core.consumer;
 
 import io.muster.core.ConsumerGroupRecord.GroupSet;
+import io.muster.core.ConsumerGroupRecord.MigrationSet;
+import io.muster.core.ConsumerGroupRecord.PatternResolved;
 import io.muster.core.Group;
 import io.muster.core.GroupDraft;
+import io.muster.core.GroupRecord;
 import io.muster.core.GroupState;
 import io.muster.core.GroupType;
 import io.muster.core.Migration;
 import io.muster.core.TypedGroup;
+import java.util.ArrayList;
+import java.util.List;
 import java.util.Optional;
 import java.util.SortedSet;
 import java.util.TreeSet;
@@ -74,6 +79,13 @@ record ConsumerGroup(GroupSet status, ConsumerMembers members, Migration migrati
         return migration.isAt(Migration.Stage.INTERCEPTING)
                 ? new TreeSet<>(migration.topics())
                 : members.subscribedTopics();
+    }
+
+    @Override
+    public List<GroupRecord> sharedRecords() {
+        List<GroupRecord> records = new ArrayList<>(List.of(new MigrationSet(migration)));
+        members.patterns().forEach((pattern, topics) -> records.add(new PatternResolved(pattern, topics)));
+        return records;
     }
 
     @Override

@@ -4,6 +4,7 @@ import io.muster.core.ClassicProfile;
 import io.muster.core.ConsumerGroupRecord.CurrentSet;
 import io.muster.core.ConsumerGroupRecord.MemberRemoved;
 import io.muster.core.ConsumerGroupRecord.MemberSet;
+import io.muster.core.ConsumerGroupRecord.TargetSet;
 import io.muster.core.ConsumerHeartbeat;
 import io.muster.core.Group;
 import io.muster.core.GroupMember;
@@ -12,6 +13,7 @@ import io.muster.core.HistoryMessages;
 import io.muster.core.MemberHeartbeat;
 import io.muster.core.MemberShares;
 import io.muster.core.Partitions;
+import java.util.List;
 import java.util.Objects;
 import java.util.Optional;
 import java.util.UUID;
@@ -62,6 +64,11 @@ record ConsumerMember(MemberSet profile, CurrentSet current, Partitions<UUID> ta
     @Override
     public String pendingRevocation(Group group) {
         return HistoryMessages.some(HistoryMessages.partitions(current.pendingRevocation(), group.topicBasis()));
+    }
+
+    @Override
+    public List<GroupRecord> records() {
+        return List.of(profile, current, new TargetSet(id(), target));
     }
 
     @Override

@@ -2,11 +2,16 @@ package io.muster.core.streams;
 
 import io.muster.core.Group;
 import io.muster.core.GroupDraft;
+import io.muster.core.GroupRecord;
 import io.muster.core.GroupState;
 import io.muster.core.GroupType;
 import io.muster.core.StreamsGroupRecord.GroupSet;
+import io.muster.core.StreamsGroupRecord.TopologyDescriptionSet;
+import io.muster.core.StreamsGroupRecord.TopologySet;
 import io.muster.core.Topology;
 import io.muster.core.TypedGroup;
+import java.util.ArrayList;
+import java.util.List;
 import java.util.Optional;
 import java.util.SortedSet;
 import java.util.TreeMap;
@@ -63,6 +68,14 @@ record StreamsGroup(GroupSet status, Topologies topologies, StreamsMembers membe
     @Override
     public SortedSet<String> topicsOfInterest() {
         return topologies.requiredTopics();
+    }
+
+    @Override
+    public List<GroupRecord> sharedRecords() {
+        List<GroupRecord> records = new ArrayList<>(List.of(status));
+        topologies.byEpoch().values().forEach(topology -> records.add(new TopologySet(topology)));
+        topologies.descriptions().forEach((epoch, text) -> records.add(new TopologyDescriptionSet(epoch, text)));
+        return records;
     }
 
     /** The group's topology. */

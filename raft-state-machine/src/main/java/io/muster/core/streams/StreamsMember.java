@@ -8,9 +8,11 @@ import io.muster.core.MemberShares;
 import io.muster.core.StreamsGroupRecord.CurrentSet;
 import io.muster.core.StreamsGroupRecord.MemberRemoved;
 import io.muster.core.StreamsGroupRecord.MemberSet;
+import io.muster.core.StreamsGroupRecord.TargetSet;
 import io.muster.core.StreamsGroupRecord.TaskOffsetsSet;
 import io.muster.core.StreamsHeartbeat;
 import io.muster.core.TaskAssignment;
+import java.util.List;
 import java.util.Optional;
 
 /**
@@ -56,6 +58,11 @@ record StreamsMember(MemberSet profile, CurrentSet current, TaskAssignment targe
     @Override
     public String pendingRevocation(Group group) {
         return TaskOffsets.describe(current.pendingRevocation());
+    }
+
+    @Override
+    public List<GroupRecord> records() {
+        return List.of(profile, current, new TargetSet(id(), target), offsets);
     }
 
     @Override

@@ -1,0 +1,153 @@
+package io.muster.runtime;
+
+import static io.muster.runtime.SizedRequests.names;
+import static io.muster.runtime.SizedRequests.streamsJoin;
+import static io.muster.runtime.SizedRequests.subscribe;
+import static org.assertj.core.api.Assertions.assertThat;
+
+import io.muster.core.Command;
+import io.muster.core.MemberHeartbeat;
+import io.muster.core.Response;
+import io.muster.memory.MemoryPlan;
+import java.lang.management.ManagementFactory;
+import java.util.ArrayList;
+import java.util.List;
+import java.util.concurrent.CompletableFuture;
+import java.util.function.BiFunction;
+import java.util.function.Function;
+import org.junit.jupiter.api.Tag;
+import org.junit.jupiter.api.Test;
+import org.junit.jupiter.api.parallel.Isolated;
+
+/** Compares what a leader charges with the heap that is freed when its leadership ends. */
+@Tag("full")
+@Isolated("It measures the heap.")
+final class GroupWeightHeapTest {
+    private static final long GIGABYTE = 1L << 30;
+
+    private final ShardFixture shard = new ShardFixture();
+    private final List<MemberHeartbeat> keepAlives = new ArrayList<>();
+
+    @Test
+    void usualGroups_fitAsDocumented() {
+        int groups = 400;
+        shard.partitions(6);
+        join(groups, 3, (group, member) -> subscribe(group, member, 0, names("customer-orders-", 1)));
+        send(member -> SizedRequests.commit(
+                member.groupId(), member.memberId(), member.memberEpoch(), "customer-orders-0", 2));
+
+        long perGroup = assertChargeFollowsHeap() / groups;
+
+        assertThat(50_000 * perGroup).isLessThan(new MemoryPlan(GIGABYTE, 1).shardStateBytes());
+        assertThat(100_000 * perGroup).isLessThan(new MemoryPlan(2 * GIGABYTE, 1).shardStateBytes());
+    }
+
+    @Test
+    void groupOfTenThousandMembers_fitsTheDefaultHeap() {
+        shard.partitions(10_000);
+        join(1, 10_000, (group, member) -> subscribe(group, member, 0, names("orders-", 1)));
+
+        assertThat(assertChargeFollowsHeap()).isLessThan(new MemoryPlan(GIGABYTE, 12).groupStateBytes());
+    }
+
+    @Test
+    void tinyGroups() {
+        shard.partitions(1);
+        join(700, 1, (group, member) -> subscribe(group, member, 0, names("t", 1)));
+        assertChargeFollowsHeap();
+    }
+
+    @Test
+    void manyShortTopicNames() {
+        shard.partitions(1);
+        join(10, 1, (group, member) -> subscribe(group, member, 0, names(group.substring(20), 1_000)));
+        assertChargeFollowsHeap();
+    }
+
+    @Test
+    void manyPartitions() {
+        shard.partitions(10_000);
+        join(10, 2, (group, member) -> subscribe(group, member, 0, names("t", 1)));
+        assertChargeFollowsHeap();
+    }
+
+    @Test
+    void usualStreamsGroups() {
+        shard.partitions(12);
+        join(150, 3, (group, member) -> streamsJoin(group, member, 5, 2, 10));
+        assertChargeFollowsHeap();
+    }
+
+    @Test
+    void topologiesOfTinyConfigs() {
+        join(50, 1, (group, member) -> streamsJoin(group, member, 20, 50, 2));
+        assertChargeFollowsHeap();
+    }
+
+    @Test
+    void reportedOffsets() {
+        shard.partitions(2_000);
+        join(10, 2, (group, member) -> streamsJoin(group, member, 1, 0, 0));
+        send(member -> SizedRequests.offsets(member.groupId(), member.memberId(), member.memberEpoch(), 2_000));
+        assertChargeFollowsHeap();
+    }
+
+    private void join(int groups, int members, BiFunction<String, String, MemberHeartbeat> join) {
+        shard.lead();
+        for (int group = 0; group < groups; group++) {
+            for (int member = 0; member < members; member++) {
+                String memberId = "member-" + (1_000_000_000 + group) + "-" + member;
+                keepAlives.add(join.apply("order-processing-" + (1_000_000 + group), memberId));
+            }
+        }
+        for (int round = 0; round < 4; round++) {
+            List<Response> answers = send(heartbeat -> heartbeat);
+            for (int i = 0; i < answers.size(); i++) {
+                keepAlives.set(i, next(keepAlives.get(i), answers.get(i)));
+            }
+            shard.run(2_000);
+        }
+        shard.lead(); // a group that was loaded shares the fewest objects
+    }
+
+    private static MemberHeartbeat next(MemberHeartbeat last, Response answer) {
+        int epoch = answer instanceof Response.ConsumerHeartbeatAnswer consumer
+                ? consumer.memberEpoch()
+                : ((Response.StreamsHeartbeatAnswer) answer).memberEpoch();
+        return last.asKeepAlive()
+                .withSender(new MemberHeartbeat.Sender(
+                        last.groupId(), last.memberId(), epoch, null, null, -1, last.client(), 1));
+    }
+
+    private List<Response> send(Function<MemberHeartbeat, Command> command) {
+        List<CompletableFuture<Response>> answers =
+                keepAlives.stream().map(command).map(shard.leader()::submit).toList();
+        shard.run(1_000);
+        assertThat(answers).allMatch(CompletableFuture::isDone);
+        List<Response> responses = answers.stream().map(CompletableFuture::join).toList();
+        assertThat(responses).noneMatch(Response.Refused.class::isInstance);
+        return responses;
+    }
+
+    /** Returns the charge. */
+    private long assertChargeFollowsHeap() {
+        send(heartbeat -> heartbeat);
+        send(heartbeat -> heartbeat);
+        keepAlives.clear();
+        long charged = shard.leader().budget().usedBytes();
+        long leading = heapBytes();
+        shard.leader().leaderLost();
+        shard.run(3_600_000);
+        long freed = leading - heapBytes();
+        assertThat(shard.leader().budget().usedBytes()).isZero();
+        assertThat((double) charged / freed)
+                .as("%,d charged for %,d bytes", charged, freed)
+                .isBetween(0.75, 1.6);
+        return charged;
+    }
+
+    private static long heapBytes() {
+        System.gc();
+        return ManagementFactory.getMemoryMXBean().getHeapMemoryUsage().getUsed();
+    }
+}
