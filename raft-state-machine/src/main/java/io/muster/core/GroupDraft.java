@@ -117,6 +117,11 @@ public final class GroupDraft {
         await(arrival);
     }
 
+    /** How many topics the arrivals of this decision wait for so far. */
+    public int awaitedTopics() {
+        return topicsNeeded.size();
+    }
+
     public boolean isAnswered(int arrival) {
         return answered.contains(arrival);
     }

@@ -7,6 +7,7 @@ import java.util.Comparator;
 import java.util.HashMap;
 import java.util.List;
 import java.util.Map;
+import java.util.Objects;
 import java.util.PriorityQueue;
 import java.util.stream.IntStream;
 import org.jspecify.annotations.Nullable;
@@ -17,12 +18,27 @@ import org.jspecify.annotations.Nullable;
  * balance.
  */
 final class MixedPlacement {
+    /** Subscriptions can be chosen so that each round moves very little. Past this many rounds, balancing ends when its steps are used up. */
+    private static final int FREE_ROUNDS = 10;
+
+    private static final long MAX_STEPS = 2_000_000;
+
     private final PartitionTable table;
     private final List<List<Peers>> subscribersByTopic = new ArrayList<>();
     private final List<Peers> peersOf = new ArrayList<>();
+    private long steps;
 
     /** @param rackId null if they did not say, or if nothing is known of the partitions' racks */
-    private record Kind(Subscription subscription, @Nullable String rackId) {}
+    private record Kind(Subscription subscription, @Nullable String rackId) implements Comparable<Kind> {
+        private static final Comparator<Kind> ORDER = Comparator.comparing(
+                        (Kind kind) -> Objects.toString(kind.rackId, ""))
+                .thenComparing(Kind::subscription);
+
+        @Override
+        public int compareTo(Kind other) {
+            return ORDER.compare(this, other);
+        }
+    }
 
     MixedPlacement(PartitionTable table) {
         this.table = table;
@@ -33,7 +49,8 @@ final class MixedPlacement {
         sortByKind();
         giveOpen();
         boolean moved = true;
-        while (moved) {
+        for (int round = 0; moved && (round < FREE_ROUNDS || steps < MAX_STEPS); round++) {
+            steps += table.size() + table.readers.size();
             moved = isUneven() && level();
         }
     }
@@ -90,6 +107,7 @@ final class MixedPlacement {
     }
 
     private Reader leastLoaded(int topic) {
+        steps += subscribersByTopic.get(topic).size();
         return Collections.min(subscribersByTopic.get(topic)).least();
     }
 

@@ -3,6 +3,7 @@ package io.muster.core.assignor;
 import io.muster.core.PartitionRacks;
 import io.muster.core.Partitions;
 import java.util.Collections;
+import java.util.Iterator;
 import java.util.SortedMap;
 import java.util.SortedSet;
 import java.util.TreeSet;
@@ -45,9 +46,20 @@ public interface PartitionAssignor {
      *
      * @param topics ids of the topics that exist
      */
-    record Subscription(SortedSet<UUID> topics) {
+    record Subscription(SortedSet<UUID> topics) implements Comparable<Subscription> {
         public Subscription {
             topics = Collections.unmodifiableSortedSet(new TreeSet<>(topics));
+        }
+
+        /** Keeps a hash map fast when a client chooses subscriptions that collide. */
+        @Override
+        public int compareTo(Subscription other) {
+            int order = Integer.compare(topics.size(), other.topics.size());
+            Iterator<UUID> theirs = other.topics.iterator();
+            for (Iterator<UUID> mine = topics.iterator(); order == 0 && mine.hasNext(); ) {
+                order = mine.next().compareTo(theirs.next());
+            }
+            return order;
         }
     }
 

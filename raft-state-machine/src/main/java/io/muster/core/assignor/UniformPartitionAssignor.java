@@ -6,7 +6,7 @@ import java.util.UUID;
 
 /**
  * Spreads partitions evenly across topics and moves as few as possible. With identical subscriptions, loads differ by at most one.
- * Otherwise, no partition could move to a member that has two fewer.
+ * Otherwise, no partition could move to a member that has two fewer, unless {@link MixedPlacement} has used up its steps.
  */
 final class UniformPartitionAssignor implements PartitionAssignor {
     @Override

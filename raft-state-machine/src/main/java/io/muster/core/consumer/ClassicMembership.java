@@ -37,9 +37,17 @@ record ClassicMembership(ClaimRules claims, ConsumerMembership membership) {
             draft.reply(index, new Response.JoinUpstream(true));
         } else {
             command.accept(new ClassicValidation(draft))
+                    .or(() -> limitRefusal(draft, command))
                     .ifPresentOrElse(
                             refusal -> draft.reply(index, refusal), () -> take(draft, index, arrival, command));
         }
+    }
+
+    private static Optional<Response.Refused> limitRefusal(GroupDraft draft, ClassicCommand command) {
+        return command instanceof ClassicCommand.Join join
+                ? MemberLimits.classicRefusal(
+                        draft, asHeartbeat(join, false), join.subscription().profile())
+                : Optional.empty();
     }
 
     private static boolean isBeingClaimed(GroupDraft draft) {

@@ -9,15 +9,20 @@ import io.muster.core.KnownTopics;
 import io.muster.core.TopicInfo;
 import io.muster.core.group.EpochRecords;
 import io.muster.core.group.MemberRemoval;
+import java.util.Optional;
 import java.util.SortedMap;
+import java.util.SortedSet;
 
 /** Raises the group epoch, which makes a new target due. */
 final class ConsumerGroupEpoch {
     /** Removal that raises the epoch. */
     static final MemberRemoval REMOVAL = new MemberRemoval(ConsumerGroupEpoch::raise);
 
-    private static final Derivation<ConsumerGroup, String> TOPIC_CHANGES = new Derivation<>(
-            (draft, group) -> HistoryMessages.difference(draft.group().topicBasis(), basis(draft, group)));
+    /** The basis of these subscribed topics; empty if the group has it already. */
+    private static final Derivation<SortedSet<String>, Optional<SortedMap<String, TopicInfo>>> NEXT_BASIS =
+            new Derivation<>(
+                    (draft, topics) -> Optional.of(KnownTopics.of(draft).existing(topics))
+                            .filter(basis -> !basis.equals(draft.group().topicBasis())));
 
     private ConsumerGroupEpoch() {}
 
@@ -25,7 +30,7 @@ final class ConsumerGroupEpoch {
     static void raise(GroupDraft draft, Reason reason, String memberId, String detail) {
         Patterns.forgetUnused(draft);
         ConsumerGroup group = ConsumerGroup.of(draft);
-        EpochRecords.setBasis(draft, basis(draft, group));
+        nextBasis(draft).ifPresent(basis -> EpochRecords.setBasis(draft, basis));
         GroupSet status = group.status();
         int epoch = status.groupEpoch() + 1;
         draft.emit(
@@ -37,10 +42,9 @@ final class ConsumerGroupEpoch {
 
     /** Raises the epoch if the topics have changed since it was last raised. */
     static void raiseIfTopicsChanged(GroupDraft draft) {
-        String changes = TOPIC_CHANGES.of(draft, ConsumerGroup.of(draft));
-        if (!changes.isEmpty()) {
-            raise(draft, Reason.TOPICS_CHANGED, "", changes);
-        }
+        nextBasis(draft)
+                .map(basis -> HistoryMessages.difference(draft.group().topicBasis(), basis))
+                .ifPresent(changes -> raise(draft, Reason.TOPICS_CHANGED, "", changes));
     }
 
     /**
@@ -63,7 +67,7 @@ final class ConsumerGroupEpoch {
         }
     }
 
-    private static SortedMap<String, TopicInfo> basis(GroupDraft draft, ConsumerGroup group) {
-        return KnownTopics.of(draft).existing(group.members().subscribedTopics());
+    private static Optional<SortedMap<String, TopicInfo>> nextBasis(GroupDraft draft) {
+        return NEXT_BASIS.of(draft, ConsumerGroup.of(draft).members().subscribedTopics());
     }
 }

@@ -2,11 +2,9 @@ package io.muster.core.consumer;
 
 import static io.muster.core.group.HeartbeatValidation.unless;
 
-import com.google.re2j.PatternSyntaxException;
 import io.muster.core.ConsumerHeartbeat;
 import io.muster.core.GroupError;
 import io.muster.core.Response.Refused;
-import io.muster.core.TopicPatterns;
 import io.muster.core.assignor.PartitionAssignors;
 import io.muster.core.group.HeartbeatValidation;
 import java.util.Optional;
@@ -19,6 +17,7 @@ final class ConsumerHeartbeatValidation {
     static Optional<Refused> refusal(ConsumerHeartbeat heartbeat) {
         boolean memberIdNeeded = heartbeat.apiVersion() >= 1 || !heartbeat.joins();
         return HeartbeatValidation.emptyStrings(heartbeat, memberIdNeeded)
+                .or(() -> HeartbeatValidation.longStrings(heartbeat))
                 .or(() -> HeartbeatValidation.epoch(heartbeat, () -> join(heartbeat), "MemberEpoch is invalid."))
                 .or(() -> assignor(heartbeat.serverAssignor()));
     }
@@ -42,22 +41,5 @@ final class ConsumerHeartbeatValidation {
                 GroupError.UNSUPPORTED_ASSIGNOR,
                 "ServerAssignor " + name + " is not supported. Supported assignors: "
                         + String.join(", ", PartitionAssignors.names()) + "."));
-    }
-
-    /** Validates the heartbeat's pattern. Kafka does this after all other checks. */
-    static Optional<Refused> patternRefusal(ConsumerHeartbeat heartbeat) {
-        String regex = heartbeat.subscribedTopicRegex();
-        if (heartbeat.leaves() || regex == null || regex.isEmpty()) {
-            return Optional.empty();
-        }
-        try {
-            TopicPatterns.check(regex);
-            return Optional.empty();
-        } catch (PatternSyntaxException e) {
-            return Optional.of(new Refused(
-                    GroupError.INVALID_REGULAR_EXPRESSION,
-                    "SubscribedTopicRegex `" + regex + "` is not a valid regular expression: " + e.getDescription()
-                            + "."));
-        }
     }
 }

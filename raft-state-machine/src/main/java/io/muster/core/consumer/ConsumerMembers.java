@@ -9,6 +9,7 @@ import io.muster.core.group.Counts;
 import io.muster.core.group.MemberIndex;
 import io.muster.core.group.MemberIndex.Parts;
 import java.util.ArrayList;
+import java.util.Collections;
 import java.util.List;
 import java.util.Objects;
 import java.util.Optional;
@@ -19,7 +20,7 @@ import java.util.UUID;
 /**
  * The members of a consumer group, with indexes derived from their records.
  *
- * @param subscribers how many members subscribe to each topic name
+ * @param topics what they subscribe to
  * @param patternUsers how many members subscribe by each pattern
  * @param votes how many members ask for each assignor
  * @param patterns the topics of each pattern that is resolved
@@ -28,7 +29,7 @@ import java.util.UUID;
  */
 record ConsumerMembers(
         MemberIndex<MemberSet, CurrentSet, Partitions<UUID>> index,
-        Counts<String> subscribers,
+        SubscribedTopics topics,
         Counts<String> patternUsers,
         Counts<String> votes,
         PersistentMap<String, SortedSet<String>> patterns,
@@ -47,7 +48,7 @@ record ConsumerMembers(
 
     static final ConsumerMembers NONE = new ConsumerMembers(
             MemberIndex.empty(),
-            Counts.none(),
+            SubscribedTopics.NONE,
             Counts.none(),
             Counts.none(),
             PersistentMap.empty(),
@@ -82,21 +83,30 @@ record ConsumerMembers(
 
     /** The topics that any member subscribes to, by name or by pattern. */
     SortedSet<String> subscribedTopics() {
-        TreeSet<String> topics = new TreeSet<>(subscribers.byKey().keys());
-        patterns.values().forEach(topics::addAll);
-        return topics;
+        return topics.all();
     }
 
     /** Whether any member subscribes to the topic, by name or by pattern. */
     boolean subscribeTo(String topic) {
-        return subscribers.contains(topic) || patterns.values().stream().anyMatch(topics -> topics.contains(topic));
+        return topics.contains(topic);
     }
 
     /** The topics that this profile subscribes to, by name or by pattern. */
     SortedSet<String> subscribedTopics(MemberSet profile) {
-        TreeSet<String> topics = new TreeSet<>(profile.subscribedTopicNames());
-        patterns.find(profile.subscribedTopicRegex()).ifPresent(topics::addAll);
-        return topics;
+        TreeSet<String> subscribed = new TreeSet<>(profile.subscribedTopicNames());
+        subscribed.addAll(matchesOf(profile.subscribedTopicRegex()));
+        return subscribed;
+    }
+
+    /** Whether this profile subscribes to the topic, by name or by pattern. */
+    boolean subscribesTo(MemberSet profile, String topic) {
+        return Collections.binarySearch(profile.subscribedTopicNames(), topic) >= 0
+                || matchesOf(profile.subscribedTopicRegex()).contains(topic);
+    }
+
+    /** None if the pattern is not resolved. */
+    SortedSet<String> matchesOf(String pattern) {
+        return patterns.find(pattern).orElse(Collections.emptySortedSet());
     }
 
     /** Whether the member's pattern is still unresolved. As in Kafka, it matches nothing until then. */
@@ -117,7 +127,7 @@ record ConsumerMembers(
         var next = index.withProfile(set);
         return new ConsumerMembers(
                 next,
-                others.subscribers.plus(set.subscribedTopicNames()),
+                topics.withNames(namesOf(set.memberId()), set.subscribedTopicNames()),
                 others.patternUsers.plus(patternOf(set)),
                 others.votes.plus(assignorOf(set)),
                 patterns,
@@ -145,20 +155,26 @@ record ConsumerMembers(
         return with(memberId, index.withTarget(memberId, partitions), holders);
     }
 
-    ConsumerMembers withPattern(String pattern, SortedSet<String> topics) {
-        return withPatterns(patterns.with(pattern, topics));
+    ConsumerMembers withPattern(String pattern, SortedSet<String> matches) {
+        return with(topics.withMatches(matchesOf(pattern), matches), patterns.with(pattern, matches));
     }
 
     ConsumerMembers withoutPattern(String pattern) {
-        return withPatterns(patterns.without(pattern));
+        return with(topics.withMatches(matchesOf(pattern), List.of()), patterns.without(pattern));
     }
 
     ConsumerMembers without(String memberId) {
-        return uncounted(memberId).with(memberId, index.without(memberId), holdersWithout(memberId));
+        return uncounted(memberId)
+                .with(topics.withNames(namesOf(memberId), List.of()), patterns)
+                .with(memberId, index.without(memberId), holdersWithout(memberId));
     }
 
-    private ConsumerMembers withPatterns(PersistentMap<String, SortedSet<String>> next) {
-        return new ConsumerMembers(index, subscribers, patternUsers, votes, next, holders, reconciled, classic);
+    private List<String> namesOf(String memberId) {
+        return index.profile(memberId).map(MemberSet::subscribedTopicNames).orElse(List.of());
+    }
+
+    private ConsumerMembers with(SubscribedTopics nextTopics, PersistentMap<String, SortedSet<String>> nextPatterns) {
+        return new ConsumerMembers(index, nextTopics, patternUsers, votes, nextPatterns, holders, reconciled, classic);
     }
 
     private ConsumerMembers with(
@@ -166,7 +182,7 @@ record ConsumerMembers(
             MemberIndex<MemberSet, CurrentSet, Partitions<UUID>> next,
             PersistentMap<HeldPartition, String> held) {
         return new ConsumerMembers(
-                next, subscribers, patternUsers, votes, patterns, held, recounted(changedId, next), classic);
+                next, topics, patternUsers, votes, patterns, held, recounted(changedId, next), classic);
     }
 
     private Counts<Integer> recounted(String id, MemberIndex<MemberSet, CurrentSet, Partitions<UUID>> next) {
@@ -191,12 +207,12 @@ record ConsumerMembers(
                 target == null ? Partitions.none() : target);
     }
 
-    /** The same members, with this member's subscription and vote removed from the counts. */
+    /** The same members, with this member's pattern, vote and protocols removed from the counts. */
     private ConsumerMembers uncounted(String memberId) {
         return index.profile(memberId)
                 .map(profile -> new ConsumerMembers(
                         index,
-                        subscribers.minus(profile.subscribedTopicNames()),
+                        topics,
                         patternUsers.minus(patternOf(profile)),
                         votes.minus(assignorOf(profile)),
                         patterns,

@@ -42,7 +42,7 @@ final class ConsumerMembership {
         }
         Optional<Refused> refusal = ConsumerHeartbeatValidation.refusal(heartbeat)
                 .or(() -> GroupValidation.refusal(draft, heartbeat))
-                .or(() -> ConsumerHeartbeatValidation.patternRefusal(heartbeat));
+                .or(() -> MemberLimits.subscriptionRefusal(draft, heartbeat));
         if (refusal.isPresent()) {
             draft.reply(index, refusal.get());
         } else if (heartbeat.leaves()) {

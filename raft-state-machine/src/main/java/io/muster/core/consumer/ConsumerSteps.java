@@ -3,8 +3,9 @@ package io.muster.core.consumer;
 import io.muster.core.ClaimRules;
 import io.muster.core.GroupDraft;
 import io.muster.core.Partitions;
-import java.util.Set;
+import java.util.Map;
 import java.util.UUID;
+import java.util.function.Predicate;
 import org.jspecify.annotations.Nullable;
 
 /** Works out a member's next step towards its target, whichever protocol it speaks. */
@@ -23,7 +24,7 @@ record ConsumerSteps(ClaimRules claims) {
                         owned,
                         (topic, partition) -> group.members().isHeldByOthers(topic, partition, member.id()),
                         new ConsumerHandOvers(claims).to(draft, member.id()),
-                        () -> ConsumerTargetAssignments.subscribedTopics(draft.group(), member.profile()))
+                        subscribed(draft, member))
                 .next();
     }
 
@@ -49,8 +50,18 @@ record ConsumerSteps(ClaimRules claims) {
 
     /** The member with its target limited to its current subscription. */
     private static ConsumerMember asSubscribed(GroupDraft draft, ConsumerMember member) {
-        Set<UUID> subscribed = ConsumerTargetAssignments.subscribedTopics(draft.group(), member.profile());
-        Partitions<UUID> target = member.target().filter((topic, partition) -> subscribed.contains(topic));
+        Predicate<UUID> subscribed = subscribed(draft, member);
+        Partitions<UUID> target = member.target().filter((topic, partition) -> subscribed.test(topic));
         return new ConsumerMember(member.profile(), member.current(), target);
+    }
+
+    /** Tests, by topic id, whether a topic exists and the member subscribes to it. */
+    private static Predicate<UUID> subscribed(GroupDraft draft, ConsumerMember member) {
+        Map<UUID, String> names = ConsumerHandOvers.topicNames(draft);
+        ConsumerMembers members = ConsumerGroup.of(draft).members();
+        return topicId -> {
+            String name = names.get(topicId);
+            return name != null && members.subscribesTo(member.profile(), name);
+        };
     }
 }

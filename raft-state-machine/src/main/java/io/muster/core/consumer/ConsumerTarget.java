@@ -14,7 +14,6 @@ import java.util.List;
 import java.util.Map;
 import java.util.Optional;
 import java.util.SortedMap;
-import java.util.SortedSet;
 import java.util.TreeMap;
 import java.util.UUID;
 
@@ -25,6 +24,18 @@ import java.util.UUID;
  */
 record ConsumerTarget(Group computedFor, SortedMap<String, Partitions<UUID>> byMember, FrozenTarget.Filled filled)
         implements ComputedTarget {
+    /** What a member subscribes to. Comparable, so that a hash map stays fast when a client chooses names that collide. */
+    private record Request(List<String> names, String pattern) implements Comparable<Request> {
+        @Override
+        public int compareTo(Request other) {
+            int order = pattern.compareTo(other.pattern);
+            for (int place = 0; order == 0 && place < Math.min(names.size(), other.names.size()); place++) {
+                order = names.get(place).compareTo(other.names.get(place));
+            }
+            return order == 0 ? Integer.compare(names.size(), other.names.size()) : order;
+        }
+    }
+
     /** Computes the target of this group. */
     record Computation(Group group) implements TargetComputation {
         @Override
@@ -42,7 +53,7 @@ record ConsumerTarget(Group computedFor, SortedMap<String, Partitions<UUID>> byM
                     .map(member -> new FrozenTarget.Holder(
                             member.origin(),
                             names.named(member.target()),
-                            members.subscribedTopics(member.profile())::contains))
+                            topic -> members.subscribesTo(member.profile(), topic)))
                     .toList();
             Map<String, Integer> counts = new HashMap<>();
             group.topicBasis().forEach((name, topic) -> counts.put(name, topic.partitions()));
@@ -70,16 +81,17 @@ record ConsumerTarget(Group computedFor, SortedMap<String, Partitions<UUID>> byM
         }
 
         private static SortedMap<String, PartitionAssignor.Member> assignable(Group group, ConsumerGroup consumers) {
-            Map<SortedSet<UUID>, PartitionAssignor.Subscription> subscriptions = new HashMap<>();
-            Map<Map.Entry<List<String>, String>, PartitionAssignor.Subscription> byRequest = new HashMap<>();
+            Map<PartitionAssignor.Subscription, PartitionAssignor.Subscription> shared = new HashMap<>();
+            Map<Request, PartitionAssignor.Subscription> byRequest = new HashMap<>();
             TreeMap<String, PartitionAssignor.Member> members = new TreeMap<>();
             for (ConsumerMember member : consumers.members().all()) {
                 MemberSet profile = member.profile();
                 PartitionAssignor.Subscription subscription = byRequest.computeIfAbsent(
-                        Map.entry(profile.subscribedTopicNames(), profile.subscribedTopicRegex()),
-                        request -> subscriptions.computeIfAbsent(
-                                ConsumerTargetAssignments.subscribedTopics(group, profile),
-                                PartitionAssignor.Subscription::new));
+                        new Request(profile.subscribedTopicNames(), profile.subscribedTopicRegex()),
+                        request -> shared.computeIfAbsent(
+                                new PartitionAssignor.Subscription(
+                                        ConsumerTargetAssignments.subscribedTopics(group, profile)),
+                                first -> first));
                 members.put(
                         member.id(),
                         new PartitionAssignor.Member(
@@ -88,11 +100,13 @@ record ConsumerTarget(Group computedFor, SortedMap<String, Partitions<UUID>> byM
             return members;
         }
 
-        /** The number of partitions to assign. */
-        long partitions() {
-            return group.topicBasis().values().stream()
+        /** The work for each member at most: the number of partitions to assign, or of topics to look up. */
+        long shares() {
+            long partitions = group.topicBasis().values().stream()
                     .mapToLong(TopicInfo::partitions)
                     .sum();
+            return Math.max(
+                    partitions, ConsumerGroup.of(group).members().topics().named());
         }
     }
 

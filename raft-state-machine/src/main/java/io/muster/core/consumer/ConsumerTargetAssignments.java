@@ -41,7 +41,7 @@ final class ConsumerTargetAssignments {
         ConsumerGroup group = ConsumerGroup.of(draft);
         if (group.assignmentEpoch() < group.groupEpoch() && intervalIsOver(draft, group)) {
             ConsumerTarget.Computation computation = new ConsumerTarget.Computation(draft.group());
-            if (!LargeTargets.areComputedAside(draft, computation.partitions(), () -> computation)) {
+            if (!LargeTargets.areComputedAside(draft, computation.shares(), () -> computation)) {
                 adopt(draft, computation.compute());
             }
         }

@@ -2,12 +2,11 @@ package io.muster.core.consumer;
 
 import io.muster.core.ConsumerGroupRecord.CurrentSet;
 import io.muster.core.Partitions;
-import java.util.Set;
 import java.util.SortedMap;
 import java.util.TreeMap;
 import java.util.UUID;
 import java.util.function.BiPredicate;
-import java.util.function.Supplier;
+import java.util.function.Predicate;
 import org.jspecify.annotations.Nullable;
 
 /**
@@ -20,7 +19,7 @@ import org.jspecify.annotations.Nullable;
  * @param owned what the member says it owns, null if it did not say
  * @param heldByOthers whether somebody else still has the partition
  * @param mayTake whether nobody else can commit the partition any more; asked only of partitions that are free otherwise
- * @param subscribed the topics that the member subscribes to and that exist
+ * @param subscribed whether the topic exists and the member subscribes to it
  */
 record PartitionReconciliation(
         CurrentSet current,
@@ -29,7 +28,7 @@ record PartitionReconciliation(
         @Nullable Partitions<UUID> owned,
         BiPredicate<UUID, Integer> heldByOthers,
         BiPredicate<UUID, Integer> mayTake,
-        Supplier<Set<UUID>> subscribed) {
+        Predicate<UUID> subscribed) {
     /**
      * The member's assignment after the step.
      *
@@ -47,8 +46,8 @@ record PartitionReconciliation(
 
     /** Adds the partitions of unsubscribed topics to a revocation in progress. */
     private CurrentSet revokingUnsubscribed() {
-        Set<UUID> topics = subscribed.get();
-        Partitions<UUID> lost = current.assigned().filter((topic, partition) -> !topics.contains(topic));
+
+        Partitions<UUID> lost = current.assigned().filter((topic, partition) -> !subscribed.test(topic));
         if (lost.isEmpty()) {
             return current;
         }

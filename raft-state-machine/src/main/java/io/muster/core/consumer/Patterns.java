@@ -1,10 +1,12 @@
 package io.muster.core.consumer;
 
+import io.muster.core.ClientLimit;
 import io.muster.core.ConsumerCommand.PatternsResolved;
 import io.muster.core.ConsumerGroupRecord.PatternForgotten;
 import io.muster.core.ConsumerGroupRecord.PatternResolved;
 import io.muster.core.DecisionClock;
 import io.muster.core.GroupDraft;
+import io.muster.core.GroupError;
 import io.muster.core.HistoryEntry.Reason;
 import io.muster.core.KnownTopics;
 import io.muster.core.LeaderMemory.PatternLookUp;
@@ -12,8 +14,11 @@ import io.muster.core.Response;
 import java.util.ArrayList;
 import java.util.Collections;
 import java.util.List;
+import java.util.Map;
+import java.util.Optional;
 import java.util.SortedSet;
 import java.util.TreeSet;
+import java.util.UUID;
 
 /**
  * Pattern subscriptions. A gateway resolves patterns on a heartbeating member's connection, so that member's permissions apply. The
@@ -71,6 +76,11 @@ final class Patterns {
 
     /** Applies a gateway's result once the metadata of its topics is known. */
     static void resolved(GroupDraft draft, int index, boolean mayWait, PatternsResolved found) {
+        Optional<String> refusal = matchesRefusal(ConsumerGroup.of(draft).members(), found);
+        if (refusal.isPresent()) {
+            draft.refuse(index, GroupError.INVALID_REGULAR_EXPRESSION, refusal.get());
+            return;
+        }
         TreeSet<String> matched = new TreeSet<>();
         found.topics().values().forEach(matched::addAll);
         TreeSet<String> unknown = KnownTopics.of(draft).unknownAmong(matched);
@@ -86,10 +96,26 @@ final class Patterns {
         });
         if (!changed.isEmpty()) {
             ConsumerGroupEpoch.raise(draft, Reason.SUBSCRIPTION_CHANGED, "", String.join(", ", changed));
+        } else if (ConsumerGroup.of(draft).members().patterns().size() > ClientLimit.GROUP_PATTERNS.max()) {
+            // Patterns that match nothing raise no epoch, and would pile up.
+            forgetUnused(draft);
         }
         draft.remember(draft.memory()
                 .withPatterns(new PatternLookUp(draft.memory().patterns().askedAtMillis(), true)));
         draft.reply(index, new Response.Done());
+    }
+
+    /** Refuses matches that grow past the limit. The group keeps those that it has. */
+    private static Optional<String> matchesRefusal(ConsumerMembers members, PatternsResolved found) {
+        long before = 0;
+        long after = 0;
+        for (String pattern : members.patternUsers().byKey().keys()) {
+            before += members.matchesOf(pattern).size();
+            after += found.topics()
+                    .getOrDefault(pattern, members.matchesOf(pattern))
+                    .size();
+        }
+        return after <= before ? Optional.empty() : ClientLimit.PATTERN_MATCHES.refusal(after);
     }
 
     /** Records a pattern's matches if they changed; returns whether that changes the group's subscription. */
@@ -105,10 +131,13 @@ final class Patterns {
 
     /** Whether a member that switched to this pattern still has unsubscribed topics in its target. */
     private static boolean anybodyHasMore(GroupDraft draft, String pattern) {
-        return ConsumerGroup.of(draft).members().all().stream()
+        ConsumerMembers members = ConsumerGroup.of(draft).members();
+        Map<UUID, String> names = ConsumerHandOvers.topicNames(draft);
+        return members.all().stream()
                 .filter(member -> member.profile().subscribedTopicRegex().equals(pattern))
-                .anyMatch(member -> !ConsumerTargetAssignments.subscribedTopics(draft.group(), member.profile())
-                        .containsAll(member.target().byKey().keySet()));
+                .anyMatch(member -> member.target().byKey().keySet().stream()
+                        .map(names::get)
+                        .anyMatch(name -> name == null || !members.subscribesTo(member.profile(), name)));
     }
 
     static boolean isResolved(GroupDraft draft, String pattern) {

@@ -1,8 +1,12 @@
 package io.muster.core.group;
 
+import io.muster.core.ClientLimit;
 import io.muster.core.GroupError;
 import io.muster.core.MemberHeartbeat;
 import io.muster.core.Response.Refused;
+import io.muster.core.Utf8;
+import java.util.Arrays;
+import java.util.Collection;
 import java.util.Optional;
 import java.util.function.Supplier;
 import org.jspecify.annotations.Nullable;
@@ -17,6 +21,32 @@ public final class HeartbeatValidation {
                 .or(() -> unless(!isBlank(heartbeat.groupId()), "GroupId can't be empty."))
                 .or(() -> unless(!isBlank(heartbeat.instanceId()), "InstanceId can't be empty."))
                 .or(() -> unless(!isBlank(heartbeat.rackId()), "RackId can't be empty."));
+    }
+
+    /** Refuses ids that Kafka's protocol could not carry again, in a request to a broker or in a description. A member may always leave. */
+    public static Optional<Refused> longStrings(MemberHeartbeat heartbeat) {
+        return heartbeat.leaves()
+                ? Optional.empty()
+                : longStrings(Arrays.asList(
+                        heartbeat.groupId(),
+                        heartbeat.memberId(),
+                        heartbeat.instanceId(),
+                        heartbeat.rackId(),
+                        heartbeat.client().clientId()));
+    }
+
+    /** Refuses with INVALID_REQUEST if any of the strings is past {@link ClientLimit#STRING_BYTES}. */
+    public static Optional<Refused> longStrings(Collection<? extends @Nullable String> strings) {
+        long most = 0;
+        for (String string : strings) {
+            most = Math.max(most, string == null ? 0 : Utf8.length(string));
+        }
+        return past(ClientLimit.STRING_BYTES, most);
+    }
+
+    /** Refuses with INVALID_REQUEST if the count is past the limit. */
+    public static Optional<Refused> past(ClientLimit limit, long count) {
+        return limit.refusal(count).map(message -> new Refused(GroupError.INVALID_REQUEST, message));
     }
 
     /**

@@ -12,6 +12,7 @@ import io.muster.core.HistoryMessages;
 import io.muster.core.Limits;
 import io.muster.core.ObservedGroup;
 import io.muster.core.Partitions;
+import io.muster.core.consumer.MemberLimits;
 import io.muster.gateway.kafka.EmbeddedProtocol;
 import io.muster.gateway.kafka.MusterMembers;
 import java.util.ArrayList;
@@ -169,7 +170,9 @@ final class ClassicConversion {
                 new ClassicGroup(Math.max(1, generation()), !group.groupState().equals(STABLE), members);
         return converted.storedBytesAtMost() > Limits.DEFAULT.entryBytes()
                 ? refusal("its subscriptions and assignments are too large to be taken over at once.")
-                : new ClaimOutcome.Convertible(converted);
+                : MemberLimits.refusal(converted)
+                        .map(why -> refusal("it is past a limit. " + why))
+                        .orElseGet(() -> new ClaimOutcome.Convertible(converted));
     }
 
     private ObservedGroup.Member seen(DescribedGroupMember member) {

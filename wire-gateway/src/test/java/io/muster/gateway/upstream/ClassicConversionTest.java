@@ -212,6 +212,18 @@ class ClassicConversionTest {
     }
 
     @Test
+    void group_withATopicNameThatIsNotUtf8_isRefused() {
+        // Given
+        List<String> topics = List.of("\uFFFD".repeat(11_000));
+        rebalancing("a");
+        observed.add(new Member(
+                "a", 1, new ClassicSubscription(PROFILE, 20_000, topics, null, Partitions.none()), null, false));
+
+        // Then
+        assertThat(refusal()).contains("STRING_BYTES");
+    }
+
+    @Test
     void group_thatIsEmptyOrCannotBeDescribed_isTriedAgain() {
         // Then
         assertThat(conversion().outcome()).isInstanceOf(ClaimOutcome.Unavailable.class);

@@ -1,6 +1,8 @@
 package io.muster.gateway.kafka.api;
 
+import io.muster.core.HistoryMessages;
 import io.muster.core.Response;
+import io.muster.core.group.HeartbeatValidation;
 import io.muster.gateway.coordinator.Coordinator;
 import io.muster.gateway.kafka.ClientSession;
 import io.muster.gateway.kafka.Route;
@@ -14,6 +16,9 @@ import org.apache.kafka.common.protocol.Errors;
 
 /** Handles a consumer or Streams heartbeat: authorizes it, submits it to the coordinator, starts follow-up work and answers. */
 final class HeartbeatPipeline {
+    /** A refusal may quote several of the client's strings, and must still fit into one. */
+    private static final int MAX_MESSAGE_LENGTH = 10_000;
+
     private final Coordinator coordinator;
     private final Leaves leaves;
     private final HeartbeatAdmission admission;
@@ -35,10 +40,19 @@ final class HeartbeatPipeline {
     Route route(GroupHeartbeat heartbeat, ClientSession session, long deadlineNanos) {
         CompletableFuture<ApiMessage> answer = admission.passesUnasked(session, heartbeat)
                 ? decide(heartbeat, session, deadlineNanos)
+                : admit(heartbeat, session, deadlineNanos);
+        return new Route.Answer(answer, Optional.of(() -> heartbeat.refusal(Errors.COORDINATOR_NOT_AVAILABLE)));
+    }
+
+    /** The broker cannot be asked about a string that no longer fits into a request. */
+    private CompletableFuture<ApiMessage> admit(GroupHeartbeat heartbeat, ClientSession session, long deadlineNanos) {
+        Optional<Response.Refused> tooLong = HeartbeatValidation.longStrings(heartbeat.command())
+                .or(() -> HeartbeatValidation.longStrings(heartbeat.topics()));
+        return tooLong.isPresent()
+                ? CompletableFuture.completedFuture(heartbeat.answer(tooLong.get()))
                 : admission
                         .judge(session, heartbeat)
                         .thenCompose(verdict -> judged(verdict, heartbeat, session, deadlineNanos));
-        return new Route.Answer(answer, Optional.of(() -> heartbeat.refusal(Errors.COORDINATOR_NOT_AVAILABLE)));
     }
 
     private CompletableFuture<ApiMessage> judged(
@@ -54,7 +68,14 @@ final class HeartbeatPipeline {
 
     private CompletableFuture<ApiMessage> decide(GroupHeartbeat heartbeat, ClientSession session, long deadlineNanos) {
         return decided(heartbeat, session, deadlineNanos)
-                .thenCompose(answer -> followed(heartbeat, answer, session).thenApply(heartbeat::answer));
+                .thenCompose(answer ->
+                        followed(heartbeat, answer, session).thenApply(last -> heartbeat.answer(shortened(last))));
+    }
+
+    private static Response shortened(Response answer) {
+        return answer instanceof Response.Refused refused
+                ? new Response.Refused(refused.error(), HistoryMessages.cut(refused.message(), MAX_MESSAGE_LENGTH))
+                : answer;
     }
 
     /** Completes with the coordinator's answer on the connection's thread, to keep the shard's thread free. */

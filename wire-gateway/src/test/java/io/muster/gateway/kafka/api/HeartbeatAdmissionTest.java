@@ -233,8 +233,30 @@ class HeartbeatAdmissionTest {
         assertThat(coordinator.heard).isEmpty();
     }
 
+    @Test
+    void join_withANameThatIsNotUtf8_isRefusedWithoutAsking() throws MalformedRequestException {
+        // Given
+        ByteBuffer frame = KafkaFrames.request(
+                ApiKeys.CONSUMER_GROUP_HEARTBEAT,
+                (short) 1,
+                "client",
+                1,
+                join().setSubscribedTopicNames(List.of("~".repeat(11_000))));
+        for (int place = frame.limit() - 11_000; place < frame.limit(); place++) {
+            frame.put(place, frame.get(place) == '~' ? (byte) 0xFF : frame.get(place));
+        }
+
+        // Then
+        assertThat(send(session, frame)).isEqualTo(Errors.INVALID_REQUEST);
+        assertThat(session.asked).isEmpty();
+        assertThat(coordinator.heard).isEmpty();
+    }
+
     private Errors send(Session on, ConsumerGroupHeartbeatRequestData request) throws MalformedRequestException {
-        ByteBuffer frame = KafkaFrames.request(ApiKeys.CONSUMER_GROUP_HEARTBEAT, (short) 1, "client", 1, request);
+        return send(on, KafkaFrames.request(ApiKeys.CONSUMER_GROUP_HEARTBEAT, (short) 1, "client", 1, request));
+    }
+
+    private Errors send(Session on, ByteBuffer frame) throws MalformedRequestException {
         frame.position(frame.position() + KafkaFrames.LENGTH_BYTES);
         Route route = api.route(KafkaRequest.parse(frame), on);
         ApiMessage answer = ((Route.Answer) route).message().join();

@@ -1,0 +1,18 @@
+package io.muster.core;
+
+/** Measures text as Kafka's protocol writes it. */
+public final class Utf8 {
+    private Utf8() {}
+
+    /** The number of bytes that the text is encoded to. */
+    public static long length(String text) {
+        long bytes = text.length();
+        for (int place = 0; place < text.length(); place++) {
+            char c = text.charAt(place);
+            if (c >= 0x80) {
+                bytes += c < 0x800 || Character.isSurrogate(c) ? 1 : 2;
+            }
+        }
+        return bytes;
+    }
+}

@@ -1,0 +1,104 @@
+package io.muster.core.consumer;
+
+import static io.muster.core.group.HeartbeatValidation.longStrings;
+import static io.muster.core.group.HeartbeatValidation.past;
+
+import io.muster.core.ClassicGroup;
+import io.muster.core.ClassicProfile;
+import io.muster.core.ClientLimit;
+import io.muster.core.ConsumerGroupRecord.MemberSet;
+import io.muster.core.ConsumerHeartbeat;
+import io.muster.core.GroupDraft;
+import io.muster.core.GroupError;
+import io.muster.core.Response.Refused;
+import io.muster.core.TopicPattern;
+import io.muster.core.group.WatchLimit;
+import java.util.Arrays;
+import java.util.List;
+import java.util.Optional;
+
+/**
+ * Holds what the members of a consumer group bring against {@link ClientLimit}. What the group has already is never refused, because
+ * an earlier release may have stored more.
+ */
+public final class MemberLimits {
+    private MemberLimits() {}
+
+    /** Why a classic group is too large to become a consumer group. */
+    public static Optional<String> refusal(ClassicGroup group) {
+        return group.members().stream()
+                .flatMap(member -> refusal(member).stream())
+                .findFirst()
+                .or(() -> past(ClientLimit.GROUP_TOPICS, group.topics().size()))
+                .map(Refused::message);
+    }
+
+    private static Optional<Refused> refusal(ClassicGroup.Member member) {
+        List<String> topics = member.subscription().topics();
+        return longStrings(Arrays.asList(
+                        member.memberId(),
+                        member.instanceId(),
+                        member.subscription().rackId(),
+                        member.client().clientId()))
+                .or(() -> protocolsRefusal(member.subscription().profile()))
+                .or(() -> past(ClientLimit.SUBSCRIBED_TOPICS, topics.size()))
+                .or(() -> longStrings(topics));
+    }
+
+    /** @param join the heartbeat that stands for a JoinGroup */
+    static Optional<Refused> classicRefusal(GroupDraft draft, ConsumerHeartbeat join, ClassicProfile profile) {
+        return longStrings(join).or(() -> protocolsRefusal(profile)).or(() -> subscriptionRefusal(draft, join));
+    }
+
+    /** Kafka validates a pattern after all else. */
+    static Optional<Refused> subscriptionRefusal(GroupDraft draft, ConsumerHeartbeat heartbeat) {
+        return heartbeat.leaves()
+                ? Optional.empty()
+                : namesRefusal(draft, heartbeat).or(() -> patternRefusal(draft, heartbeat));
+    }
+
+    private static Optional<Refused> protocolsRefusal(ClassicProfile profile) {
+        return past(ClientLimit.CLASSIC_PROTOCOLS, profile.protocols().size())
+                .or(() -> longStrings(profile.protocols()));
+    }
+
+    private static Optional<Refused> namesRefusal(GroupDraft draft, ConsumerHeartbeat heartbeat) {
+        List<String> names = heartbeat.subscribedTopicNames();
+        SubscribedTopics topics = ConsumerGroup.of(draft).members().topics();
+        if (names == null || topics.namesAllOf(names)) {
+            return Optional.empty();
+        }
+        List<String> before =
+                replaced(draft, heartbeat).map(MemberSet::subscribedTopicNames).orElse(List.of());
+        return past(ClientLimit.SUBSCRIBED_TOPICS, names.size())
+                .or(() -> longStrings(names))
+                .or(() -> topics.named() + names.size() <= ClientLimit.GROUP_TOPICS.max()
+                        ? Optional.empty()
+                        : past(ClientLimit.GROUP_TOPICS, topics.namedAfter(before, names)))
+                .or(() -> WatchLimit.refusal(draft, names));
+    }
+
+    private static Optional<Refused> patternRefusal(GroupDraft draft, ConsumerHeartbeat heartbeat) {
+        String pattern = heartbeat.subscribedTopicRegex();
+        var users = ConsumerGroup.of(draft).members().patternUsers().byKey();
+        if (pattern == null || pattern.isEmpty() || users.containsKey(pattern)) {
+            return Optional.empty();
+        }
+        boolean freesOne = replaced(draft, heartbeat)
+                .flatMap(before -> users.find(before.subscribedTopicRegex()))
+                .filter(members -> members == 1)
+                .isPresent();
+        return TopicPattern.of(pattern)
+                .refusal()
+                .or(() -> freesOne ? Optional.empty() : ClientLimit.GROUP_PATTERNS.refusal(users.size() + 1L))
+                .map(message -> new Refused(GroupError.INVALID_REGULAR_EXPRESSION, message));
+    }
+
+    /** The profile that the heartbeat replaces: its sender's, or that of the static member whose place it takes. */
+    private static Optional<MemberSet> replaced(GroupDraft draft, ConsumerHeartbeat heartbeat) {
+        ConsumerMembers members = ConsumerGroup.of(draft).members();
+        return members.find(heartbeat.memberId())
+                .or(() -> Optional.ofNullable(heartbeat.instanceId()).flatMap(members::findStatic))
+                .map(ConsumerMember::profile);
+    }
+}
