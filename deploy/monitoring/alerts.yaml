@@ -105,7 +105,23 @@ groups:
         labels: {severity: warning}
         annotations:
           summary: "A decision in shard {{ $labels.shard }} ended in an exception."
-          description: "This is a defect. Please report it with the log of {{ $labels.instance }}."
+          description: "This is a defect. While it lasts, muster doctor names the group. Please report it with the log of {{ $labels.instance }}."
+
+      - alert: MusterShardStuck
+        expr: muster_coordinator_stuck == 1
+        for: 1m
+        labels: {severity: critical}
+        annotations:
+          summary: "The thread of shard {{ $labels.shard }} is stuck on {{ $labels.instance }}."
+          description: "Run muster doctor, stop the clients of the group that it names, and restart the node. Its log has the stack."
+
+      - alert: MusterTopicWatchFails
+        expr: muster_coordinator_overdue_topics > 0
+        for: 2m
+        labels: {severity: warning}
+        annotations:
+          summary: "Shard {{ $labels.shard }} gets no reports on {{ $value }} topics."
+          description: "Their new partitions are not assigned. Run muster doctor, and check that Muster's principal may DESCRIBE them."
 
       - alert: MusterHeapNearlyFull
         expr: jvm_gc_live_data_size_bytes{job=~".*muster.*"} / jvm_gc_max_data_size_bytes > 0.8

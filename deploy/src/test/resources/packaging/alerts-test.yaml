@@ -104,6 +104,20 @@ tests:
 
   - interval: 1m
     input_series:
+      - {series: 'muster_coordinator_stuck{job="muster",instance="a",shard="0"}', values: 0x20 1x40}
+    promql_expr_test:
+      - *quiet
+      - {expr: 'count(ALERTS{alertname="MusterShardStuck",alertstate="firing"})', eval_time: 50m, exp_samples: *once}
+
+  - interval: 1m
+    input_series:
+      - {series: 'muster_coordinator_overdue_topics{job="muster",instance="a",shard="0"}', values: 0x20 3x40}
+    promql_expr_test:
+      - *quiet
+      - {expr: 'count(ALERTS{alertname="MusterTopicWatchFails",alertstate="firing"})', eval_time: 50m, exp_samples: *once}
+
+  - interval: 1m
+    input_series:
       - {series: 'jvm_gc_live_data_size_bytes{job="muster",instance="a"}', values: 70x20 90x40}
       - {series: 'jvm_gc_max_data_size_bytes{job="muster",instance="a"}', values: 100x60}
     promql_expr_test:

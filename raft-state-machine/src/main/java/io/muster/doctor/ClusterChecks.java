@@ -91,9 +91,7 @@ final class ClusterChecks {
     }
 
     static void claims(Examination examination, CheckResults results) {
-        List<ClaimCounts> counts = IntStream.range(0, examination.status().getShards())
-                .mapToObj(examination::leaderOf)
-                .flatMap(Optional::stream)
+        List<ClaimCounts> counts = examination.leaders().stream()
                 .filter(ShardState::hasClaims)
                 .map(ShardState::getClaims)
                 .toList();

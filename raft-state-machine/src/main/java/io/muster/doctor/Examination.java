@@ -10,6 +10,7 @@ import java.util.List;
 import java.util.Map;
 import java.util.Optional;
 import java.util.TreeMap;
+import java.util.stream.IntStream;
 
 /**
  * What the nodes have said.
@@ -41,6 +42,14 @@ public record Examination(ClusterStatusResponse status, Map<String, Sample> fact
                         .filter(each -> each.getShard() == shard)
                         .forEach(each -> replicas.put(node.getNodeId(), each)));
         return replicas;
+    }
+
+    /** Each shard that has a leader, as that leader sees it. */
+    List<ShardState> leaders() {
+        return IntStream.range(0, status.getShards())
+                .mapToObj(this::leaderOf)
+                .flatMap(Optional::stream)
+                .toList();
     }
 
     /** A deposed leader may not know it yet, so the highest term counts. */

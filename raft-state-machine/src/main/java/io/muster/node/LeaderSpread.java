@@ -10,7 +10,7 @@ import java.util.concurrent.TimeUnit;
 import org.slf4j.Logger;
 import org.slf4j.LoggerFactory;
 
-/** Returns each shard that this node leads to its preferred node, once that node has kept up with the log for a while. */
+/** Returns each shard that this node leads to its preferred node, once that node has kept up with the log for a while and is not stuck. */
 public final class LeaderSpread implements AutoCloseable {
     private static final Logger LOG = LoggerFactory.getLogger(LeaderSpread.class);
 

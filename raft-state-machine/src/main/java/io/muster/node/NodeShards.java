@@ -27,6 +27,7 @@ import io.muster.runtime.IdSource;
 import io.muster.runtime.LeadershipListener;
 import io.muster.runtime.NodeDirectory;
 import io.muster.runtime.QueuedCommands;
+import io.muster.runtime.ShardHealth;
 import io.muster.runtime.ShardLeader;
 import io.muster.runtime.ShardMemory;
 import io.muster.runtime.ShardPorts;
@@ -199,6 +200,16 @@ public final class NodeShards implements LocalShards, LocalNode, AutoCloseable {
         return leaderId.equals(nodeId) ? leaderships.get(shard).here() : !leaderId.isEmpty();
     }
 
+    /** Whether the shard's thread is stuck. Gateways then keep its requests for a successor. */
+    public boolean isStuck(int shard) {
+        return leaders.get(shard).threadWatch().isStuck();
+    }
+
+    @Override
+    public ShardHealth health(int shard) {
+        return leaders.get(shard).health();
+    }
+
     /** The shards that this node leads now. */
     public List<Integer> led() {
         List<Integer> led = new ArrayList<>();
@@ -224,7 +235,7 @@ public final class NodeShards implements LocalShards, LocalNode, AutoCloseable {
     public ShardLeadership leadership(int shard) {
         ShardLeadership known = leaderships.get(shard);
         if (known.here()) {
-            return shard == leaving ? new ShardLeadership(shard, known.term(), "", false) : known;
+            return shard == leaving || isStuck(shard) ? new ShardLeadership(shard, known.term(), "", false) : known;
         }
         return status(shard)
                 .map(status -> new ShardLeadership(shard, status.term(), status.leaderId(), false))
@@ -340,8 +351,8 @@ public final class NodeShards implements LocalShards, LocalNode, AutoCloseable {
         }
     }
 
-    /** Calls the gateways back after a failed transfer. Twice, because a last redirect may arrive after the first call. */
-    private void resume(int shard) {
+    /** Calls the gateways back after a failed transfer or a stall. Twice, because a last redirect may arrive after the first call. */
+    void resume(int shard) {
         gateways.announce(shard);
         var unused = timer.schedule(() -> gateways.announce(shard), ANNOUNCE_AGAIN_MILLIS, TimeUnit.MILLISECONDS);
     }
@@ -381,7 +392,9 @@ public final class NodeShards implements LocalShards, LocalNode, AutoCloseable {
             ShardLeadership leadership = new ShardLeadership(shard, term, nodeId, true);
             leaderships.set(shard, leadership);
             leaders.get(shard).leaderReady(term);
-            gateways.leadershipChanged(leadership);
+            if (!isStuck(shard)) {
+                gateways.leadershipChanged(leadership);
+            }
         }
 
         @Override

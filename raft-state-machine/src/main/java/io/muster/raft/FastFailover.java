@@ -12,6 +12,7 @@ import java.util.Optional;
 import java.util.TreeMap;
 import java.util.concurrent.Semaphore;
 import java.util.concurrent.TimeUnit;
+import java.util.function.BooleanSupplier;
 import org.apache.ratis.protocol.RaftGroupId;
 import org.apache.ratis.protocol.RaftPeerId;
 import org.apache.ratis.server.DivisionInfo;
@@ -38,6 +39,7 @@ final class FastFailover implements AutoCloseable {
 
     private final ElectionCalls calls;
     private final Semaphore dropped = new Semaphore(0);
+    private volatile BooleanSupplier avoidsLeading = () -> false;
     private volatile boolean closed;
 
     /** What the shards of a node have in common. */
@@ -63,6 +65,10 @@ final class FastFailover implements AutoCloseable {
         dropped.release();
     }
 
+    void avoidLeading(BooleanSupplier condition) {
+        avoidsLeading = condition;
+    }
+
     /** What this node sees now. Tries the leader's port if its stream has ended. Any thread. */
     MemberView view() {
         DivisionInfo info = division.getInfo();
@@ -73,7 +79,8 @@ final class FastFailover implements AutoCloseable {
         return new MemberView(
                 term,
                 dead,
-                Objects.requireNonNullElse(last, division.getStateMachine().getLastAppliedTermIndex()));
+                Objects.requireNonNullElse(last, division.getStateMachine().getLastAppliedTermIndex()),
+                avoidsLeading.getAsBoolean());
     }
 
     private boolean suspects(long term) {

@@ -102,7 +102,10 @@ final class JoinPeer implements AutoCloseable {
                 ViewRequest.newBuilder().setGroup(group.toString()).build();
         ViewReply reply = ViewReply.parseFrom(call(JoinCalls.VIEW, request, VIEW_MILLIS));
         return new MemberView(
-                reply.getTerm(), reply.getLeaderDead(), TermIndex.valueOf(reply.getLastTerm(), reply.getLastIndex()));
+                reply.getTerm(),
+                reply.getLeaderDead(),
+                TermIndex.valueOf(reply.getLastTerm(), reply.getLastIndex()),
+                reply.getAvoidsLeading());
     }
 
     private static Standing.Kind kind(StandingReply reply) throws IOException {

@@ -214,6 +214,7 @@ final class JoinService {
         return ViewReply.newBuilder()
                 .setTerm(view.term())
                 .setLeaderDead(view.leaderDead())
+                .setAvoidsLeading(view.avoidsLeading())
                 .setLastTerm(view.lastEntry().getTerm())
                 .setLastIndex(view.lastEntry().getIndex())
                 .build();

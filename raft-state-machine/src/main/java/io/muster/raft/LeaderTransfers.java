@@ -47,25 +47,27 @@ public final class LeaderTransfers {
     }
 
     /**
-     * Finds a follower that answers now and has caught up, so that a transfer to it is short. Blocks for up to 300 ms per follower.
+     * Finds a follower that answers now, is fit to lead, and has caught up, so that a transfer to it is short. Blocks for up to 300 ms per
+     * follower.
      *
      * @param wantedId the only follower to consider, or empty for any
      */
     public Optional<String> readySuccessor(String wantedId) {
         return otherVoters().stream()
                 .filter(id -> wantedId.isEmpty() || NodeDirectory.nodeIdOf(id).equals(wantedId))
-                .filter(this::hasCaughtUp)
+                .filter(this::isReady)
                 .map(NodeDirectory::nodeIdOf)
                 .findFirst();
     }
 
-    private boolean hasCaughtUp(String id) {
+    private boolean isReady(String id) {
         long term = division.getInfo().getCurrentTerm();
         long commitIndex = division.getRaftLog().getLastCommittedIndex();
         MemberView view = joining.views(
                         List.of(id), division.getMemberId().getGroupId().getUuid())
                 .get(id);
         return view != null
+                && !view.avoidsLeading()
                 && view.lastEntry().getTerm() == term
                 && view.lastEntry().getIndex() >= commitIndex - CAUGHT_UP_LAG;
     }

@@ -7,5 +7,11 @@ import org.apache.ratis.server.protocol.TermIndex;
  *
  * @param term the member's current term
  * @param leaderDead whether the leader of that term has dropped its stream to the member, and its port refuses connections
+ * @param avoidsLeading whether another member would serve the shard better
  */
-record MemberView(long term, boolean leaderDead, TermIndex lastEntry) {}
+record MemberView(long term, boolean leaderDead, TermIndex lastEntry, boolean avoidsLeading) {
+    /** A member that is fit to lead. */
+    MemberView(long term, boolean leaderDead, TermIndex lastEntry) {
+        this(term, leaderDead, lastEntry, false);
+    }
+}

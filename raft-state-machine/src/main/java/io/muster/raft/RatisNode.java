@@ -26,6 +26,7 @@ import java.util.concurrent.ConcurrentHashMap;
 import java.util.concurrent.Executors;
 import java.util.concurrent.ScheduledExecutorService;
 import java.util.concurrent.TimeUnit;
+import java.util.function.BooleanSupplier;
 import java.util.function.LongConsumer;
 import org.apache.ratis.conf.Parameters;
 import org.apache.ratis.protocol.ClientId;
@@ -235,6 +236,12 @@ public final class RatisNode implements AutoCloseable {
     /** Moves a shard's leadership, and finds where to. */
     public LeaderTransfers transfers(int shard) {
         return new LeaderTransfers(shard, division(shard), nodes, joining);
+    }
+
+    /** While the condition holds, this node tells the others not to choose it as the shard's next leader. It still votes and stands. */
+    public void avoidLeading(int shard, BooleanSupplier condition) {
+        Objects.requireNonNull(failovers.get(groupOf(shard)), "the node is not open")
+                .avoidLeading(condition);
     }
 
     /** Adds and removes nodes, once it is started. */

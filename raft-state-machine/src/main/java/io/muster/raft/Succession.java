@@ -36,7 +36,8 @@ record Succession(List<String> memberIds) {
         Comparator<Map.Entry<String, MemberView>> byLog =
                 Comparator.comparing(view -> view.getValue().lastEntry());
         return views.entrySet().stream()
-                .max(byLog.thenComparingInt(view -> -memberIds.indexOf(view.getKey())))
+                .max(byLog.thenComparing(view -> !view.getValue().avoidsLeading())
+                        .thenComparingInt(view -> -memberIds.indexOf(view.getKey())))
                 .map(Map.Entry::getKey);
     }
 }

@@ -5,6 +5,7 @@ import io.muster.disk.ShardSizes;
 import io.muster.runtime.ClaimCounts;
 import io.muster.runtime.GroupQueries;
 import io.muster.runtime.NodeDirectory;
+import io.muster.runtime.ShardHealth;
 import java.io.IOException;
 import java.io.OutputStream;
 import java.util.List;
@@ -18,6 +19,9 @@ public interface LocalNode {
 
     /** The latest look at the disk; empty if it is not watched. Returns at once. */
     Optional<DiskReading> disk();
+
+    /** What keeps a shard from serving its groups. Returns at once, even if the shard's thread is stuck. */
+    ShardHealth health(int shard);
 
     /** The size of a shard's files. */
     ShardSizes sizes(int shard);

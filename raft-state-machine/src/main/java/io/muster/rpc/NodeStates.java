@@ -14,6 +14,7 @@ import io.muster.runtime.ClaimCounts;
 import io.muster.session.ConnectedGateways;
 import io.muster.session.NodeIdentity;
 import io.muster.wire.DiskCodec;
+import io.muster.wire.ShardHealthCodec;
 import java.io.IOException;
 import java.util.List;
 import java.util.Optional;
@@ -176,7 +177,7 @@ final class NodeStates implements AutoCloseable {
 
     private AdminWire.ShardState encode(ShardState state) {
         ShardSizes sizes = node.sizes(state.shard());
-        return AdminWire.ShardState.newBuilder()
+        return ShardHealthCodec.encode(node.health(state.shard()))
                 .setShard(state.shard())
                 .setRole(state.role())
                 .setLeaderId(state.leaderId())

@@ -12,11 +12,18 @@ import io.muster.rpc.proto.AdminWire.NodeFactsResponse;
 import io.muster.rpc.proto.AdminWire.NodeFactsResponse.Certificate;
 import io.muster.rpc.proto.AdminWire.NodeState;
 import io.muster.rpc.proto.AdminWire.ShardState;
+import io.muster.runtime.ShardHealth;
+import io.muster.runtime.ShardHealth.FailingGroup;
+import io.muster.runtime.ShardHealth.OverdueTopics;
+import io.muster.runtime.ShardHealth.StuckThread;
 import io.muster.session.ConnectedGateways;
+import io.muster.wire.ShardHealthCodec;
 import java.time.Duration;
 import java.util.List;
 import java.util.Map;
+import java.util.Optional;
 import java.util.TreeMap;
+import java.util.stream.IntStream;
 import org.junit.jupiter.api.BeforeEach;
 import org.junit.jupiter.api.Test;
 
@@ -57,7 +64,7 @@ class DiagnosisTest {
 
     @Test
     void healthyCluster_hasOneOkPerCheck() {
-        assertThat(results()).extracting(CheckResult::getCheck).hasSize(10).doesNotHaveDuplicates();
+        assertThat(results()).extracting(CheckResult::getCheck).hasSize(13).doesNotHaveDuplicates();
         assertThat(remarks()).isEmpty();
     }
 
@@ -167,6 +174,46 @@ class DiagnosisTest {
                         .addShards(shard(id).build().toBuilder().setShard(1).setFeatureLevel(4)));
 
         assertThat(remarks()).containsExactly("WARNING levels: the shards are at feature levels from 4 to 5");
+    }
+
+    @Test
+    void stuckThread_isAProblem_onALeaderOrAFollower() {
+        for (String id : List.of("a", "b")) {
+            Optional<StuckThread> stuck = Optional.of(new StuckThread(id.equals("a") ? "orders" : ""));
+            report(id, new ShardHealth(stuck, List.of(), Optional.empty()));
+        }
+
+        assertThat(remarks())
+                .containsExactly(
+                        "PROBLEM threads: the thread of shard 0 is stuck on a in a decision on group orders, and no other node has taken the shard over",
+                        "PROBLEM threads: the thread of shard 0 is stuck on b");
+    }
+
+    @Test
+    void failingGroupAndOverdueTopics_areWarnings_thatNameTheGroup() {
+        report("a", new ShardHealth(Optional.empty(), failing(1), Optional.of(new OverdueTopics(2, "orders", "g"))));
+
+        assertThat(remarks())
+                .containsExactly(
+                        "WARNING decisions: 3 decision(s) on group g0 have failed on a, the last with java.lang.StackOverflowError",
+                        "WARNING topics: shard 0 gets no reports on 2 topic(s), such as orders of group g");
+    }
+
+    @Test
+    void manyFailingGroups_areAProblemOfTheNode() {
+        report("a", new ShardHealth(Optional.empty(), failing(40), Optional.empty()));
+
+        assertThat(remarks()).hasSize(6).endsWith("PROBLEM decisions: decisions on 40 groups of shard 0 fail on a");
+    }
+
+    private static List<FailingGroup> failing(int groups) {
+        return IntStream.range(0, groups)
+                .mapToObj(number -> new FailingGroup("g" + number, 3, StackOverflowError.class.getName()))
+                .toList();
+    }
+
+    private void report(String node, ShardHealth health) {
+        shard(node).mergeFrom(ShardHealthCodec.encode(health).build());
     }
 
     private ShardState.Builder shard(String node) {

@@ -6,6 +6,8 @@ import static org.assertj.core.api.Assertions.catchThrowable;
 import static org.awaitility.Awaitility.await;
 
 import io.muster.core.CoordinatorConfig;
+import io.muster.core.GroupCommand;
+import io.muster.core.Response;
 import io.muster.raft.FatalHandler;
 import io.muster.raft.RaftConfig;
 import io.muster.raft.RaftMember;
@@ -23,6 +25,7 @@ import java.time.Duration;
 import java.util.List;
 import java.util.Map;
 import java.util.Set;
+import java.util.concurrent.CompletableFuture;
 import java.util.concurrent.ConcurrentHashMap;
 import java.util.concurrent.CopyOnWriteArrayList;
 import java.util.concurrent.ExecutorService;
@@ -44,12 +47,14 @@ final class LeaderSpreadTest {
     private final Map<String, SpreadingNode> nodes = new ConcurrentHashMap<>();
     private final List<String> fatal = new CopyOnWriteArrayList<>();
     private final ExecutorService starts = Executors.newCachedThreadPool();
+    private final CompletableFuture<Void> release = new CompletableFuture<>();
 
     @TempDir
     Path dir;
 
-    private record SpreadingNode(RatisNode raft, NodeShards shards, LeaderSpread spread) {
+    private record SpreadingNode(RatisNode raft, NodeShards shards, LeaderSpread spread, StuckShards stuck) {
         void stop() throws IOException {
+            stuck.close();
             spread.close();
             shards.close();
             raft.close();
@@ -58,6 +63,7 @@ final class LeaderSpreadTest {
 
     @AfterEach
     void stop() throws IOException {
+        release.complete(null);
         starts.shutdownNow();
         for (SpreadingNode node : nodes.values()) {
             node.stop();
@@ -79,6 +85,81 @@ final class LeaderSpreadTest {
         // Then
         awaitOneShardEach();
         assertThat(fatal).isEmpty();
+    }
+
+    @Test
+    void shardWhoseThreadIsStuck_movesOn_untilNoNodeIsLeft_andReturnsOnceTheThreadRuns() throws Exception {
+        // Given
+        startAll();
+        awaitOneShardEach();
+        nodes.values().forEach(node -> node.stuck().start(Duration.ofMillis(50)));
+
+        // When
+        block("n1");
+        CompletableFuture<Response> queued = nodes.get("n1").shards().leader(0).submit(new GroupCommand.Inspect("g"));
+
+        // Then
+        await().atMost(PATIENCE).until(() -> serves("n2") || serves("n3"));
+        assertThat(queued).succeedsWithin(PATIENCE).isInstanceOf(Response.Refused.class);
+        assertThat(nodes.get("n1").shards().health(0).stuckThread()).isPresent();
+        String second = serves("n2") ? "n2" : "n3";
+        String third = second.equals("n2") ? "n3" : "n2";
+        assertThat(nodes.get(second).raft().transfers(0).readySuccessor("n1")).isEmpty();
+
+        // When the stuck node gets the leadership all the same, as by an election
+        long term = nodes.get("n1").raft().status(0).term();
+        await().atMost(PATIENCE).ignoreExceptions().until(() -> {
+            if (nodes.get("n1").raft().status(0).term() == term) {
+                nodes.get(second).raft().transfers(0).moveTo("n1");
+            }
+            return true;
+        });
+
+        // Then
+        await().atMost(PATIENCE)
+                .until(() -> (serves("n2") || serves("n3"))
+                        && nodes.get("n1").raft().status(0).term() >= term + 2);
+
+        // When
+        block(second);
+        await().atMost(PATIENCE)
+                .until(() -> serves(third) && nodes.get(second).shards().isStuck(0));
+        block(third);
+
+        // Then
+        await().atMost(PATIENCE).until(() -> nodes.get(third).shards().isStuck(0));
+        assertThat(IDS).noneMatch(this::serves);
+        assertThat(nodes.get(third).raft().transfers(0).readySuccessor("")).isEmpty();
+
+        // When
+        release.complete(null);
+
+        // Then
+        await().atMost(PATIENCE).until(() -> IDS.stream().anyMatch(this::serves));
+        awaitOneShardEach();
+        assertThat(nodes.get("n1").shards().listGroups(0)).succeedsWithin(PATIENCE);
+        assertThat(fatal).isEmpty();
+    }
+
+    private boolean serves(String id) {
+        return nodes.get(id).shards().leadership(0).here();
+    }
+
+    /** Holds the thread of shard 0 until the release. A callback runs on that thread unless the thread was faster than the test. */
+    private void block(String id) {
+        CompletableFuture<Void> blocked = new CompletableFuture<>();
+        Thread test = Thread.currentThread();
+        await().atMost(PATIENCE).pollInSameThread().until(() -> {
+            for (int i = 0; i < 100; i++) {
+                var unused = nodes.get(id).shards().countClaims(0).thenRun(() -> {
+                    if (!Thread.currentThread().equals(test)) {
+                        blocked.complete(null);
+                        release.join();
+                    }
+                });
+            }
+            return blocked.isDone();
+        });
     }
 
     /** Stops n2 after n1 has chosen it as a successor. The transfer fails, and n1 must call its gateway back. */
@@ -166,7 +247,8 @@ final class LeaderSpreadTest {
         NodeShards shards = new NodeShards(
                 new NodeConfig(id, new ClusterIdentity("test", "", 3, IDS), false, CoordinatorConfig.defaults("test")),
                 onFatal);
-        SpreadingNode node = new SpreadingNode(raft, shards, new LeaderSpread(raft, shards));
+        SpreadingNode node =
+                new SpreadingNode(raft, shards, new LeaderSpread(raft, shards), new StuckShards(raft, shards));
         nodes.put(id, node);
         shards.attach(raft);
         node.spread().start(Duration.ofMillis(250));

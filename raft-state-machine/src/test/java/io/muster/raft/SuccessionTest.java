@@ -31,6 +31,17 @@ final class SuccessionTest {
     }
 
     @Test
+    void candidate_isAStuckMember_onlyIfItsLogIsTheLongest() {
+        MemberView stuck = new MemberView(7, true, DEAD.lastEntry(), true);
+        MemberView stuckAndLonger = new MemberView(7, true, TermIndex.valueOf(7, 11), true);
+
+        assertThat(succession.candidate(7, Map.of("b", stuck, "c", DEAD, "d", DEAD)))
+                .contains("c");
+        assertThat(succession.candidate(7, Map.of("b", stuckAndLonger, "c", DEAD, "d", DEAD)))
+                .contains("b");
+    }
+
+    @Test
     void candidate_withoutAMajority_isNobody() {
         assertThat(succession.candidate(7, Map.of("b", DEAD, "c", DEAD))).isEmpty();
     }

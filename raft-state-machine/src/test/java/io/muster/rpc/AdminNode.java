@@ -24,6 +24,7 @@ import io.muster.runtime.GroupSelection;
 import io.muster.runtime.GroupSummary;
 import io.muster.runtime.LeaderSnapshot;
 import io.muster.runtime.NodeDirectory;
+import io.muster.runtime.ShardHealth;
 import io.muster.runtime.ShardRouter;
 import io.muster.session.ConnectedGateways;
 import io.muster.session.NodeIdentity;
@@ -122,6 +123,11 @@ final class AdminNode extends OneShard implements LocalNode, AutoCloseable {
     @Override
     public Optional<DiskReading> disk() {
         return Optional.empty();
+    }
+
+    @Override
+    public ShardHealth health(int shard) {
+        return ShardHealth.GOOD;
     }
 
     @Override

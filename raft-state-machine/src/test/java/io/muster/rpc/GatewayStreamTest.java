@@ -2,12 +2,19 @@ package io.muster.rpc;
 
 import static org.assertj.core.api.Assertions.assertThat;
 
+import io.muster.core.Command;
+import io.muster.core.GroupCommand;
+import io.muster.core.GroupError;
+import io.muster.core.Response;
+import io.muster.rpc.proto.Wire;
 import io.muster.session.ConnectedGateway.OwnedChange;
 import io.muster.session.ConnectedGateways;
 import io.muster.session.OneShard;
+import io.muster.wire.CommandCodec;
 import io.muster.wire.NodeFrames;
 import java.util.ArrayList;
 import java.util.List;
+import java.util.concurrent.CompletableFuture;
 import java.util.concurrent.ScheduledThreadPoolExecutor;
 import org.junit.jupiter.api.AfterEach;
 import org.junit.jupiter.api.Test;
@@ -48,6 +55,34 @@ final class GatewayStreamTest {
         sender.forEach(Runnable::run);
 
         assertThat(sent()).isEqualTo(changes);
+    }
+
+    @Test
+    @SuppressWarnings("NullAway") // the defect
+    void answerThatCannotBeEncoded_isRefused_andTheOthersOfItsFrameAreSent() {
+        OneShard defective = new OneShard() {
+            @Override
+            public CompletableFuture<Response> submit(Command command) {
+                String message = command.groupId().equals("bad") ? null : "none";
+                return CompletableFuture.completedFuture(new Response.Refused(GroupError.GROUP_ID_NOT_FOUND, message));
+            }
+        };
+        GatewayStream opened =
+                new GatewayStream(out, new ConnectedGateways(defective, timer), defective, OneShard.NODE, sender::add);
+        opened.onNext(OneShard.hello("gateway"));
+        Wire.GatewayFrame.Builder frame = Wire.GatewayFrame.newBuilder();
+        for (String groupId : List.of("a", "bad", "z")) {
+            frame.getRequestsBuilder()
+                    .addRequestsBuilder()
+                    .setCommand(CommandCodec.encode(new GroupCommand.Inspect(groupId)));
+        }
+
+        opened.onNext(frame.build());
+        sender.forEach(Runnable::run);
+
+        assertThat(out.frames.stream().flatMap(sent -> sent.getReplies().getRepliesList().stream()))
+                .extracting(reply -> reply.getResponse().getRefused().getError())
+                .containsExactly("GROUP_ID_NOT_FOUND", "COORDINATOR_NOT_AVAILABLE", "GROUP_ID_NOT_FOUND");
     }
 
     private List<OwnedChange> sent() {

@@ -21,6 +21,7 @@ import io.muster.runtime.ClaimCounts;
 import io.muster.runtime.ClusterIdentity;
 import io.muster.runtime.GroupQueries;
 import io.muster.runtime.NodeDirectory;
+import io.muster.runtime.ShardHealth;
 import io.muster.session.ConnectedGateways;
 import io.muster.session.LocalShards;
 import io.muster.session.NodeIdentity;
@@ -155,6 +156,11 @@ final class LeaderCallsTest {
         @Override
         public Optional<DiskReading> disk() {
             return Optional.empty();
+        }
+
+        @Override
+        public ShardHealth health(int shard) {
+            return ShardHealth.GOOD;
         }
 
         @Override

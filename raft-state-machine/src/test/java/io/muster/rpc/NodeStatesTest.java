@@ -11,6 +11,7 @@ import io.muster.rpc.proto.Wire;
 import io.muster.runtime.ClaimCounts;
 import io.muster.runtime.GroupQueries;
 import io.muster.runtime.NodeDirectory;
+import io.muster.runtime.ShardHealth;
 import io.muster.session.ConnectedGateways;
 import io.muster.session.OneShard;
 import java.io.IOException;
@@ -142,6 +143,11 @@ class NodeStatesTest {
         @Override
         public Optional<DiskReading> disk() {
             return Optional.empty();
+        }
+
+        @Override
+        public ShardHealth health(int shard) {
+            return ShardHealth.GOOD;
         }
 
         @Override

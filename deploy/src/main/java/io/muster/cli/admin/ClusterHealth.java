@@ -21,7 +21,8 @@ record ClusterHealth(
         List<Integer> shardsWithoutLeader,
         int gateways,
         int gatewaysWithoutUpstream,
-        List<String> diskProblems) {
+        List<String> diskProblems,
+        List<String> stuckShards) {
     /** 1 means that the node could not be asked, and 2 is wrong usage. */
     static final int UNHEALTHY_EXIT = 3;
 
@@ -49,7 +50,12 @@ record ClusterHealth(
                         .toList(),
                 nodes.stream().mapToInt(AdminWire.NodeState::getGateways).reduce(away, Math::max),
                 away,
-                DiskText.problems(nodes));
+                DiskText.problems(nodes),
+                nodes.stream()
+                        .flatMap(node -> node.getShardsList().stream()
+                                .filter(AdminWire.ShardState::hasStuckThread)
+                                .map(shard -> "shard " + shard.getShard() + " is stuck on node " + node.getNodeId()))
+                        .toList());
     }
 
     int exitCode() {
@@ -80,6 +86,7 @@ record ClusterHealth(
         List<String> problems = new ArrayList<>();
         nodesDown.forEach(node -> problems.add("node " + node + " is down"));
         shardsWithoutLeader.forEach(shard -> problems.add("shard " + shard + " has no leader"));
+        problems.addAll(stuckShards);
         problems.addAll(diskProblems);
         if (gateways == 0 && diskProblems.isEmpty()) { // a stopped coordinator does not report its gateways
             problems.add("no gateway is connected");

@@ -22,8 +22,9 @@ import picocli.CommandLine.Mixin;
 /** {@code muster doctor}. */
 @Command(
         name = "doctor",
-        description = "Checks versions, feature levels, quorum, lag, claims, upstream, disks, certificates, clocks and"
-                + " configuration, and says what to do. Changes nothing. Run it before, during and after an upgrade.",
+        description = "Checks versions, feature levels, quorum, lag, the shards' work, claims, upstream, disks,"
+                + " certificates, clocks and configuration, and says what to do. Changes nothing. Run it before, during"
+                + " and after an upgrade.",
         footer = {
             "%nExamples:",
             "  muster doctor --admin muster1:7070,muster2:7070",

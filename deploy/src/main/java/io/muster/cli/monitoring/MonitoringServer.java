@@ -115,7 +115,8 @@ public final class MonitoringServer implements AutoCloseable {
             results.remove("disk"); // whoever keeps a gateway without a quorum also keeps it without its coordinator
         }
         StringBuilder text = new StringBuilder();
-        results.forEach((name, passed) -> text.append(passed ? "[+]" + name + " ok\n" : "[-]" + name + " failed\n"));
+        results.forEach((name, passed) -> text.append(
+                passed ? "[+]" + name + " ok\n" : "[-]" + name + " failed" + readiness.reason(name) + "\n"));
         return new Page(
                 results.containsValue(false) ? HttpURLConnection.HTTP_UNAVAILABLE : HttpURLConnection.HTTP_OK,
                 text.toString());

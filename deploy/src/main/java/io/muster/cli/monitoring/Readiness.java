@@ -6,16 +6,33 @@ import java.util.SortedMap;
 import java.util.TreeMap;
 import java.util.concurrent.CopyOnWriteArrayList;
 import java.util.function.BooleanSupplier;
+import java.util.function.Supplier;
+import java.util.stream.Collectors;
 
 /** The named checks behind {@code /readyz}. Thread-safe. */
 public final class Readiness {
     private final List<Check> checks = new CopyOnWriteArrayList<>();
 
-    private record Check(String name, BooleanSupplier passes) {}
+    private record Check(String name, BooleanSupplier passes, Supplier<String> reason) {}
 
     /** Adds a check, which must not wait for the network. Checks with the same name must all pass. */
     public void require(String name, BooleanSupplier passes) {
-        checks.add(new Check(name, passes));
+        require(name, passes, () -> "");
+    }
+
+    /** @param reason why the check fails; it must not name a group, topic or client */
+    public void require(String name, BooleanSupplier passes, Supplier<String> reason) {
+        checks.add(new Check(name, passes, reason));
+    }
+
+    /** What follows "failed" for a check of this name; empty if it gives no reason. */
+    String reason(String name) {
+        return checks.stream()
+                .filter(check -> check.name().equals(name))
+                .map(check -> check.reason().get())
+                .filter(reason -> !reason.isEmpty())
+                .map(reason -> ": " + reason)
+                .collect(Collectors.joining());
     }
 
     /** Runs all checks and returns the names of those that fail, in order. */

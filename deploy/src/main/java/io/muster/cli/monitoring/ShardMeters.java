@@ -14,6 +14,7 @@ import io.muster.raft.ShardStatus;
 import io.muster.runtime.ClaimCounts;
 import io.muster.runtime.GroupCensus;
 import io.muster.runtime.ShardCounters;
+import io.muster.runtime.ShardHealth.OverdueTopics;
 import io.muster.runtime.StateBudget;
 import java.util.EnumSet;
 import java.util.Map;
@@ -49,6 +50,7 @@ public final class ShardMeters {
         for (int shard = 0; shard < shards.count(); shard++) {
             ShardMeters one = new ShardMeters(shard, shards, meters);
             one.registerDecisions(shards.leader(shard).counters());
+            one.registerHealth();
             one.registerGroups();
             one.registerState(shards.leader(shard).budget());
         }
@@ -107,6 +109,21 @@ public final class ShardMeters {
                 "muster.coordinator.failures",
                 "Decisions that ended in an exception",
                 () -> counters.counts().failures());
+    }
+
+    private void registerHealth() {
+        meters.flag("muster.coordinator.stuck", "Whether the shard's thread is stuck", () -> shards.isStuck(shard));
+        meters.gauge(
+                "muster.coordinator.failing.groups",
+                "Groups with a failed decision in the last minute",
+                () -> shards.health(shard).failingGroups().size());
+        meters.gauge(
+                "muster.coordinator.overdue.topics",
+                "Topics that groups need and no gateway has reported in time",
+                () -> shards.health(shard)
+                        .overdueTopics()
+                        .map(OverdueTopics::count)
+                        .orElse(0));
     }
 
     private void registerGroups() {

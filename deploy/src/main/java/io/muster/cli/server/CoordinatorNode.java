@@ -42,6 +42,7 @@ import java.util.concurrent.CompletableFuture;
 import java.util.concurrent.ExecutionException;
 import java.util.concurrent.TimeUnit;
 import java.util.function.Supplier;
+import java.util.stream.Collectors;
 import java.util.stream.IntStream;
 
 /**
@@ -96,6 +97,9 @@ final class CoordinatorNode implements AutoCloseable {
         admin.describe(environment(config, Optional::empty));
         this.refusals = RefusalFile.open(
                 config.node().dataDirectory(), shards.gateways().refusals());
+        for (int shard = 0; shard < shards.count(); shard++) {
+            shards.leader(shard).setTopicPollInterval(config.upstream().topicPollMillis());
+        }
         shards.follow(disk);
         disk.start();
         this.supervisor = new CoordinatorSupervisor(disk, this::startRun, host.fatalHandler());
@@ -237,10 +241,19 @@ final class CoordinatorNode implements AutoCloseable {
         }
     }
 
-    /** A coordinator is ready while it knows a leader of every shard, and its disk is not full. It does not need upstream. */
+    /** A coordinator is ready while it knows a leader of every shard, none is stuck, and its disk is not full. It does not need upstream. */
     void addChecks(Readiness readiness) {
         readiness.require("quorum", () -> IntStream.range(0, shards.count()).allMatch(shards::hasLeader));
         readiness.require("disk", () -> disk.reading().state() != DiskState.STOPPING);
+        readiness.require("shards", () -> stuck().isEmpty(), () -> "the thread of shard " + stuck() + " is stuck");
+    }
+
+    /** The shards whose threads are stuck, separated by commas. */
+    private String stuck() {
+        return IntStream.range(0, shards.count())
+                .filter(shards::isStuck)
+                .mapToObj(Integer::toString)
+                .collect(Collectors.joining(", "));
     }
 
     /** Includes the certificate of this process's gateway in what {@code muster doctor} checks. */

@@ -7,6 +7,7 @@ import io.muster.node.ClusterMembership;
 import io.muster.node.LeaderSpread;
 import io.muster.node.NodeShards;
 import io.muster.node.StartException;
+import io.muster.node.StuckShards;
 import io.muster.raft.FatalHandler;
 import io.muster.raft.NodeChanges;
 import io.muster.raft.NotAMemberException;
@@ -27,12 +28,14 @@ final class CoordinatorRun implements CoordinatorSupervisor.Run {
     private final RatisNode raft;
     private final NodeShards shards;
     private final LeaderSpread spread;
+    private final StuckShards stuckShards;
     private final Optional<Meters> meters;
 
     private CoordinatorRun(RatisNode raft, NodeShards shards, Optional<Meters> meters) {
         this.raft = raft;
         this.shards = shards;
         this.spread = new LeaderSpread(raft, shards);
+        this.stuckShards = new StuckShards(raft, shards);
         this.meters = meters;
     }
 
@@ -58,6 +61,7 @@ final class CoordinatorRun implements CoordinatorSupervisor.Run {
             membership.adoptStoredIdentity(run.raft);
             shards.disk().ifPresent(disk -> run.raft.limitLogs(disk.limits().logBytes()));
             shards.attach(run.raft);
+            run.stuckShards.start();
             meters.ifPresent(each -> ShardMeters.registerRaft(shards, run.raft, each));
             if (config.pace().spreadLeaders()) {
                 run.spread.start(SPREAD_AFTER);
@@ -120,6 +124,7 @@ final class CoordinatorRun implements CoordinatorSupervisor.Run {
     @Override
     public void close() {
         spread.close();
+        stuckShards.close();
         meters.ifPresent(ShardMeters::removeRaft);
         shards.detach();
         try {

@@ -65,6 +65,17 @@ class ClusterCommandTest {
     }
 
     @Test
+    void status_withAStuckShard_isUnhealthy() {
+        var status = healthy();
+        status.getNodesBuilder(1)
+                .setNodeId("b")
+                .getShardsBuilder(0)
+                .setStuckThread(AdminWire.StuckThread.getDefaultInstance());
+
+        assertUnhealthy(status, "shard 0 is stuck on node b");
+    }
+
+    @Test
     void status_withoutGateways_isUnhealthy() {
         var status = healthy();
         status.getNodesBuilderList().forEach(node -> node.setGateways(0));

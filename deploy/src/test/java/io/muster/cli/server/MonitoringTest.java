@@ -79,7 +79,7 @@ class MonitoringTest {
         }
 
         // Then
-        awaitPage("a", "/readyz", 200, "[+]quorum ok");
+        awaitPage("a", "/readyz", 200, "[+]quorum ok", "[+]shards ok");
         awaitPage("b", "/readyz", 200, "[+]quorum ok");
         awaitPage("gateway", "/readyz", 503, "[-]listening failed", "[+]quorum ok", "[-]upstream failed");
         assertThat(Main.execute("cluster", "status", "--admin", "127.0.0.1:" + ports.get("a-rpc")))
