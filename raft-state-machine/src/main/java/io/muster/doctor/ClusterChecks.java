@@ -1,6 +1,7 @@
 package io.muster.doctor;
 
 import io.muster.rpc.proto.AdminWire.ClaimCounts;
+import io.muster.rpc.proto.AdminWire.DiskStatus;
 import io.muster.rpc.proto.AdminWire.NodeState;
 import io.muster.rpc.proto.AdminWire.ShardState;
 import io.muster.session.ConnectedGateways;
@@ -19,7 +20,7 @@ final class ClusterChecks {
 
     static void quorum(Examination examination, CheckResults results) {
         for (NodeState node : examination.status().getNodesList()) {
-            if (!node.getReachable() && node.hasDisk()) {
+            if (!node.getReachable() && node.getDisk().getState() == DiskStatus.State.STATE_STOPPING) {
                 results.problem(
                         node.getNodeId() + " does not coordinate: " + node.getTrouble(),
                         "It comes back once its disk has room. Stop no other node until then.");

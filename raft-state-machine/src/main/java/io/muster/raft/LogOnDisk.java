@@ -10,19 +10,19 @@ import java.util.function.Consumer;
 import java.util.regex.Matcher;
 import java.util.regex.Pattern;
 import org.apache.ratis.proto.RaftProtos.LogEntryProto;
-import org.apache.ratis.server.RaftServerConfigKeys.Log.CorruptionPolicy;
 import org.apache.ratis.server.protocol.TermIndex;
-import org.apache.ratis.server.raftlog.segmented.LogSegment;
-import org.apache.ratis.server.raftlog.segmented.LogSegmentPath;
-import org.apache.ratis.util.SizeInBytes;
 import org.jspecify.annotations.Nullable;
 
 /** The entries of a shard's Raft log as they lie in its files, before Ratis opens them. */
 final class LogOnDisk {
-    private static final Pattern SEGMENT = Pattern.compile("log_(?:inprogress_)?(\\d+)(?:-\\d+)?");
-    private static final SizeInBytes LARGEST_ENTRY = SizeInBytes.valueOf("64MB");
+    private static final Pattern SEGMENT = Pattern.compile("log_(?:inprogress_)?(\\d+)(?:-(\\d+))?");
 
-    private record Segment(Path path, long first) {}
+    /** @param last empty for the segment that was being written */
+    private record Segment(Path path, long first, OptionalLong last) {
+        SegmentFile open() throws IOException {
+            return new SegmentFile(path, first);
+        }
+    }
 
     private final List<Segment> segments = new ArrayList<>();
 
@@ -31,7 +31,9 @@ final class LogOnDisk {
         for (Path path : FileTrees.list(current)) {
             Matcher name = SEGMENT.matcher(path.getFileName().toString());
             if (name.matches()) {
-                segments.add(new Segment(path, Long.parseLong(name.group(1))));
+                OptionalLong last =
+                        name.group(2) == null ? OptionalLong.empty() : OptionalLong.of(Long.parseLong(name.group(2)));
+                segments.add(new Segment(path, Long.parseLong(name.group(1)), last));
             }
         }
         segments.sort((a, b) -> Long.compare(a.first(), b.first()));
@@ -56,11 +58,40 @@ final class LogOnDisk {
         return -1;
     }
 
+    /** The first place that cannot be read, in the segments that go on after this index. Reads them all. */
+    Optional<LogDamage> damageAfter(long index) throws IOException {
+        for (int i = 0; i < segments.size(); i++) {
+            if (segments.get(i).last().orElse(Long.MAX_VALUE) <= index) {
+                continue;
+            }
+            Optional<LogDamage> damage = damageIn(segments.get(i), i + 1 == segments.size());
+            if (damage.isPresent()) {
+                return damage;
+            }
+        }
+        return Optional.empty();
+    }
+
+    /** The newest segment may end before its name says: Ratis first shortens a file, and then renames it. */
+    private static Optional<LogDamage> damageIn(Segment segment, boolean newest) throws IOException {
+        SegmentFile file = segment.open();
+        SegmentFile.Position end = file.read(entry -> {});
+        boolean complete =
+                segment.last().isPresent() && end.index() > segment.last().getAsLong();
+        if (complete || (file.endsAt(end) && (newest || segment.last().isEmpty()))) {
+            return Optional.empty();
+        }
+        return Optional.of(
+                newest && segment.last().isEmpty()
+                        ? LogDamage.ofOpenSegment(segment.path(), file, end)
+                        : new LogDamage(LogDamage.Kind.SYNCED, segment.path(), end));
+    }
+
     /** The last entry; empty if there is none. Reads a segment or two. */
     Optional<TermIndex> last() throws IOException {
         for (int i = segments.size() - 1; i >= 0; i--) {
             @Nullable TermIndex[] last = {null};
-            read(segments.get(i).path(), entry -> last[0] = TermIndex.valueOf(entry));
+            segments.get(i).open().read(entry -> last[0] = TermIndex.valueOf(entry));
             if (last[0] != null) {
                 return Optional.of(last[0]);
             }
@@ -68,11 +99,11 @@ final class LogOnDisk {
         return Optional.empty();
     }
 
-    /** Visits the entries after this index, in order. A torn last entry is left out. */
+    /** Visits the entries after this index, in order. A torn tail is left out. */
     void forEachAfter(long index, Consumer<LogEntryProto> visitor) throws IOException {
         for (int i = 0; i < segments.size(); i++) {
             if (i + 1 == segments.size() || segments.get(i + 1).first() > index + 1) {
-                read(segments.get(i).path(), entry -> {
+                segments.get(i).open().read(entry -> {
                     if (entry.getIndex() > index) {
                         visitor.accept(entry);
                     }
@@ -85,26 +116,16 @@ final class LogOnDisk {
     OptionalLong termOf(long index) throws IOException {
         Optional<Segment> holder =
                 segments.stream().filter(each -> each.first() <= index).reduce((a, b) -> b);
-        return holder.isPresent() ? termOf(index, holder.get().path()) : OptionalLong.empty();
+        return holder.isPresent() ? termOf(index, holder.get()) : OptionalLong.empty();
     }
 
-    private static OptionalLong termOf(long index, Path segment) throws IOException {
+    private static OptionalLong termOf(long index, Segment segment) throws IOException {
         long[] term = {-1};
-        read(segment, entry -> {
+        segment.open().read(entry -> {
             if (entry.getIndex() == index) {
                 term[0] = entry.getTerm();
             }
         });
         return term[0] < 0 ? OptionalLong.empty() : OptionalLong.of(term[0]);
-    }
-
-    private static void read(Path segment, Consumer<LogEntryProto> reader) throws IOException {
-        LogSegment.readSegmentFile(
-                segment.toFile(),
-                LogSegmentPath.matchLogSegment(segment).getStartEnd(),
-                LARGEST_ENTRY,
-                CorruptionPolicy.WARN_AND_RETURN,
-                null,
-                reader);
     }
 }

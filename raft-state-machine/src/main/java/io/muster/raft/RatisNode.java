@@ -276,16 +276,16 @@ public final class RatisNode implements AutoCloseable {
         logLimitBytes = bytes;
     }
 
-    /** Opens the local shards, starts the server, then fetches missing shards from peers. */
+    /** Checks all local shards, opens them, starts the server, then fetches missing shards from peers. */
     private void open() throws IOException {
         FileTrees.delete(StoreCopies.directoryIn(config.self().directory()));
+        List<Integer> whole = new ArrayList<>();
         List<Integer> incomplete = new ArrayList<>();
         for (int shard : groups.keySet()) {
-            if (recovery.isWhole(shard, placeOf(groupOf(shard)))) {
-                add(shard);
-            } else {
-                incomplete.add(shard);
-            }
+            (recovery.isWhole(shard, placeOf(groupOf(shard))) ? whole : incomplete).add(shard);
+        }
+        for (int shard : whole) {
+            add(shard);
         }
         server.start();
         for (int shard : incomplete) {

@@ -8,8 +8,10 @@ import java.nio.file.Path;
 import java.nio.file.StandardCopyOption;
 import java.util.Properties;
 import java.util.UUID;
+import org.apache.ratis.proto.RaftProtos.LogEntryProto;
 import org.apache.ratis.protocol.RaftGroupId;
 import org.apache.ratis.server.protocol.TermIndex;
+import org.apache.ratis.thirdparty.com.google.protobuf.InvalidProtocolBufferException;
 
 /** A shard's directories on this node. Ratis's part is created atomically. */
 final class ShardPlace {
@@ -82,6 +84,17 @@ final class ShardPlace {
             metadata.load(file);
         }
         return metadata.containsKey(TERM) && metadata.containsKey(VOTED_FOR);
+    }
+
+    /** The index of the last configuration entry that was applied here; -1 if that is unknown. */
+    long configurationIndex() throws IOException {
+        Path file = log().resolve(CONFIGURATION);
+        try {
+            LogEntryProto entry = LogEntryProto.parseFrom(Files.exists(file) ? Files.readAllBytes(file) : new byte[0]);
+            return entry.hasConfigurationEntry() ? entry.getIndex() : -1;
+        } catch (InvalidProtocolBufferException unreadable) {
+            return -1;
+        }
     }
 
     /** Gives the log that is here a term, durably, and no vote in it or an earlier one. */

@@ -28,6 +28,9 @@ final class ShardRecovery {
     boolean isWhole(int shard, ShardPlace place) throws IOException {
         StoreCheck check = new StoreCheck(place, stores);
         Finding found = check.find();
+        if (found.tornTail().isPresent() && found.condition() != StoreCheck.Condition.LOST) {
+            cutOff(shard, found.tornTail().get());
+        }
         return switch (found.condition()) {
             case NOTHING -> false;
             case WHOLE -> true;
@@ -48,6 +51,17 @@ final class ShardRecovery {
                 yield false;
             }
         };
+    }
+
+    private static void cutOff(int shard, LogDamage tail) throws IOException {
+        tail.cutOff();
+        LOG.atWarn()
+                .addKeyValue("shard", shard)
+                .addKeyValue("index", tail.at().index())
+                .addKeyValue("file", tail.segment())
+                .addKeyValue("offset", tail.at().offset())
+                .log(
+                        "the log ended in an unfinished write, as after a power cut; it was never acknowledged and is cut off");
     }
 
     private void setAsideAll(int shard, ShardPlace place, String reason) throws IOException {

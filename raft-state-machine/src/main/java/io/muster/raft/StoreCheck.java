@@ -18,8 +18,16 @@ import org.apache.ratis.server.protocol.TermIndex;
  * detects a foreign store or a restored log.
  */
 final class StoreCheck {
-    /** What was found, and why if something is wrong. */
-    record Finding(Condition condition, String reason) {}
+    /**
+     * What was found, and why if something is wrong.
+     *
+     * @param tornTail the end of the log that was never acknowledged; it must be cut off before Ratis opens the log
+     */
+    record Finding(Condition condition, String reason, Optional<LogDamage> tornTail) {
+        Finding(Condition condition, String reason) {
+            this(condition, reason, Optional.empty());
+        }
+    }
 
     /** In which condition a shard lies on the disk. */
     enum Condition {
@@ -49,17 +57,55 @@ final class StoreCheck {
     /**
      * Changes nothing but the names of a half-replaced store.
      *
+     * @throws IOException if synced entries of the log are damaged; the message is one line with the remedy
      * @throws io.muster.storage.StoreException if the store cannot be opened
      * @throws NewerLevelException if it needs a newer version
      */
     Finding find() throws IOException {
+        return findAfter(-1);
+    }
+
+    /** Like {@link #find}, but ignores segments that the snapshot covers: only Ratis reads them. */
+    Finding findForRecovery() throws IOException {
+        return findAfter(place.snapshots().latest().map(TermIndex::getIndex).orElse(-1L));
+    }
+
+    private Finding findAfter(long unreadIndex) throws IOException {
         if (place.isContradicting()) {
             return lost("the leader had other entries in place of committed ones");
         }
-        new StoreDirectory(place.store()).recover();
-        AppliedIndex stored = storedIndex();
         LogOnDisk log = new LogOnDisk(place.log());
         Optional<TermIndex> snapshot = place.snapshots().latest();
+        Optional<LogDamage> damage = log.damageAfter(unreadIndex);
+        // The store comes last, because RocksDB rewrites some of its files when it is opened.
+        refuseIfSynced(
+                damage,
+                Math.max(
+                        place.configurationIndex(),
+                        snapshot.map(TermIndex::getIndex).orElse(-1L)));
+        new StoreDirectory(place.store()).recover();
+        AppliedIndex stored = storedIndex();
+        refuseIfSynced(damage, stored.index());
+        if (damage.isPresent() && damage.get().kind() == LogDamage.Kind.DOUBTFUL) {
+            return lost(damage.get().describe() + ", and may have been acknowledged");
+        }
+        Finding found = findInReadable(stored, log, snapshot);
+        return new Finding(found.condition(), found.reason(), damage);
+    }
+
+    /** Ratis commits only what it has synced. */
+    private static void refuseIfSynced(Optional<LogDamage> found, long committedIndex) throws IOException {
+        Optional<LogDamage> synced = found.filter(
+                damage -> damage.kind() == LogDamage.Kind.SYNCED || damage.at().index() <= committedIndex);
+        if (synced.isPresent()) {
+            throw new IOException(synced.get().describe()
+                    + ", which is no unfinished write. Check the disk. If the other nodes are well, empty the data directory and"
+                    + " start this node again, and it copies their state; otherwise see docs/recovery.md");
+        }
+    }
+
+    private Finding findInReadable(AppliedIndex stored, LogOnDisk log, Optional<TermIndex> snapshot)
+            throws IOException {
         boolean hasVote = place.hasVote();
         if (log.firstIndex().isEmpty() && snapshot.isEmpty() && !hasVote) {
             return stored.index() < 0 ? NOTHING : lost("there is a store and no Raft log");

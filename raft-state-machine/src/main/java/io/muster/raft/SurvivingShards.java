@@ -16,12 +16,16 @@ import java.util.Optional;
 import org.apache.ratis.proto.RaftProtos.LogEntryProto;
 import org.apache.ratis.protocol.RaftGroupId;
 import org.apache.ratis.server.protocol.TermIndex;
+import org.slf4j.Logger;
+import org.slf4j.LoggerFactory;
 
 /**
  * The shards of a stopped node, read for a recovery (ADR 13). Each gets a scratch store that holds the whole log, since
  * a store on disk lacks what was still in memory. The node's own data is moved, but never changed.
  */
 public final class SurvivingShards implements AutoCloseable {
+    private static final Logger LOG = LoggerFactory.getLogger(SurvivingShards.class);
+
     /** Holds the old data while it is being replaced. A node does not start while this directory exists. */
     private static final String RECOVERING = "recovery-in-progress";
 
@@ -75,13 +79,20 @@ public final class SurvivingShards implements AutoCloseable {
 
     private void replay(int shard, RaftGroupId group) throws IOException {
         ShardPlace place = new ShardPlace(isInterrupted(directory) ? recovering : directory, group);
-        StoreCheck.Finding found = new StoreCheck(place, RocksShardStore::open).find();
+        StoreCheck.Finding found = new StoreCheck(place, RocksShardStore::open).findForRecovery();
         if (found.condition() == StoreCheck.Condition.NOTHING) {
             throw new IOException("this node holds nothing of shard " + shard);
         }
         if (found.condition() == StoreCheck.Condition.LOST) {
             throw new IOException("shard " + shard + " is damaged: " + found.reason());
         }
+        found.tornTail()
+                .ifPresent(
+                        tail -> LOG.atWarn()
+                                .addKeyValue("shard", shard)
+                                .addKeyValue("index", tail.at().index())
+                                .log(
+                                        "the log ends in an unfinished write, as after a power cut; it was never acknowledged and is left out"));
         Path copy = Files.createDirectories(scratch).resolve("shard-" + shard);
         copyNewestState(place, found.condition() != StoreCheck.Condition.FOREIGN_STORE, copy);
         ShardStore store = RocksShardStore.open(copy);

@@ -1,0 +1,61 @@
+package io.muster.raft;
+
+import io.muster.raft.SegmentFile.Position;
+import java.io.IOException;
+import java.nio.channels.FileChannel;
+import java.nio.file.Files;
+import java.nio.file.Path;
+import java.nio.file.StandardOpenOption;
+import java.util.Optional;
+import org.apache.ratis.server.RaftServerConfigKeys;
+
+/**
+ * The first place where a shard's log cannot be read, and what the bytes from there on say about the cause (ADR 7).
+ *
+ * @param at the first entry that cannot be read
+ */
+record LogDamage(Kind kind, Path segment, Position at) {
+    /** Ratis syncs after this many entries at the latest. */
+    private static final int MAX_UNSYNCED_ENTRIES = RaftServerConfigKeys.Log.FORCE_SYNC_NUM_DEFAULT;
+
+    /** Whether the entry can have been acknowledged, which Ratis does only after a sync. */
+    enum Kind {
+        /** A write did not finish, so nothing from here on was acknowledged. */
+        TORN,
+        /** The last entry was written to its end, and may have been acknowledged. */
+        DOUBTFUL,
+        /** The entry had been synced. */
+        SYNCED
+    }
+
+    /** Classifies what lies at this position of the segment that was being written. */
+    static LogDamage ofOpenSegment(Path path, SegmentFile segment, Position at) throws IOException {
+        Optional<Position> later = segment.intactFrom(at);
+        if (later.isEmpty()) {
+            return new LogDamage(segment.isWholeEntry(at.offset()) ? Kind.DOUBTFUL : Kind.TORN, path, at);
+        }
+        // The sectors of one sync reach the disk in any order. The header has a sync of its own.
+        boolean torn = at.offset() > 0
+                && segment.hasUnwrittenSector(at.offset(), later.get().offset())
+                && segment.intactFrom(new Position(at.index() + MAX_UNSYNCED_ENTRIES, at.offset()))
+                        .isEmpty();
+        return new LogDamage(torn ? Kind.TORN : Kind.SYNCED, path, at);
+    }
+
+    /** Says where it is, in a clause. */
+    String describe() {
+        return "entry " + at.index() + " is damaged, at byte " + at.offset() + " of " + segment;
+    }
+
+    /** Removes the damaged entry and all after it, durably. */
+    void cutOff() throws IOException {
+        if (at.offset() == 0) {
+            Files.delete(segment);
+            FileTrees.force(segment);
+            return;
+        }
+        try (FileChannel file = FileChannel.open(segment, StandardOpenOption.WRITE)) {
+            file.truncate(at.offset()).force(true);
+        }
+    }
+}
