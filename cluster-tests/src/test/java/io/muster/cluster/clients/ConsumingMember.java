@@ -49,7 +49,7 @@ public final class ConsumingMember implements AutoCloseable {
         this.seen = seen;
         Map<String, Object> config = new HashMap<>(client);
         config.put("group.id", group);
-        config.put("group.protocol", "consumer");
+        config.putIfAbsent("group.protocol", "consumer");
         config.put("auto.offset.reset", "earliest");
         config.put("enable.auto.commit", "false");
         this.consumer = new KafkaConsumer<>(config, new StringDeserializer(), new StringDeserializer());

@@ -31,15 +31,14 @@ import org.slf4j.Logger;
 import org.slf4j.LoggerFactory;
 
 /**
- * {@code soak.rounds} (5) times, the disks of all nodes but one, or of the only one, are full at once: the nodes end and say why, also
- * if they are started again too soon; once there is room they go on, and have lost nothing that was acknowledged.
+ * {@code soak.rounds} (5) times, the disks of all nodes but one, or of the only one, are full at once: writes fail, and the coordinators
+ * stop and say why, also in a process that starts then. Once there is room they go on, and have lost nothing that was acknowledged.
  */
 @Tag("soak")
 class FullDisksTest {
     private static final Logger LOG = LoggerFactory.getLogger(FullDisksTest.class);
     private static final Duration LIMIT = Duration.ofSeconds(90);
     private static final int MEGABYTES = 128;
-    private static final int FATAL_EXIT = 70;
     private static final int RECORDS = 100;
     private static final int LONGEST = 32_000;
     private static final int JOINS = 20;
@@ -60,7 +59,7 @@ class FullDisksTest {
 
     @ParameterizedTest
     @ValueSource(ints = {1, 3})
-    void fullDisks_endTheirNodes_andCostNothingAcknowledged(int nodes) throws Exception {
+    void fullDisks_stopTheirCoordinators_andCostNothingAcknowledged(int nodes) throws Exception {
         for (int i = 0; i < nodes; i++) {
             Optional<SmallDisk> disk = SmallDisk.mount(MEGABYTES);
             Prerequisites.require(disk.isPresent(), "no file system can be mounted");
@@ -110,12 +109,12 @@ class FullDisksTest {
     private void fill(MusterCluster muster, List<Integer> struck, CountedConfig config) {
         Awaitility.await("a config is taken").atMost(LIMIT).until(config::raise);
         struck.forEach(node -> disks.get(node).fill());
-        Awaitility.await("the nodes end").atMost(LIMIT).until(() -> {
+        Awaitility.await("the coordinators stop").atMost(LIMIT).until(() -> {
             var unused = config.raise();
-            muster.nodes().stream().filter(MusterNode::isAlive).forEach(FullDisksTest::writeMuch);
-            return struck.stream().noneMatch(node -> muster.nodes().get(node).isAlive());
+            muster.nodes().forEach(FullDisksTest::writeMuch);
+            return struck.stream().noneMatch(node -> muster.nodes().get(node).isCoordinating());
         });
-        struck.forEach(node -> assertEnded(muster.nodes().get(node)));
+        struck.forEach(node -> assertStopped(muster.nodes().get(node)));
     }
 
     /** A member joins again and again, with another rack each time, whose name is as long as can be. */
@@ -124,8 +123,8 @@ class FullDisksTest {
             for (int i = 0; i < JOINS; i++) {
                 client.call(ApiKeys.CONSUMER_GROUP_HEARTBEAT, 1, join(), ConsumerGroupHeartbeatResponseData.class);
             }
-        } catch (UncheckedIOException ended) {
-            LOG.debug("{} does not answer", through.id(), ended);
+        } catch (UncheckedIOException silent) {
+            LOG.debug("{} does not answer", through.id(), silent);
         }
     }
 
@@ -140,26 +139,23 @@ class FullDisksTest {
                 .setTopicPartitions(List.of());
     }
 
-    private static void assertEnded(MusterNode node) {
-        assertThat(node.awaitExit(LIMIT)).isEqualTo(FATAL_EXIT);
-        assertThat(node.said()).contains("No space left on device");
+    private static void assertStopped(MusterNode node) {
+        node.awaitCoordinating(false);
+        assertThat(node.said()).contains("the disk is full", "a write failed");
     }
 
     private static void startTooSoon(MusterCluster muster, List<Integer> struck) {
         for (int node : struck) {
             MusterNode again = muster.nodes().get(node);
             again.kill();
-            again.launch();
-            assertThat(again.awaitExit(LIMIT)).isNotZero();
-            assertThat(again.said()).contains("No space left on device");
+            again.restart();
+            assertStopped(again);
         }
     }
 
     private void free(MusterCluster muster, List<Integer> struck) {
         struck.forEach(node -> disks.get(node).free());
-        struck.forEach(node -> muster.nodes().get(node).kill());
-        struck.forEach(node -> muster.nodes().get(node).launch());
-        struck.forEach(node -> muster.nodes().get(node).awaitReady());
+        struck.forEach(node -> muster.nodes().get(node).awaitCoordinating(true));
         muster.awaitLeader(muster.nodes());
     }
 }

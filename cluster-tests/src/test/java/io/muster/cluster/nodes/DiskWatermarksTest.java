@@ -33,7 +33,7 @@ class DiskWatermarksTest {
     private final ConcurrentMap<String, Integer> seen = new ConcurrentHashMap<>();
 
     @Test
-    void fillingDisk_warns_refusesNewGroups_andStopsItsNodeWithoutFencingAnyone() throws Exception {
+    void fillingDisk_warns_refusesNewGroups_andStopsItsCoordinatorWithoutFencingAnyone() throws Exception {
         Optional<SmallDisk> mounted = SmallDisk.mount(200);
         Prerequisites.require(mounted.isPresent(), "no file system can be mounted");
         NumberedTopic.create(KAFKA.brokers().bootstrap(), TOPIC, 2, 1);
@@ -59,17 +59,18 @@ class DiskWatermarksTest {
                 assertThat(refused.partitions()).isZero();
 
                 disk.leave(5);
-                assertThat(node.awaitExit(LIMIT)).isEqualTo(70);
+                node.awaitCoordinating(false);
                 assertThat(node.said())
-                        .contains("is low on room", "refuse new groups", "below disk.stopBelowMegabytes (10 MB)");
+                        .contains(
+                                "is low on room",
+                                "refuse new groups",
+                                "too little for disk.stopBelowMegabytes (10 MB)");
                 await().atMost(LIMIT).until(() -> refused.partitions() == 2);
                 assertThat(List.of(first, second, refused))
                         .allMatch(each -> each.timesLost() == 0 && each.failure() == null);
             }
 
             disk.free();
-            node.kill();
-            node.restart();
             awaitState(node, State.STATE_OK);
             muster.awaitEqualStores();
         }

@@ -2,11 +2,14 @@ package io.muster.cluster.nodes;
 
 import io.grpc.Grpc;
 import io.grpc.ManagedChannel;
+import io.grpc.StatusRuntimeException;
 import io.muster.cluster.kafka.Benchmark;
 import io.muster.cluster.kafka.ChildProcess;
 import io.muster.rpc.client.SecretProved;
 import io.muster.rpc.proto.AdminServiceGrpc;
 import io.muster.rpc.proto.AdminServiceGrpc.AdminServiceBlockingStub;
+import io.muster.rpc.proto.AdminWire.NodeStatusRequest;
+import io.muster.rpc.transport.ErrorDetails;
 import io.muster.rpc.transport.RpcCredentials;
 import io.muster.security.ClusterCredentials;
 import java.io.IOException;
@@ -18,6 +21,7 @@ import java.util.ArrayList;
 import java.util.List;
 import java.util.concurrent.TimeUnit;
 import java.util.function.UnaryOperator;
+import org.awaitility.Awaitility;
 import org.jspecify.annotations.Nullable;
 
 /** One {@code muster server} process, which can be paused, killed, wiped and started again; or a node in the tests' JVM, which cannot. */
@@ -167,6 +171,27 @@ public final class MusterNode implements AutoCloseable {
         if (Benchmark.isOn()) {
             process().awaitLine("the warm-up is done", START_LIMIT);
         }
+    }
+
+    /** Whether its coordinator runs, and is not stopped by a full disk. The process must be alive. */
+    public boolean isCoordinating() {
+        try {
+            return admin().nodeStatus(NodeStatusRequest.getDefaultInstance()).getReachable();
+        } catch (StatusRuntimeException e) {
+            if (ErrorDetails.reasonOf(e).equals(ErrorDetails.NODE_STARTING)) {
+                return false;
+            }
+            throw e;
+        }
+    }
+
+    /** Waits until its coordinator runs, or until it does not. Fails if the process ends. */
+    public void awaitCoordinating(boolean expected) {
+        Awaitility.await(id() + (expected ? " coordinates" : " does not coordinate"))
+                .atMost(START_LIMIT)
+                .failFast(id() + " ended by itself", () -> !isAlive())
+                .ignoreException(StatusRuntimeException.class)
+                .until(() -> isCoordinating() == expected);
     }
 
     /** The resident memory of its process, in bytes. Needs Linux. */

@@ -89,31 +89,17 @@ final class SoakRound {
         return scene.muster().nodes().stream().filter(MusterNode::isAlive);
     }
 
-    /** Ends the faults in any order, and starts nodes again that ended because of them. Returns what that has reached. */
+    /** Ends the faults in any order, and waits for the nodes, none of which may have ended. Returns what that has reached. */
     List<Situation> setRight() {
         Collections.shuffle(ends, random);
         ends.forEach(Runnable::run);
         List<Situation> reached = endHang.get();
         for (MusterNode node : scene.muster().nodes()) {
-            if (!node.isAlive()) {
-                mayEnd(node);
-                node.kill();
-                node.launch();
-            }
+            node.awaitReady();
+            node.awaitCoordinating(true);
         }
-        scene.muster().nodes().forEach(MusterNode::awaitReady);
         workload.write(RECORDS);
         return reached;
-    }
-
-    /** A node may give up when its disk is full, and only then. */
-    private void mayEnd(MusterNode node) {
-        boolean full = happened.contains(Fault.DISK_FULL)
-                && node == scene.muster().nodes().get(Machines.WITH_DISK);
-        if (!full) {
-            throw new AssertionError(node.id() + " ended by itself");
-        }
-        SoakTest.say("  " + node.id() + " ended, its disk was full");
     }
 
     private static void pass(int millis) {
