@@ -29,10 +29,10 @@ public final class DiskWatch implements AutoCloseable {
     /** With less than this, any write may fail: Ratis extends a log by a megabyte at a time. */
     private static final long WRITABLE_BYTES = 2 * ByteSizes.MEGABYTE;
 
-    /** The room that a failed write waits for, whatever the watermarks are. */
-    private static final long RESUME_BYTES = 4 * WRITABLE_BYTES;
+    /** A running shard allocates about 5 MB in advance, for its log and RocksDB's manifest, and a stop gives them back. */
+    private static final long START_BYTES_PER_SHARD = 6 * ByteSizes.MEGABYTE;
 
-    /** A quota or a lack of inodes does not show in the free space, so writes are tried again after a pause that doubles. */
+    /** A start may fill the disk again, and a quota does not show in the free space. So each stop lasts a while, longer if it recurs. */
     private static final int MIN_PAUSE_LOOKS = 2;
 
     private static final int MAX_PAUSE_LOOKS = 64;
@@ -43,6 +43,10 @@ public final class DiskWatch implements AutoCloseable {
 
     private final Path directory;
     private final Space space;
+
+    /** The free space at which STOPPING ends. */
+    private final long resumeBytes;
+
     private final ScheduledExecutorService timer = Executors.newSingleThreadScheduledExecutor(task -> {
         Thread thread = new Thread(task, "disk-watch");
         thread.setDaemon(true);
@@ -51,10 +55,12 @@ public final class DiskWatch implements AutoCloseable {
     private final List<Consumer<DiskState>> listeners = new CopyOnWriteArrayList<>();
     private volatile DiskReading reading;
 
-    /** The message of the failed write that holds the state at STOPPING; empty if none does. */
+    /** The message of the failed write that led to STOPPING; empty if none did. */
     private volatile String failedWrite = "";
 
     private int pauseLooks;
+
+    /** Since STOPPING last began or ended. */
     private long looksSinceChange;
 
     /** Measures a file system, in bytes. */
@@ -64,9 +70,10 @@ public final class DiskWatch implements AutoCloseable {
         long total() throws IOException;
     }
 
-    DiskWatch(Path directory, DiskLimits limits, Space space) throws IOException {
+    DiskWatch(Path directory, DiskLimits limits, int shards, Space space) throws IOException {
         this.directory = directory;
         this.space = space;
+        this.resumeBytes = limits.stopBelowBytes() / 10 * 11 + WRITABLE_BYTES + shards * START_BYTES_PER_SHARD;
         long freeBytes = space.free();
         this.reading = new DiskReading(limits.stateAt(freeBytes), freeBytes, space.total(), limits);
     }
@@ -76,9 +83,9 @@ public final class DiskWatch implements AutoCloseable {
      *
      * @throws IOException if the directory's file system cannot be measured
      */
-    public static DiskWatch of(Path directory, DiskLimits limits) throws IOException {
+    public static DiskWatch of(Path directory, DiskLimits limits, int shards) throws IOException {
         FileStore store = Files.getFileStore(directory);
-        return new DiskWatch(directory, limits, new Space() {
+        return new DiskWatch(directory, limits, shards, new Space() {
             @Override
             public long free() throws IOException {
                 // Some network file systems report no size at all.
@@ -115,11 +122,12 @@ public final class DiskWatch implements AutoCloseable {
     public String stopReason() {
         DiskReading now = reading;
         String failure = failedWrite;
-        String free = "the disk of %s has %s free".formatted(directory, ByteSizes.text(now.freeBytes()));
-        return failure.isEmpty()
-                ? "%s, which is too little for disk.stopBelowMegabytes (%s)"
-                        .formatted(free, ByteSizes.text(now.limits().stopBelowBytes()))
-                : free + ", and a write failed: " + failure;
+        String cause = failure.isEmpty()
+                ? "it fell below disk.stopBelowMegabytes (%s)"
+                        .formatted(ByteSizes.text(now.limits().stopBelowBytes()))
+                : "a write failed: " + failure;
+        return "the disk of %s has %s free and needs %s, since %s"
+                .formatted(directory, ByteSizes.text(now.freeBytes()), ByteSizes.text(resumeBytes), cause);
     }
 
     /** Whether there is room for small writes at this moment; true if that is unknown. */
@@ -149,10 +157,7 @@ public final class DiskWatch implements AutoCloseable {
 
     private synchronized void writeFailed(String message) {
         if (reading.state() != DiskState.STOPPING) {
-            boolean recurs = looksSinceChange < MAX_PAUSE_LOOKS;
-            pauseLooks = Math.max(MIN_PAUSE_LOOKS, recurs ? Math.min(MAX_PAUSE_LOOKS, 2 * pauseLooks) : 0);
             failedWrite = message;
-            looksSinceChange = 0;
             update();
         }
     }
@@ -173,17 +178,32 @@ public final class DiskWatch implements AutoCloseable {
             // A broken disk stops the node at its next write.
             LOG.debug("the free space of {} is unknown", directory, e);
         }
-        if (looksSinceChange >= pauseLooks && freeBytes >= RESUME_BYTES) {
-            failedWrite = "";
-        }
-        DiskState state =
-                failedWrite.isEmpty() ? before.limits().stateAfter(before.state(), freeBytes) : DiskState.STOPPING;
+        DiskState state = mustStop(before.state(), freeBytes)
+                ? DiskState.STOPPING
+                : before.limits().stateAfter(before.state(), freeBytes);
         reading = new DiskReading(state, freeBytes, totalBytes, before.limits());
         if (state != before.state()) {
-            looksSinceChange = 0;
-            log();
-            listeners.forEach(listener -> listener.accept(state));
+            changed(before.state(), state);
         }
+    }
+
+    private boolean mustStop(DiskState before, long freeBytes) {
+        return before == DiskState.STOPPING
+                ? looksSinceChange < pauseLooks || freeBytes < resumeBytes
+                : !failedWrite.isEmpty();
+    }
+
+    private void changed(DiskState before, DiskState state) {
+        if (state == DiskState.STOPPING) {
+            boolean recurs = looksSinceChange < MAX_PAUSE_LOOKS;
+            pauseLooks = Math.max(MIN_PAUSE_LOOKS, recurs ? Math.min(MAX_PAUSE_LOOKS, 2 * pauseLooks) : 0);
+            looksSinceChange = 0;
+        } else if (before == DiskState.STOPPING) {
+            failedWrite = "";
+            looksSinceChange = 0;
+        }
+        log();
+        listeners.forEach(listener -> listener.accept(state));
     }
 
     private void log() {

@@ -34,7 +34,7 @@ final class DiskWatchTest implements DiskWatch.Space {
     void look_reportsEachChangeOnce_andEndsAStateOnlyWellAboveItsWatermark() throws IOException {
         List<String> changes = new ArrayList<>();
 
-        try (DiskWatch watch = new DiskWatch(Path.of("/data"), DiskLimits.defaults(total(), 1), this)) {
+        try (DiskWatch watch = new DiskWatch(Path.of("/data"), DiskLimits.defaults(total(), 1), 1, this)) {
             watch.listen(state -> changes.add(freeMegabytes + " " + state));
             for (long free : new long[] {1024, 1023, 1025, 1000, 255, 257, 1100, 1200, 63}) {
                 freeMegabytes = free;
@@ -44,8 +44,8 @@ final class DiskWatchTest implements DiskWatch.Space {
             watch.look();
 
             assertThat(watch.stopReason())
-                    .startsWith(
-                            "the disk of /data has 63 MB free, which is too little for disk.stopBelowMegabytes (64 MB)");
+                    .isEqualTo(
+                            "the disk of /data has 63 MB free and needs 78 MB, since it fell below disk.stopBelowMegabytes (64 MB)");
         }
 
         assertThat(changes)
@@ -54,8 +54,22 @@ final class DiskWatchTest implements DiskWatch.Space {
     }
 
     @Test
+    void roomThatTheStopGivesBack_doesNotEndIt() throws IOException {
+        int shards = 16;
+        try (DiskWatch watch = new DiskWatch(Path.of("/data"), DiskLimits.defaults(total(), shards), shards, this)) {
+            freeMegabytes = 63;
+            watch.look();
+
+            freeMegabytes += 5L * shards;
+            assertThat(looksUntilRoom(watch)).isEqualTo(MAX_LOOKS);
+            freeMegabytes = 200;
+            assertThat(looksUntilRoom(watch)).isOne();
+        }
+    }
+
+    @Test
     void failedWrite_withoutWatermarks_stopsUntilThereIsRoom() throws IOException {
-        try (DiskWatch watch = new DiskWatch(Path.of("/data"), NO_WATERMARKS, this)) {
+        try (DiskWatch watch = new DiskWatch(Path.of("/data"), NO_WATERMARKS, 1, this)) {
             freeMegabytes = 0;
             assertThat(watch.blame(new IllegalStateException("division closed")))
                     .isTrue();
@@ -69,7 +83,7 @@ final class DiskWatchTest implements DiskWatch.Space {
 
     @Test
     void failedWrites_ofADiskThatShowsRoom_areTriedAgainEverMoreSlowly() throws IOException {
-        try (DiskWatch watch = new DiskWatch(Path.of("/data"), NO_WATERMARKS, this)) {
+        try (DiskWatch watch = new DiskWatch(Path.of("/data"), NO_WATERMARKS, 1, this)) {
             List<Integer> pauses = new ArrayList<>();
             for (int i = 0; i < 7; i++) {
                 watch.blame(new IOException("no flush", new IOException("Disk quota exceeded")));
@@ -83,7 +97,7 @@ final class DiskWatchTest implements DiskWatch.Space {
 
     @Test
     void otherFailure_ofADiskWithRoom_isNotBlamedOnIt() throws IOException {
-        try (DiskWatch watch = new DiskWatch(Path.of("/data"), NO_WATERMARKS, this)) {
+        try (DiskWatch watch = new DiskWatch(Path.of("/data"), NO_WATERMARKS, 1, this)) {
             assertThat(watch.blame(new IOException("Input/output error"))).isFalse();
             assertThat(watch.blame(null)).isFalse();
             assertThat(watch.reading().state()).isEqualTo(DiskState.OK);

@@ -144,10 +144,11 @@ class FullDisksTest {
         assertThat(node.said()).contains("the disk is full", "a write failed");
     }
 
-    private static void startTooSoon(MusterCluster muster, List<Integer> struck) {
+    private void startTooSoon(MusterCluster muster, List<Integer> struck) {
         for (int node : struck) {
             MusterNode again = muster.nodes().get(node);
             again.kill();
+            disks.get(node).fill();
             again.restart();
             assertStopped(again);
         }

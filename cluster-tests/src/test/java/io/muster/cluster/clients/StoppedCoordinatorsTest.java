@@ -98,6 +98,7 @@ class StoppedCoordinatorsTest {
             assertRecordsReach(topic, List.of(seenByClassic, seenByModern));
             await().atMost(LIMIT).until(() -> monitored.get("/readyz").statusCode() == 200);
             monitored.awaitPositive("muster_raft_term{shard=\"0\"}");
+            muster.nodes().forEach(node -> assertThat(node.said()).containsOnlyOnce("the coordinator runs again"));
             assertThat(List.of(classic, modern)).allMatch(each -> each.timesLost() == 0 && each.failure() == null);
         }
     }

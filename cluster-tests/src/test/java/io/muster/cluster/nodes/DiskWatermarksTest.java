@@ -61,10 +61,7 @@ class DiskWatermarksTest {
                 disk.leave(5);
                 node.awaitCoordinating(false);
                 assertThat(node.said())
-                        .contains(
-                                "is low on room",
-                                "refuse new groups",
-                                "too little for disk.stopBelowMegabytes (10 MB)");
+                        .contains("is low on room", "refuse new groups", "below disk.stopBelowMegabytes (10 MB)");
                 await().atMost(LIMIT).until(() -> refused.partitions() == 2);
                 assertThat(List.of(first, second, refused))
                         .allMatch(each -> each.timesLost() == 0 && each.failure() == null);

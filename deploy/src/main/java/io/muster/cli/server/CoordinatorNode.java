@@ -193,7 +193,10 @@ final class CoordinatorNode implements AutoCloseable {
 
     private static DiskWatch measureDisk(MusterConfig config) throws StartException {
         try {
-            return DiskWatch.of(config.node().dataDirectory(), config.disk());
+            return DiskWatch.of(
+                    config.node().dataDirectory(),
+                    config.disk(),
+                    config.cluster().shards());
         } catch (IOException e) {
             throw new StartException(
                     "the free space of " + config.node().dataDirectory() + " is unknown: " + rootOf(e), e);

@@ -97,7 +97,7 @@ class BackupAndDiskCommandsTest {
 
         admin("cluster status").assertFailed(3, "of disk left, and its coordinator is stopped");
         admin("doctor").assertFailed(3, "MB free, and its coordinator is stopped");
-        admin("cluster snapshot").assertFailed(1, "too little for disk.stopBelowMegabytes");
+        admin("cluster snapshot").assertFailed(1, "below disk.stopBelowMegabytes");
         assertThat(directory.resolve("full").toFile().list()).containsOnly("muster.lock", "muster.pid");
     }
 
