@@ -1,6 +1,7 @@
 package io.muster.raft;
 
 import java.io.IOException;
+import java.nio.file.Files;
 import java.nio.file.Path;
 import java.util.ArrayList;
 import java.util.List;
@@ -85,6 +86,22 @@ final class LogOnDisk {
                 newest && segment.last().isEmpty()
                         ? LogDamage.ofOpenSegment(segment.path(), file, end)
                         : new LogDamage(LogDamage.Kind.SYNCED, segment.path(), end));
+    }
+
+    /** Whether the segment that was being written ends before this entry. */
+    boolean openSegmentEndsBefore(long index) throws IOException {
+        Optional<Segment> open = segments.stream()
+                .reduce((a, b) -> b)
+                .filter(newest -> newest.last().isEmpty());
+        return open.isPresent() && open.get().open().read(entry -> {}).index() <= index;
+    }
+
+    /** Deletes all segments, the oldest first. */
+    void delete() throws IOException {
+        for (Segment segment : segments) {
+            Files.delete(segment.path());
+        }
+        segments.clear();
     }
 
     /** The last entry; empty if there is none. Reads a segment or two. */

@@ -46,6 +46,7 @@ final class ShardRecovery {
                         .log("the store is not that of the Raft log; it was set aside and is built again");
                 yield isWhole(shard, place);
             }
+            case SHORT_LOG -> replaceShortLog(shard, place, found.reason());
             case LOST -> {
                 setAsideAll(shard, place, found.reason());
                 yield false;
@@ -62,6 +63,20 @@ final class ShardRecovery {
                 .addKeyValue("offset", tail.at().offset())
                 .log(
                         "the log ended in an unfinished write, as after a power cut; it was never acknowledged and is cut off");
+    }
+
+    /** A single node has nothing better than its snapshot. Returns whether the shard can be opened now. */
+    private boolean replaceShortLog(int shard, ShardPlace place, String reason) throws IOException {
+        if (!joining.isAlone()) {
+            setAsideAll(shard, place, reason);
+            return false;
+        }
+        new LogOnDisk(place.log()).delete();
+        LOG.atError()
+                .addKeyValue("shard", shard)
+                .addKeyValue("reason", reason)
+                .log("the shard goes on from its snapshot; any later entry is lost");
+        return isWhole(shard, place);
     }
 
     private void setAsideAll(int shard, ShardPlace place, String reason) throws IOException {

@@ -39,6 +39,8 @@ final class StoreCheck {
         VOTE_LOST,
         /** The store is not the log's; snapshot and log are enough to build it again. */
         FOREIGN_STORE,
+        /** The log ends before the snapshot, and may have lost entries after it. Ratis could not append to it. */
+        SHORT_LOG,
         /** Something is missing that only another node can give. */
         LOST
     }
@@ -135,6 +137,9 @@ final class StoreCheck {
         }
         long base = snapshot.map(TermIndex::getIndex).orElse(-1L);
         boolean goesOn = goesOnFrom(log, base);
+        if (stored.index() <= base && log.openSegmentEndsBefore(base)) {
+            return new Finding(Condition.SHORT_LOG, "the Raft log ends before the snapshot at " + base);
+        }
         if (stored.index() <= base) {
             return goesOn ? WHOLE : lost("the Raft log has a gap behind the snapshot at " + base);
         }
