@@ -36,9 +36,9 @@ class LargeConsumerInputFuzzTest {
     private static final int MEMBERS = 4;
 
     /** Each join also pays for a new target of the members before it. */
-    private static final long BYTES_PER_BYTE = 5_000;
+    private static final long BYTES_PER_BYTE = 600;
 
-    private static final long NANOS_PER_BYTE = 20_000;
+    private static final long NANOS_PER_BYTE = 10_000;
     private static final long WARM_UP_NANOS = 1_000_000_000;
     private static final long BYTES_PER_KEEP_ALIVE = 20_000;
 
