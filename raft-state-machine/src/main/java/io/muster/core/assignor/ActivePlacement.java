@@ -39,7 +39,7 @@ final class ActivePlacement {
     }
 
     private void giveToLeastLoaded(int task) {
-        plan.leastLoaded(host -> true).ifPresent(seat -> give(seat, task));
+        plan.leastLoaded().ifPresent(seat -> give(seat, task));
     }
 
     private void give(Seat seat, int task) {

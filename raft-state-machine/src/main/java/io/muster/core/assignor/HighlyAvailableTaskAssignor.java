@@ -66,7 +66,7 @@ public final class HighlyAvailableTaskAssignor implements TaskAssignor {
         TaskPlan plan = new TaskPlan(tasks);
         TaskTable table = plan.table;
         TaskHistory before = new TaskHistory(table, plan.seats);
-        TaskStates states = new TaskStates(table, plan.seats);
+        TaskStates states = new TaskStates(table, plan.seats, plan.hosts);
         new StatefulPlacement(plan, before, states).place(tasks.copies().warmups());
         EvenSplit split = new EvenSplit(table.size(), plan.seats, seat -> seat.load + before.statelessCount(seat));
         new ActivePlacement(plan, before, new Shares(split, plan.seats)).place(task -> !table.isStateful(task));

@@ -3,7 +3,6 @@ package io.muster.core.assignor;
 import java.util.ArrayList;
 import java.util.Comparator;
 import java.util.List;
-import java.util.SortedMap;
 import java.util.SortedSet;
 import java.util.TreeSet;
 import org.jspecify.annotations.Nullable;
@@ -46,14 +45,14 @@ final class Seat {
         };
 
         final List<Seat> seats = new ArrayList<>();
-        final SortedMap<String, String> tags;
+        final RackTags.Location location;
         int load;
         private boolean hasTakers;
         /** Built on first use. */
         private @Nullable TreeSet<Seat> takersByLoad;
 
-        Host(SortedMap<String, String> tags) {
-            this.tags = tags;
+        Host(RackTags.Location location) {
+            this.location = location;
         }
 
         private void join(Seat seat) {

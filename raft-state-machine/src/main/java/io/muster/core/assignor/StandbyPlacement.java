@@ -4,7 +4,6 @@ import io.muster.core.assignor.Seat.Host;
 import java.util.ArrayList;
 import java.util.Comparator;
 import java.util.List;
-import java.util.Objects;
 import java.util.Optional;
 
 /**
@@ -15,7 +14,7 @@ final class StandbyPlacement {
     private final TaskPlan plan;
     private final TaskHistory before;
     private final int copies;
-    private final List<String> tags;
+
     private final StateElsewhere state;
 
     /** The members whose process has some state of a task, though they had no standby copy of it in the last target. */
@@ -27,7 +26,7 @@ final class StandbyPlacement {
         this.plan = plan;
         this.before = before;
         this.copies = copies.standbys();
-        this.tags = copies.rackAwareTags();
+
         this.state = state;
     }
 
@@ -61,7 +60,8 @@ final class StandbyPlacement {
         while (kept < copies && !had.isEmpty()) {
             Seat best = best(had, task);
             had.remove(best);
-            if (!plan.hasCopy(best.host, task) && isMostDifferent(best.host, task)) {
+            if (!plan.hasCopy(best.host, task)
+                    && difference(best.host, task) >= plan.tags.bestDifference(plan.holders(task))) {
                 plan.giveStandby(best, task);
                 kept++;
             }
@@ -80,7 +80,10 @@ final class StandbyPlacement {
 
     private void fill(int task, int lacking) {
         for (int copy = 0; copy < lacking; copy++) {
-            Optional<Seat> place = withState(task).or(() -> mostDifferent(task));
+            List<Host> holders = plan.holders(task);
+            int best = plan.tags.bestDifference(holders);
+            Optional<Seat> place =
+                    withState(task, holders, best).or(() -> plan.leastLoadedWithout(task, holders, best));
             if (place.isEmpty()) {
                 return;
             }
@@ -89,53 +92,17 @@ final class StandbyPlacement {
     }
 
     /** A member whose process has the task's state, unless another process has more diverse tags. */
-    private Optional<Seat> withState(int task) {
+    private Optional<Seat> withState(int task, List<Host> holders, int bestDifference) {
         return state.of(task).stream()
-                .filter(seat ->
-                        seat.member.takesNew() && !plan.hasCopy(seat.host, task) && isMostDifferent(seat.host, task))
+                .filter(seat -> seat.member.takesNew()
+                        && !plan.hasCopy(seat.host, task)
+                        && plan.tags.difference(seat.host.location, holders) >= bestDifference)
                 .min(Seat.BY_LOAD);
-    }
-
-    private Optional<Seat> mostDifferent(int task) {
-        if (tags.isEmpty()) {
-            return plan.leastLoaded(host -> !plan.hasCopy(host, task));
-        }
-        int best = bestDifference(task);
-        return plan.leastLoaded(host -> !plan.hasCopy(host, task) && difference(host, task) == best);
-    }
-
-    private boolean isMostDifferent(Host host, int task) {
-        int mine = difference(host, task);
-        return mine == tags.size() || mine >= bestDifference(task);
-    }
-
-    private int bestDifference(int task) {
-        int best = -1;
-        for (Host host : plan.hostsByLoad()) {
-            if (!plan.hasCopy(host, task)) {
-                best = Math.max(best, difference(host, task));
-                if (best == tags.size()) {
-                    return best;
-                }
-            }
-        }
-        return best;
     }
 
     /** In how many tags the process differs from all that have a copy of the task. */
     private int difference(Host host, int task) {
-        return difference(host, plan.holders(task));
-    }
-
-    private int difference(Host host, List<Host> others) {
-        int count = 0;
-        for (String tag : tags) {
-            String value = host.tags.get(tag);
-            if (value != null && others.stream().noneMatch(other -> Objects.equals(other.tags.get(tag), value))) {
-                count++;
-            }
-        }
-        return count;
+        return plan.tags.difference(host.location, plan.holders(task));
     }
 
     /** Moves copies to members with at least two fewer; returns false if no move improves the balance. */
@@ -153,22 +120,18 @@ final class StandbyPlacement {
     private boolean level(int task, int place, Seat from) {
         boolean isAboutToRun = plan.runsElsewhere(task) && from == plan.owner(task);
         if (isAboutToRun
-                || plan.hostsByLoad().isEmpty()
-                || from.load < plan.hostsByLoad().first().takers().first().load + 2) {
+                || plan.leastLoaded()
+                        .filter(least -> from.load >= least.load + 2)
+                        .isEmpty()) {
             return false;
         }
-        int difference = tags.isEmpty() ? 0 : differenceWithout(from.host, from.host, task);
-        Optional<Seat> to = plan.leastLoaded(host -> !plan.hasCopy(host, task)
-                && (tags.isEmpty() || differenceWithout(host, from.host, task) >= difference));
+        List<Host> others = plan.holders(task);
+        others.removeIf(other -> other == from.host);
+        Optional<Seat> to = plan.leastLoadedWithout(task, others, plan.tags.difference(from.host.location, others));
         if (to.isEmpty() || from.load < to.get().load + 2) {
             return false;
         }
         plan.moveStandby(task, place, to.get());
         return true;
-    }
-
-    private int differenceWithout(Host host, Host left, int task) {
-        return difference(
-                host, plan.holders(task).stream().filter(other -> other != left).toList());
     }
 }

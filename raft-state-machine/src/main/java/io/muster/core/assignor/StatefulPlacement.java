@@ -63,7 +63,7 @@ final class StatefulPlacement {
         states.readySeats(task).stream()
                 .min(Seat.BY_LOAD)
                 .or(() -> withSomeState(task))
-                .or(() -> plan.leastLoaded(host -> true))
+                .or(() -> plan.leastLoaded())
                 .ifPresent(seat -> plan.giveActive(seat, task));
     }
 
@@ -107,7 +107,7 @@ final class StatefulPlacement {
             warm(surplus, task, () -> Optional.ofNullable(states.mostState(task)));
         }
         for (int task : movable) {
-            warm(surplus, task, () -> plan.leastLoadedSeat(seat -> reports(seat) && surplus.mayTake(seat)));
+            warm(surplus, task, () -> plan.nextEligible(seat -> reports(seat) && surplus.mayTake(seat)));
         }
     }
 
@@ -115,7 +115,7 @@ final class StatefulPlacement {
     private Optional<Seat> readyTaker(Surplus surplus, int task) {
         return states.isReadySomewhere(task)
                 ? leastLoaded(states.readySeats(task), surplus::mayTake)
-                : plan.leastLoadedSeat(surplus::mayTake);
+                : plan.leastLoaded();
     }
 
     /** A member whose standby copy makes a warm-up unnecessary. */

@@ -9,9 +9,7 @@ import java.util.ArrayList;
 import java.util.List;
 import java.util.Optional;
 import java.util.SortedMap;
-import java.util.SortedSet;
 import java.util.TreeMap;
-import java.util.TreeSet;
 import java.util.function.Predicate;
 import org.jspecify.annotations.Nullable;
 
@@ -22,16 +20,19 @@ import org.jspecify.annotations.Nullable;
  */
 final class TaskPlan {
     final TaskTable table;
+    final RackTags tags;
     final List<Seat> seats = new ArrayList<>();
     final List<Host> hosts = new ArrayList<>();
     private final @Nullable Seat[] owner;
     private final @Nullable Seat[] runner;
     private final @Nullable Seat[] warmup;
     private final Seat[][] standbys;
-    private @Nullable TreeSet<Host> byLoad;
+    private @Nullable HostOrder byLoad;
 
     TaskPlan(Tasks tasks) {
         table = new TaskTable(tasks.subtopologies());
+        tags = new RackTags(
+                tasks.copies().standbys() == 0 ? List.of() : tasks.copies().rackAwareTags());
         owner = new Seat[table.size()];
         runner = new Seat[table.size()];
         warmup = new Seat[table.size()];
@@ -40,11 +41,14 @@ final class TaskPlan {
         tasks.members().forEach((id, member) -> {
             Host host = byProcess.computeIfAbsent(member.processId(), process -> newHost(member));
             seats.add(new Seat(seats.size(), id, member, host));
+            if (member.takesNew()) {
+                tags.open(host.location);
+            }
         });
     }
 
     private Host newHost(Member member) {
-        Host host = new Host(member.clientTags());
+        Host host = new Host(tags.locate(member.clientTags()));
         hosts.add(host);
         return host;
     }
@@ -140,10 +144,10 @@ final class TaskPlan {
     }
 
     /** The processes that take new tasks, the least loaded first. */
-    SortedSet<Host> hostsByLoad() {
-        TreeSet<Host> ordered = byLoad;
+    private HostOrder hostsByLoad() {
+        HostOrder ordered = byLoad;
         if (ordered == null) {
-            ordered = new TreeSet<>(Host.BY_LOAD);
+            ordered = new HostOrder(tags.locationCount());
             for (Host host : hosts) {
                 if (host.hasTakers()) {
                     ordered.add(host);
@@ -154,24 +158,33 @@ final class TaskPlan {
         return ordered;
     }
 
-    /** The least loaded member of the first process that is eligible. */
-    Optional<Seat> leastLoaded(Predicate<Host> eligible) {
-        for (Host host : hostsByLoad()) {
-            if (eligible.test(host)) {
-                return Optional.of(host.takers().first());
-            }
-        }
-        return Optional.empty();
+    /** The least loaded member that takes new tasks. */
+    Optional<Seat> leastLoaded() {
+        return hostsByLoad().first().map(host -> host.takers().first());
     }
 
-    /** The least loaded of the eligible members, process by process. */
-    Optional<Seat> leastLoadedSeat(Predicate<Seat> eligible) {
-        for (Host host : hostsByLoad()) {
-            for (Seat seat : host.takers()) {
+    /** The least loaded member of the first process that has no copy of the task, and differs from the others in enough tags. */
+    Optional<Seat> leastLoadedWithout(int task, List<Host> others, int minDifference) {
+        return hostsByLoad()
+                .first(
+                        location -> minDifference == 0 || tags.difference(location, others) >= minDifference,
+                        host -> !hasCopy(host, task))
+                .map(host -> host.takers().first());
+    }
+
+    /**
+     * The least loaded of the eligible members, process by process. Processes without one drop out of all searches until
+     * {@link #forgetOrder}, so no member may become eligible before that.
+     */
+    Optional<Seat> nextEligible(Predicate<Seat> eligible) {
+        HostOrder ordered = hostsByLoad();
+        for (Optional<Host> host = ordered.first(); host.isPresent(); host = ordered.first()) {
+            for (Seat seat : host.get().takers()) {
                 if (eligible.test(seat)) {
                     return Optional.of(seat);
                 }
             }
+            ordered.remove(host.get());
         }
         return Optional.empty();
     }
@@ -193,10 +206,7 @@ final class TaskPlan {
 
     private void shift(Seat seat, int by) {
         Host host = seat.host;
-        TreeSet<Host> ordered = host.hasTakers() ? byLoad : null;
-        if (ordered != null) {
-            ordered.remove(host);
-        }
+        HostOrder ordered = byLoad != null && host.hasTakers() && byLoad.remove(host) ? byLoad : null;
         host.shift(seat, by);
         if (ordered != null) {
             ordered.add(host);

@@ -1,6 +1,5 @@
 package io.muster.core.assignor;
 
-import io.muster.core.Partitions;
 import io.muster.core.TaskOffset;
 import io.muster.core.assignor.Seat.Host;
 import java.util.ArrayList;
@@ -13,17 +12,22 @@ final class TaskStates {
     private final @Nullable Seat[] mostState;
     private final List<@Nullable List<Host>> ready;
 
-    TaskStates(TaskTable table, List<Seat> seats) {
+    TaskStates(TaskTable table, List<Seat> seats, List<Host> hosts) {
         runners = new Seat[table.size()];
         mostState = new Seat[table.size()];
         ready = new ArrayList<>(table.size());
         for (int task = 0; task < table.size(); task++) {
             ready.add(null);
         }
+        for (Host host : hosts) {
+            for (Seat seat : host.seats) {
+                table.forEach(seat.member.state().running(), task -> addReady(task, host));
+                table.forEach(seat.member.state().caughtUp(), task -> addReady(task, host));
+            }
+        }
         long[] most = new long[table.size()];
         for (Seat seat : seats) {
-            addReady(table, seat.member.state().running(), seat, true);
-            addReady(table, seat.member.state().caughtUp(), seat, false);
+            table.forEach(seat.member.state().running(), task -> runners[task] = seat);
             for (TaskOffset offset : seat.member.state().offsets()) {
                 int task = table.find(offset.subtopologyId(), offset.partition());
                 if (task != TaskTable.NONE && offset.offset() > most[task]) {
@@ -34,20 +38,14 @@ final class TaskStates {
         }
     }
 
-    private void addReady(TaskTable table, Partitions<String> tasks, Seat seat, boolean running) {
-        table.forEach(tasks, task -> {
-            addReady(task, seat.host);
-            runners[task] = running ? seat : runners[task];
-        });
-    }
-
+    /** Processes are added one after the other, so only the last can be there already. */
     private void addReady(int task, Host host) {
         List<Host> some = ready.get(task);
         if (some == null) {
             some = new ArrayList<>(2);
             ready.set(task, some);
         }
-        if (!some.contains(host)) {
+        if (some.isEmpty() || some.get(some.size() - 1) != host) {
             some.add(host);
         }
     }

@@ -11,7 +11,7 @@ import java.util.function.IntConsumer;
 
 /** All tasks of a group, numbered from 0 in the order of subtopology id and partition. */
 final class TaskTable {
-    /** Returned by {@link #find} for a task that no longer exists. */
+    /** Returned by {@link #find} for a task that does not exist. */
     static final int NONE = -1;
 
     private final List<Subtopology> subtopologies;
@@ -48,7 +48,7 @@ final class TaskTable {
     int find(String subtopologyId, int partition) {
         Integer count = countBySubtopology.get(subtopologyId);
         Integer first = firstBySubtopology.get(subtopologyId);
-        return count == null || first == null || partition >= count ? NONE : first + partition;
+        return count == null || first == null || partition < 0 || partition >= count ? NONE : first + partition;
     }
 
     /** Visits the given tasks that still exist. */
@@ -59,7 +59,7 @@ final class TaskTable {
             if (count == null || first == null) {
                 return;
             }
-            PartitionNumbers numbers = PartitionNumbers.copyOf(partitions);
+            PartitionNumbers numbers = PartitionNumbers.copyOf(partitions.tailSet(0));
             for (int place = 0; place < numbers.size() && numbers.at(place) < count; place++) {
                 visitor.accept(first + numbers.at(place));
             }
@@ -81,16 +81,16 @@ final class TaskTable {
     /** All tasks, ordered by partition number. */
     int[] byPartition() {
         int most = subtopologies.stream().mapToInt(Subtopology::taskCount).max().orElse(0);
+        int[] next = new int[most + 1];
+        for (int partition : partitionOf) {
+            next[partition + 1]++;
+        }
+        for (int partition = 1; partition < most; partition++) {
+            next[partition] += next[partition - 1];
+        }
         int[] order = new int[size()];
-        int next = 0;
-        for (int partition = 0; partition < most; partition++) {
-            int first = 0;
-            for (Subtopology subtopology : subtopologies) {
-                if (partition < subtopology.taskCount()) {
-                    order[next++] = first + partition;
-                }
-                first += subtopology.taskCount();
-            }
+        for (int task = 0; task < order.length; task++) {
+            order[next[partitionOf[task]]++] = task;
         }
         return order;
     }
