@@ -269,7 +269,7 @@ public final class GroupConfigs {
         }
         return tags.contains("")
                 ? Optional.of("Configuration '" + STREAMS_RACK_AWARE_TAGS + "' values must not be empty.")
-                : Optional.empty();
+                : ClientLimit.RACK_AWARE_TAGS.refusal(tags.size());
     }
 
     private static Optional<String> booleanComplaint(String name, String value) {

@@ -24,6 +24,7 @@ public record GroupWeight(long members, long shared) {
     private static final int PARTITION = 80;
     private static final int TASK = 160;
     private static final int TASK_COPY = 80;
+    private static final int INDEXED_TOPIC = 80;
     private static final int REPORTED_OFFSET = 200;
 
     /** The least that a group with a member weighs, besides what the member has brought. */
@@ -167,6 +168,7 @@ public record GroupWeight(long members, long shared) {
             return (long) HeapBytes.ENTRY + HeapBytes.OBJECT + set.description().size();
         } else if (record instanceof StreamsGroupRecord.TopologySet set) {
             return HeapBytes.of(set.topology())
+                    + INDEXED_TOPIC * set.topology().topicCount()
                     + (group.typed().isEmpty() ? 0 : weighConfigured(set.topology(), group));
         }
         throw new IllegalArgumentException("a group has no " + record.getClass());
@@ -175,8 +177,10 @@ public record GroupWeight(long members, long shared) {
     /** The tasks, and the leader's copy of the topology with partition counts, which shares the strings. */
     private static long weighConfigured(Topology topology, Group group) {
         long bytes = 0;
+        long tasks = 0;
         for (Topology.Subtopology subtopology : topology.subtopologies()) {
-            bytes += 6 * HeapBytes.OBJECT + (long) TASK * tasks(subtopology, group);
+            bytes += 6 * HeapBytes.OBJECT;
+            tasks += tasks(subtopology, group);
             for (List<Topology.InternalTopic> topics :
                     List.of(subtopology.stateChangelogTopics(), subtopology.repartitionSourceTopics())) {
                 for (Topology.InternalTopic topic : topics) {
@@ -185,7 +189,9 @@ public record GroupWeight(long members, long shared) {
                 }
             }
         }
-        return bytes;
+        // Tasks past the limit are never assigned, unless the group already runs them.
+        boolean mayRunThem = group.typed().state() != GroupState.NOT_READY;
+        return bytes + TASK * (mayRunThem ? tasks : Math.min(tasks, ClientLimit.TASKS.max()));
     }
 
     private static int tasks(Topology.Subtopology subtopology, Group group) {

@@ -132,8 +132,8 @@ public final class HistoryMessages {
     }
 
     /** Some of the names, and how many more there are. */
-    public static String some(Collection<String> names) {
-        String first = names.stream().limit(NAMED).collect(Collectors.joining(", "));
+    public static String some(Collection<?> names) {
+        String first = names.stream().limit(NAMED).map(String::valueOf).collect(Collectors.joining(", "));
         int more = names.size() - NAMED;
         return more > 0 ? first + " and " + more + " more" : first;
     }

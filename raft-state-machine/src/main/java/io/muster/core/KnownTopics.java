@@ -35,8 +35,14 @@ public record KnownTopics(TopicCatalogue catalogue, SortedMap<String, TopicInfo>
                 .map(topic -> before == null ? topic : topic.orRacksOf(before));
     }
 
+    /** The topic's partition count; 0 if it is absent or unknown. Cheaper than {@link #find}. */
+    public int partitions(String name) {
+        TopicInfo topic = catalogue.find(name).orElseGet(() -> catalogue.knows(name) ? null : basis.get(name));
+        return topic == null ? 0 : topic.partitions();
+    }
+
     public boolean isAbsent(String name) {
-        return catalogue.knows(name) && catalogue.find(name).isEmpty();
+        return catalogue.find(name).isEmpty() && catalogue.knows(name);
     }
 
     public boolean isUnknown(String name) {

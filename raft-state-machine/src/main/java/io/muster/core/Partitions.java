@@ -80,8 +80,8 @@ public record Partitions<K extends Comparable<? super K>>(SortedMap<K, SortedSet
     }
 
     public Partitions<K> plus(Partitions<K> other) {
-        if (other.isEmpty()) {
-            return this;
+        if (isEmpty() || other.isEmpty()) {
+            return isEmpty() ? other : this;
         }
         TreeMap<K, SortedSet<Integer>> sum = new TreeMap<>(byKey);
         other.byKey.forEach((key, numbers) -> sum.merge(key, numbers, (mine, theirs) -> {
@@ -100,6 +100,9 @@ public record Partitions<K extends Comparable<? super K>>(SortedMap<K, SortedSet
     }
 
     public Partitions<K> intersect(Partitions<K> other) {
+        if (other.isEmpty()) {
+            return other;
+        }
         return equals(other) ? this : filter(other::contains);
     }
 
@@ -107,9 +110,16 @@ public record Partitions<K extends Comparable<? super K>>(SortedMap<K, SortedSet
         if (isEmpty()) {
             return this;
         }
-        TreeMap<K, SortedSet<Integer>> kept = new TreeMap<>(byKey);
-        kept.replaceAll((key, numbers) -> PartitionNumbers.copyOf(numbers).filter(number -> keep.test(key, number)));
-        return new Partitions<>(kept);
+        List<K> keys = new ArrayList<>();
+        List<PartitionNumbers> kept = new ArrayList<>();
+        byKey.forEach((key, numbers) -> {
+            PartitionNumbers some = PartitionNumbers.copyOf(numbers).filter(number -> keep.test(key, number));
+            if (!some.isEmpty()) {
+                keys.add(key);
+                kept.add(some);
+            }
+        });
+        return ofAscending(keys, kept);
     }
 
     /** Visits all partitions in order. */

@@ -1,6 +1,7 @@
 package io.muster.core;
 
 import java.util.ArrayList;
+import java.util.Collections;
 import java.util.Comparator;
 import java.util.List;
 import java.util.Optional;
@@ -16,10 +17,10 @@ import java.util.TreeSet;
  * @param subtopologies ordered by id
  */
 public record Topology(int epoch, List<Subtopology> subtopologies) {
+    private static final Comparator<Subtopology> BY_ID = Comparator.comparing(Subtopology::id);
+
     public Topology {
-        subtopologies = subtopologies.stream()
-                .sorted(Comparator.comparing(Subtopology::id))
-                .toList();
+        subtopologies = subtopologies.stream().sorted(BY_ID).toList();
     }
 
     /** All topics that must exist before tasks can run. */
@@ -32,13 +33,6 @@ public record Topology(int epoch, List<Subtopology> subtopologies) {
         return topics;
     }
 
-    /** All topics that members read: external ones and repartition topics. */
-    public SortedSet<String> allSources() {
-        TreeSet<String> topics = new TreeSet<>();
-        subtopologies.forEach(subtopology -> topics.addAll(subtopology.allSources()));
-        return topics;
-    }
-
     /** The names of the changelogs of a subtopology's state; none if there is no such subtopology. */
     public List<String> changelogs(String subtopologyId) {
         return find(subtopologyId).stream()
@@ -47,10 +41,20 @@ public record Topology(int epoch, List<Subtopology> subtopologies) {
                 .toList();
     }
 
+    /** Finds a subtopology in logarithmic time. */
     public Optional<Subtopology> find(String subtopologyId) {
+        int place = Collections.binarySearch(subtopologies, Subtopology.empty(subtopologyId), BY_ID);
+        return place < 0 ? Optional.empty() : Optional.of(subtopologies.get(place));
+    }
+
+    /** How many topics the subtopologies name, counting a topic each time that it is named. */
+    public long topicCount() {
         return subtopologies.stream()
-                .filter(subtopology -> subtopology.id().equals(subtopologyId))
-                .findFirst();
+                .mapToLong(subtopology -> (long) subtopology.sourceCount()
+                        + subtopology.sourceTopicRegexes().size()
+                        + subtopology.repartitionSinkTopics().size()
+                        + subtopology.stateChangelogTopics().size())
+                .sum();
     }
 
     /** A connected part of a topology; its tasks are numbered by the partitions of its source topics. */
@@ -69,6 +73,15 @@ public record Topology(int epoch, List<Subtopology> subtopologies) {
             repartitionSinkTopics = List.copyOf(repartitionSinkTopics);
             repartitionSourceTopics = List.copyOf(repartitionSourceTopics);
             copartitionGroups = List.copyOf(copartitionGroups);
+        }
+
+        private static Subtopology empty(String id) {
+            return new Subtopology(id, List.of(), List.of(), List.of(), List.of(), List.of(), List.of());
+        }
+
+        /** The size of {@link #allSources}. */
+        public int sourceCount() {
+            return sourceTopics.size() + repartitionSourceTopics.size();
         }
 
         /** The topics that this subtopology's tasks read: external ones first, then repartition topics. */
@@ -98,7 +111,7 @@ public record Topology(int epoch, List<Subtopology> subtopologies) {
      */
     public record InternalTopic(String name, int partitions, int replicationFactor, SortedMap<String, String> configs) {
         public InternalTopic {
-            configs = java.util.Collections.unmodifiableSortedMap(new TreeMap<>(configs));
+            configs = Collections.unmodifiableSortedMap(new TreeMap<>(configs));
         }
 
         public InternalTopic withPartitions(int count) {

@@ -5,6 +5,7 @@ import io.muster.core.CommitCommand.TopicPartition;
 import io.muster.core.CommitLedger;
 import io.muster.core.CommitLedger.Admission;
 import io.muster.core.GroupDraft;
+import java.util.List;
 import java.util.OptionalLong;
 import java.util.Set;
 import java.util.stream.LongStream;
@@ -36,8 +37,10 @@ final class Ledger {
     }
 
     static boolean hasCommitOfAnother(GroupDraft draft, TopicPartition partition, String memberId) {
-        return draft.memory().commits().of(partition).stream()
-                .anyMatch(admission -> !admission.memberId().equals(memberId));
+        List<Admission> admissions = draft.memory().commits().of(partition);
+        return !admissions.isEmpty()
+                && admissions.stream()
+                        .anyMatch(admission -> !admission.memberId().equals(memberId));
     }
 
     /** Whether this decision removed a member that still has an admission. Visits the ledger only if it removed somebody. */

@@ -25,12 +25,7 @@ public record FrozenTarget(SortedMap<String, TaskAssignment> byMember, Filled fi
      *
      * @param mayRun whether it can take partitions of this topic, or tasks of this subtopology
      */
-    public record Holder(MemberOrigin origin, TaskAssignment target, Predicate<String> mayRun) {
-        /** No task may be in one process twice. A consumer counts as a process of its own. */
-        String process() {
-            return origin.processId().isEmpty() ? origin.memberId() : origin.processId();
-        }
-    }
+    public record Holder(MemberOrigin origin, TaskAssignment target, Predicate<String> mayRun) {}
 
     /** The vacancies and newcomers that a target has dealt with, by their keys in {@link FreezeState}. */
     public record Filled(List<String> vacancies, List<String> newcomers) {

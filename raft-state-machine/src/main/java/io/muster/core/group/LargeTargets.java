@@ -1,5 +1,6 @@
 package io.muster.core.group;
 
+import io.muster.core.CoordinatorConfig;
 import io.muster.core.Effect;
 import io.muster.core.GroupConfigs;
 import io.muster.core.GroupDraft;
@@ -17,12 +18,21 @@ import java.util.function.Supplier;
 
 /** Computes large targets in the background, one at a time per group, and checks the results. */
 public final class LargeTargets {
+    /** Placing and recording one partition or task costs about as much as comparing it with this many members. */
+    private static final int MIN_MEMBERS = 100;
+
+    /** A group's config cannot keep a target above this size on the shard's thread. */
+    private static final long MAX_SIZE_IN_PLACE = 2L * CoordinatorConfig.DEFAULT_LARGE_TARGET_SIZE;
+
     private LargeTargets() {}
 
     /** Whether assigning this many partitions or tasks would hold up the shard's thread. */
     public static boolean isLarge(GroupDraft draft, long shares) {
-        return draft.group().typed().members().size() * shares
-                > draft.context().config().largeTargetSize();
+        return size(draft, shares) > draft.context().config().largeTargetSize();
+    }
+
+    private static double size(GroupDraft draft, long shares) {
+        return (double) Math.max(draft.group().typed().members().size(), MIN_MEMBERS) * shares;
     }
 
     /**
@@ -33,7 +43,9 @@ public final class LargeTargets {
      */
     public static boolean areComputedAside(
             GroupDraft draft, long shares, Supplier<? extends TargetComputation> computation) {
-        if (!isLarge(draft, shares) || !GroupConfigs.offloadsAssignor(draft.group())) {
+        boolean staysInPlace =
+                !GroupConfigs.offloadsAssignor(draft.group()) && size(draft, shares) <= MAX_SIZE_IN_PLACE;
+        if (!isLarge(draft, shares) || staysInPlace) {
             return false;
         }
         int groupEpoch = draft.group().typed().groupEpoch();

@@ -2,18 +2,20 @@ package io.muster.core.group;
 
 import io.muster.core.FreezeState.Vacancy;
 import io.muster.core.MemberOrigin;
-import io.muster.core.Partitions;
 import io.muster.core.PersistentMap;
 import io.muster.core.TaskAssignment;
+import io.muster.core.Topology.TaskId;
 import io.muster.core.group.FrozenTarget.Holder;
 import java.util.ArrayDeque;
 import java.util.Comparator;
 import java.util.Deque;
 import java.util.HashMap;
+import java.util.HashSet;
 import java.util.Iterator;
 import java.util.List;
 import java.util.Map;
 import java.util.Optional;
+import java.util.Set;
 import java.util.TreeMap;
 import java.util.TreeSet;
 import java.util.function.Function;
@@ -32,7 +34,7 @@ final class VacancyMatching {
     private final List<Holder> members;
     private final List<Vacancy> open;
     private final TreeMap<String, TaskAssignment> target = new TreeMap<>();
-    private final Map<String, Partitions<String>> byProcess = new HashMap<>();
+    private final Map<String, Set<TaskId>> byProcess = new HashMap<>();
     private final TreeSet<String> filled = new TreeSet<>();
     private final TreeSet<String> placed = new TreeSet<>();
 
@@ -92,13 +94,18 @@ final class VacancyMatching {
         }
     }
 
+    /** No task may be in one process twice. Consumers have no process id, and share nothing. */
     private boolean fitsProcess(Holder member, TaskAssignment share) {
-        Partitions<String> has = byProcess.get(member.process());
-        return has == null || has.intersect(FrozenTarget.tasksOf(share)).isEmpty();
+        Set<TaskId> has = byProcess.get(member.origin().processId());
+        return has == null || TaskId.of(FrozenTarget.tasksOf(share)).stream().noneMatch(has::contains);
     }
 
     private void give(Holder member, TaskAssignment share) {
         target.put(member.origin().memberId(), share);
-        byProcess.merge(member.process(), FrozenTarget.tasksOf(share), Partitions::plus);
+        if (!member.origin().processId().isEmpty()) {
+            byProcess
+                    .computeIfAbsent(member.origin().processId(), process -> new HashSet<>())
+                    .addAll(TaskId.of(FrozenTarget.tasksOf(share)));
+        }
     }
 }

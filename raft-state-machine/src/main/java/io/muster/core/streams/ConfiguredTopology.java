@@ -4,7 +4,6 @@ import io.muster.core.Response.StreamsStatus;
 import io.muster.core.Topology;
 import io.muster.core.Topology.InternalTopic;
 import java.util.Collections;
-import java.util.List;
 import java.util.Optional;
 import java.util.SortedMap;
 import java.util.TreeMap;
@@ -15,32 +14,36 @@ import java.util.TreeMap;
  * @param topology the topology; with the partition counts of its internal topics if they could be computed
  * @param taskCounts number of tasks by subtopology id; empty unless the group is ready
  * @param problem why the group is not ready; empty if it is ready or topic metadata is missing
- * @param missing internal topics that are known to be absent, with final partition counts
+ * @param missing internal topics that are known to be absent, by name, with final partition counts
  * @param flaw why the topology can never be configured; empty if it can, or if another problem comes first
  */
 record ConfiguredTopology(
         Topology topology,
         SortedMap<String, Integer> taskCounts,
         Optional<StreamsStatus> problem,
-        List<InternalTopic> missing,
+        SortedMap<String, InternalTopic> missing,
         Optional<String> flaw) {
     ConfiguredTopology {
         taskCounts = Collections.unmodifiableSortedMap(new TreeMap<>(taskCounts));
-        missing = List.copyOf(missing);
+        missing = Collections.unmodifiableSortedMap(new TreeMap<>(missing));
     }
 
     static ConfiguredTopology ready(Topology topology, SortedMap<String, Integer> taskCounts) {
-        return new ConfiguredTopology(topology, taskCounts, Optional.empty(), List.of(), Optional.empty());
+        return new ConfiguredTopology(topology, taskCounts, Optional.empty(), new TreeMap<>(), Optional.empty());
     }
 
     /** Not ready, though nothing is known to be wrong: some topics are unknown. */
     static ConfiguredTopology undecided(Topology topology) {
-        return new ConfiguredTopology(topology, new TreeMap<>(), Optional.empty(), List.of(), Optional.empty());
+        return new ConfiguredTopology(topology, new TreeMap<>(), Optional.empty(), new TreeMap<>(), Optional.empty());
     }
 
     static ConfiguredTopology wrong(Topology topology, StreamsStatus.Code code, String detail) {
         return new ConfiguredTopology(
-                topology, new TreeMap<>(), Optional.of(new StreamsStatus(code, detail)), List.of(), Optional.empty());
+                topology,
+                new TreeMap<>(),
+                Optional.of(new StreamsStatus(code, detail)),
+                new TreeMap<>(),
+                Optional.empty());
     }
 
     /** Can never be ready, whatever topics there are. */
@@ -49,7 +52,7 @@ record ConfiguredTopology(
                 topology,
                 new TreeMap<>(),
                 Optional.empty(),
-                List.of(),
+                new TreeMap<>(),
                 Optional.of(TopologyValidation.structureFlaw(topology).orElseThrow()));
     }
 

@@ -7,19 +7,21 @@ import io.muster.core.GroupDraft;
 import io.muster.core.LeaderMemory;
 import io.muster.core.LeaderMemory.EndOffsetReading;
 import io.muster.core.Partitions;
+import io.muster.core.PersistentMap;
 import io.muster.core.StreamsCommand.EndOffsetsRead;
 import io.muster.core.StreamsCommand.PartitionEnd;
 import io.muster.core.TaskOffset;
 import io.muster.core.Topology;
+import io.muster.core.Topology.TaskId;
 import java.util.ArrayList;
 import java.util.HashMap;
-import java.util.HashSet;
+import java.util.LinkedHashMap;
 import java.util.List;
 import java.util.Map;
-import java.util.Optional;
+import java.util.OptionalLong;
 import java.util.Set;
+import java.util.SortedMap;
 import java.util.TreeMap;
-import java.util.TreeSet;
 
 /**
  * Asks a gateway for the changelog end offsets of dormant state, which clients do not report (KIP-1071). Each group has at most one
@@ -76,15 +78,14 @@ final class EndOffsets {
         if (StreamsGroup.of(draft).isEmpty()) {
             return;
         }
-        Map<Topology.TaskId, Long> sums = new HashMap<>();
+        Map<TaskId, Long> sums = new LinkedHashMap<>();
         boolean all = sum(draft, command.ends(), sums);
         long now = draft.clock().nowMillis();
         List<TaskOffset> ends = new ArrayList<>();
-        new TreeMap<>(sums)
-                .forEach((task, end) -> ends.add(new TaskOffset(task.subtopologyId(), task.partition(), end)));
-        Set<String> affected = new HashSet<>();
-        StreamsGroup.of(draft).members().reported().withoutEnd().values().forEach(affected::addAll);
-        TaskOffsets.reassessAfter(draft, affected, () -> {
+        sums.forEach((task, end) -> ends.add(new TaskOffset(task.subtopologyId(), task.partition(), end)));
+        List<TaskId> affected =
+                StreamsGroup.of(draft).members().reported().withoutEnd().keys();
+        TaskOffsets.reassessAfter(draft, Set.of(), affected, () -> {
             EndOffsetReading reading = reading(draft).readAt(now, ends);
             remember(draft, all ? reading : failed(reading, now));
         });
@@ -98,50 +99,69 @@ final class EndOffsets {
     }
 
     /**
-     * @param sums receives the sum for each task whose end offsets were all read
+     * @param sums receives the sum for each task whose end offsets were all read, in the order of the tasks
      * @return whether every requested task was complete
      */
-    private static boolean sum(GroupDraft draft, List<PartitionEnd> ends, Map<Topology.TaskId, Long> sums) {
+    private static boolean sum(GroupDraft draft, List<PartitionEnd> ends, Map<TaskId, Long> sums) {
         Map<String, Map<Integer, Long>> byTopic = new HashMap<>();
         ends.forEach(end ->
                 byTopic.computeIfAbsent(end.topic(), topic -> new HashMap<>()).put(end.partition(), end.offset()));
         Topology topology = TopologyStanding.of(draft).inForce().topology();
         boolean all = true;
-        for (Topology.TaskId task : tasks(draft)) {
-            Optional<Long> sum = topology.changelogs(task.subtopologyId()).stream()
-                    .map(topic -> Optional.ofNullable(
-                            byTopic.getOrDefault(topic, Map.of()).get(task.partition())))
-                    .reduce(Optional.of(0L), (left, right) -> left.flatMap(some -> right.map(more -> some + more)));
-            sum.ifPresent(end -> sums.put(task, end));
-            all &= sum.isPresent();
+        for (Map.Entry<String, List<Integer>> some : tasks(draft).entrySet()) {
+            List<Map<Integer, Long>> changelogs = topology.changelogs(some.getKey()).stream()
+                    .map(topic -> byTopic.getOrDefault(topic, Map.of()))
+                    .toList();
+            for (int partition : some.getValue()) {
+                OptionalLong sum = sum(changelogs, partition);
+                sum.ifPresent(end -> sums.put(new TaskId(some.getKey(), partition), end));
+                all &= sum.isPresent();
+            }
         }
         return all;
     }
 
+    private static OptionalLong sum(List<Map<Integer, Long>> changelogs, int partition) {
+        long sum = 0;
+        for (Map<Integer, Long> ends : changelogs) {
+            Long end = ends.get(partition);
+            if (end == null) {
+                return OptionalLong.empty();
+            }
+            sum += end;
+        }
+        return OptionalLong.of(sum);
+    }
+
     private static Partitions<String> changelogs(GroupDraft draft) {
         Topology topology = TopologyStanding.of(draft).inForce().topology();
-        TreeMap<String, TreeSet<Integer>> partitions = new TreeMap<>();
-        for (Topology.TaskId task : tasks(draft)) {
-            for (String topic : topology.changelogs(task.subtopologyId())) {
-                partitions.computeIfAbsent(topic, name -> new TreeSet<>()).add(task.partition());
-            }
-        }
+        Map<String, List<Integer>> partitions = new HashMap<>();
+        tasks(draft)
+                .forEach((id, numbers) -> topology.changelogs(id)
+                        .forEach(topic -> partitions
+                                .computeIfAbsent(topic, name -> new ArrayList<>())
+                                .addAll(numbers)));
         return Partitions.copyOf(partitions);
     }
 
-    /** The tasks with state on a member that does not run them, and with no reported end offset. */
-    private static Set<Topology.TaskId> tasks(GroupDraft draft) {
+    /** The tasks with state on a member that does not run them, and with no reported end offset; by subtopology id, in order. */
+    private static SortedMap<String, List<Integer>> tasks(GroupDraft draft) {
         StreamsMembers members = StreamsGroup.of(draft).members();
         Map<String, Integer> counts = TopologyStanding.of(draft).inForce().taskCounts();
-        Set<Topology.TaskId> tasks = new TreeSet<>();
-        members.reported().withoutEnd().forEach((task, reporters) -> {
-            boolean exists = task.partition() < counts.getOrDefault(task.subtopologyId(), 0);
-            List<String> runners = members.holders().active().find(task).orElse(List.of());
-            if (exists && !runners.containsAll(reporters)) {
-                tasks.add(task);
+        TreeMap<String, List<Integer>> tasks = new TreeMap<>();
+        members.reported().withoutEnd().forEach((task, reports) -> {
+            boolean exists = task.partition() >= 0 && task.partition() < counts.getOrDefault(task.subtopologyId(), 0);
+            if (exists && isDormant(members, task, reports.offsetsWithoutEnd())) {
+                tasks.computeIfAbsent(task.subtopologyId(), id -> new ArrayList<>())
+                        .add(task.partition());
             }
         });
         return tasks;
+    }
+
+    private static boolean isDormant(StreamsMembers members, TaskId task, PersistentMap<String, Long> reporters) {
+        List<String> runners = members.holders().active().find(task).orElse(List.of());
+        return reporters.size() > runners.size() || !runners.containsAll(reporters.keys());
     }
 
     private static EndOffsetReading failed(EndOffsetReading reading, long now) {

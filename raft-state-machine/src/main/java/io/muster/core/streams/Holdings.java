@@ -1,11 +1,17 @@
 package io.muster.core.streams;
 
+import io.muster.core.PersistentMap;
+import io.muster.core.StreamsGroupRecord.MemberSet;
 import io.muster.core.Topology;
 import io.muster.core.Topology.Subtopology;
 import io.muster.core.Topology.TaskId;
+import java.util.Comparator;
+import java.util.HashMap;
 import java.util.List;
+import java.util.Map;
 import java.util.function.BiPredicate;
-import java.util.stream.Stream;
+import java.util.function.Function;
+import java.util.function.Predicate;
 
 /**
  * The tasks held by all members except one. During a topology update, different tasks of two topologies may read the same partition;
@@ -16,11 +22,10 @@ import java.util.stream.Stream;
 record Holdings(StreamsGroup group, String memberId) {
     /** Tests whether an active task is blocked: another member runs it or reads its partitions, or this process has a copy. */
     BiPredicate<String, Integer> blocksActive(String processId, Topology topology) {
+        Predicate<TaskId> isReadByOther = group.topologies().areMany() ? readByOthers(topology) : task -> false;
         return (subtopology, partition) -> {
             TaskId task = new TaskId(subtopology, partition);
-            return runners(task).findAny().isPresent()
-                    || isOf(keepers(task), processId)
-                    || (group.topologies().areMany() && isReadByOther(task, topology));
+            return isRun(task, member -> true) || isKept(task, processId) || isReadByOther.test(task);
         };
     }
 
@@ -28,49 +33,72 @@ record Holdings(StreamsGroup group, String memberId) {
     BiPredicate<String, Integer> blocksSpare(String processId) {
         return (subtopology, partition) -> {
             TaskId task = new TaskId(subtopology, partition);
-            return isOf(runners(task), processId) || isOf(keepers(task), processId);
+            return isRun(task, member -> member.processId().equals(processId)) || isKept(task, processId);
         };
     }
 
-    private Stream<StreamsMember> runners(TaskId task) {
-        return others(group.members().holders().active().find(task).orElse(List.of()));
+    private boolean isRun(TaskId task, Predicate<MemberSet> by) {
+        return isHeld(group.members().holders().active(), task, by);
     }
 
-    private Stream<StreamsMember> keepers(TaskId task) {
-        return others(group.members().holders().spare().find(task).orElse(List.of()));
+    private boolean isKept(TaskId task, String processId) {
+        return isHeld(
+                group.members().holders().spare(),
+                task,
+                member -> member.processId().equals(processId));
     }
 
-    private Stream<StreamsMember> others(List<String> holders) {
-        return holders.stream()
-                .filter(holder -> !holder.equals(memberId))
-                .flatMap(holder -> group.members().find(holder).stream());
+    private boolean isHeld(PersistentMap<TaskId, List<String>> holders, TaskId task, Predicate<MemberSet> by) {
+        for (String holder : holders.find(task).orElse(List.of())) {
+            if (!holder.equals(memberId)
+                    && group.members().index().profile(holder).filter(by).isPresent()) {
+                return true;
+            }
+        }
+        return false;
     }
 
-    private static boolean isOf(Stream<StreamsMember> members, String processId) {
-        return members.anyMatch(member -> member.profile().processId().equals(processId));
+    /** Tests whether a different task of another topology is reading any of a task's partitions. Looks at each partition once. */
+    private Predicate<TaskId> readByOthers(Topology topology) {
+        IndexedTopology own = group.topologies().indexOf(topology);
+        Map<String, MovedTopic> byTopic = new HashMap<>();
+        Map<String, List<MovedTopic>> bySubtopology = new HashMap<>();
+        Function<String, List<MovedTopic>> movedSources =
+                id -> topology.find(id).map(Subtopology::allSources).orElse(List.of()).stream()
+                        .map(topic -> byTopic.computeIfAbsent(topic, name -> moved(own, name)))
+                        .filter(topic -> !topic.readers().isEmpty())
+                        .toList();
+        return task -> bySubtopology.computeIfAbsent(task.subtopologyId(), movedSources).stream()
+                .anyMatch(topic ->
+                        topic.isRead().computeIfAbsent(task.partition(), partition -> isRead(topic, partition)));
     }
 
-    /** Whether a different task of another topology is reading any of this task's partitions. */
-    private boolean isReadByOther(TaskId task, Topology topology) {
-        return sources(topology, task.subtopologyId()).stream()
-                .anyMatch(topic -> readersElsewhere(topology, topic)
-                        .map(subtopology -> new TaskId(subtopology, task.partition()))
-                        .anyMatch(reader -> runners(reader)
-                                .anyMatch(member -> sources(group.topologyOf(member), reader.subtopologyId())
-                                        .contains(topic))));
+    /**
+     * A topic and the subtopologies that read it in other topologies only.
+     *
+     * @param readers the highest running task of each such subtopology, the highest first
+     * @param isRead what is known so far, by partition
+     */
+    private record MovedTopic(String name, List<TaskId> readers, Map<Integer, Boolean> isRead) {}
+
+    private MovedTopic moved(IndexedTopology own, String topic) {
+        List<TaskId> readers = group.topologies().byEpoch().values().stream()
+                .filter(other -> other.topology().epoch() != own.topology().epoch())
+                .flatMap(other -> other.readers(topic).stream())
+                .filter(id -> !own.reads(id, topic))
+                .distinct()
+                .map(id -> new TaskId(id, group.members().holders().highestActive(id)))
+                .sorted(Comparator.comparingInt(TaskId::partition).reversed())
+                .toList();
+        return new MovedTopic(topic, readers, new HashMap<>());
     }
 
-    /** The ids of subtopologies that read the topic in any topology of the group, but not in this one. */
-    private Stream<String> readersElsewhere(Topology topology, String topic) {
-        return group.topologies().byEpoch().values().stream()
-                .flatMap(any -> any.subtopologies().stream())
-                .filter(subtopology -> subtopology.allSources().contains(topic))
-                .map(Subtopology::id)
-                .filter(id -> !sources(topology, id).contains(topic))
-                .distinct();
-    }
-
-    private static List<String> sources(Topology topology, String subtopologyId) {
-        return topology.find(subtopologyId).map(Subtopology::allSources).orElse(List.of());
+    private boolean isRead(MovedTopic topic, int partition) {
+        return topic.readers().stream()
+                .takeWhile(highest -> highest.partition() >= partition)
+                .map(TaskId::subtopologyId)
+                .anyMatch(id -> isRun(
+                        new TaskId(id, partition),
+                        member -> group.indexedTopologyOf(member).reads(id, topic.name())));
     }
 }

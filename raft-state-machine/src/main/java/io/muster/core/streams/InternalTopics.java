@@ -1,6 +1,7 @@
 package io.muster.core.streams;
 
 import io.muster.core.GroupDraft;
+import io.muster.core.HistoryMessages;
 import io.muster.core.LeaderMemory;
 import io.muster.core.LeaderMemory.TopicCreation;
 import io.muster.core.StreamsCommand.InternalTopicsReported;
@@ -19,6 +20,10 @@ final class InternalTopics {
 
     private static final long FIRST_BACKOFF_MILLIS = 1_000;
     private static final long LONGEST_BACKOFF_MILLIS = 30_000;
+    /** Every heartbeat's status repeats the failures, so only so much is kept of a report. */
+    private static final int MAX_FAILURES = 200;
+
+    private static final int MAX_FAILURE_LENGTH = 1_000;
     private static final TimerKey TIMER = new TimerKey(TimerKey.Kind.INTERNAL_TOPICS, "");
 
     private InternalTopics() {}
@@ -42,13 +47,18 @@ final class InternalTopics {
         int tries = creation.tries() + 1;
         remember(draft, new TopicCreation(true, creation.failures(), tries, creation.notBeforeMillis()));
         draft.arm(TIMER, REPORT_MILLIS, tries);
-        return configured.missing();
+        return List.copyOf(configured.missing().values());
     }
 
     /** Takes the outcome of a request. */
     static void reported(GroupDraft draft, SortedMap<String, String> failures) {
+        TreeMap<String, String> kept = new TreeMap<>();
+        failures.entrySet().stream()
+                .limit(MAX_FAILURES)
+                .forEach(failure ->
+                        kept.put(failure.getKey(), HistoryMessages.cut(failure.getValue(), MAX_FAILURE_LENGTH)));
         draft.cancel(TIMER);
-        backOff(draft, failures);
+        backOff(draft, kept);
     }
 
     /** Abandons a request that timed out. */
@@ -62,9 +72,7 @@ final class InternalTopics {
     static String failures(LeaderMemory memory, ConfiguredTopology configured) {
         TreeMap<String, String> failures =
                 new TreeMap<>(memory.streams().creation().failures());
-        failures.keySet()
-                .retainAll(
-                        configured.missing().stream().map(InternalTopic::name).toList());
+        failures.keySet().removeIf(name -> !configured.missing().containsKey(name));
         String denied = failures.entrySet().stream()
                 .filter(failure -> failure.getValue().equals(InternalTopicsReported.UNAUTHORIZED))
                 .map(Map.Entry::getKey)

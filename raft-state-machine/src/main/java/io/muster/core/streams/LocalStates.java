@@ -3,15 +3,23 @@ package io.muster.core.streams;
 import io.muster.core.GroupConfigs;
 import io.muster.core.GroupDraft;
 import io.muster.core.Partitions;
+import io.muster.core.PersistentMap;
 import io.muster.core.TaskOffset;
 import io.muster.core.Topology.TaskId;
 import io.muster.core.assignor.TaskAssignor.LocalState;
+import java.util.ArrayList;
+import java.util.Collection;
+import java.util.Collections;
+import java.util.Comparator;
 import java.util.HashMap;
 import java.util.List;
 import java.util.Map;
+import java.util.Objects;
+import java.util.Optional;
 import java.util.Set;
+import java.util.SortedMap;
 import java.util.TreeMap;
-import java.util.TreeSet;
+import org.jspecify.annotations.Nullable;
 
 /**
  * Derives each member's local state from the offset sums that members report (KIP-1071).
@@ -21,18 +29,21 @@ import java.util.TreeSet;
  * Unknown lag counts as not caught up.
  */
 final class LocalStates {
+    private static final Comparator<TaskOffset> BY_TASK =
+            Comparator.comparing(TaskOffset::subtopologyId).thenComparingInt(TaskOffset::partition);
+
     private final StreamsGroup group;
     private final long acceptableLag;
-    private final Map<TaskId, Long> readEnds;
+    private final List<TaskOffset> readEnds;
 
     /**
      * @param acceptableLag how many records a copy may be behind and still count as caught up
-     * @param read sums of the ends that a gateway read
+     * @param read sums of the ends that a gateway read, ordered by task
      */
     LocalStates(StreamsGroup group, long acceptableLag, List<TaskOffset> read) {
         this.group = group;
         this.acceptableLag = acceptableLag;
-        this.readEnds = byTask(read);
+        this.readEnds = read;
     }
 
     static LocalStates of(GroupDraft draft) {
@@ -57,24 +68,35 @@ final class LocalStates {
             return Partitions.none();
         }
         Map<TaskId, Long> ends = byTask(member.offsets().endOffsets());
-        TreeMap<String, TreeSet<Integer>> tasks = new TreeMap<>();
+        Map<String, List<Integer>> tasks = new HashMap<>();
         for (TaskOffset offset : member.offsets().offsets()) {
             TaskId task = TaskId.of(offset);
-            Long end = ends.containsKey(task)
-                    ? ends.get(task)
-                    : group.members().reported().latestEnd(task).orElse(null);
-            if (end == null ? isNearReadEnd(task, offset.offset()) : end - offset.offset() <= acceptableLag) {
-                tasks.computeIfAbsent(task.subtopologyId(), id -> new TreeSet<>())
+            Long own = ends.get(task);
+            if (isCaughtUp(offset.offset(), own == null ? endOf(task) : new End(own, true))) {
+                tasks.computeIfAbsent(task.subtopologyId(), id -> new ArrayList<>())
                         .add(task.partition());
             }
         }
         return Partitions.copyOf(tasks);
     }
 
-    /** An offset beyond the end belongs to a different changelog, so its lag is unknown. */
-    private boolean isNearReadEnd(TaskId task, long offset) {
-        Long end = readEnds.get(task);
-        return end != null && end >= offset && end - offset <= acceptableLag;
+    /** @param isReported whether a member reported it; otherwise a gateway read it */
+    private record End(long offset, boolean isReported) {}
+
+    /** The end offset for members that report none; null if it is unknown. */
+    private @Nullable End endOf(TaskId task) {
+        Optional<Long> reported = group.members().reported().of(task).latestEnd();
+        if (reported.isPresent()) {
+            return new End(reported.get(), true);
+        }
+        int place =
+                Collections.binarySearch(readEnds, new TaskOffset(task.subtopologyId(), task.partition(), 0), BY_TASK);
+        return place < 0 ? null : new End(readEnds.get(place).offset(), false);
+    }
+
+    /** An offset beyond an end that was read belongs to a different changelog, so its lag is unknown. */
+    private boolean isCaughtUp(long offset, @Nullable End end) {
+        return end != null && (end.isReported() || end.offset() >= offset) && end.offset() - offset <= acceptableLag;
     }
 
     private static Map<TaskId, Long> byTask(List<TaskOffset> offsets) {
@@ -83,10 +105,41 @@ final class LocalStates {
         return sums;
     }
 
-    /** The caught-up tasks of these members, by member id. */
-    Map<String, Partitions<String>> caughtUp(Set<String> memberIds) {
-        Map<String, Partitions<String>> all = new TreeMap<>();
-        memberIds.forEach(id -> all.put(id, caughtUp(group.members().find(id).orElseThrow())));
-        return all;
+    /**
+     * The tasks on which members have caught up since an earlier state, by member id.
+     *
+     * @param reporters the members whose own report has changed since
+     * @param tasks the tasks whose end offset may have changed since
+     */
+    SortedMap<String, Partitions<String>> gainedSince(
+            LocalStates before, Set<String> reporters, Collection<TaskId> tasks) {
+        Map<String, Map<String, List<Integer>>> others = new HashMap<>();
+        for (TaskId task : tasks) {
+            PersistentMap<String, Long> offsets =
+                    group.members().reported().of(task).offsetsWithoutEnd();
+            if (offsets.isEmpty()) {
+                continue;
+            }
+            End old = before.endOf(task);
+            End now = endOf(task);
+            if (!Objects.equals(old, now)) {
+                offsets.forEach((id, offset) -> {
+                    if (isCaughtUp(offset, now) && !isCaughtUp(offset, old)) {
+                        others.computeIfAbsent(id, unused -> new HashMap<>())
+                                .computeIfAbsent(task.subtopologyId(), unused -> new ArrayList<>())
+                                .add(task.partition());
+                    }
+                });
+            }
+        }
+        TreeMap<String, Partitions<String>> gained = new TreeMap<>();
+        others.forEach((id, some) -> gained.put(id, Partitions.copyOf(some)));
+        reporters.forEach(id -> gained.put(id, caughtUp(member(id)).minus(before.caughtUp(before.member(id)))));
+        gained.values().removeIf(Partitions::isEmpty);
+        return gained;
+    }
+
+    private StreamsMember member(String id) {
+        return group.members().find(id).orElseThrow();
     }
 }

@@ -3,7 +3,10 @@ package io.muster.core.streams;
 import io.muster.core.GroupDraft;
 import io.muster.core.HistoryEntry;
 import io.muster.core.HistoryEntry.Reason;
+import java.util.BitSet;
 import java.util.Collection;
+import java.util.HashMap;
+import java.util.Map;
 import java.util.SortedSet;
 import java.util.TreeSet;
 import java.util.stream.Collectors;
@@ -23,16 +26,21 @@ final class OrphanedTasks {
         if (group.members().topologyEpochs().byKey().keys().stream().allMatch(any -> any == epoch)) {
             return tasks;
         }
-        configured.taskCounts().forEach((subtopology, count) -> {
-            for (int partition = 0; partition < count; partition++) {
-                tasks.add(name(subtopology, partition));
-            }
-        });
+        Map<String, BitSet> owned = new HashMap<>();
         group.members()
                 .all()
                 .forEach(member -> member.target()
                         .active()
-                        .forEach((subtopology, partition) -> tasks.remove(name(subtopology, partition))));
+                        .forEach((subtopology, partition) -> owned.computeIfAbsent(subtopology, id -> new BitSet())
+                                .set(partition)));
+        configured.taskCounts().forEach((subtopology, count) -> {
+            BitSet some = owned.getOrDefault(subtopology, new BitSet());
+            for (int partition = some.nextClearBit(0);
+                    partition < count;
+                    partition = some.nextClearBit(partition + 1)) {
+                tasks.add(name(subtopology, partition));
+            }
+        });
         return tasks;
     }
 

@@ -4,20 +4,17 @@ import io.muster.core.KnownTopics;
 import io.muster.core.TopicInfo;
 import io.muster.core.Topology;
 import io.muster.core.Topology.CopartitionGroup;
-import io.muster.core.Topology.InternalTopic;
 import io.muster.core.Topology.Subtopology;
 import java.util.Collections;
-import java.util.Comparator;
-import java.util.HashMap;
-import java.util.List;
+import java.util.HashSet;
+import java.util.IntSummaryStatistics;
 import java.util.Map;
 import java.util.Optional;
-import java.util.OptionalInt;
+import java.util.Set;
 import java.util.SortedMap;
 import java.util.SortedSet;
 import java.util.TreeMap;
 import java.util.TreeSet;
-import java.util.stream.IntStream;
 import java.util.stream.Stream;
 
 /**
@@ -27,25 +24,29 @@ import java.util.stream.Stream;
 final class PartitionCounts {
     private final Topology topology;
     private final KnownTopics topics;
-    private final Map<String, Integer> decided = new HashMap<>();
-    private final TreeSet<String> fixed = new TreeSet<>();
-    private final TreeSet<String> repartition = new TreeSet<>();
-    private final List<Subtopology> inKafkasOrder;
+    private final Map<String, Integer> decided;
+    private final Set<String> fixed;
+    private final IntSummaryStatistics fixedCounts;
+    private final Set<String> repartition = new HashSet<>();
 
-    /** @param topology a topology whose external source topics all exist */
+    /**
+     * Computes the counts of repartition topics.
+     *
+     * @param topology a topology whose external source topics all exist
+     */
     PartitionCounts(Topology topology, KnownTopics topics) {
         this.topology = topology;
         this.topics = topics;
-        this.inKafkasOrder = inKafkasOrder(topology);
+        this.decided = RepartitionFlow.counts(topology, topics::partitions);
+        this.fixed = RepartitionFlow.fixedCounts(topology).keySet();
+        this.fixedCounts = fixed.stream().mapToInt(this::count).summaryStatistics();
+        topology.subtopologies()
+                .forEach(subtopology ->
+                        subtopology.repartitionSourceTopics().forEach(topic -> repartition.add(topic.name())));
     }
 
-    /** Computes the counts of repartition topics; returns whether all that are written or read have one. */
-    boolean decideRepartition() {
-        decideFixed();
-        boolean progress = true;
-        while (progress) {
-            progress = decideSinks();
-        }
+    /** Whether all repartition topics that are written or read have a count. */
+    boolean coversRepartition() {
         return topology.subtopologies().stream().allMatch(this::isDecided);
     }
 
@@ -65,7 +66,8 @@ final class PartitionCounts {
     /** Computes the counts of changelog topics. Every subtopology must have a source. */
     void decideChangelogs() {
         for (Subtopology subtopology : topology.subtopologies()) {
-            int count = mostRead(subtopology).orElseThrow();
+            int count = RepartitionFlow.mostRead(subtopology, topics::partitions, decided)
+                    .orElseThrow();
             subtopology.stateChangelogTopics().forEach(topic -> decided.put(topic.name(), count));
         }
     }
@@ -79,58 +81,9 @@ final class PartitionCounts {
         return count;
     }
 
-    /**
-     * Kafka visits subtopologies in the hash order of their ids. The order affects the result, because a sink's count ignores sources
-     * that have no count yet, and a group migrated from Kafka must get the same counts.
-     */
-    private static List<Subtopology> inKafkasOrder(Topology topology) {
-        HashMap<String, Subtopology> byId = new HashMap<>();
-        topology.subtopologies().stream()
-                .sorted(Comparator.comparing(Subtopology::id))
-                .forEach(subtopology -> byId.put(subtopology.id(), subtopology));
-        return List.copyOf(byId.values());
-    }
-
-    private void decideFixed() {
-        for (Subtopology subtopology : topology.subtopologies()) {
-            for (InternalTopic topic : subtopology.repartitionSourceTopics()) {
-                repartition.add(topic.name());
-                if (topic.partitions() != 0) {
-                    fixed.add(topic.name());
-                    decided.put(topic.name(), topic.partitions());
-                }
-            }
-        }
-    }
-
     private boolean isDecided(Subtopology subtopology) {
         return decided.keySet().containsAll(subtopology.repartitionSinkTopics())
                 && subtopology.repartitionSourceTopics().stream().allMatch(topic -> decided.containsKey(topic.name()));
-    }
-
-    /** Gives each sink the largest known count among its subtopology's sources; returns whether any sink got a count. */
-    private boolean decideSinks() {
-        boolean progress = false;
-        for (Subtopology subtopology : inKafkasOrder) {
-            for (String sink : subtopology.repartitionSinkTopics()) {
-                OptionalInt count = decided.containsKey(sink) ? OptionalInt.empty() : mostRead(subtopology);
-                if (count.isPresent()) {
-                    decided.put(sink, count.getAsInt());
-                    progress = true;
-                }
-            }
-        }
-        return progress;
-    }
-
-    private OptionalInt mostRead(Subtopology subtopology) {
-        IntStream external = subtopology.sourceTopics().stream()
-                .flatMap(name -> topics.find(name).stream())
-                .mapToInt(TopicInfo::partitions);
-        IntStream repartitioned = subtopology.repartitionSourceTopics().stream()
-                .filter(topic -> decided.containsKey(topic.name()))
-                .mapToInt(topic -> decided(topic.name()));
-        return IntStream.concat(external, repartitioned).max();
     }
 
     private static SortedSet<String> names(Subtopology subtopology, CopartitionGroup group) {
@@ -146,15 +99,17 @@ final class PartitionCounts {
     private Optional<String> enforce(SortedSet<String> group) {
         SortedMap<String, Integer> internal = counts(group.stream().filter(repartition::contains));
         SortedMap<String, Integer> external = counts(group.stream().filter(name -> !repartition.contains(name)));
-        SortedMap<String, Integer> given = external.isEmpty() ? counts(fixed.stream()) : external;
-        if (given.values().stream().distinct().count() > 1) {
+        IntSummaryStatistics given = external.isEmpty()
+                ? fixedCounts
+                : external.values().stream().mapToInt(Integer::intValue).summaryStatistics();
+        if (given.getMin() < given.getMax()) {
             SortedMap<String, Integer> shown = external.isEmpty() ? internal : external;
             return Optional.of("Following topics do not have the same number of partitions: [" + shown + "]");
         }
         if (internal.isEmpty()) {
             return Optional.empty();
         }
-        int count = Collections.max((given.isEmpty() ? internal : given).values());
+        int count = given.getCount() == 0 ? Collections.max(internal.values()) : given.getMax();
         for (Map.Entry<String, Integer> topic : internal.entrySet()) {
             if (fixed.contains(topic.getKey()) && topic.getValue() != count) {
                 return Optional.of("Number of partitions [" + topic.getValue() + "] of repartition topic ["
@@ -166,11 +121,14 @@ final class PartitionCounts {
         return Optional.empty();
     }
 
-    /** The counts that the topics have, or would get if they were created now. */
+    /** The count that a topic has, or would get if it were created now. */
+    private int count(String name) {
+        return topics.find(name).map(TopicInfo::partitions).orElseGet(() -> decided(name));
+    }
+
     private SortedMap<String, Integer> counts(Stream<String> names) {
         TreeMap<String, Integer> counts = new TreeMap<>();
-        names.forEach(name ->
-                counts.put(name, topics.find(name).map(TopicInfo::partitions).orElseGet(() -> decided(name))));
+        names.forEach(name -> counts.put(name, count(name)));
         return counts;
     }
 }

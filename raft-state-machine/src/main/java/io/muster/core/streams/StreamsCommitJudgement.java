@@ -3,10 +3,18 @@ package io.muster.core.streams;
 import io.muster.core.CommitCommand.Admit;
 import io.muster.core.CommitCommand.TopicPartition;
 import io.muster.core.GroupError;
-import io.muster.core.TaskAssignment;
-import io.muster.core.Topology;
+import io.muster.core.Partitions;
 import io.muster.core.group.CommitJudgement;
+import java.util.HashMap;
+import java.util.List;
+import java.util.Map;
 import java.util.Optional;
+import java.util.Set;
+import java.util.SortedSet;
+import java.util.function.Function;
+import java.util.function.Predicate;
+import java.util.stream.Collectors;
+import java.util.stream.Stream;
 
 /** Whether members of a Streams group may commit offsets, as Kafka judges it. */
 final class StreamsCommitJudgement {
@@ -28,29 +36,35 @@ final class StreamsCommitJudgement {
      * connection would overwrite the next owner's offset. Topics that no task reads have no next owner and are exempt.
      */
     private static boolean mayCommitNow(StreamsGroup group, StreamsMember member, Admit commit) {
-        Topology topology = group.topologyOf(member);
-        return member.epoch() == group.assignmentEpoch()
-                || commit.partitions().stream()
-                        .allMatch(partition -> holds(topology, member.held(), partition)
-                                || topology.subtopologies().stream()
-                                        .noneMatch(subtopology ->
-                                                subtopology.allSources().contains(partition.topic())));
+        if (member.epoch() == group.assignmentEpoch()) {
+            return true;
+        }
+        IndexedTopology topology = group.indexedTopologyOf(member.profile());
+        return commit.partitions().stream()
+                .allMatch(holds(topology, member)
+                        .or(partition -> topology.readers(partition.topic()).isEmpty()));
     }
 
     /** The previous epoch is valid for partitions that the member still holds (KIP-1251). */
     private static boolean isLateButFine(StreamsGroup group, StreamsMember member, Admit commit) {
         int previous = member.current().previousMemberEpoch();
-        return previous > 0 && commit.memberEpoch() == previous && holdsAll(group, member, commit);
+        return previous > 0
+                && commit.memberEpoch() == previous
+                && commit.partitions().stream().allMatch(holds(group.indexedTopologyOf(member.profile()), member));
     }
 
-    private static boolean holdsAll(StreamsGroup group, StreamsMember member, Admit commit) {
-        return commit.partitions().stream()
-                .allMatch(partition -> holds(group.topologyOf(member), member.held(), partition));
-    }
-
-    private static boolean holds(Topology topology, TaskAssignment held, TopicPartition partition) {
-        return topology.subtopologies().stream()
-                .filter(subtopology -> subtopology.allSources().contains(partition.topic()))
-                .anyMatch(subtopology -> held.active().contains(subtopology.id(), partition.partition()));
+    /** Tests whether one of the member's active tasks reads a partition. Visits each topic's readers once. */
+    private static Predicate<TopicPartition> holds(IndexedTopology topology, StreamsMember member) {
+        Partitions<String> active = member.held().active();
+        Map<String, Set<Integer>> byTopic = new HashMap<>();
+        Function<String, Set<Integer>> held = topic -> {
+            List<SortedSet<Integer>> some = topology.readers(topic).stream()
+                    .flatMap(id -> Stream.ofNullable(active.byKey().get(id)))
+                    .toList();
+            return some.size() == 1
+                    ? some.get(0)
+                    : some.stream().flatMap(Set::stream).collect(Collectors.toSet());
+        };
+        return partition -> byTopic.computeIfAbsent(partition.topic(), held).contains(partition.partition());
     }
 }

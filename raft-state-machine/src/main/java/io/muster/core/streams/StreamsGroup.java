@@ -5,6 +5,7 @@ import io.muster.core.GroupDraft;
 import io.muster.core.GroupRecord;
 import io.muster.core.GroupState;
 import io.muster.core.GroupType;
+import io.muster.core.StreamsGroupRecord;
 import io.muster.core.StreamsGroupRecord.GroupSet;
 import io.muster.core.StreamsGroupRecord.TopologyDescriptionSet;
 import io.muster.core.StreamsGroupRecord.TopologySet;
@@ -12,7 +13,9 @@ import io.muster.core.Topology;
 import io.muster.core.TypedGroup;
 import java.util.ArrayList;
 import java.util.List;
+import java.util.Objects;
 import java.util.Optional;
+import java.util.SortedMap;
 import java.util.SortedSet;
 import java.util.TreeMap;
 
@@ -73,7 +76,7 @@ record StreamsGroup(GroupSet status, Topologies topologies, StreamsMembers membe
     @Override
     public List<GroupRecord> sharedRecords() {
         List<GroupRecord> records = new ArrayList<>(List.of(status));
-        topologies.byEpoch().values().forEach(topology -> records.add(new TopologySet(topology)));
+        topologies.byEpoch().values().forEach(indexed -> records.add(new TopologySet(indexed.topology())));
         topologies.descriptions().forEach((epoch, text) -> records.add(new TopologyDescriptionSet(epoch, text)));
         return records;
     }
@@ -85,10 +88,13 @@ record StreamsGroup(GroupSet status, Topologies topologies, StreamsMembers membe
 
     /** The topology that a member has; the group's if its own is not known. */
     Topology topologyOf(StreamsMember member) {
-        return topologies
-                .find(member.profile().topologyEpoch())
-                .or(this::topology)
-                .orElseThrow();
+        return indexedTopologyOf(member.profile()).topology();
+    }
+
+    IndexedTopology indexedTopologyOf(StreamsGroupRecord.MemberSet member) {
+        SortedMap<Integer, IndexedTopology> all = topologies.byEpoch();
+        IndexedTopology own = all.get(member.topologyEpoch());
+        return own == null ? Objects.requireNonNull(all.get(all.lastKey())) : own;
     }
 
     /** The older topology that stays in force until the newest is ready, provided that a member still uses it. */

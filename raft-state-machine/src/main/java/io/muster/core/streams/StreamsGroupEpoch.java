@@ -13,6 +13,7 @@ import io.muster.core.Topology;
 import io.muster.core.group.EpochRecords;
 import io.muster.core.group.MemberRemoval;
 import java.util.Objects;
+import java.util.Optional;
 import java.util.SortedMap;
 import java.util.SortedSet;
 import java.util.TreeMap;
@@ -25,6 +26,9 @@ final class StreamsGroupEpoch {
 
     private static final Derivation<Topology, Boolean> TOPICS_CHANGED =
             new Derivation<>(StreamsGroupEpoch::topicsChanged);
+    private static final Derivation<Topologies, Optional<SortedMap<String, TopicInfo>>> NEW_BASIS = new Derivation<>(
+            (draft, topologies) -> Optional.of(KnownTopics.of(draft).existing(topologies.requiredTopics()))
+                    .filter(basis -> !basis.equals(draft.group().topicBasis())));
     private static final Derivation<GroupSet, String> CONFIG_CHANGES =
             new Derivation<>(StreamsGroupEpoch::configChanges);
 
@@ -51,9 +55,9 @@ final class StreamsGroupEpoch {
 
     private static void raise(GroupDraft draft, Reason reason, String memberId, String detail, SeenConfigs configs) {
         StreamsGroup group = StreamsGroup.of(draft);
-        SortedMap<String, TopicInfo> basis = KnownTopics.of(draft).existing(group.topicsOfInterest());
+
         ConfiguredTopology inForce = TopologyStanding.of(draft).inForce();
-        EpochRecords.setBasis(draft, basis);
+        NEW_BASIS.of(draft, group.topologies()).ifPresent(basis -> EpochRecords.setBasis(draft, basis));
         GroupSet status = group.status();
         boolean empty = group.isEmpty();
         int epoch = status.groupEpoch() + 1;

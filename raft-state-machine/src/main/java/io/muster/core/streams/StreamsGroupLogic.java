@@ -31,12 +31,12 @@ import java.util.SortedMap;
 /** Decides for Streams groups (KIP-1071). */
 public final class StreamsGroupLogic extends MemberGroupLogic<StreamsCommand, StreamsGroupRecord> {
     private final StreamsMembership membership;
-    private final StreamsHeartbeatAnswers answers;
+    private final ClaimRules claims;
 
     public StreamsGroupLogic(ClaimRules claims) {
         super(GroupType.STREAMS, StreamsGroupEpoch.REMOVAL);
         this.membership = new StreamsMembership(claims);
-        this.answers = new StreamsHeartbeatAnswers(claims);
+        this.claims = claims;
     }
 
     @Override
@@ -105,6 +105,7 @@ public final class StreamsGroupLogic extends MemberGroupLogic<StreamsCommand, St
             StreamsGroupEpoch.raiseIfDue(draft, standing.inForce());
             assign(draft, standing.inForce());
         }
+        StreamsHeartbeatAnswers answers = new StreamsHeartbeatAnswers(claims);
         boolean founding = !draft.before().exists();
         for (Map.Entry<Integer, Arrival> entry : open.entrySet()) {
             answers.answer(draft, entry.getKey(), entry.getValue(), standing, founding);
@@ -168,7 +169,7 @@ public final class StreamsGroupLogic extends MemberGroupLogic<StreamsCommand, St
         StreamsGroup streams = StreamsGroup.of(group);
         return !streams.isEmpty()
                 && streams.topologies().byEpoch().values().stream()
-                        .anyMatch(topology -> topology.allSources().contains(topic));
+                        .anyMatch(topology -> !topology.readers(topic).isEmpty());
     }
 
     private static void assign(GroupDraft draft, ConfiguredTopology configured) {

@@ -1,13 +1,16 @@
 package io.muster.core.streams;
 
+import io.muster.core.ClientLimit;
 import io.muster.core.GroupDraft;
 import io.muster.core.GroupError;
 import io.muster.core.Partitions;
 import io.muster.core.Response.Refused;
+import io.muster.core.StreamsGroupRecord.TaskOffsetsSet;
 import io.muster.core.StreamsHeartbeat;
 import io.muster.core.TaskAssignment;
 import io.muster.core.TaskOffset;
 import io.muster.core.Topology;
+import io.muster.core.group.Counts;
 import io.muster.core.group.GroupValidation;
 import java.util.HashSet;
 import java.util.List;
@@ -32,7 +35,7 @@ final class StreamsGroupValidation {
         StreamsGroup group = StreamsGroup.of(draft);
         return GroupValidation.refusal(draft, heartbeat)
                 .or(() -> heartbeat.joins() ? topologyRefusal(group, heartbeat) : tasksRefusal(draft, group, heartbeat))
-                .or(() -> offsetsRefusal(heartbeat));
+                .or(() -> offsetsRefusal(group, heartbeat));
     }
 
     /** KIP-1071: the next topology epoch updates the group's topology. A known member may rejoin with its old one. */
@@ -44,7 +47,7 @@ final class StreamsGroupValidation {
         int epoch = group.topology().get().epoch();
         if (sent.epoch() > epoch) {
             return sent.epoch() - epoch == 1
-                    ? Optional.empty()
+                    ? updateRefusal(group, join, sent)
                     : refused(
                             GroupError.STREAMS_INVALID_TOPOLOGY_EPOCH,
                             "The topology epoch " + sent.epoch() + " is too high: the group's is " + epoch
@@ -69,6 +72,24 @@ final class StreamsGroupValidation {
                         "The topology differs from the group's topology of the same epoch " + sent.epoch()
                                 + "; a changed topology needs the next epoch.")
                 : Optional.empty();
+    }
+
+    /** Every topology that stays in use costs work whenever a topic changes. */
+    private static Optional<Refused> updateRefusal(StreamsGroup group, StreamsHeartbeat join, Topology sent) {
+        Counts<Integer> users = group.members()
+                .topologyEpochs()
+                .minus(group.members()
+                        .find(join.memberId())
+                        .map(member -> List.of(member.profile().topologyEpoch()))
+                        .orElse(List.of()));
+        List<Topology> staying = users.byKey().keys().stream()
+                .flatMap(epoch -> group.topologies().find(epoch).stream())
+                .toList();
+        return ClientLimit.TOPOLOGIES_IN_USE
+                .refusal(staying.size() + 1L)
+                .or(() -> ClientLimit.TOPOLOGY_TOPICS_IN_USE.refusal(sent.topicCount()
+                        + staying.stream().mapToLong(Topology::topicCount).sum()))
+                .flatMap(message -> refused(GroupError.STREAMS_INVALID_TOPOLOGY_EPOCH, message));
     }
 
     private static Optional<Refused> tasksRefusal(GroupDraft draft, StreamsGroup group, StreamsHeartbeat heartbeat) {
@@ -120,11 +141,18 @@ final class StreamsGroupValidation {
         return Optional.empty();
     }
 
-    private static Optional<Refused> offsetsRefusal(StreamsHeartbeat heartbeat) {
-        return heartbeat.leaves()
-                ? Optional.empty()
-                : offsetsRefusal(heartbeat.offsets().offsets())
-                        .or(() -> offsetsRefusal(heartbeat.offsets().endOffsets()));
+    private static Optional<Refused> offsetsRefusal(StreamsGroup group, StreamsHeartbeat heartbeat) {
+        StreamsHeartbeat.OffsetReport report = heartbeat.offsets();
+        if (heartbeat.leaves() || report.equals(StreamsHeartbeat.OffsetReport.UNCHANGED)) {
+            return Optional.empty();
+        }
+        TaskOffsetsSet before = group.members().offsetsOf(heartbeat.memberId());
+        int growth = ReportedTasks.sizeOf(TaskOffsets.updated(before, report)) - ReportedTasks.sizeOf(before);
+        return ClientLimit.GROUP_TASK_OFFSETS
+                .refusal(growth > 0 ? group.members().reported().size() + growth : 0)
+                .flatMap(message -> refused(GroupError.INVALID_REQUEST, message))
+                .or(() -> offsetsRefusal(report.offsets()))
+                .or(() -> offsetsRefusal(report.endOffsets()));
     }
 
     private static Optional<Refused> offsetsRefusal(@Nullable List<TaskOffset> offsets) {

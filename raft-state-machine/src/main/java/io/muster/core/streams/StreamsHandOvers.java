@@ -4,16 +4,28 @@ import io.muster.core.ClaimRules;
 import io.muster.core.CommitCommand.TopicPartition;
 import io.muster.core.GroupDraft;
 import io.muster.core.Topology;
+import io.muster.core.Topology.Subtopology;
+import java.util.HashMap;
+import java.util.List;
+import java.util.Map;
 import java.util.function.BiPredicate;
+import java.util.function.Function;
 
 /** Whether tasks may change hands: nobody else can commit any of the partitions that they read. */
 record StreamsHandOvers(ClaimRules claims) {
     /** Tests, by subtopology id and partition number, whether this member may take a task. */
     BiPredicate<String, Integer> to(GroupDraft draft, String memberId, Topology topology) {
-        return (subtopologyId, partition) -> topology.find(subtopologyId)
-                .map(subtopology -> subtopology.allSources().stream()
-                        .allMatch(topic -> claims.mayHandOver(draft, new TopicPartition(topic, partition), memberId)))
-                .orElse(true);
+        Map<String, List<String>> sources = new HashMap<>();
+        Function<String, List<String>> sourcesOf =
+                id -> topology.find(id).map(Subtopology::allSources).orElse(List.of());
+        return (subtopologyId, partition) -> {
+            for (String topic : sources.computeIfAbsent(subtopologyId, sourcesOf)) {
+                if (!claims.mayHandOver(draft, new TopicPartition(topic, partition), memberId)) {
+                    return false;
+                }
+            }
+            return true;
+        };
     }
 
     /** Whether the group's first task could go to this member. Requests a fence if one is needed. */

@@ -5,6 +5,7 @@ import io.muster.core.ClaimRules;
 import io.muster.core.Endpoint;
 import io.muster.core.GroupConfigs;
 import io.muster.core.GroupDraft;
+import io.muster.core.Partitions;
 import io.muster.core.Response;
 import io.muster.core.Response.StreamsHeartbeatAnswer;
 import io.muster.core.StreamsGroupRecord.CurrentSet;
@@ -17,10 +18,14 @@ import java.util.List;
 import java.util.Objects;
 import java.util.Optional;
 
-/** Moves members that sent heartbeats towards their targets, and answers them. */
+/** Moves members that sent heartbeats towards their targets, and answers them. Lives within one decision. */
 final class StreamsHeartbeatAnswers {
     private final ClaimRules claims;
     private final StreamsHandOvers handOvers;
+    private final MemberEndpoints memberEndpoints = new MemberEndpoints();
+
+    /** One look per decision is enough, as only one gateway is asked at a time. */
+    private boolean endOffsetsChecked;
 
     StreamsHeartbeatAnswers(ClaimRules claims) {
         this.claims = claims;
@@ -84,7 +89,7 @@ final class StreamsHeartbeatAnswers {
                         .isPresent();
     }
 
-    private static StreamsHeartbeatAnswer answer(
+    private StreamsHeartbeatAnswer answer(
             GroupDraft draft,
             StreamsHeartbeat heartbeat,
             StreamsMember before,
@@ -96,7 +101,10 @@ final class StreamsHeartbeatAnswers {
         CurrentSet current = member.current();
         boolean tasksChanged = !current.assigned().equals(before.current().assigned());
         boolean moved = heartbeat.joins() || tasksChanged;
-        Response.EndpointInformation endpoints = MemberEndpoints.inform(
+        if (tasksChanged) {
+            memberEndpoints.onTasksChanged(draft, member);
+        }
+        Response.EndpointInformation endpoints = memberEndpoints.inform(
                 draft,
                 heartbeat.endpointInformationEpoch(),
                 (changed && endpointChanged(draft, member))
@@ -115,7 +123,15 @@ final class StreamsHeartbeatAnswers {
                 moved || heartbeat.repeated() || isBehind(heartbeat, before) ? current.assigned() : null,
                 endpoints,
                 new Response.FollowUps(
-                        TopologyDescriptions.ask(draft, heartbeat, member), topicsToCreate, EndOffsets.request(draft)));
+                        TopologyDescriptions.ask(draft, heartbeat, member), topicsToCreate, endOffsetsToRead(draft)));
+    }
+
+    private Partitions<String> endOffsetsToRead(GroupDraft draft) {
+        if (endOffsetsChecked) {
+            return Partitions.none();
+        }
+        endOffsetsChecked = true;
+        return EndOffsets.request(draft);
     }
 
     /** Whether the member's owned tasks show that it missed its last assignment. Kafka would not resend it. */

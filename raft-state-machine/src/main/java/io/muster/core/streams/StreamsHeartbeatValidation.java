@@ -6,6 +6,7 @@ import io.muster.core.Partitions;
 import io.muster.core.Response.Refused;
 import io.muster.core.StreamsHeartbeat;
 import io.muster.core.StreamsHeartbeat.OwnedTasks;
+import io.muster.core.StreamsLimits;
 import io.muster.core.Topology;
 import io.muster.core.group.HeartbeatValidation;
 import java.util.Optional;
@@ -16,11 +17,15 @@ import org.jspecify.annotations.Nullable;
 final class StreamsHeartbeatValidation {
     private StreamsHeartbeatValidation() {}
 
-    static Optional<Refused> refusal(StreamsHeartbeat heartbeat) {
-        return names(heartbeat)
+    /** @param accepted the group's topologies, which need no second check when each member brings them again */
+    static Optional<Refused> refusal(StreamsHeartbeat heartbeat, Topologies accepted) {
+        Optional<Topology> unchecked =
+                Optional.ofNullable(heartbeat.topology()).filter(sent -> !accepted.contains(sent));
+        return StreamsLimits.refusal(heartbeat)
+                .or(() -> unchecked.flatMap(TopologyValidation::namesRefusal))
                 .or(() -> unsupported(heartbeat))
                 .or(() -> HeartbeatValidation.emptyStrings(heartbeat, true))
-                .or(() -> epoch(heartbeat))
+                .or(() -> epoch(heartbeat, unchecked))
                 .or(() -> tasks(heartbeat.tasks()))
                 .or(() -> unless(
                         heartbeat.joins() || heartbeat.topology() == null,
@@ -36,26 +41,22 @@ final class StreamsHeartbeatValidation {
         return unless(!patterns, "Regular expressions for source topics are not supported yet.");
     }
 
-    private static Optional<Refused> names(StreamsHeartbeat heartbeat) {
-        return Optional.ofNullable(heartbeat.topology()).flatMap(TopologyValidation::namesRefusal);
-    }
-
-    private static Optional<Refused> epoch(StreamsHeartbeat heartbeat) {
+    private static Optional<Refused> epoch(StreamsHeartbeat heartbeat, Optional<Topology> unchecked) {
         return HeartbeatValidation.epoch(
                 heartbeat,
-                () -> join(heartbeat),
+                () -> join(heartbeat, unchecked),
                 "MemberEpoch is " + heartbeat.memberEpoch() + ", but must be greater than or equal to -2.");
     }
 
-    private static Optional<Refused> join(StreamsHeartbeat heartbeat) {
+    private static Optional<Refused> join(StreamsHeartbeat heartbeat, Optional<Topology> unchecked) {
         OwnedTasks tasks = heartbeat.tasks();
         Topology topology = heartbeat.topology();
         return unless(isNone(tasks.active()), "ActiveTasks must be empty when (re-)joining.")
                 .or(() -> unless(isNone(tasks.standby()), "StandbyTasks must be empty when (re-)joining."))
                 .or(() -> unless(isNone(tasks.warmup()), "WarmupTasks must be empty when (re-)joining."))
                 .or(() -> unless(topology != null, "Topology must be non-null when (re-)joining."))
-                .or(() -> Optional.ofNullable(topology).flatMap(TopologyValidation::countRefusal))
-                .or(() -> Optional.ofNullable(topology).flatMap(TopologyValidation::ambiguityRefusal));
+                .or(() -> unchecked.flatMap(TopologyValidation::countRefusal))
+                .or(() -> unchecked.flatMap(TopologyValidation::ambiguityRefusal));
     }
 
     private static Optional<Refused> tasks(OwnedTasks tasks) {

@@ -84,11 +84,7 @@ record StreamsMembers(
     StreamsMembers with(CurrentSet set) {
         String id = set.memberId();
         var next = index.withCurrent(set);
-        boolean sameTasks = index.current(id)
-                .filter(old -> old.assigned().equals(set.assigned())
-                        && old.pendingRevocation().equals(set.pendingRevocation()))
-                .isPresent();
-        TaskHolders held = sameTasks ? holders : holdersWithout(id).with(set);
+        TaskHolders held = holders.replace(id, heldBy(id), set.assigned().plus(set.pendingRevocation()));
         return new StreamsMembers(next, offsets, reported, topologyEpochs, held, endpoints, recounted(id, next));
     }
 
@@ -115,7 +111,7 @@ record StreamsMembers(
                 offsets.without(id),
                 reported.replace(offsetsOf(id), TaskOffsetsSet.none(id)),
                 epochsWithout(id),
-                holdersWithout(id),
+                holders.replace(id, heldBy(id), TaskAssignment.EMPTY),
                 endpoints.without(id),
                 recounted(id, next));
     }
@@ -144,7 +140,7 @@ record StreamsMembers(
                 offsetsOf(id));
     }
 
-    private TaskOffsetsSet offsetsOf(String id) {
+    TaskOffsetsSet offsetsOf(String id) {
         return offsets.find(id).orElseGet(() -> TaskOffsetsSet.none(id));
     }
 
@@ -154,7 +150,9 @@ record StreamsMembers(
                 .orElse(topologyEpochs);
     }
 
-    private TaskHolders holdersWithout(String memberId) {
-        return index.current(memberId).map(holders::without).orElse(holders);
+    private TaskAssignment heldBy(String memberId) {
+        return index.current(memberId)
+                .map(current -> current.assigned().plus(current.pendingRevocation()))
+                .orElse(TaskAssignment.EMPTY);
     }
 }

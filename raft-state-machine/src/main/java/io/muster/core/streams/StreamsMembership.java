@@ -2,6 +2,7 @@ package io.muster.core.streams;
 
 import io.muster.core.Arrival;
 import io.muster.core.ClaimRules;
+import io.muster.core.Derivation;
 import io.muster.core.GroupConfigs;
 import io.muster.core.GroupDraft;
 import io.muster.core.HistoryEntry.Reason;
@@ -26,10 +27,12 @@ import io.muster.core.group.MemberRemoval;
 import java.util.Objects;
 import java.util.Optional;
 import java.util.SortedSet;
-import java.util.TreeSet;
 
 /** Applies the joins, updates and leaves in heartbeats. Assignments are answered in a later step. */
 final class StreamsMembership {
+    private static final Derivation<SortedSet<String>, Boolean> ALL_KNOWN =
+            new Derivation<>((draft, names) -> names.stream().noneMatch(KnownTopics.of(draft)::isUnknown));
+
     private final ClaimRules claims;
     private final StreamsHandOvers handOvers;
 
@@ -42,8 +45,9 @@ final class StreamsMembership {
         if (StreamsGroupValidation.isValidKeepAlive(StreamsGroup.of(draft), heartbeat)) {
             return;
         }
-        Optional<Refused> refusal =
-                StreamsHeartbeatValidation.refusal(heartbeat).or(() -> groupRefusal(draft, heartbeat));
+        Optional<Refused> refusal = StreamsHeartbeatValidation.refusal(
+                        heartbeat, StreamsGroup.of(draft).topologies())
+                .or(() -> groupRefusal(draft, heartbeat));
         if (refusal.isPresent()) {
             draft.reply(index, refusal.get());
         } else if (heartbeat.leaves()) {
@@ -66,7 +70,8 @@ final class StreamsMembership {
     /** Refuses a topology that can never be configured. As in Kafka, missing or mismatched topics are reported first. */
     private static boolean isSound(GroupDraft draft, int index, Arrival arrival, StreamsHeartbeat heartbeat) {
         Topology sent = Objects.requireNonNull(heartbeat.topology());
-        Optional<String> flaw = TopologyValidation.structureFlaw(sent);
+        Optional<String> flaw =
+                StreamsGroup.of(draft).topologies().indexOf(sent).flaw();
         if (flaw.isEmpty()) {
             return true;
         }
@@ -84,12 +89,12 @@ final class StreamsMembership {
 
     /** Requests the claim and the topic metadata together, and waits for both. */
     private boolean mayJoin(GroupDraft draft, int index, Arrival arrival, StreamsHeartbeat heartbeat) {
-        TreeSet<String> required = new TreeSet<>(StreamsGroup.of(draft).topicsOfInterest());
-        required.addAll(Objects.requireNonNull(heartbeat.topology()).requiredTopics());
+        Topology sent = Objects.requireNonNull(heartbeat.topology());
+        SortedSet<String> required = StreamsGroup.of(draft).topologies().requiredTopicsWith(sent);
         // The stored topics of an empty group may be days old: the application may have been reset since.
         boolean known = StreamsGroup.of(draft).isEmpty()
                 ? required.stream().allMatch(draft.context().topics()::knows)
-                : KnownTopics.of(draft).unknownAmong(required).isEmpty();
+                : ALL_KNOWN.of(draft, required);
         boolean admitted = claims.admitsJoin(draft, index, arrival);
         if (draft.isAnswered(index)) {
             return false;

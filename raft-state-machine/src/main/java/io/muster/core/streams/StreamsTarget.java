@@ -24,27 +24,27 @@ record StreamsTarget(StreamsGroup computedFor, SortedMap<String, TaskAssignment>
     /**
      * Computes the target of this group.
      *
-     * @param tasks the assignor's input; empty if the group is not ready
+     * @param input empty if the group is not ready
      */
-    record Computation(
-            StreamsGroup group, TaskAssignor assignor, Optional<TaskAssignor.Tasks> tasks, FreezeState freeze)
+    record Computation(StreamsGroup group, TaskAssignor assignor, Optional<AssignorInput> input, FreezeState freeze)
             implements TargetComputation {
         @Override
         public StreamsTarget compute() {
-            return tasks.filter(unused -> freeze.isFrozen())
+            return input.filter(unused -> freeze.isFrozen())
+                    .map(AssignorInput::tasks)
                     .flatMap(this::frozen)
                     .orElseGet(this::byAssignor);
         }
 
         /** A topology update is left to the assignor, which knows what members of other epochs may run. */
-        private Optional<StreamsTarget> frozen(TaskAssignor.Tasks input) {
-            if (!input.members().values().stream().allMatch(TaskAssignor.Member::takesNew)) {
+        private Optional<StreamsTarget> frozen(TaskAssignor.Tasks tasks) {
+            if (!tasks.members().values().stream().allMatch(TaskAssignor.Member::takesNew)) {
                 return Optional.empty();
             }
             List<FrozenTarget.Holder> holders = group.members().all().stream()
                     .map(member -> new FrozenTarget.Holder(member.origin(), member.target(), subtopology -> true))
                     .toList();
-            Map<String, Integer> counts = input.subtopologies().stream()
+            Map<String, Integer> counts = tasks.subtopologies().stream()
                     .collect(Collectors.toMap(TaskAssignor.Subtopology::id, TaskAssignor.Subtopology::taskCount));
             return FrozenTarget.of(freeze, holders, counts)
                     .map(kept -> new StreamsTarget(group, kept.byMember(), kept.filled()));
@@ -53,7 +53,7 @@ record StreamsTarget(StreamsGroup computedFor, SortedMap<String, TaskAssignment>
         /** The assignor's target, whether or not the group is frozen. */
         StreamsTarget byAssignor() {
             TreeMap<String, TaskAssignment> target = new TreeMap<>();
-            tasks.ifPresent(some -> target.putAll(assignor.assign(some)));
+            input.ifPresent(some -> target.putAll(assignor.assign(some.tasks())));
             if (target.size() < group.members().size()) {
                 group.members().all().forEach(member -> target.putIfAbsent(member.id(), TaskAssignment.EMPTY));
             }

@@ -23,6 +23,9 @@ import java.util.function.Supplier;
 
 /** Computes the target of a group epoch once it is due. */
 final class StreamsTargetAssignments {
+    /** An assignor that follows lag repeats its work while tasks wait for standbys. */
+    private static final int USUAL_ROUNDS = 3;
+
     private StreamsTargetAssignments() {}
 
     /** The assignor that the group's config names. */
@@ -57,9 +60,22 @@ final class StreamsTargetAssignments {
     /** Computes and records the target, in the background if it is large. A group that is not ready gets an empty target. */
     static void compute(GroupDraft draft, ConfiguredTopology configured) {
         Supplier<StreamsTarget.Computation> computation = () -> computation(draft, configured, assignor(draft.group()));
-        if (!LargeTargets.areComputedAside(draft, configured.taskCount(), computation)) {
+        if (!LargeTargets.areComputedAside(draft, shares(draft, configured), computation)) {
             adopt(draft, computation.get().compute(), configured);
         }
+    }
+
+    /** The assignor's work, counted in tasks without copies. */
+    private static long shares(GroupDraft draft, ConfiguredTopology configured) {
+        StreamsGroup group = StreamsGroup.of(draft);
+        long standbys = configured.taskCount()
+                * group.status().numStandbyReplicas()
+                * (1 + GroupConfigs.rackAwareTags(draft.group()).size());
+        long rounds = followsLag(draft) && standbys > 0 ? USUAL_ROUNDS : 1;
+        return rounds
+                * (configured.taskCount()
+                        + standbys
+                        + (configured.isReady() ? group.members().reported().size() : 0));
     }
 
     private static StreamsTarget.Computation computation(
@@ -67,7 +83,7 @@ final class StreamsTargetAssignments {
         return new StreamsTarget.Computation(
                 StreamsGroup.of(draft),
                 assignor,
-                configured.isReady() ? Optional.of(tasks(draft, configured)) : Optional.empty(),
+                configured.isReady() ? Optional.of(AssignorInput.of(draft, configured)) : Optional.empty(),
                 draft.group().freeze());
     }
 
@@ -120,50 +136,23 @@ final class StreamsTargetAssignments {
         return assignor(draft.group()).followsLag();
     }
 
-    /** Whether a new target would move an active task. Assumed to be true for large groups. */
+    /**
+     * Whether a new target would move an active task. Assumed to be true for large groups, and once a decision may have tried as much as
+     * one large target: each earlier try followed a record.
+     */
     static boolean wouldMoveActive(GroupDraft draft) {
         ConfiguredTopology configured = TopologyStanding.of(draft).inForce();
         if (!configured.isReady() || draft.group().freeze().isFrozen()) {
             return false;
         }
-        if (LargeTargets.isLarge(draft, configured.taskCount())) {
+        if (LargeTargets.isLarge(draft, shares(draft, configured) * Math.max(1, draft.recordCount()))) {
             return true;
         }
-        SortedMap<String, TaskAssignment> target = assignor(draft.group()).assign(tasks(draft, configured));
+        SortedMap<String, TaskAssignment> target = assignor(draft.group())
+                .assign(AssignorInput.of(draft, configured).tasks());
         return StreamsGroup.of(draft).members().all().stream()
                 .anyMatch(member -> !target.getOrDefault(member.id(), TaskAssignment.EMPTY)
                         .active()
                         .equals(member.target().active()));
-    }
-
-    private static TaskAssignor.Tasks tasks(GroupDraft draft, ConfiguredTopology configured) {
-        StreamsGroup group = StreamsGroup.of(draft);
-        LocalStates states = LocalStates.of(draft);
-        TreeMap<String, TaskAssignor.Member> members = new TreeMap<>();
-        int epoch = configured.topology().epoch();
-        group.members().all().forEach(member -> members.put(member.id(), assignable(member, epoch, states)));
-        List<TaskAssignor.Subtopology> subtopologies = configured.topology().subtopologies().stream()
-                .map(subtopology -> new TaskAssignor.Subtopology(
-                        subtopology.id(),
-                        configured.taskCounts().getOrDefault(subtopology.id(), 0),
-                        !subtopology.stateChangelogTopics().isEmpty()))
-                .toList();
-        TaskAssignor.Copies copies = new TaskAssignor.Copies(
-                group.status().numStandbyReplicas(),
-                draft.config(GroupConfigs.STREAMS_NUM_WARMUP_REPLICAS),
-                GroupConfigs.rackAwareTags(draft.group()));
-        return new TaskAssignor.Tasks(members, subtopologies, copies);
-    }
-
-    /** Members of an older topology keep what they have and get nothing new; those of a newer one can run nothing yet. */
-    private static TaskAssignor.Member assignable(StreamsMember member, int epochInForce, LocalStates states) {
-        int epoch = member.profile().topologyEpoch();
-        TaskAssignment previous = epoch > epochInForce ? TaskAssignment.EMPTY : member.target();
-        return new TaskAssignor.Member(
-                member.profile().processId(),
-                previous,
-                member.profile().clientTags(),
-                epoch == epochInForce,
-                states.of(member));
     }
 }

@@ -2,11 +2,11 @@ package io.muster.core.streams;
 
 import io.muster.core.Partitions;
 import io.muster.core.PersistentMap;
-import io.muster.core.StreamsGroupRecord.CurrentSet;
 import io.muster.core.TaskAssignment;
 import io.muster.core.Topology.TaskId;
 import java.util.ArrayList;
 import java.util.List;
+import org.jspecify.annotations.Nullable;
 
 /**
  * The members that hold each task, including tasks pending revocation.
@@ -17,45 +17,46 @@ import java.util.List;
 record TaskHolders(PersistentMap<TaskId, List<String>> active, PersistentMap<TaskId, List<String>> spare) {
     static final TaskHolders NONE = new TaskHolders(PersistentMap.empty(), PersistentMap.empty());
 
-    TaskHolders with(CurrentSet current) {
-        TaskAssignment held = held(current);
+    /** Replaces what one member holds. Touches only the tasks that differ. */
+    TaskHolders replace(String memberId, TaskAssignment before, TaskAssignment after) {
         return new TaskHolders(
-                with(active, held.active(), current.memberId()),
-                with(spare, held.standby().plus(held.warmup()), current.memberId()));
+                replace(active, memberId, before.active(), after.active()),
+                replace(
+                        spare,
+                        memberId,
+                        before.standby().plus(before.warmup()),
+                        after.standby().plus(after.warmup())));
     }
 
-    TaskHolders without(CurrentSet current) {
-        TaskAssignment held = held(current);
-        return new TaskHolders(
-                without(active, held.active(), current.memberId()),
-                without(spare, held.standby().plus(held.warmup()), current.memberId()));
+    /** The highest partition number among the subtopology's tasks that somebody runs; -1 if there is none. */
+    int highestActive(String subtopologyId) {
+        return active.floorKey(new TaskId(subtopologyId, Integer.MAX_VALUE))
+                .filter(task -> task.subtopologyId().equals(subtopologyId))
+                .map(TaskId::partition)
+                .orElse(-1);
     }
 
-    private static TaskAssignment held(CurrentSet current) {
-        return current.assigned().plus(current.pendingRevocation());
+    private static PersistentMap<TaskId, List<String>> replace(
+            PersistentMap<TaskId, List<String>> holders,
+            String memberId,
+            Partitions<String> before,
+            Partitions<String> after) {
+        List<String> alone = List.of(memberId);
+        return holders.changed(
+                        TaskId.of(before.minus(after)), (task, some) -> some == null ? null : without(some, memberId))
+                .changed(TaskId.of(after.minus(before)), (task, some) -> some == null ? alone : with(some, memberId));
     }
 
-    private static PersistentMap<TaskId, List<String>> with(
-            PersistentMap<TaskId, List<String>> holders, Partitions<String> tasks, String memberId) {
-        PersistentMap<TaskId, List<String>> next = holders;
-        for (TaskId task : TaskId.of(tasks)) {
-            List<String> more = new ArrayList<>(next.find(task).orElse(List.of()));
-            more.add(memberId);
-            more.sort(null);
-            next = next.with(task, List.copyOf(more));
-        }
-        return next;
+    private static List<String> with(List<String> holders, String memberId) {
+        List<String> more = new ArrayList<>(holders);
+        more.add(memberId);
+        more.sort(null);
+        return List.copyOf(more);
     }
 
-    private static PersistentMap<TaskId, List<String>> without(
-            PersistentMap<TaskId, List<String>> holders, Partitions<String> tasks, String memberId) {
-        PersistentMap<TaskId, List<String>> next = holders;
-        for (TaskId task : TaskId.of(tasks)) {
-            List<String> left = next.find(task).orElse(List.of()).stream()
-                    .filter(holder -> !holder.equals(memberId))
-                    .toList();
-            next = left.isEmpty() ? next.without(task) : next.with(task, left);
-        }
-        return next;
+    private static @Nullable List<String> without(List<String> holders, String memberId) {
+        List<String> left = new ArrayList<>(holders);
+        left.remove(memberId);
+        return left.isEmpty() ? null : List.copyOf(left);
     }
 }

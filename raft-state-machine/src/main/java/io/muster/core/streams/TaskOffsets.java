@@ -9,36 +9,38 @@ import io.muster.core.StreamsHeartbeat;
 import io.muster.core.TaskAssignment;
 import io.muster.core.Topology.TaskId;
 import io.muster.core.group.EpochRecords;
+import java.util.Collection;
 import java.util.HashSet;
 import java.util.Map;
+import java.util.Objects;
 import java.util.Set;
-import java.util.TreeMap;
 
 /** Records the task offsets that members report, and triggers a rebalance when caught-up copies would move a task. */
 final class TaskOffsets {
     private TaskOffsets() {}
 
+    /** A member's offsets after this report. */
+    static TaskOffsetsSet updated(TaskOffsetsSet before, StreamsHeartbeat.OffsetReport report) {
+        return new TaskOffsetsSet(
+                before.memberId(),
+                Objects.requireNonNullElse(report.offsets(), before.offsets()),
+                Objects.requireNonNullElse(report.endOffsets(), before.endOffsets()));
+    }
+
     static void applyReport(GroupDraft draft, StreamsHeartbeat heartbeat) {
         StreamsGroup group = StreamsGroup.of(draft);
         TaskOffsetsSet before =
                 group.members().find(heartbeat.memberId()).orElseThrow().offsets();
-        TaskOffsetsSet after = new TaskOffsetsSet(
-                heartbeat.memberId(),
-                heartbeat.offsets().offsets() == null
-                        ? before.offsets()
-                        : heartbeat.offsets().offsets(),
-                heartbeat.offsets().endOffsets() == null
-                        ? before.endOffsets()
-                        : heartbeat.offsets().endOffsets());
+        TaskOffsetsSet after = updated(before, heartbeat.offsets());
         boolean reportsNow = heartbeat.offsets().offsets() != null
                 && !group.members().offsets().containsKey(heartbeat.memberId());
         if (!reportsNow && after.equals(before)) {
             return;
         }
-        Set<String> affected = new HashSet<>(Set.of(heartbeat.memberId()));
-        ReportedTasks.tasksOf(before, after)
-                .forEach(task -> affected.addAll(group.members().reported().reporters(task)));
-        reassessAfter(draft, affected, () -> {
+        Set<TaskId> withEnds = new HashSet<>();
+        before.endOffsets().forEach(end -> withEnds.add(TaskId.of(end)));
+        after.endOffsets().forEach(end -> withEnds.add(TaskId.of(end)));
+        reassessAfter(draft, Set.of(heartbeat.memberId()), withEnds, () -> {
             draft.emit(after);
             if (!after.offsets().equals(before.offsets())) {
                 EndOffsets.readAgain(draft);
@@ -50,26 +52,20 @@ final class TaskOffsets {
      * Runs the change, and raises the group epoch if newly caught-up copies would move a task. Copies that catch up while that epoch's
      * target is pending only add history entries.
      *
-     * @param affected the members whose lag the change may affect
+     * @param reporters the members whose report the change replaces
+     * @param tasks the tasks whose end offset the change may affect
      */
-    static void reassessAfter(GroupDraft draft, Set<String> affected, Runnable change) {
+    static void reassessAfter(GroupDraft draft, Set<String> reporters, Collection<TaskId> tasks, Runnable change) {
         boolean isBehind = StreamsTargetAssignments.isBehind(draft);
         if (!StreamsTargetAssignments.followsLag(draft) || (isBehind && !isDueToCopies(draft))) {
             change.run();
             return;
         }
-        Map<String, Partitions<String>> before = LocalStates.of(draft).caughtUp(affected);
+        LocalStates before = LocalStates.of(draft);
         change.run();
-        Map<String, Partitions<String>> after = LocalStates.of(draft).caughtUp(affected);
-        Map<String, Partitions<String>> gained = new TreeMap<>();
-        after.forEach((id, tasks) -> {
-            Partitions<String> more = tasks.minus(before.getOrDefault(id, Partitions.none()));
-            if (!more.isEmpty()) {
-                gained.put(id, more);
-            }
-        });
+        Map<String, Partitions<String>> gained = LocalStates.of(draft).gainedSince(before, reporters, tasks);
         if (!gained.isEmpty() && (isBehind || StreamsTargetAssignments.wouldMoveActive(draft))) {
-            gained.forEach((id, tasks) -> recordCaughtUp(draft, id, describe(tasks)));
+            gained.forEach((id, some) -> recordCaughtUp(draft, id, describe(some)));
         }
     }
 
@@ -96,8 +92,6 @@ final class TaskOffsets {
     }
 
     private static String describe(Partitions<String> tasks) {
-        return "tasks "
-                + HistoryMessages.some(
-                        TaskId.of(tasks).stream().map(TaskId::toString).toList());
+        return "tasks " + HistoryMessages.some(TaskId.of(tasks));
     }
 }

@@ -14,13 +14,21 @@ import java.util.TreeSet;
  * A group's topologies by epoch. The newest is the group's topology; older ones stay while members use them.
  *
  * @param descriptions the textual forms that members pushed, each by its topology's epoch
+ * @param requiredTopics all topics that any of them needs
  */
-record Topologies(SortedMap<Integer, Topology> byEpoch, SortedMap<Integer, Bytes> descriptions) {
-    static final Topologies NONE = new Topologies(new TreeMap<>(), new TreeMap<>());
+record Topologies(
+        SortedMap<Integer, IndexedTopology> byEpoch,
+        SortedMap<Integer, Bytes> descriptions,
+        SortedSet<String> requiredTopics) {
+    static final Topologies NONE = of(new TreeMap<>(), new TreeMap<>());
 
-    Topologies {
-        byEpoch = Collections.unmodifiableSortedMap(byEpoch);
-        descriptions = Collections.unmodifiableSortedMap(descriptions);
+    private static Topologies of(SortedMap<Integer, IndexedTopology> byEpoch, SortedMap<Integer, Bytes> descriptions) {
+        TreeSet<String> topics = new TreeSet<>();
+        byEpoch.values().forEach(indexed -> topics.addAll(indexed.topology().requiredTopics()));
+        return new Topologies(
+                Collections.unmodifiableSortedMap(byEpoch),
+                Collections.unmodifiableSortedMap(descriptions),
+                Collections.unmodifiableSortedSet(topics));
     }
 
     /** The group's topology; empty before the first join and after an operator reset it. */
@@ -29,37 +37,50 @@ record Topologies(SortedMap<Integer, Topology> byEpoch, SortedMap<Integer, Bytes
     }
 
     Optional<Topology> find(int epoch) {
-        return Optional.ofNullable(byEpoch.get(epoch));
+        return Optional.ofNullable(byEpoch.get(epoch)).map(IndexedTopology::topology);
     }
 
     boolean areMany() {
         return byEpoch.size() > 1;
     }
 
-    /** All topics that any of them needs. */
-    SortedSet<String> requiredTopics() {
-        TreeSet<String> topics = new TreeSet<>();
-        byEpoch.values().forEach(topology -> topics.addAll(topology.requiredTopics()));
+    boolean contains(Topology topology) {
+        return find(topology.epoch()).filter(topology::equals).isPresent();
+    }
+
+    /** The required topics once a valid join has brought this topology. */
+    SortedSet<String> requiredTopicsWith(Topology topology) {
+        if (byEpoch.containsKey(topology.epoch())) {
+            return requiredTopics;
+        }
+        SortedSet<String> topics = topology.requiredTopics();
+        topics.addAll(requiredTopics);
         return topics;
     }
 
+    /** The index of a topology that is one of them, or that a valid join is about to add. */
+    IndexedTopology indexOf(Topology topology) {
+        IndexedTopology known = byEpoch.get(topology.epoch());
+        return known == null ? IndexedTopology.of(topology) : known;
+    }
+
     Topologies with(Topology topology) {
-        TreeMap<Integer, Topology> next = new TreeMap<>(byEpoch);
-        next.put(topology.epoch(), topology);
-        return new Topologies(next, descriptions);
+        TreeMap<Integer, IndexedTopology> next = new TreeMap<>(byEpoch);
+        next.put(topology.epoch(), IndexedTopology.of(topology));
+        return of(next, descriptions);
     }
 
     Topologies with(TopologyDescriptionSet set) {
         TreeMap<Integer, Bytes> next = new TreeMap<>(descriptions);
         next.put(set.topologyEpoch(), set.description());
-        return new Topologies(byEpoch, next);
+        return new Topologies(byEpoch, Collections.unmodifiableSortedMap(next), requiredTopics);
     }
 
     Topologies without(int epoch) {
-        TreeMap<Integer, Topology> fewer = new TreeMap<>(byEpoch);
+        TreeMap<Integer, IndexedTopology> fewer = new TreeMap<>(byEpoch);
         fewer.remove(epoch);
         TreeMap<Integer, Bytes> fewerDescriptions = new TreeMap<>(descriptions);
         fewerDescriptions.remove(epoch);
-        return new Topologies(fewer, fewerDescriptions);
+        return of(fewer, fewerDescriptions);
     }
 }

@@ -5,11 +5,12 @@ import io.muster.core.GroupDraft;
 import io.muster.core.KnownTopics;
 import io.muster.core.Response.StreamsStatus;
 import io.muster.core.Response.StreamsStatus.Code;
-import io.muster.core.TopicInfo;
+import io.muster.core.TopicCatalogue;
 import io.muster.core.Topology;
 import io.muster.core.Topology.InternalTopic;
 import io.muster.core.Topology.Subtopology;
 import java.util.Collection;
+import java.util.Collections;
 import java.util.HashSet;
 import java.util.List;
 import java.util.Map;
@@ -28,45 +29,91 @@ import java.util.stream.Collectors;
 final class TopologyConfiguration {
     private static final int NAMES_IN_SUMMARY = 3;
 
-    private static final Derivation<Topologies, Map<Integer, ConfiguredTopology>> BY_EPOCH =
-            new Derivation<>((draft, topologies) -> topologies.byEpoch().values().stream()
-                    .collect(
-                            Collectors.toMap(Topology::epoch, topology -> configure(topology, KnownTopics.of(draft)))));
+    private static final Derivation<Topologies, Map<Integer, Outcome>> BY_EPOCH =
+            new Derivation<>((draft, topologies) -> {
+                Map<Integer, Outcome> outcomes = new TreeMap<>();
+                topologies
+                        .byEpoch()
+                        .forEach((epoch, indexed) ->
+                                outcomes.put(epoch, outcome(indexed.topology(), KnownTopics.of(draft))));
+                return Collections.unmodifiableMap(outcomes);
+            });
 
     private TopologyConfiguration() {}
+
+    /** A configuration without regard to the limits on tasks, and the tasks that it has or would have. */
+    private record Fit(ConfiguredTopology configured, TaskVolume volume) {
+        Fit(ConfiguredTopology configured) {
+            this(configured, TaskVolume.NONE);
+        }
+    }
+
+    /**
+     * Limits stop growth, not a group that already runs: an earlier release may have assigned more tasks than they allow.
+     *
+     * @param ifRunning the configuration for a group that was ready with this topology when its epoch was last raised
+     */
+    private record Outcome(ConfiguredTopology ifNew, ConfiguredTopology ifRunning) {
+        ConfiguredTopology in(StreamsGroup group) {
+            return group.status().validatedTopologyEpoch() == ifNew.topology().epoch() ? ifRunning : ifNew;
+        }
+    }
 
     /** One of the group's own topologies, configured for the topics that are known now. */
     static ConfiguredTopology of(GroupDraft draft, Topology topology) {
         return Objects.requireNonNull(
-                BY_EPOCH.of(draft, StreamsGroup.of(draft).topologies()).get(topology.epoch()));
+                        BY_EPOCH.of(draft, StreamsGroup.of(draft).topologies()).get(topology.epoch()))
+                .in(StreamsGroup.of(draft));
     }
 
-    /** Configures a topology, checking for problems in the same order as Kafka. */
+    /** One of the group's own topologies, configured outside of a decision. */
+    static ConfiguredTopology of(StreamsGroup group, Topology topology, KnownTopics topics) {
+        return outcome(topology, topics).in(group);
+    }
+
+    /** Configures a topology that no group runs yet. */
     static ConfiguredTopology configure(Topology topology, KnownTopics topics) {
+        return outcome(topology, topics).ifNew();
+    }
+
+    private static Outcome outcome(Topology topology, KnownTopics topics) {
+        Fit now = fit(topology, topics);
+        Optional<String> excess = now.volume().excess();
+        if (excess.isEmpty()) {
+            return new Outcome(now.configured(), now.configured());
+        }
+        ConfiguredTopology tooLarge =
+                ConfiguredTopology.wrong(topology, Code.INCORRECTLY_PARTITIONED_TOPICS, excess.get());
+        Fit before = fit(topology, new KnownTopics(TopicCatalogue.EMPTY, topics.basis(), topics.withRacks()));
+        return new Outcome(tooLarge, now.volume().isWithin(before.volume()) ? now.configured() : tooLarge);
+    }
+
+    /** Checks for problems in the same order as Kafka. */
+    private static Fit fit(Topology topology, KnownTopics topics) {
         SortedSet<String> external = externalSources(topology);
         TreeSet<String> absent = new TreeSet<>(external);
         absent.removeIf(name -> !topics.isAbsent(name));
         if (!absent.isEmpty()) {
-            return ConfiguredTopology.wrong(
-                    topology, Code.MISSING_SOURCE_TOPICS, "Source topics " + summary(absent) + " are missing.");
+            return new Fit(ConfiguredTopology.wrong(
+                    topology, Code.MISSING_SOURCE_TOPICS, "Source topics " + summary(absent) + " are missing."));
         }
         if (!topics.unknownAmong(external).isEmpty()) {
-            return ConfiguredTopology.undecided(topology);
+            return new Fit(ConfiguredTopology.undecided(topology));
         }
         PartitionCounts counts = new PartitionCounts(topology, topics);
-        if (!counts.decideRepartition()) {
-            return ConfiguredTopology.unsound(topology);
+        if (!counts.coversRepartition()) {
+            return new Fit(ConfiguredTopology.unsound(topology));
         }
         Optional<String> mismatch = counts.enforceCopartition();
         if (mismatch.isPresent()) {
-            return ConfiguredTopology.wrong(topology, Code.INCORRECTLY_PARTITIONED_TOPICS, mismatch.get());
+            return new Fit(ConfiguredTopology.wrong(topology, Code.INCORRECTLY_PARTITIONED_TOPICS, mismatch.get()));
         }
-        if (topology.subtopologies().stream()
-                .anyMatch(subtopology -> subtopology.allSources().isEmpty())) {
-            return ConfiguredTopology.unsound(topology);
+        if (topology.subtopologies().stream().anyMatch(subtopology -> subtopology.sourceCount() == 0)) {
+            return new Fit(ConfiguredTopology.unsound(topology));
         }
         counts.decideChangelogs();
-        return compare(withCounts(topology, counts), topics);
+        Topology counted = withCounts(topology, counts);
+        return new Fit(compare(counted, topics), TaskVolume.of(counted, topics));
     }
 
     static SortedSet<String> externalSources(Topology topology) {
@@ -95,22 +142,20 @@ final class TopologyConfiguration {
     private static ConfiguredTopology compare(Topology counted, KnownTopics topics) {
         SortedMap<String, InternalTopic> wanted = internalTopics(counted);
         for (InternalTopic topic : inKafkasOrder(counted, wanted)) {
-            Optional<TopicInfo> existing = topics.find(topic.name());
-            if (existing.isPresent() && existing.get().partitions() != topic.partitions()) {
+            int existing = topics.partitions(topic.name());
+            if (existing != 0 && existing != topic.partitions()) {
                 return ConfiguredTopology.wrong(
                         counted,
                         Code.INCORRECTLY_PARTITIONED_TOPICS,
                         "Existing topic " + topic.name() + " has different number of partitions: expected "
                                 + topic.partitions() + ", found "
-                                + existing.get().partitions());
+                                + existing);
             }
         }
-        List<InternalTopic> missing = wanted.values().stream()
-                .filter(topic -> topics.isAbsent(topic.name()))
-                .toList();
+        SortedMap<String, InternalTopic> missing = new TreeMap<>(wanted);
+        missing.keySet().removeIf(name -> !topics.isAbsent(name));
         if (!missing.isEmpty()) {
-            String detail = "Internal topics are missing: "
-                    + summary(missing.stream().map(InternalTopic::name).toList());
+            String detail = "Internal topics are missing: " + summary(missing.keySet());
             StreamsStatus problem = new StreamsStatus(Code.MISSING_INTERNAL_TOPICS, detail);
             return new ConfiguredTopology(counted, new TreeMap<>(), Optional.of(problem), missing, Optional.empty());
         }
@@ -146,8 +191,7 @@ final class TopologyConfiguration {
         TreeMap<String, Integer> tasks = new TreeMap<>();
         for (Subtopology subtopology : topology.subtopologies()) {
             int most = subtopology.allSources().stream()
-                    .flatMap(name -> topics.find(name).stream())
-                    .mapToInt(TopicInfo::partitions)
+                    .mapToInt(topics::partitions)
                     .max()
                     .orElse(0);
             tasks.put(subtopology.id(), most);

@@ -1,6 +1,7 @@
 package io.muster.core.streams;
 
 import io.muster.core.Bytes;
+import io.muster.core.ClientLimit;
 import io.muster.core.GroupDraft;
 import io.muster.core.GroupError;
 import io.muster.core.GroupState;
@@ -23,8 +24,6 @@ final class TopologyDescriptions {
 
     /** How long one member is given to push before another is asked, in milliseconds. */
     private static final long PATIENCE_MILLIS = 30_000;
-
-    private static final int LARGEST_BYTES = 1 << 20;
 
     private TopologyDescriptions() {}
 
@@ -49,11 +48,10 @@ final class TopologyDescriptions {
             draft.refuse(index, GroupError.INVALID_REQUEST, mismatch(epoch, group, member.get()));
             return;
         }
-        if (update.description().toArray().length > LARGEST_BYTES) {
-            draft.refuse(
-                    index,
-                    GroupError.STREAMS_TOPOLOGY_DESCRIPTION_UPDATE_FAILED,
-                    "The topology description is larger than " + LARGEST_BYTES + " bytes.");
+        Optional<String> excess = ClientLimit.TOPOLOGY_DESCRIPTION_BYTES.refusal(
+                update.description().size());
+        if (excess.isPresent()) {
+            draft.refuse(index, GroupError.STREAMS_TOPOLOGY_DESCRIPTION_UPDATE_FAILED, excess.get());
             return;
         }
         Optional<Bytes> known =

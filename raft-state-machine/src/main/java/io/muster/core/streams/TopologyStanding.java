@@ -18,7 +18,7 @@ import java.util.function.Function;
 record TopologyStanding(ConfiguredTopology newest, ConfiguredTopology inForce) {
     /** The group must have a topology. */
     static TopologyStanding of(StreamsGroup group, KnownTopics topics) {
-        return of(group, topology -> TopologyConfiguration.configure(topology, topics));
+        return of(group, topology -> TopologyConfiguration.of(group, topology, topics));
     }
 
     /** Uses the topics that are known now. */

@@ -11,6 +11,7 @@ import io.muster.core.StreamsHeartbeat;
 import io.muster.core.TaskAssignment;
 import io.muster.core.Topology;
 import java.util.List;
+import java.util.Map;
 import java.util.Objects;
 import java.util.Optional;
 import java.util.function.BiPredicate;
@@ -52,17 +53,16 @@ final class TopologyUpdates {
         return "topology epoch " + epoch + " is in force" + (topicChanges.isEmpty() ? "" : ": " + topicChanges);
     }
 
-    /** Filters the tasks that a rejoining member may keep: all of them, unless its topology changed. */
+    /** Filters the tasks that a rejoining member may keep: all of them or, if its topology changed, those that the new one has. */
     static TaskAssignment kept(GroupDraft draft, StreamsHeartbeat join, StreamsMember before, TaskAssignment tasks) {
         Topology sent = Objects.requireNonNull(join.topology());
         if (sent.epoch() == before.profile().topologyEpoch()) {
             return tasks;
         }
-        if (!TopologyConfiguration.configure(sent, KnownTopics.of(draft)).isReady()) {
-            return TaskAssignment.EMPTY;
-        }
+        Map<String, Integer> counts =
+                TopologyConfiguration.configure(sent, KnownTopics.of(draft)).taskCounts();
         BiPredicate<String, Integer> exists =
-                (subtopology, partition) -> sent.find(subtopology).isPresent();
+                (subtopology, partition) -> partition < counts.getOrDefault(subtopology, 0);
         return new TaskAssignment(
                 tasks.active().filter(exists),
                 tasks.standby().filter(exists),

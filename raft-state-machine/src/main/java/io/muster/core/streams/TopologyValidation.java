@@ -11,14 +11,12 @@ import java.util.Optional;
 import java.util.Set;
 import java.util.TreeSet;
 import java.util.function.Predicate;
-import java.util.regex.Pattern;
-import java.util.stream.Collectors;
 import java.util.stream.Stream;
 
 /** Validates a topology's structure, regardless of which topics exist. */
 final class TopologyValidation {
     private static final int LONGEST_TOPIC_NAME = 249;
-    private static final Pattern TOPIC_NAME = Pattern.compile("[a-zA-Z0-9._-]+");
+
     private static final List<String> KAFKA_INTERNAL_TOPICS =
             List.of("__consumer_offsets", "__transaction_state", "__share_group_state");
 
@@ -86,11 +84,14 @@ final class TopologyValidation {
 
     /** Why a topology can never be configured, if all its external source topics exist and fit; empty if it can. */
     static Optional<String> structureFlaw(Topology topology) {
-        if (!loopsEnd(topology)) {
+        Set<String> counted = RepartitionFlow.counts(topology, source -> 1).keySet();
+        boolean loopsEnd = topology.subtopologies().stream()
+                .allMatch(subtopology -> counted.containsAll(subtopology.repartitionSinkTopics()));
+        if (!loopsEnd) {
             return Optional.of("Failed to compute number of partitions for all repartition topics. "
                     + "There may be loops in the topology that cannot be resolved.");
         }
-        Set<String> counted = counted(topology);
+
         boolean written = topology.subtopologies().stream()
                 .flatMap(subtopology -> subtopology.repartitionSourceTopics().stream())
                 .allMatch(topic -> counted.contains(topic.name()));
@@ -99,7 +100,7 @@ final class TopologyValidation {
                     + "a repartition source topic is never used as a sink topic.");
         }
         return topology.subtopologies().stream()
-                .filter(subtopology -> subtopology.allSources().isEmpty())
+                .filter(subtopology -> subtopology.sourceCount() == 0)
                 .findFirst()
                 .map(subtopology -> "No source topics found for subtopology " + subtopology.id());
     }
@@ -125,33 +126,6 @@ final class TopologyValidation {
         return indices.stream().allMatch(index -> index >= 0 && index < size);
     }
 
-    private static boolean loopsEnd(Topology topology) {
-        Set<String> counted = counted(topology);
-        return topology.subtopologies().stream()
-                .flatMap(subtopology -> subtopology.repartitionSinkTopics().stream())
-                .allMatch(counted::contains);
-    }
-
-    /** The repartition topics whose partition count follows from the topology if all external source topics exist. */
-    private static Set<String> counted(Topology topology) {
-        TreeSet<String> counted = topology.subtopologies().stream()
-                .flatMap(subtopology -> subtopology.repartitionSourceTopics().stream())
-                .filter(topic -> topic.partitions() != 0)
-                .map(InternalTopic::name)
-                .collect(Collectors.toCollection(TreeSet::new));
-        boolean progress = true;
-        while (progress) {
-            progress = false;
-            for (Subtopology subtopology : topology.subtopologies()) {
-                boolean known = !subtopology.sourceTopics().isEmpty()
-                        || subtopology.repartitionSourceTopics().stream()
-                                .anyMatch(topic -> counted.contains(topic.name()));
-                progress |= known && counted.addAll(subtopology.repartitionSinkTopics());
-            }
-        }
-        return counted;
-    }
-
     private static List<String> namesThat(Topology topology, Predicate<String> matches) {
         return topology.subtopologies().stream()
                 .flatMap(subtopology -> Stream.of(
@@ -159,16 +133,22 @@ final class TopologyValidation {
                                 subtopology.repartitionSinkTopics().stream(),
                                 subtopology.stateChangelogTopics().stream().map(InternalTopic::name))
                         .flatMap(names -> names))
-                .distinct()
                 .filter(matches)
+                .distinct()
                 .toList();
     }
 
     private static boolean isTopicName(String name) {
-        return name.length() <= LONGEST_TOPIC_NAME
-                && !name.equals(".")
-                && !name.equals("..")
-                && TOPIC_NAME.matcher(name).matches();
+        if (name.isEmpty() || name.length() > LONGEST_TOPIC_NAME || name.equals(".") || name.equals("..")) {
+            return false;
+        }
+        for (int place = 0; place < name.length(); place++) {
+            char next = name.charAt(place);
+            if (next > 'z' || !(Character.isLetterOrDigit(next) || next == '.' || next == '_' || next == '-')) {
+                return false;
+            }
+        }
+        return true;
     }
 
     private static Optional<Refused> invalid(String message) {

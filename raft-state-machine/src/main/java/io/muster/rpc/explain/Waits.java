@@ -4,6 +4,7 @@ import static io.muster.rpc.explain.Phrases.capital;
 import static io.muster.rpc.explain.Phrases.count;
 
 import io.muster.core.ClaimOperation;
+import io.muster.core.ClientLimit;
 import io.muster.core.Durations;
 import io.muster.core.FreezeState;
 import io.muster.core.GroupConfigs;
@@ -16,7 +17,7 @@ import io.muster.core.Partitions;
 import io.muster.core.Response;
 import io.muster.core.TaskAssignment;
 import io.muster.core.TimerKey;
-import io.muster.core.Topology;
+import io.muster.core.Topology.TaskId;
 import io.muster.rpc.explain.GroupFacts.MemberFacts;
 import io.muster.rpc.proto.AdminWire.Finding;
 import java.util.Comparator;
@@ -102,6 +103,10 @@ record Waits(GroupFacts facts) {
         }
         if (text.contains(Response.StreamsStatus.Code.MISSING_INTERNAL_TOPICS.name())) {
             return "Muster creates internal topics with the application's credentials. If this lasts, let the application CREATE them, and check that there are enough brokers for its replication.factor.";
+        }
+        if (Stream.of(ClientLimit.TASKS, ClientLimit.TASK_PARTITIONS)
+                .anyMatch(limit -> text.contains("(" + limit.name() + ")"))) {
+            return "Split the application, or give it topics with fewer partitions.";
         }
         if (text.contains(Response.StreamsStatus.Code.INCORRECTLY_PARTITIONED_TOPICS.name())) {
             return "Give joined topics the same number of partitions. If a source topic has grown, reset the application so that its internal topics are created anew.";
@@ -218,17 +223,17 @@ record Waits(GroupFacts facts) {
     /** The members that can take their next step without waiting for another member. */
     private Stream<Finding.Builder> nextHeartbeats() {
         int epoch = facts.group().typed().assignmentEpoch();
-        Set<Map.Entry<String, Integer>> held = new HashSet<>();
+        Set<TaskId> held = new HashSet<>();
         facts.members()
                 .forEach(member -> member.shares()
                         .assigned()
                         .plus(member.shares().pendingRevocation())
                         .active()
-                        .forEach((key, number) -> held.add(Map.entry(key, number))));
+                        .forEach((key, number) -> held.add(new TaskId(key, number))));
         Predicate<MemberFacts> mayStep =
                 member -> !member.isAway() && !member.member().current().isRevoking();
         Predicate<MemberFacts> awaitsFree = member -> !member.awaited()
-                .filter((key, number) -> !held.contains(Map.entry(key, number)))
+                .filter((key, number) -> !held.contains(new TaskId(key, number)))
                 .isEmpty();
         Predicate<MemberFacts> awaitsOnlyCopies =
                 member -> member.awaited().isEmpty() && !member.member().isReconciledTo(epoch);
@@ -283,12 +288,12 @@ record Waits(GroupFacts facts) {
     }
 
     private static String warmUpLag(DescribedStreamsMember member) {
-        Map<Topology.TaskId, Long> ends = new HashMap<>();
-        member.reported().endOffsets().forEach(end -> ends.put(Topology.TaskId.of(end), end.offset()));
+        Map<TaskId, Long> ends = new HashMap<>();
+        member.reported().endOffsets().forEach(end -> ends.put(TaskId.of(end), end.offset()));
         return member.reported().offsets().stream()
                 .filter(at -> member.assignment().warmup().contains(at.subtopologyId(), at.partition())
-                        && ends.containsKey(Topology.TaskId.of(at)))
-                .map(at -> Math.max(0, ends.getOrDefault(Topology.TaskId.of(at), 0L) - at.offset()))
+                        && ends.containsKey(TaskId.of(at)))
+                .map(at -> Math.max(0, ends.getOrDefault(TaskId.of(at), 0L) - at.offset()))
                 .reduce(Long::sum)
                 .map(lag -> " and is " + count(lag, "record") + " behind.")
                 .orElse(" and has not reported its progress yet.");

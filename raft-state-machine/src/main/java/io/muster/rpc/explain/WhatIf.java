@@ -9,6 +9,7 @@ import io.muster.core.Hypothesis;
 import io.muster.core.MemberOrigin;
 import io.muster.core.Partitions;
 import io.muster.core.TaskAssignment;
+import io.muster.core.Topology.TaskId;
 import io.muster.core.assignor.PartitionAssignors;
 import io.muster.core.assignor.TaskAssignors;
 import io.muster.rpc.explain.GroupFacts.MemberFacts;
@@ -183,15 +184,15 @@ public final class WhatIf {
     }
 
     private void countMoves(WhatIfResponse.Builder response, Map<String, TaskAssignment> target) {
-        Map<Map.Entry<String, Integer>, String> owners = new HashMap<>();
+        Map<TaskId, String> owners = new HashMap<>();
         facts.members()
                 .forEach(member -> member.shares()
                         .target()
                         .active()
                         .forEach((key, number) -> owners.put(
-                                Map.entry(key, number), member.origin().memberId())));
+                                new TaskId(key, number), member.origin().memberId())));
         target.forEach((id, share) -> share.active().forEach((key, number) -> {
-            String owner = owners.get(Map.entry(key, number));
+            String owner = owners.get(new TaskId(key, number));
             response.setTotal(response.getTotal() + 1);
             if (!id.equals(owner)) {
                 response.setMoved(response.getMoved() + 1);
@@ -206,20 +207,21 @@ public final class WhatIf {
     }
 
     private int newCopies(Hypothesis hypothesis, Map<String, TaskAssignment> target) {
-        Map<String, TaskAssignment> byProcess = facts.members().stream()
-                .collect(Collectors.toMap(
-                        member -> member.origin().processId(),
-                        member -> member.shares().target(),
-                        TaskAssignment::plus));
+        Map<String, Set<TaskId>> byProcess = new HashMap<>();
+        for (MemberFacts member : facts.members()) {
+            TaskAssignment share = member.shares().target();
+            byProcess
+                    .computeIfAbsent(member.origin().processId(), process -> new HashSet<>())
+                    .addAll(TaskId.of(share.active().plus(spare(share))));
+        }
         int copies = hypothesis.added().stream()
                 .flatMap(List::stream)
                 .mapToInt(id -> spare(target.get(id)).size())
                 .sum();
         for (MemberFacts member : facts.members()) {
-            TaskAssignment has = byProcess.getOrDefault(member.origin().processId(), TaskAssignment.EMPTY);
+            Set<TaskId> has = byProcess.getOrDefault(member.origin().processId(), Set.of());
             copies += spare(target.get(member.origin().memberId()))
-                    .minus(has.active())
-                    .minus(spare(has))
+                    .filter((key, number) -> !has.contains(new TaskId(key, number)))
                     .size();
         }
         return copies;

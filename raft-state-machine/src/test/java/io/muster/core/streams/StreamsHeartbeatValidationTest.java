@@ -36,7 +36,7 @@ class StreamsHeartbeatValidationTest {
 
     @Test
     void refusal_ofSoundJoin_isEmpty() {
-        assertThat(StreamsHeartbeatValidation.refusal(join("m", 60_000, NO_TASKS, TOPOLOGY)))
+        assertThat(StreamsHeartbeatValidation.refusal(join("m", 60_000, NO_TASKS, TOPOLOGY), Topologies.NONE))
                 .isEmpty();
     }
 
@@ -65,7 +65,7 @@ class StreamsHeartbeatValidationTest {
         Topology counted = TopologyNotation.topology(0, TopologyNotation.subtopology("0", "foo", "+log=3"));
 
         // When
-        Refused refused = StreamsHeartbeatValidation.refusal(join("m", 1, NO_TASKS, counted))
+        Refused refused = StreamsHeartbeatValidation.refusal(join("m", 1, NO_TASKS, counted), Topologies.NONE)
                 .orElseThrow();
 
         // Then
@@ -121,12 +121,14 @@ class StreamsHeartbeatValidationTest {
     }
 
     private static Optional<GroupError> refusal(Topology topology) {
-        return StreamsHeartbeatValidation.refusal(join("m", 1, NO_TASKS, topology))
+        return StreamsHeartbeatValidation.refusal(join("m", 1, NO_TASKS, topology), Topologies.NONE)
                 .map(Refused::error);
     }
 
     private static String message(StreamsHeartbeat heartbeat) {
-        return StreamsHeartbeatValidation.refusal(heartbeat).orElseThrow().message();
+        return StreamsHeartbeatValidation.refusal(heartbeat, Topologies.NONE)
+                .orElseThrow()
+                .message();
     }
 
     private static StreamsHeartbeat join(

@@ -51,7 +51,7 @@ class TopologyConfigurationTest {
 
         // Then
         assertThat(problem(configured)).isEqualTo(Code.MISSING_INTERNAL_TOPICS);
-        assertThat(configured.missing())
+        assertThat(configured.missing().values())
                 .extracting(InternalTopic::name, InternalTopic::partitions)
                 .containsExactly(row("log", 3), row("rep1", 3), row("rep2", 3));
         assertThat(configured.validatedEpoch()).isEqualTo(-1);
@@ -69,7 +69,7 @@ class TopologyConfigurationTest {
                 0, subtopology("0", "*rep", "bar", ">out"), subtopology("1", "foo", ">rep"), subtopology("2", "*out")));
 
         // Then
-        assertThat(configured.missing())
+        assertThat(configured.missing().values())
                 .extracting(InternalTopic::name, InternalTopic::partitions)
                 .containsExactly(row("out", 1), row("rep", 3));
     }
@@ -84,7 +84,7 @@ class TopologyConfigurationTest {
         ConfiguredTopology configured = configure(topology(0, subtopology("0", "foo", "*rep", ">rep")));
 
         // Then
-        assertThat(configured.missing())
+        assertThat(configured.missing().values())
                 .extracting(InternalTopic::name, InternalTopic::partitions)
                 .containsExactly(row("rep", 4));
     }
@@ -100,7 +100,7 @@ class TopologyConfigurationTest {
                 configure(topology(0, subtopology("0", "foo", ">rep"), subtopology("1", "*rep=7", "+log")));
 
         // Then
-        assertThat(configured.missing())
+        assertThat(configured.missing().values())
                 .extracting(InternalTopic::name, InternalTopic::partitions)
                 .containsExactly(row("log", 7), row("rep", 7));
     }
@@ -117,7 +117,7 @@ class TopologyConfigurationTest {
                 configure(topology(0, subtopology("0", "foo", ">rep"), subtopology("1", "bar", "*rep", "~bar,rep")));
 
         // Then
-        assertThat(configured.missing())
+        assertThat(configured.missing().values())
                 .extracting(InternalTopic::name, InternalTopic::partitions)
                 .containsExactly(row("rep", 5));
     }
@@ -134,7 +134,7 @@ class TopologyConfigurationTest {
                 0, subtopology("0", "foo", ">a"), subtopology("1", "bar", ">b"), subtopology("2", "*a", "*b", "~a,b")));
 
         // Then
-        assertThat(configured.missing())
+        assertThat(configured.missing().values())
                 .extracting(InternalTopic::name, InternalTopic::partitions)
                 .containsExactly(row("a", 6), row("b", 6));
     }
@@ -154,7 +154,7 @@ class TopologyConfigurationTest {
                 subtopology("2", "*a=4", "*b", "~a,b")));
 
         // Then
-        assertThat(configured.missing())
+        assertThat(configured.missing().values())
                 .extracting(InternalTopic::name, InternalTopic::partitions)
                 .containsExactly(row("a", 4), row("b", 4));
     }
@@ -269,7 +269,7 @@ class TopologyConfigurationTest {
         // Then
         assertThat(configured.isReady()).isFalse();
         assertThat(configured.problem()).isEmpty();
-        assertThat(configured.missing()).isEmpty();
+        assertThat(configured.missing().values()).isEmpty();
     }
 
     @Test
@@ -282,7 +282,9 @@ class TopologyConfigurationTest {
         ConfiguredTopology configured = configure(topology(0, subtopology("0", "foo", "+log1", "+log2")));
 
         // Then
-        assertThat(configured.missing()).extracting(InternalTopic::name).containsExactly("log1");
+        assertThat(configured.missing().values())
+                .extracting(InternalTopic::name)
+                .containsExactly("log1");
     }
 
     @Test

@@ -1,0 +1,38 @@
+package io.muster.core.streams;
+
+import io.muster.core.Topology;
+import io.muster.core.Topology.Subtopology;
+import java.util.ArrayList;
+import java.util.Collections;
+import java.util.HashMap;
+import java.util.HashSet;
+import java.util.List;
+import java.util.Map;
+import java.util.Optional;
+
+/**
+ * A topology with what follows from it alone, so that small requests need not walk through all of it.
+ *
+ * @param readersByTopic the ids of the subtopologies that read each topic, ascending
+ * @param flaw see {@link TopologyValidation#structureFlaw}
+ */
+record IndexedTopology(Topology topology, Map<String, List<String>> readersByTopic, Optional<String> flaw) {
+    static IndexedTopology of(Topology topology) {
+        Map<String, List<String>> readers = new HashMap<>();
+        for (Subtopology subtopology : topology.subtopologies()) {
+            for (String topic : new HashSet<>(subtopology.allSources())) {
+                readers.computeIfAbsent(topic, name -> new ArrayList<>(1)).add(subtopology.id());
+            }
+        }
+        return new IndexedTopology(
+                topology, Collections.unmodifiableMap(readers), TopologyValidation.structureFlaw(topology));
+    }
+
+    List<String> readers(String topic) {
+        return readersByTopic.getOrDefault(topic, List.of());
+    }
+
+    boolean reads(String subtopologyId, String topic) {
+        return Collections.binarySearch(readers(topic), subtopologyId) >= 0;
+    }
+}
