@@ -9,6 +9,8 @@ import io.muster.gateway.coordinator.Coordinator;
 import io.muster.gateway.kafka.ClientSession;
 import io.muster.gateway.kafka.TopicCreator;
 import io.muster.gateway.kafka.offsets.ClientUpstream;
+import java.util.ArrayList;
+import java.util.HashSet;
 import java.util.List;
 import java.util.Set;
 import java.util.SortedMap;
@@ -17,6 +19,7 @@ import java.util.TreeMap;
 import java.util.TreeSet;
 import java.util.concurrent.CompletableFuture;
 import java.util.concurrent.CompletionException;
+import java.util.concurrent.Executor;
 import java.util.concurrent.TimeUnit;
 import java.util.stream.Collectors;
 import org.apache.kafka.common.message.CreateTopicsRequestData;
@@ -31,6 +34,9 @@ import org.apache.kafka.common.protocol.Errors;
 /** Creates internal topics with a client's permissions or, if so configured, with Muster's, and reports the outcome. */
 final class InternalTopicCreation {
     private static final int TIMEOUT_MILLIS = 30_000;
+
+    /** A KRaft controller refuses a request that needs more than 10,000 records: one for each topic, partition and config. */
+    private static final int MAX_RECORDS_IN_REQUEST = 5_000;
 
     private final Coordinator coordinator;
     private final TopicCreator controller;
@@ -49,7 +55,7 @@ final class InternalTopicCreation {
     CompletableFuture<Response> create(String groupId, StreamsHeartbeatAnswer answer, ClientSession session) {
         List<InternalTopic> topics = answer.followUps().topicsToCreate();
         if (controller.replacesClients()) {
-            create(groupId, topics, controller);
+            create(groupId, topics, controller, session.thread());
             return CompletableFuture.completedFuture(answer);
         }
         Set<String> names = topics.stream().map(InternalTopic::name).collect(Collectors.toSet());
@@ -57,7 +63,11 @@ final class InternalTopicCreation {
                 session.permissions().uncreatable(names).orTimeout(Answers.PERMISSION_MILLIS, TimeUnit.MILLISECONDS);
         return asked.handle((denied, failure) -> {
             if (failure != null || denied.isEmpty()) {
-                create(groupId, topics, request -> send(request, session.upstream(), failure == null));
+                create(
+                        groupId,
+                        topics,
+                        request -> send(request, session.upstream(), failure == null),
+                        session.thread());
                 return answer;
             }
             SortedMap<String, String> failures = new TreeMap<>();
@@ -93,22 +103,43 @@ final class InternalTopicCreation {
         return answer.topics().stream().allMatch(topic -> topic.errorCode() == Errors.NOT_CONTROLLER.code());
     }
 
-    private void create(String groupId, List<InternalTopic> topics, TopicCreator creator) {
-        CreateTopicsRequestData request = new CreateTopicsRequestData().setTimeoutMs(TIMEOUT_MILLIS);
-        topics.forEach(topic -> request.topics().add(creatable(topic)));
-        var unused = creator.create(request).handle((answer, failure) -> {
-            SortedMap<String, String> failures = new TreeMap<>();
-            if (failure == null) {
-                readInto(failures, (CreateTopicsResponseData) answer);
-            } else {
+    /** Sends one request after the other, and stops at the first that fails as a whole. */
+    private void create(String groupId, List<InternalTopic> topics, TopicCreator creator, Executor thread) {
+        SortedMap<String, String> failures = new TreeMap<>();
+        Set<String> unanswered =
+                topics.stream().map(InternalTopic::name).collect(Collectors.toCollection(HashSet::new));
+        CompletableFuture<Void> done = CompletableFuture.completedFuture(null);
+        for (CreateTopicsRequestData request : requests(topics)) {
+            done = done.thenComposeAsync(previous -> creator.create(request), thread)
+                    .thenAccept(answer -> {
+                        readInto(failures, (CreateTopicsResponseData) answer);
+                        request.topics().forEach(topic -> unanswered.remove(topic.name()));
+                    });
+        }
+        var unused = done.whenComplete((last, failure) -> {
+            if (failure != null) {
                 Throwable cause = failure instanceof CompletionException && failure.getCause() != null
                         ? failure.getCause()
                         : failure;
-                topics.forEach(topic -> failures.put(topic.name(), String.valueOf(cause.getMessage())));
+                unanswered.forEach(name -> failures.put(name, String.valueOf(cause.getMessage())));
             }
             report(groupId, topics, failures);
-            return failures;
         });
+    }
+
+    private static List<CreateTopicsRequestData> requests(List<InternalTopic> topics) {
+        List<CreateTopicsRequestData> requests = new ArrayList<>();
+        long records = 0;
+        for (InternalTopic topic : topics) {
+            long more = 1L + topic.partitions() + topic.configs().size();
+            if (requests.isEmpty() || records + more > MAX_RECORDS_IN_REQUEST) {
+                requests.add(new CreateTopicsRequestData().setTimeoutMs(TIMEOUT_MILLIS));
+                records = 0;
+            }
+            requests.get(requests.size() - 1).topics().add(creatable(topic));
+            records += more;
+        }
+        return requests;
     }
 
     private void report(String groupId, List<InternalTopic> topics, SortedMap<String, String> failures) {

@@ -1,6 +1,7 @@
 package io.muster.gateway.kafka.api;
 
 import io.muster.core.Endpoint;
+import io.muster.core.HistoryMessages;
 import io.muster.core.Partitions;
 import io.muster.core.Response;
 import io.muster.core.TaskAssignment;
@@ -22,7 +23,7 @@ final class StreamsAnswers {
             Response.Refused refused = Answers.refusal(response);
             return new StreamsGroupHeartbeatResponseData()
                     .setErrorCode(ErrorMapper.codeOf(refused.error()))
-                    .setErrorMessage(refused.message());
+                    .setErrorMessage(HistoryMessages.cut(refused.message(), Response.StreamsStatus.MAX_DETAIL_LENGTH));
         }
         StreamsGroupHeartbeatResponseData data = new StreamsGroupHeartbeatResponseData()
                 .setMemberId(answer.memberId())

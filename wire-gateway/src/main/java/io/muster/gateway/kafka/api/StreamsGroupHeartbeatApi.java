@@ -1,7 +1,9 @@
 package io.muster.gateway.kafka.api;
 
+import io.muster.core.GroupError;
 import io.muster.core.Response;
 import io.muster.core.StreamsHeartbeat;
+import io.muster.core.StreamsLimits;
 import io.muster.gateway.coordinator.Coordinator;
 import io.muster.gateway.kafka.Api;
 import io.muster.gateway.kafka.ClientSession;
@@ -53,13 +55,17 @@ final class StreamsGroupHeartbeatApi implements Api {
     @Override
     public Route route(KafkaRequest request, ClientSession session) throws MalformedRequestException {
         StreamsGroupHeartbeatRequestData asked = request.body(StreamsGroupHeartbeatRequestData.class);
-        Optional<String> ambiguity = StreamsRequests.ambiguity(asked);
-        if (ambiguity.isPresent()) {
-            return Route.Answer.of(new StreamsGroupHeartbeatResponseData()
-                    .setErrorCode(Errors.INVALID_REQUEST.code())
-                    .setErrorMessage(ambiguity.get()));
+        Optional<Response.Refused> refusal = StreamsRequests.excess(asked)
+                .or(() -> StreamsRequests.ambiguity(asked)
+                        .map(message -> new Response.Refused(GroupError.INVALID_REQUEST, message)));
+        if (refusal.isPresent()) {
+            return Route.Answer.of(StreamsAnswers.heartbeat(refusal.get(), request.version()));
         }
         StreamsHeartbeat command = StreamsRequests.heartbeat(asked, session.client(request), request.version());
+        Optional<Response.Refused> excess = StreamsLimits.refusal(command);
+        if (excess.isPresent()) {
+            return Route.Answer.of(StreamsAnswers.heartbeat(excess.get(), request.version()));
+        }
         return pipeline.route(new Received(command, followUps, session), session, request.deadlineNanos());
     }
 

@@ -1,11 +1,15 @@
 package io.muster.gateway.kafka.api;
 
 import io.muster.core.ClientInfo;
+import io.muster.core.ClientLimit;
 import io.muster.core.Endpoint;
+import io.muster.core.GroupError;
 import io.muster.core.MemberHeartbeat.Sender;
 import io.muster.core.Partitions;
+import io.muster.core.Response.Refused;
 import io.muster.core.StreamsHeartbeat;
 import io.muster.core.StreamsHeartbeat.OwnedTasks;
+import io.muster.core.StreamsLimits;
 import io.muster.core.Topology;
 import io.muster.core.Topology.CopartitionGroup;
 import io.muster.core.Topology.InternalTopic;
@@ -56,6 +60,30 @@ final class StreamsRequests {
                         tags == null ? null : map(tags)),
                 new StreamsHeartbeat.OffsetReport(offsets(data.taskOffsets()), offsets(data.taskEndOffsets())),
                 data.shutdownApplication());
+    }
+
+    /** Measures the lists that {@link #heartbeat} would sort; {@link StreamsLimits} measures all else afterwards. */
+    static Optional<Refused> excess(StreamsGroupHeartbeatRequestData data) {
+        StreamsGroupHeartbeatRequestData.Topology topology = data.topology();
+        Optional<String> ofTopology = topology == null
+                ? Optional.empty()
+                : ClientLimit.SUBTOPOLOGIES
+                        .refusal(topology.subtopologies().size())
+                        .or(() -> ClientLimit.INTERNAL_TOPIC_CONFIGS.refusal(internalTopics(topology)
+                                .mapToInt(topic -> topic.topicConfigs().size())
+                                .max()
+                                .orElse(0)));
+        return ofTopology
+                .map(message -> new Refused(GroupError.STREAMS_INVALID_TOPOLOGY, message))
+                .or(() -> ClientLimit.CLIENT_TAGS
+                        .refusal(size(data.clientTags()))
+                        .or(() -> ClientLimit.OWNED_TASKS.refusal(
+                                size(data.activeTasks()) + size(data.standbyTasks()) + size(data.warmupTasks())))
+                        .map(message -> new Refused(GroupError.INVALID_REQUEST, message)));
+    }
+
+    private static int size(@Nullable List<?> entries) {
+        return entries == null ? 0 : entries.size();
     }
 
     /** Finds a duplicate client tag or a duplicate config of an internal topic. */
