@@ -5,8 +5,10 @@ import static org.assertj.core.api.Assertions.assertThat;
 import io.muster.testing.PropertySeeds;
 import java.util.ArrayList;
 import java.util.List;
+import java.util.Set;
 import java.util.SortedMap;
 import java.util.TreeMap;
+import net.jqwik.api.Example;
 import net.jqwik.api.ForAll;
 import net.jqwik.api.Property;
 import net.jqwik.api.constraints.IntRange;
@@ -42,6 +44,29 @@ class PersistentMapProperties {
             checkDifference(earlier, map);
             earlier = time % 25 == 0 ? map : earlier;
         }
+    }
+
+    /** A batch puts the keys that are missing, and takes the others away. */
+    @Property(tries = 200)
+    void batches_giveWhatATreeMapGives(
+            @ForAll @Size(max = 8) List<@Size(max = 60) Set<@IntRange(max = 80) Integer>> batches) {
+        PersistentMap<Integer, Integer> map = PersistentMap.empty();
+        TreeMap<Integer, Integer> model = new TreeMap<>();
+        for (Set<Integer> batch : batches) {
+            map = map.changed(batch.stream().sorted().toList(), (key, value) -> value == null ? key : null);
+            batch.forEach(key -> model.compute(key, (same, value) -> value == null ? key : null));
+            check(map, model);
+            assertThat(map.floorKey(40).orElse(null)).isEqualTo(model.floorKey(40));
+        }
+    }
+
+    @Example
+    void batches_ofAscendingKeys_keepTheTreeShallow() {
+        PersistentMap<Integer, Integer> map = PersistentMap.empty();
+        for (int first = 0; first < 100_000; first += 2) {
+            map = map.changed(List.of(first, first + 1), (key, value) -> key);
+        }
+        assertThat(map.keys()).hasSize(100_000).isSorted();
     }
 
     private static void check(PersistentMap<Integer, Integer> map, SortedMap<Integer, Integer> model) {

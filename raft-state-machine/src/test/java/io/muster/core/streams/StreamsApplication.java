@@ -1,0 +1,132 @@
+package io.muster.core.streams;
+
+import io.muster.core.ClientInfo;
+import io.muster.core.GroupConfigs;
+import io.muster.core.GroupState;
+import io.muster.core.MemberHeartbeat;
+import io.muster.core.MeteredGroup;
+import io.muster.core.Partitions;
+import io.muster.core.Response;
+import io.muster.core.Response.StreamsHeartbeatAnswer;
+import io.muster.core.StreamsHeartbeat;
+import io.muster.core.StreamsHeartbeat.OffsetReport;
+import io.muster.core.StreamsHeartbeat.OwnedTasks;
+import io.muster.core.StreamsHeartbeat.ProcessDetails;
+import io.muster.core.TaskAssignment;
+import io.muster.core.Topology;
+import java.util.List;
+import java.util.Objects;
+import java.util.TreeMap;
+import java.util.stream.Collectors;
+
+/** The members of a {@link MeteredGroup}. Each takes and gives up tasks as soon as it is told to. */
+public final class StreamsApplication {
+    private static final OwnedTasks NO_TASKS = new OwnedTasks(Partitions.none(), Partitions.none(), Partitions.none());
+
+    private final MeteredGroup group;
+    private final TreeMap<String, Known> members = new TreeMap<>();
+
+    private record Known(int epoch, int endpointEpoch, TaskAssignment tasks) {}
+
+    /** Switches the group's initial delay off. */
+    public StreamsApplication(MeteredGroup group) {
+        this.group = group;
+        group.config(GroupConfigs.STREAMS_INITIAL_REBALANCE_DELAY, "0");
+    }
+
+    /** Gives all topics of a topology this partition count. */
+    public void createTopics(Topology topology, int partitions) {
+        group.topics(topology.requiredTopics().stream().collect(Collectors.toMap(name -> name, name -> partitions)));
+    }
+
+    public static StreamsHeartbeat join(String id, Topology topology, ProcessDetails process) {
+        return new StreamsHeartbeat(sender(id, 0), 0, topology, NO_TASKS, process, OffsetReport.UNCHANGED, false);
+    }
+
+    /** The join of a member that is alone in its process. */
+    public static StreamsHeartbeat join(String id, Topology topology) {
+        return join(id, topology, new ProcessDetails(id, null, null));
+    }
+
+    StreamsHeartbeat heartbeat(String id, OffsetReport offsets) {
+        Known known = known(id);
+        OwnedTasks owned = new OwnedTasks(
+                known.tasks().active(), known.tasks().standby(), known.tasks().warmup());
+        return new StreamsHeartbeat(
+                sender(id, known.epoch()),
+                known.endpointEpoch(),
+                null,
+                owned,
+                ProcessDetails.UNCHANGED,
+                offsets,
+                false);
+    }
+
+    static StreamsHeartbeat leave(String id) {
+        return new StreamsHeartbeat(
+                sender(id, -1), 0, null, OwnedTasks.UNCHANGED, ProcessDetails.UNCHANGED, OffsetReport.UNCHANGED, false);
+    }
+
+    static MemberHeartbeat.Sender sender(String id, int epoch) {
+        return new MemberHeartbeat.Sender(
+                MeteredGroup.GROUP, id, epoch, null, null, epoch == 0 ? 60_000 : -1, new ClientInfo("c", "/h"), 1);
+    }
+
+    List<String> memberIds() {
+        return List.copyOf(members.keySet());
+    }
+
+    int epochOf(String id) {
+        return known(id).epoch();
+    }
+
+    TaskAssignment tasksOf(String id) {
+        return known(id).tasks();
+    }
+
+    /** Sends heartbeats in one batch, and fails if one is refused. */
+    public List<StreamsHeartbeatAnswer> send(List<StreamsHeartbeat> heartbeats) {
+        return group.decide(heartbeats).stream().map(this::onResponse).toList();
+    }
+
+    StreamsHeartbeatAnswer send(StreamsHeartbeat heartbeat) {
+        return send(List.of(heartbeat)).get(0);
+    }
+
+    /** One heartbeat of each member. */
+    List<StreamsHeartbeatAnswer> round() {
+        return send(memberIds().stream()
+                .map(id -> heartbeat(id, OffsetReport.UNCHANGED))
+                .toList());
+    }
+
+    /** Sends heartbeats until the group is stable, and fails if that takes too many. */
+    public void settle() {
+        for (int round = 0; round < 10; round++) {
+            round();
+            if (group.group().typed().state() == GroupState.STABLE) {
+                return;
+            }
+        }
+        throw new AssertionError("The group stays " + group.group().typed().state());
+    }
+
+    private Known known(String id) {
+        return Objects.requireNonNull(members.get(id));
+    }
+
+    private StreamsHeartbeatAnswer onResponse(Response response) {
+        if (!(response instanceof StreamsHeartbeatAnswer answer)) {
+            throw new AssertionError(response);
+        }
+        if (answer.memberEpoch() < 0) {
+            members.remove(answer.memberId());
+        } else {
+            TaskAssignment tasks = Objects.requireNonNullElseGet(answer.assignment(), () -> tasksOf(answer.memberId()));
+            members.put(
+                    answer.memberId(),
+                    new Known(answer.memberEpoch(), answer.endpointInformation().epoch(), tasks));
+        }
+        return answer;
+    }
+}
