@@ -123,6 +123,22 @@ groups:
           summary: "Shard {{ $labels.shard }} gets no reports on {{ $value }} topics."
           description: "Their new partitions are not assigned. Run muster doctor, and check that Muster's principal may DESCRIBE them."
 
+      - alert: MusterShardNearBudget
+        expr: muster_coordinator_state_used_bytes / muster_coordinator_state_budget_bytes > 0.8
+        for: 10m
+        labels: {severity: warning}
+        annotations:
+          summary: "The groups of shard {{ $labels.shard }} take over 80% of their budget."
+          description: "At 100% new groups and members are refused. Delete unused groups, or raise MUSTER_HEAP on all nodes."
+
+      - alert: MusterStateRefused
+        expr: rate(muster_coordinator_state_refusals_total[2m]) > 0
+        for: 5m
+        labels: {severity: critical}
+        annotations:
+          summary: "Shard {{ $labels.shard }} refuses new state, because it or one of its groups is at its budget."
+          description: "The log of {{ $labels.instance }} names the group. Delete unused groups, or raise MUSTER_HEAP on all nodes."
+
       - alert: MusterHeapNearlyFull
         expr: jvm_gc_live_data_size_bytes{job=~".*muster.*"} / jvm_gc_max_data_size_bytes > 0.8
         for: 10m

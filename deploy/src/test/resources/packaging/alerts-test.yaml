@@ -118,6 +118,21 @@ tests:
 
   - interval: 1m
     input_series:
+      - {series: 'muster_coordinator_state_used_bytes{job="muster",instance="a",shard="0"}', values: 70x20 90x40}
+      - {series: 'muster_coordinator_state_budget_bytes{job="muster",instance="a",shard="0"}', values: 100x60}
+    promql_expr_test:
+      - *quiet
+      - {expr: 'count(ALERTS{alertname="MusterShardNearBudget",alertstate="firing"})', eval_time: 50m, exp_samples: *once}
+
+  - interval: 1m
+    input_series:
+      - {series: 'muster_coordinator_state_refusals_total{job="muster",instance="a",shard="0"}', values: 0x8 1x11 1+1x40}
+    promql_expr_test:
+      - *quiet
+      - {expr: 'count(ALERTS{alertname="MusterStateRefused",alertstate="firing"})', eval_time: 50m, exp_samples: *once}
+
+  - interval: 1m
+    input_series:
       - {series: 'jvm_gc_live_data_size_bytes{job="muster",instance="a"}', values: 70x20 90x40}
       - {series: 'jvm_gc_max_data_size_bytes{job="muster",instance="a"}', values: 100x60}
     promql_expr_test:

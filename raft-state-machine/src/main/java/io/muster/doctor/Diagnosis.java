@@ -17,6 +17,7 @@ public final class Diagnosis {
             new Check("threads", false, ShardChecks::threads),
             new Check("decisions", false, ShardChecks::decisions),
             new Check("topics", false, ShardChecks::topics),
+            new Check("memory", false, ShardChecks::memory),
             new Check("claims", false, ClusterChecks::claims),
             new Check("upstream", false, ClusterChecks::upstream),
             new Check("disk", true, MachineChecks::disk),

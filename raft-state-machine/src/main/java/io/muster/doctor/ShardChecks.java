@@ -1,12 +1,19 @@
 package io.muster.doctor;
 
+import io.muster.disk.ByteSizes;
 import io.muster.rpc.proto.AdminWire.FailingGroups;
 import io.muster.rpc.proto.AdminWire.OverdueTopics;
 import io.muster.rpc.proto.AdminWire.ShardState;
+import java.util.Comparator;
+import java.util.Map;
+import java.util.Optional;
 import java.util.function.BiConsumer;
 
 /** Whether the shards' leaders get their work done. A node of an older release reports none of this. */
 final class ShardChecks {
+    private static final int WARNING_PERCENT = 80;
+    private static final int PROBLEM_PERCENT = 98;
+
     private ShardChecks() {}
 
     static void threads(Examination examination, CheckResults results) {
@@ -67,6 +74,38 @@ final class ShardChecks {
             }
         }
         results.otherwise("no leader waits for a report");
+    }
+
+    /** Any node may lead next, so the smallest budget counts. */
+    static void memory(Examination examination, CheckResults results) {
+        long fullestPercent = 0;
+        for (ShardState leader : examination.leaders()) {
+            Optional<Map.Entry<String, ShardState>> smallest =
+                    examination.replicasOf(leader.getShard()).entrySet().stream()
+                            .filter(replica -> replica.getValue().getStateBudgetBytes() > 0)
+                            .min(Comparator.comparingLong(
+                                    replica -> replica.getValue().getStateBudgetBytes()));
+            if (smallest.isEmpty()) {
+                continue;
+            }
+            long budgetBytes = smallest.get().getValue().getStateBudgetBytes();
+            long percent = 100 * leader.getStateBytes() / budgetBytes;
+            fullestPercent = Math.max(fullestPercent, percent);
+            String summary = "the groups of shard %s take %s%% of the %s that %s has for them"
+                    .formatted(
+                            leader.getShard(),
+                            percent,
+                            ByteSizes.text(budgetBytes),
+                            smallest.get().getKey());
+            String advice =
+                    "At 100% new groups and members are refused. Delete unused groups, or raise MUSTER_HEAP on all nodes.";
+            if (percent >= PROBLEM_PERCENT) {
+                results.problem(summary, advice);
+            } else if (percent >= WARNING_PERCENT) {
+                results.warning(summary, advice);
+            }
+        }
+        results.otherwise("no leader reports more than " + fullestPercent + "% of its budget for groups in use");
     }
 
     private static void forEachReplica(Examination examination, BiConsumer<String, ShardState> check) {

@@ -162,10 +162,13 @@ final class DecisionOutcomes implements Proposals.Steps {
     public void undecided(GroupMailbox mailbox, List<PendingCommand> commands, Throwable cause) {
         failing.add(mailbox.groupId(), cause);
         parts.mailboxes().touch(mailbox);
-        if (mailbox.splitFailed(commands)) {
+        // The budget may have refused some, and they must not be carried out now.
+        List<PendingCommand> open =
+                commands.stream().filter(pending -> !pending.answer().isDone()).toList();
+        if (mailbox.splitFailed(open)) {
             return;
         }
-        for (PendingCommand pending : commands) {
+        for (PendingCommand pending : open) {
             pending.refuse(GroupError.COORDINATOR_NOT_AVAILABLE, FAILED);
             if (pending.command() instanceof InternalCommand command) {
                 recover(mailbox, command);

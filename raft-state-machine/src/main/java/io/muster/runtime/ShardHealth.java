@@ -4,13 +4,18 @@ import java.util.List;
 import java.util.Optional;
 
 /**
- * What keeps a shard on this node from serving its groups.
+ * What keeps a shard on this node from serving its groups, or soon may.
  *
  * @param failingGroups the groups with an exception in the last minute, ordered by id
+ * @param stateBytes what the groups are charged; 0 unless this node leads
  */
 public record ShardHealth(
-        Optional<StuckThread> stuckThread, List<FailingGroup> failingGroups, Optional<OverdueTopics> overdueTopics) {
-    public static final ShardHealth GOOD = new ShardHealth(Optional.empty(), List.of(), Optional.empty());
+        Optional<StuckThread> stuckThread,
+        List<FailingGroup> failingGroups,
+        Optional<OverdueTopics> overdueTopics,
+        long stateBytes,
+        long budgetBytes) {
+    public static final ShardHealth GOOD = new ShardHealth(Optional.empty(), List.of(), Optional.empty(), 0, 0);
 
     public ShardHealth {
         failingGroups = List.copyOf(failingGroups);

@@ -126,7 +126,9 @@ public final class ShardLeader implements LeadershipListener, GroupQueries {
         return new ShardHealth(
                 threadWatch().stuckThread(),
                 failing.list(),
-                parts.topics().deadlines().overdue());
+                parts.topics().deadlines().overdue(),
+                budget.usedBytes(),
+                budget.limitBytes());
     }
 
     /** Allows for this time between a gateway's polls before a topic's report is overdue. */

@@ -26,6 +26,6 @@ public final class ShardHealthCodec {
                         .setCount(topics.count())
                         .setTopic(topics.topic())
                         .setGroupId(topics.groupId()));
-        return state;
+        return state.setStateBytes(health.stateBytes()).setStateBudgetBytes(health.budgetBytes());
     }
 }

@@ -64,7 +64,7 @@ class DiagnosisTest {
 
     @Test
     void healthyCluster_hasOneOkPerCheck() {
-        assertThat(results()).extracting(CheckResult::getCheck).hasSize(13).doesNotHaveDuplicates();
+        assertThat(results()).extracting(CheckResult::getCheck).hasSize(14).doesNotHaveDuplicates();
         assertThat(remarks()).isEmpty();
     }
 
@@ -180,7 +180,7 @@ class DiagnosisTest {
     void stuckThread_isAProblem_onALeaderOrAFollower() {
         for (String id : List.of("a", "b")) {
             Optional<StuckThread> stuck = Optional.of(new StuckThread(id.equals("a") ? "orders" : ""));
-            report(id, new ShardHealth(stuck, List.of(), Optional.empty()));
+            report(id, new ShardHealth(stuck, List.of(), Optional.empty(), 0, 0));
         }
 
         assertThat(remarks())
@@ -191,7 +191,9 @@ class DiagnosisTest {
 
     @Test
     void failingGroupAndOverdueTopics_areWarnings_thatNameTheGroup() {
-        report("a", new ShardHealth(Optional.empty(), failing(1), Optional.of(new OverdueTopics(2, "orders", "g"))));
+        report(
+                "a",
+                new ShardHealth(Optional.empty(), failing(1), Optional.of(new OverdueTopics(2, "orders", "g")), 0, 0));
 
         assertThat(remarks())
                 .containsExactly(
@@ -201,9 +203,23 @@ class DiagnosisTest {
 
     @Test
     void manyFailingGroups_areAProblemOfTheNode() {
-        report("a", new ShardHealth(Optional.empty(), failing(40), Optional.empty()));
+        report("a", new ShardHealth(Optional.empty(), failing(40), Optional.empty(), 0, 0));
 
         assertThat(remarks()).hasSize(6).endsWith("PROBLEM decisions: decisions on 40 groups of shard 0 fail on a");
+    }
+
+    @Test
+    void shardNearItsBudget_isMeasuredAgainstTheSmallestHeap() {
+        report("a", new ShardHealth(Optional.empty(), List.of(), Optional.empty(), 85 << 20, 200 << 20));
+        assertThat(remarks()).isEmpty();
+
+        shard("b").setStateBudgetBytes(100 << 20);
+        assertThat(remarks())
+                .containsExactly("WARNING memory: the groups of shard 0 take 85% of the 100 MB that b has for them");
+
+        shard("a").setStateBytes(99 << 20);
+        assertThat(remarks())
+                .containsExactly("PROBLEM memory: the groups of shard 0 take 99% of the 100 MB that b has for them");
     }
 
     private static List<FailingGroup> failing(int groups) {

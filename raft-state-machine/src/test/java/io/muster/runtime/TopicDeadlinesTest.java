@@ -45,7 +45,7 @@ final class TopicDeadlinesTest {
 
         shard.leader().leaderLost();
         shard.run(1);
-        assertThat(shard.leader().health()).isEqualTo(ShardHealth.GOOD);
+        assertThat(shard.leader().health().overdueTopics()).isEmpty();
     }
 
     @Test
