@@ -1,5 +1,6 @@
 package io.muster.node;
 
+import io.muster.core.MemberRequest;
 import io.muster.core.ClientInfo;
 import io.muster.core.Command;
 import io.muster.core.CommitCommand;
@@ -55,7 +56,7 @@ record MeasuredMember(GroupType type, int group, int number) {
         return new CommitCommand.Admit(
                 groupId(),
                 uuid(),
-                CommitCommand.Connection.justOpened(uuid()),
+                MemberRequest.Connection.justOpened(uuid()),
                 new CommitCommand.Committer(id(), "", epoch),
                 CommitCommand.Kind.PLAIN,
                 9,

@@ -2,11 +2,14 @@ package io.muster.codec;
 
 import io.muster.codec.proto.Records;
 import io.muster.core.Claim;
-import io.muster.core.CommitConnection;
 import io.muster.core.CommonRecord;
+import io.muster.core.ConnectionUse;
 import io.muster.core.FreezeState;
 import io.muster.core.HistoryEntry;
 import io.muster.core.MemberOrigin;
+import io.muster.core.RecordedConnection;
+import io.muster.core.RecordedConnections;
+import io.muster.core.ShardTime;
 import io.muster.core.TopicInfo;
 import io.muster.storage.StoreBatch;
 import java.util.SortedMap;
@@ -76,9 +79,7 @@ final class CommonRecordCodec implements CommonRecord.Handler<StoreBatch> {
     public StoreBatch on(CommonRecord.CommitConnectionSet set) {
         return put(
                 Section.COMMIT_CONNECTION.key(set.memberId()),
-                record().setCommitConnectionSet(Records.CommitConnectionSet.newBuilder()
-                        .setConnectionId(set.connection().id())
-                        .setRecordedAt(ValueCodec.encode(set.connection().recordedAt()))));
+                record().setCommitConnectionSet(encode(set.connections())));
     }
 
     @Override
@@ -149,8 +150,36 @@ final class CommonRecordCodec implements CommonRecord.Handler<StoreBatch> {
                 new FreezeState.Vacancy(origin, message.getSinceMillis(), ValueCodec.decode(message.getShare())));
     }
 
-    static CommitConnection decode(Records.CommitConnectionSet message) {
-        return new CommitConnection(message.getConnectionId(), ValueCodec.decode(message.getRecordedAt()));
+    static RecordedConnections decode(Records.CommitConnectionSet message) {
+        SortedMap<String, RecordedConnection> byPurpose = new TreeMap<>();
+        byPurpose.put(
+                ConnectionUse.COMMITS,
+                new RecordedConnection(message.getConnectionId(), ValueCodec.decode(message.getRecordedAt())));
+        message.getOthersList()
+                .forEach(other -> byPurpose.put(
+                        other.getPurpose(),
+                        new RecordedConnection(other.getConnectionId(), ValueCodec.decode(other.getRecordedAt()))));
+        return new RecordedConnections(byPurpose);
+    }
+
+    /** An older release reads only the connection of commits. If there is none, it finds a time that every connection has reached. */
+    private static Records.CommitConnectionSet encode(RecordedConnections connections) {
+        Records.CommitConnectionSet.Builder message = Records.CommitConnectionSet.newBuilder();
+        connections.byPurpose().forEach((purpose, connection) -> {
+            if (purpose.equals(ConnectionUse.COMMITS)) {
+                message.setConnectionId(connection.id()).setRecordedAt(ValueCodec.encode(connection.recordedAt()));
+                return;
+            }
+            if (!message.hasRecordedAt()) {
+                message.setRecordedAt(
+                        ValueCodec.encode(new ShardTime(connection.recordedAt().shard(), 0, 0)));
+            }
+            message.addOthersBuilder()
+                    .setPurpose(purpose)
+                    .setConnectionId(connection.id())
+                    .setRecordedAt(ValueCodec.encode(connection.recordedAt()));
+        });
+        return message.build();
     }
 
     private static Records.ClaimSet encode(Claim claim) {

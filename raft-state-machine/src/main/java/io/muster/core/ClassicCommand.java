@@ -6,7 +6,7 @@ import org.jspecify.annotations.Nullable;
  * A request of the classic protocol about a group that Muster may own. GROUP_ID_NOT_FOUND means that it does not, so that the request is
  * for the brokers. LeaveGroup is {@link GroupCommand.RemoveMembers}.
  */
-public sealed interface ClassicCommand extends ConsumerCommand {
+public sealed interface ClassicCommand extends ConsumerCommand, MemberRequest {
     /** The only protocol type that a consumer group takes. */
     String CONSUMER_PROTOCOL = "consumer";
 
@@ -20,7 +20,16 @@ public sealed interface ClassicCommand extends ConsumerCommand {
     }
 
     /** @param instanceId null unless the member is static */
-    record Sender(String groupId, String memberId, @Nullable String instanceId) {}
+    record Sender(String groupId, String memberId, @Nullable String instanceId, Connection connection) {
+        /** A sender as its request names it. */
+        public Sender(String groupId, String memberId, @Nullable String instanceId) {
+            this(groupId, memberId, instanceId, Connection.UNKNOWN);
+        }
+
+        Sender on(Connection current) {
+            return new Sender(groupId, memberId, instanceId, current);
+        }
+    }
 
     Sender sender();
 
@@ -35,6 +44,11 @@ public sealed interface ClassicCommand extends ConsumerCommand {
     @Override
     default String groupId() {
         return sender().groupId();
+    }
+
+    @Override
+    default Connection connection() {
+        return sender().connection();
     }
 
     default String memberId() {
@@ -56,6 +70,11 @@ public sealed interface ClassicCommand extends ConsumerCommand {
             ClassicSubscription subscription)
             implements ClassicCommand {
         @Override
+        public Join on(Connection current) {
+            return new Join(sender.on(current), isNew, learnsId, client, protocolType, subscription);
+        }
+
+        @Override
         public <T> T accept(Handler<T> handler) {
             return handler.on(this);
         }
@@ -68,6 +87,11 @@ public sealed interface ClassicCommand extends ConsumerCommand {
             @Nullable String protocolType,
             @Nullable String protocolName) implements ClassicCommand {
         @Override
+        public Sync on(Connection current) {
+            return new Sync(sender.on(current), generation, protocolType, protocolName);
+        }
+
+        @Override
         public <T> T accept(Handler<T> handler) {
             return handler.on(this);
         }
@@ -75,6 +99,11 @@ public sealed interface ClassicCommand extends ConsumerCommand {
 
     /** Heartbeat; answered with {@link Response.Done}, or with REBALANCE_IN_PROGRESS if the member must rejoin. */
     record Heartbeat(Sender sender, int generation) implements ClassicCommand {
+        @Override
+        public Heartbeat on(Connection current) {
+            return new Heartbeat(sender.on(current), generation);
+        }
+
         @Override
         public <T> T accept(Handler<T> handler) {
             return handler.on(this);

@@ -2,7 +2,7 @@ package io.muster.core;
 
 /** Something that a client, an operator or Muster itself asks of one group. */
 public sealed interface Command
-        permits ConsumerCommand, StreamsCommand, MemberHeartbeat, GroupCommand, CommitCommand, InternalCommand {
+        permits ConsumerCommand, StreamsCommand, MemberRequest, GroupCommand, CommitCommand, InternalCommand {
     /** One method per command family, so that an unhandled family is a compile error. */
     interface Handler<T> {
         T on(ConsumerCommand command);

@@ -1,6 +1,5 @@
 package io.muster.core;
 
-import java.util.List;
 import java.util.Set;
 
 /** What an offset request of an owned group needs from its coordinator before it goes upstream under the claim. */
@@ -35,17 +34,17 @@ public sealed interface CommitCommand extends Command {
     record Admit(
             String groupId,
             String admissionId,
-            Connection connection,
+            MemberRequest.Connection connection,
             Committer committer,
             Kind kind,
             int apiVersion,
             Set<TopicPartition> partitions)
-            implements CommitCommand {
+            implements CommitCommand, MemberRequest {
         public Admit {
             partitions = Copies.setOf(partitions);
         }
 
-        /** The same request with the connection as it is now. */
+        @Override
         public Admit on(Connection current) {
             return new Admit(groupId, admissionId, current, committer, kind, apiVersion, partitions);
         }
@@ -59,7 +58,7 @@ public sealed interface CommitCommand extends Command {
         }
 
         @Override
-        public <T> T accept(Handler<T> handler) {
+        public <T> T accept(CommitCommand.Handler<T> handler) {
             return handler.on(this);
         }
     }
@@ -70,29 +69,12 @@ public sealed interface CommitCommand extends Command {
      * @param memberId empty if none
      * @param instanceId empty if none
      * @param memberEpoch epoch or generation of the request, -1 if none
+     * @param transactionalId empty for a plain commit
      */
-    record Committer(String memberId, String instanceId, int memberEpoch) {}
-
-    /**
-     * A client's connection to a gateway.
-     *
-     * @param id unique over all gateways and time
-     * @param ageMillis how long ago it was opened
-     * @param heardBefore the latest times of shards that its gateway had heard of when it was opened
-     */
-    record Connection(String id, long ageMillis, List<ShardTime> heardBefore) {
-        public Connection {
-            heardBefore = List.copyOf(heardBefore);
-        }
-
-        /** A connection that was just opened, by a gateway that has heard of no times. */
-        public static Connection justOpened(String id) {
-            return new Connection(id, 0, List.of());
-        }
-
-        /** Whether it was certainly opened after this time. */
-        public boolean wasOpenedAfter(ShardTime time) {
-            return heardBefore.stream().anyMatch(heard -> heard.hasReached(time));
+    record Committer(String memberId, String instanceId, int memberEpoch, String transactionalId) {
+        /** Of a plain commit. */
+        public Committer(String memberId, String instanceId, int memberEpoch) {
+            this(memberId, instanceId, memberEpoch, "");
         }
     }
 

@@ -34,7 +34,7 @@ record CommonEvolver(Group group) implements CommonRecord.Handler<Group> {
 
     @Override
     public Group on(CommonRecord.CommitConnectionSet set) {
-        return group.withCommitConnections(group.commitConnections().with(set.memberId(), set.connection()));
+        return group.withCommitConnections(group.commitConnections().with(set.memberId(), set.connections()));
     }
 
     @Override

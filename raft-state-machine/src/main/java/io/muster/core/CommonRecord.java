@@ -102,8 +102,8 @@ public sealed interface CommonRecord extends GroupRecord {
         }
     }
 
-    /** A member commits by this connection now; forgotten with the member. */
-    record CommitConnectionSet(String memberId, CommitConnection connection)
+    /** A member uses these connections now, for commits and for its other requests; forgotten with the member. */
+    record CommitConnectionSet(String memberId, RecordedConnections connections)
             implements CommonRecord, GroupRecord.OfMember {
         @Override
         public <T> T accept(Handler<T> handler) {

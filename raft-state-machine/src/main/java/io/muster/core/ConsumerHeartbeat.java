@@ -15,7 +15,7 @@ public record ConsumerHeartbeat(
         @Nullable String subscribedTopicRegex,
         @Nullable String serverAssignor,
         @Nullable Partitions<UUID> ownedPartitions,
-        boolean repeated)
+        Delivery delivery)
         implements ConsumerCommand, MemberHeartbeat {
     public ConsumerHeartbeat {
         subscribedTopicNames = subscribedTopicNames == null ? null : List.copyOf(subscribedTopicNames);
@@ -28,7 +28,7 @@ public record ConsumerHeartbeat(
             @Nullable String subscribedTopicRegex,
             @Nullable String serverAssignor,
             @Nullable Partitions<UUID> ownedPartitions) {
-        this(sender, subscribedTopicNames, subscribedTopicRegex, serverAssignor, ownedPartitions, false);
+        this(sender, subscribedTopicNames, subscribedTopicRegex, serverAssignor, ownedPartitions, Delivery.PLAIN);
     }
 
     @Override
@@ -60,12 +60,12 @@ public record ConsumerHeartbeat(
 
     @Override
     public ConsumerHeartbeat asKeepAlive() {
-        return new ConsumerHeartbeat(sender.unchanged(), null, null, null, null);
+        return new ConsumerHeartbeat(sender.unchanged(), null, null, null, null, new Delivery(connection(), false));
     }
 
     @Override
     public ConsumerHeartbeat asRepeatedKeepAlive() {
-        return new ConsumerHeartbeat(sender.unchanged(), null, null, null, null, true);
+        return new ConsumerHeartbeat(sender.unchanged(), null, null, null, null, new Delivery(connection(), true));
     }
 
     /** The same heartbeat under another member id. */
@@ -76,6 +76,17 @@ public record ConsumerHeartbeat(
     @Override
     public ConsumerHeartbeat withSender(Sender next) {
         return new ConsumerHeartbeat(
-                next, subscribedTopicNames, subscribedTopicRegex, serverAssignor, ownedPartitions, repeated);
+                next, subscribedTopicNames, subscribedTopicRegex, serverAssignor, ownedPartitions, delivery);
+    }
+
+    @Override
+    public ConsumerHeartbeat on(Connection current) {
+        return new ConsumerHeartbeat(
+                sender,
+                subscribedTopicNames,
+                subscribedTopicRegex,
+                serverAssignor,
+                ownedPartitions,
+                new Delivery(current, repeated()));
     }
 }

@@ -17,7 +17,7 @@ public final class FeatureLevel {
     /** The level from which a Streams group keeps the configs that its last target was computed on. */
     public static final int ASSIGNMENT_CONFIGS = 2;
 
-    /** The level from which a group stores each member's commit connection. */
+    /** The level from which a group stores each member's connections. */
     public static final int COMMIT_CONNECTIONS = 3;
 
     /** The level from which a silent member's session goes on through a change of leader. */

@@ -23,11 +23,11 @@ public record Group(
     /**
      * What is stored about members of any group type, by member id.
      *
-     * @param commitConnections the newest connection that it has committed by
+     * @param commitConnections its newest connections, for commits and for its other requests
      * @param sessionRemainders the milliseconds that are left of its session; only for members that have gone silent
      */
     public record MemberNotes(
-            PersistentMap<String, CommitConnection> commitConnections,
+            PersistentMap<String, RecordedConnections> commitConnections,
             PersistentMap<String, Integer> sessionRemainders) {
         private static final MemberNotes NONE = new MemberNotes(PersistentMap.empty(), PersistentMap.empty());
     }
@@ -45,7 +45,7 @@ public record Group(
                 FreezeState.THAWED);
     }
 
-    public PersistentMap<String, CommitConnection> commitConnections() {
+    public PersistentMap<String, RecordedConnections> commitConnections() {
         return notes.commitConnections();
     }
 
@@ -90,7 +90,7 @@ public record Group(
         return new Group(id, typed, claim, history, configs, next, notes, freeze);
     }
 
-    public Group withCommitConnections(PersistentMap<String, CommitConnection> next) {
+    public Group withCommitConnections(PersistentMap<String, RecordedConnections> next) {
         return new Group(
                 id, typed, claim, history, configs, topicBasis, new MemberNotes(next, sessionRemainders()), freeze);
     }

@@ -87,13 +87,24 @@ public sealed interface GroupCommand extends Command {
      *
      * @param byOperator whether an operator asked; operators can remove members of any group type
      */
-    record RemoveMembers(String groupId, List<MemberKey> members, boolean byOperator) implements GroupCommand {
+    record RemoveMembers(
+            String groupId, List<MemberKey> members, boolean byOperator, MemberRequest.Connection connection)
+            implements GroupCommand, MemberRequest {
         public RemoveMembers {
             members = List.copyOf(members);
         }
 
+        public RemoveMembers(String groupId, List<MemberKey> members, boolean byOperator) {
+            this(groupId, members, byOperator, Connection.UNKNOWN);
+        }
+
         @Override
-        public <T> T accept(Handler<T> handler) {
+        public RemoveMembers on(Connection current) {
+            return new RemoveMembers(groupId, members, byOperator, current);
+        }
+
+        @Override
+        public <T> T accept(GroupCommand.Handler<T> handler) {
             return handler.on(this);
         }
     }
@@ -102,9 +113,19 @@ public sealed interface GroupCommand extends Command {
      * Expires a member's session within two heartbeat intervals unless it sends a heartbeat. This is how a possibly lost leave is
      * retried, because the member may have rejoined since. Answered with UNKNOWN_MEMBER_ID if there is no such member.
      */
-    record ShortenSession(String groupId, String memberId) implements GroupCommand {
+    record ShortenSession(String groupId, String memberId, MemberRequest.Connection connection)
+            implements GroupCommand, MemberRequest {
+        public ShortenSession(String groupId, String memberId) {
+            this(groupId, memberId, Connection.UNKNOWN);
+        }
+
         @Override
-        public <T> T accept(Handler<T> handler) {
+        public ShortenSession on(Connection current) {
+            return new ShortenSession(groupId, memberId, current);
+        }
+
+        @Override
+        public <T> T accept(GroupCommand.Handler<T> handler) {
             return handler.on(this);
         }
     }

@@ -35,6 +35,7 @@ public final class GroupEngine {
         accepted.forEach((type, some) -> types.of(type).conclude(draft, some));
         claims.conclude(draft);
         draft.endRebalanceIfAtRest();
+        MemberConnections.recordAnswered(draft, arrivals);
         accept(draft, arrivals, true, accepted);
         return draft.decision(arrivals);
     }
@@ -72,6 +73,17 @@ public final class GroupEngine {
         return command instanceof GroupCommand.Inspect || command instanceof GroupCommand.History;
     }
 
+    /** Commits are checked by the claim, after their group type has validated them. */
+    private static boolean refuseIfLate(GroupDraft draft, int index, Arrival arrival) {
+        boolean late = arrival.command() instanceof MemberRequest request
+                && !(request instanceof CommitCommand)
+                && MemberConnections.isSuperseded(draft, request, arrival.arrivedAtMillis());
+        if (late) {
+            draft.refuse(index, GroupError.CONNECTION_SUPERSEDED, "The member has moved to a newer connection.");
+        }
+        return late;
+    }
+
     /** @param reading true to handle the read-only arrivals, false to handle the others */
     private void accept(
             GroupDraft draft,
@@ -80,7 +92,7 @@ public final class GroupEngine {
             Map<GroupType, SortedMap<Integer, Arrival>> accepted) {
         for (int index = 0; index < arrivals.size(); index++) {
             Arrival arrival = arrivals.get(index);
-            if (FinalStateReads.includes(arrival.command()) == reading) {
+            if (FinalStateReads.includes(arrival.command()) == reading && !refuseIfLate(draft, index, arrival)) {
                 int place = index;
                 arrival.command()
                         .accept(new ArrivalDecision(types, claims, new DraftedArrival(draft, index, arrival)))

@@ -11,7 +11,7 @@ import java.util.TreeMap;
  * unknown. All its times are the leader's monotonic milliseconds.
  *
  * @param commits commits admitted and not heard back
- * @param connections the connections by which members commit, as far as this leadership has heard of them
+ * @param connections the members' connections, as far as this leadership has seen them
  * @param claim the claim operation that is under way
  * @param streams what the streams logic remembers
  * @param largeTarget how the target that is computed in the background stands
@@ -20,7 +20,7 @@ import java.util.TreeMap;
  */
 public record LeaderMemory(
         CommitLedger commits,
-        CommitConnections connections,
+        KnownConnections connections,
         ClaimProgress claim,
         StreamsMemory streams,
         PatternLookUp patterns,
@@ -35,14 +35,14 @@ public record LeaderMemory(
      */
     public static final LeaderMemory UNKNOWN = new LeaderMemory(
             CommitLedger.UNKNOWN,
-            CommitConnections.UNKNOWN,
+            KnownConnections.UNKNOWN,
             ClaimProgress.IDLE,
             StreamsMemory.EMPTY,
             PatternLookUp.NONE,
             LargeTarget.NONE,
             Derivation.Results.NONE);
 
-    /** Whether the two differ only in what the keep-alive of a reconciled member ignores: commits and derived values. */
+    /** Whether the two differ only in what the keep-alive of a reconciled member ignores: commits, connections and derived values. */
     public boolean answersKeepAlivesLike(LeaderMemory other) {
         return other.equals(new LeaderMemory(
                 other.commits, other.connections, claim, streams, patterns, largeTarget, other.derived));
@@ -63,7 +63,7 @@ public record LeaderMemory(
         return new LeaderMemory(next, connections, claim, streams, patterns, largeTarget, derived);
     }
 
-    public LeaderMemory withConnections(CommitConnections next) {
+    public LeaderMemory withConnections(KnownConnections next) {
         return new LeaderMemory(commits, next, claim, streams, patterns, largeTarget, derived);
     }
 
@@ -106,30 +106,6 @@ public record LeaderMemory(
     public record PatternLookUp(long askedAtMillis, boolean answered) {
         public static final PatternLookUp NONE = new PatternLookUp(NEVER, true);
     }
-
-    /**
-     * The connections by which members commit.
-     *
-     * @param completeSinceMillis every connection that a member committed by since then is known here; what the group keeps in its
-     *     log may be older
-     * @param newest by member id: the newest of them
-     */
-    public record CommitConnections(long completeSinceMillis, PersistentMap<String, MemberConnection> newest) {
-        /** Not complete since any time. */
-        public static final CommitConnections UNKNOWN = completeSince(Long.MAX_VALUE);
-
-        /** None is known, since none was heard of since this time. */
-        public static CommitConnections completeSince(long millis) {
-            return new CommitConnections(millis, PersistentMap.empty());
-        }
-
-        public CommitConnections withNewest(PersistentMap<String, MemberConnection> next) {
-            return new CommitConnections(completeSinceMillis, next);
-        }
-    }
-
-    /** A connection by which a member commits, and when it was opened. */
-    public record MemberConnection(String connectionId, long openedAtMillis) {}
 
     /**
      * Where the claim stands beyond what the log keeps.

@@ -3,7 +3,7 @@ package io.muster.core;
 import org.jspecify.annotations.Nullable;
 
 /** A heartbeat for any group type. A null field has not changed since the last heartbeat. */
-public sealed interface MemberHeartbeat extends Command permits ConsumerHeartbeat, StreamsHeartbeat {
+public sealed interface MemberHeartbeat extends MemberRequest permits ConsumerHeartbeat, StreamsHeartbeat {
     /** Member epoch of a request that joins. */
     int JOIN_EPOCH = 0;
 
@@ -60,7 +60,26 @@ public sealed interface MemberHeartbeat extends Command permits ConsumerHeartbea
         }
     }
 
+    /**
+     * How a gateway delivered the heartbeat.
+     *
+     * @param repeated see {@link MemberHeartbeat#repeated}
+     */
+    record Delivery(Connection connection, boolean repeated) {
+        static final Delivery PLAIN = new Delivery(Connection.UNKNOWN, false);
+    }
+
     Sender sender();
+
+    Delivery delivery();
+
+    @Override
+    MemberHeartbeat on(Connection current);
+
+    @Override
+    default Connection connection() {
+        return delivery().connection();
+    }
 
     MemberHeartbeat withSender(Sender next);
 
@@ -74,7 +93,9 @@ public sealed interface MemberHeartbeat extends Command permits ConsumerHeartbea
     MemberHeartbeat asKeepAlive();
 
     /** Whether a gateway sends this keep-alive again. The lost answer may have carried an assignment, so this one must. */
-    boolean repeated();
+    default boolean repeated() {
+        return delivery().repeated();
+    }
 
     /** This heartbeat as a {@linkplain #repeated repeated} keep-alive. */
     MemberHeartbeat asRepeatedKeepAlive();

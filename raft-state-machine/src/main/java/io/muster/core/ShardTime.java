@@ -1,7 +1,7 @@
 package io.muster.core;
 
 /**
- * A logical time of one shard. Each admission of commits is later than all earlier decisions of the shard's leaders. A gateway that has
+ * A logical time of one shard. Each decision on members' requests is later than all earlier decisions of the shard's leaders. A gateway that has
  * received a time knows that everything up to it has happened, regardless of any clock.
  *
  * @param shard the shard's number; times of different shards are not comparable

@@ -18,7 +18,7 @@ public record StreamsHeartbeat(
         ProcessDetails process,
         OffsetReport offsets,
         boolean shutdownApplication,
-        boolean repeated)
+        Delivery delivery)
         implements StreamsCommand, MemberHeartbeat {
     /** The member's report about its process. */
     public record ProcessDetails(
@@ -43,7 +43,7 @@ public record StreamsHeartbeat(
             ProcessDetails process,
             OffsetReport offsets,
             boolean shutdownApplication) {
-        this(sender, endpointInformationEpoch, topology, tasks, process, offsets, shutdownApplication, false);
+        this(sender, endpointInformationEpoch, topology, tasks, process, offsets, shutdownApplication, Delivery.PLAIN);
     }
 
     @Override
@@ -80,7 +80,20 @@ public record StreamsHeartbeat(
     @Override
     public StreamsHeartbeat withSender(Sender next) {
         return new StreamsHeartbeat(
-                next, endpointInformationEpoch, topology, tasks, process, offsets, shutdownApplication, repeated);
+                next, endpointInformationEpoch, topology, tasks, process, offsets, shutdownApplication, delivery);
+    }
+
+    @Override
+    public StreamsHeartbeat on(Connection current) {
+        return new StreamsHeartbeat(
+                sender,
+                endpointInformationEpoch,
+                topology,
+                tasks,
+                process,
+                offsets,
+                shutdownApplication,
+                new Delivery(current, repeated()));
     }
 
     /** The same heartbeat without its report of task offsets. */
@@ -93,7 +106,7 @@ public record StreamsHeartbeat(
                 process,
                 OffsetReport.UNCHANGED,
                 shutdownApplication,
-                repeated);
+                delivery);
     }
 
     private StreamsHeartbeat keepAlive(boolean again) {
@@ -105,7 +118,7 @@ public record StreamsHeartbeat(
                 ProcessDetails.UNCHANGED,
                 OffsetReport.UNCHANGED,
                 false,
-                again);
+                new Delivery(connection(), again));
     }
 
     /** The tasks of a member by subtopology id; each list is null if it did not change. */

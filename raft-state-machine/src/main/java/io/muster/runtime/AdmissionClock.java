@@ -1,14 +1,13 @@
 package io.muster.runtime;
 
-import io.muster.core.CommitCommand;
-import io.muster.core.CommonRecord;
-import io.muster.core.GroupRecord;
+import io.muster.core.KnownConnections;
+import io.muster.core.MemberRequest;
 import io.muster.core.ShardTime;
 import java.util.List;
 import java.util.function.Consumer;
 
 /**
- * Gives the decisions that admit commits their logical times, and announces those at which connections were recorded. Confined to the
+ * Gives the decisions on members' requests their logical times, and announces those at which connections changed. Confined to the
  * shard's thread.
  */
 final class AdmissionClock {
@@ -31,25 +30,24 @@ final class AdmissionClock {
         }
     }
 
-    /** The time of a decision on these commands; a new one if it may admit a commit. */
+    /** The time of a decision on these commands; a new one if it may see a new connection. */
     ShardTime timeOf(List<PendingCommand> commands) {
-        if (commands.stream().anyMatch(pending -> pending.command() instanceof CommitCommand.Admit)) {
+        if (commands.stream()
+                .anyMatch(pending -> pending.command() instanceof MemberRequest request
+                        && request.connection().isKnown())) {
             now = new ShardTime(now.shard(), now.term(), now.number() + 1);
         }
         return now;
     }
 
-    /** Notes a decision. Its times count as past, even if it is never applied. */
-    void decided(List<GroupRecord> records) {
-        records.forEach(record -> {
-            if (record instanceof CommonRecord.CommitConnectionSet set) {
-                ShardTime time = set.connection().recordedAt();
-                recorded = time.hasReached(recorded) ? time : recorded;
-            }
-        });
+    /** Notes what a decision wants announced. Its times count as past, even if it is never applied. */
+    void decided(KnownConnections connections) {
+        if (connections.toAnnounce().hasReached(recorded)) {
+            recorded = connections.toAnnounce();
+        }
     }
 
-    /** Announces the latest time at which a connection was recorded, if it changed. */
+    /** Announces the latest time at which a member's connection changed or was refused, unless the gateways have it. */
     void publish() {
         if (!recorded.equals(announced)) {
             announced = recorded;

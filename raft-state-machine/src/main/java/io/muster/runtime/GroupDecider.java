@@ -72,7 +72,7 @@ final class GroupDecider {
                 context,
                 historyFor(mailbox, commands));
         requireAgreed(decision, featureLevel);
-        parts.admissions().decided(decision.records());
+        parts.admissions().decided(decision.memory().connections());
         return decision;
     }
 

@@ -5,8 +5,9 @@ import io.muster.core.ClaimStatus;
 import io.muster.core.Decision;
 import io.muster.core.Group;
 import io.muster.core.GroupWeight;
+import io.muster.core.KnownConnections;
 import io.muster.core.LeaderMemory;
-import io.muster.core.LeaderMemory.CommitConnections;
+import io.muster.core.MemberHeartbeat;
 import io.muster.core.TimerKey;
 import java.util.ArrayList;
 import java.util.Collections;
@@ -102,7 +103,7 @@ final class GroupMailbox {
         token = loadedToken;
         weight = GroupWeight.of(loaded);
         memory = LeaderMemory.UNKNOWN.withConnections(
-                CommitConnections.completeSince(forgotten ? nowMillis : leadsSinceMillis));
+                KnownConnections.completeSince(forgotten ? nowMillis : leadsSinceMillis));
         countClaim();
     }
 
@@ -162,6 +163,16 @@ final class GroupMailbox {
             keepAlives = new HashMap<>(4);
         }
         keepAlives.put(last.heartbeat().memberId(), last);
+    }
+
+    /** The decision on this heartbeat may have superseded the connection of the member's last keep-alive. */
+    void dropKeepAliveOfOtherConnection(MemberHeartbeat heartbeat) {
+        if (keepAlives != null) {
+            String connectionId = heartbeat.connection().id();
+            keepAlives.computeIfPresent(
+                    heartbeat.memberId(),
+                    (id, last) -> last.heartbeat().connection().id().equals(connectionId) ? last : null);
+        }
     }
 
     /** The member's last keep-alive; null if the group has changed since, or if an earlier command is still unanswered. */

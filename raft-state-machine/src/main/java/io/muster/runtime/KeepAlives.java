@@ -2,6 +2,7 @@ package io.muster.runtime;
 
 import io.muster.core.Decision;
 import io.muster.core.MemberHeartbeat;
+import io.muster.core.MemberRequest.Connection;
 import io.muster.core.Response;
 import java.util.ArrayList;
 import java.util.List;
@@ -14,7 +15,13 @@ import java.util.function.LongSupplier;
  */
 final class KeepAlives {
     /** A member's last keep-alive, and the reply that the core allowed to be reused. */
-    record Last(MemberHeartbeat heartbeat, Decision.Reply reply, ShardTimers.Armed session, long shardVersion) {}
+    record Last(MemberHeartbeat heartbeat, Decision.Reply reply, ShardTimers.Armed session, long shardVersion) {
+        /** The first keep-alive on another connection needs a decision, because it supersedes the member's older connections. */
+        boolean isRepeatedBy(MemberHeartbeat next) {
+            Connection connection = heartbeat.connection();
+            return connection.id().equals(next.connection().id()) && heartbeat.equals(next.on(connection));
+        }
+    }
 
     /** A response that waits for the confirmation of the leadership. */
     private record Unconfirmed(PendingCommand command, Response response) {}
@@ -35,10 +42,15 @@ final class KeepAlives {
     void remember(GroupMailbox mailbox, PendingReplies replies) {
         for (Decision.Reply reply : replies.decision().replies()) {
             PendingCommand pending = replies.commands().get(reply.arrival());
-            if (pending.arrivedAtMillis() < reply.reusableUntilMillis()
-                    && pending.command() instanceof MemberHeartbeat heartbeat) {
+            if (!(pending.command() instanceof MemberHeartbeat heartbeat)) {
+                continue;
+            }
+            mailbox.dropKeepAliveOfOtherConnection(heartbeat);
+            if (pending.arrivedAtMillis() < reply.reusableUntilMillis()) {
                 ShardTimers.Armed session = parts.timers().sessionOf(mailbox.groupId(), heartbeat.memberId());
-                MemberHeartbeat kept = heartbeat.withSender(heartbeat.sender().sharingWith(mailbox.group()));
+                MemberHeartbeat kept = heartbeat
+                        .withSender(heartbeat.sender().sharingWith(mailbox.group()))
+                        .on(Connection.justOpened(heartbeat.connection().id()));
                 mailbox.keep(new Last(kept, reply, session, shardVersion.getAsLong()));
             }
         }
@@ -51,7 +63,7 @@ final class KeepAlives {
                 : null;
         if (last == null
                 || last.shardVersion() != shardVersion.getAsLong()
-                || !last.heartbeat().equals(pending.command())) {
+                || !last.isRepeatedBy((MemberHeartbeat) pending.command())) {
             return false;
         }
         long now = parts.ports().clock().monotonicMillis();

@@ -5,6 +5,8 @@ import io.muster.core.Command;
 import io.muster.core.CommitCommand;
 import io.muster.core.ConsumerCommand;
 import io.muster.core.GroupCommand;
+import io.muster.core.MemberRequest;
+import io.muster.core.MemberRequest.Connection;
 import io.muster.core.StreamsCommand;
 import io.muster.rpc.proto.Wire;
 import java.util.Optional;
@@ -19,12 +21,38 @@ public final class CommandCodec {
 
     /** Encodes a command; throws {@link IllegalArgumentException} for one that gateways never send. */
     public static Wire.Command encode(Command command) {
-        return command.accept(new CommandEncoder(Wire.Command.newBuilder().setGroupId(command.groupId())))
-                .build();
+        Wire.Command.Builder message = Wire.Command.newBuilder().setGroupId(command.groupId());
+        if (command instanceof MemberRequest request
+                && !(request instanceof CommitCommand)
+                && !request.connection().equals(Connection.UNKNOWN)) {
+            message.setConnection(encode(request.connection()));
+        }
+        return command.accept(new CommandEncoder(message)).build();
     }
 
     /** Decodes a command; throws {@link InvalidFrameException} for an unknown kind. */
     public static Command decode(Wire.Command message) {
+        Command command = withoutConnection(message);
+        return message.hasConnection() && command instanceof MemberRequest request
+                ? request.on(decode(message.getConnection()))
+                : command;
+    }
+
+    private static Wire.MemberConnection encode(Connection connection) {
+        Wire.MemberConnection.Builder message =
+                Wire.MemberConnection.newBuilder().setId(connection.id()).setAgeMillis(connection.ageMillis());
+        connection.heardBefore().forEach(time -> message.addHeardBefore(ValueCodec.encode(time)));
+        return message.build();
+    }
+
+    private static Connection decode(Wire.MemberConnection message) {
+        return new Connection(
+                message.getId(),
+                message.getAgeMillis(),
+                message.getHeardBeforeList().stream().map(ValueCodec::decode).toList());
+    }
+
+    private static Command withoutConnection(Wire.Command message) {
         String groupId = message.getGroupId();
         return switch (message.getCommandCase()) {
             case CONSUMER_HEARTBEAT -> HeartbeatCodec.decode(groupId, message.getConsumerHeartbeat());
@@ -108,13 +136,17 @@ public final class CommandCodec {
         return new CommitCommand.Admit(
                 groupId,
                 message.getAdmissionId(),
-                new CommitCommand.Connection(
+                new Connection(
                         message.getConnectionId(),
                         message.getConnectionAgeMillis(),
                         message.getHeardBeforeList().stream()
                                 .map(ValueCodec::decode)
                                 .toList()),
-                new CommitCommand.Committer(message.getMemberId(), message.getInstanceId(), message.getMemberEpoch()),
+                new CommitCommand.Committer(
+                        message.getMemberId(),
+                        message.getInstanceId(),
+                        message.getMemberEpoch(),
+                        message.getTransactionalId()),
                 kind,
                 message.getApiVersion(),
                 partitions);

@@ -219,6 +219,7 @@ record CommandEncoder(Wire.Command.Builder message) implements Command.Handler<W
                 .setMemberId(admit.memberId())
                 .setInstanceId(admit.committer().instanceId())
                 .setMemberEpoch(admit.memberEpoch())
+                .setTransactionalId(admit.committer().transactionalId())
                 .setKind(
                         switch (admit.kind()) {
                             case PLAIN -> Wire.AdmitCommit.Kind.KIND_PLAIN;

@@ -4,7 +4,9 @@ import io.muster.codec.TopologyCodec;
 import io.muster.codec.ValueCodec;
 import io.muster.codec.proto.Values;
 import io.muster.core.ConsumerHeartbeat;
+import io.muster.core.MemberHeartbeat.Delivery;
 import io.muster.core.MemberHeartbeat.Sender;
+import io.muster.core.MemberRequest.Connection;
 import io.muster.core.StreamsHeartbeat;
 import io.muster.core.StreamsHeartbeat.OwnedTasks;
 import io.muster.rpc.proto.Wire;
@@ -59,7 +61,7 @@ final class HeartbeatCodec {
                 message.hasSubscribedTopicRegex() ? message.getSubscribedTopicRegex() : null,
                 message.hasServerAssignor() ? message.getServerAssignor() : null,
                 message.hasOwnedPartitions() ? ValueCodec.decodeIds(message.getOwnedPartitions()) : null,
-                message.getRepeated());
+                new Delivery(Connection.UNKNOWN, message.getRepeated()));
     }
 
     static Wire.StreamsHeartbeat encode(StreamsHeartbeat heartbeat) {
@@ -150,7 +152,7 @@ final class HeartbeatCodec {
                                         message.getTaskEndOffsets().getValuesList())
                                 : null),
                 message.getShutdownApplication(),
-                message.getRepeated());
+                new Delivery(Connection.UNKNOWN, message.getRepeated()));
     }
 
     private static OwnedTasks decodeTasks(Wire.StreamsHeartbeat message) {

@@ -8,8 +8,8 @@ import io.muster.core.ClaimIdentity;
 import io.muster.core.ClassicMembers;
 import io.muster.core.ClassicProfile;
 import io.muster.core.ClientInfo;
-import io.muster.core.CommitConnection;
 import io.muster.core.CommonRecord;
+import io.muster.core.ConnectionUse;
 import io.muster.core.ConsumerGroupRecord;
 import io.muster.core.Endpoint;
 import io.muster.core.FreezeState;
@@ -20,6 +20,8 @@ import io.muster.core.MemberProfile;
 import io.muster.core.Migration;
 import io.muster.core.PartitionRacks;
 import io.muster.core.Partitions;
+import io.muster.core.RecordedConnection;
+import io.muster.core.RecordedConnections;
 import io.muster.core.ShardTime;
 import io.muster.core.StreamsGroupRecord;
 import io.muster.core.TaskAssignment;
@@ -148,7 +150,10 @@ final class StoredFormatTest {
                                 GROUP,
                                 new Token(7, 300),
                                 List.of(new CommonRecord.CommitConnectionSet(
-                                        "m", new CommitConnection("c", new ShardTime(0, 7, 3)))))),
+                                        "m",
+                                        RecordedConnections.NONE.with(
+                                                ConnectionUse.COMMITS,
+                                                new RecordedConnection("c", new ShardTime(0, 7, 3))))))),
                 new ShardChange(2, "mark", new ClusterIdentity("cluster", "incarnation", 3, List.of("n1", "n2"))));
         byte[] bytes = LogEntryCodec.encode(entry);
         InMemoryShardStore store = new InMemoryShardStore();
@@ -172,7 +177,10 @@ final class StoredFormatTest {
                         "orders",
                         new TopicInfo(
                                 "orders", TOPIC, 2, PartitionRacks.of(List.of(List.of("r1"), List.of("r1", "r2"))))))),
-                new CommonRecord.CommitConnectionSet("m", new CommitConnection("connection", new ShardTime(2, 7, 3))),
+                new CommonRecord.CommitConnectionSet(
+                        "m",
+                        RecordedConnections.NONE.with(
+                                ConnectionUse.COMMITS, new RecordedConnection("connection", new ShardTime(2, 7, 3)))),
                 new CommonRecord.SessionRemainderSet("m", 30_000)));
         samples.addAll(consumerSamples());
         samples.addAll(streamsSamples());

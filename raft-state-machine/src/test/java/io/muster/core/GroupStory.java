@@ -31,6 +31,8 @@ public final class GroupStory {
 
     private record Armed(long atMillis, int epoch) {}
 
+    private record Opened(long atMillis, ShardTime heard) {}
+
     public static final String GROUP = "g";
 
     private final GroupEngine engine;
@@ -51,6 +53,9 @@ public final class GroupStory {
     private long wallAheadMillis = 1_000_000_000;
 
     private long topicsCreatedAtMillis = LeaderMemory.NEVER;
+    private final Map<String, Opened> connections = new HashMap<>();
+    private ShardTime time = new ShardTime(0, 1, 0);
+    private ShardTime announced = time;
     private int identities;
     private Upstream upstream = Upstream.THERE;
     private boolean open = true;
@@ -219,7 +224,9 @@ public final class GroupStory {
 
     /** A new leader: what the log keeps stays, the rest is forgotten. */
     public List<Scene> newLeader() {
-        memory = LeaderMemory.UNKNOWN;
+        memory = LeaderMemory.UNKNOWN.withConnections(KnownConnections.completeSince(nowMillis));
+        time = new ShardTime(0, time.term() + 1, 0);
+        announced = time;
         timers.clear();
         waiting.clear();
         asked.clear();
@@ -240,6 +247,7 @@ public final class GroupStory {
             catalogued = new TreeMap<>(topics);
             catalogue = TopicCatalogue.EMPTY.with(topics);
         }
+        time = new ShardTime(0, time.term(), time.number() + 1);
         Decision decision = engine.decide(group, arrivals, context(memory));
         checkFolds(decision);
         decision.records().stream()
@@ -249,6 +257,9 @@ public final class GroupStory {
         checkDerivedValues(arrivals, decision);
         group = decision.after();
         memory = decision.memory();
+        if (memory.connections().toAnnounce().hasReached(announced)) {
+            announced = memory.connections().toAnnounce();
+        }
         waiting.clear();
         decision.waiting().forEach(index -> waiting.add(arrivals.get(index)));
         decision.timers().forEach(this::change);
@@ -266,7 +277,25 @@ public final class GroupStory {
                 config,
                 remembered,
                 FeatureLevel.SUPPORTED,
-                ShardTime.NONE);
+                time);
+    }
+
+    /** Opens a client's connection to a gateway that has heard all announcements. */
+    public void connect(String name) {
+        connections.put(name, new Opened(nowMillis, announced));
+    }
+
+    /**
+     * The connection as its gateway reports it; one that the story did not open is new.
+     *
+     * @param delayMillis how long the request has been on its way from the gateway
+     */
+    public MemberRequest.Connection connection(String name, long delayMillis) {
+        Opened opened = connections.get(name);
+        return opened == null
+                ? MemberRequest.Connection.justOpened(name)
+                : new MemberRequest.Connection(
+                        name, nowMillis - delayMillis - opened.atMillis(), List.of(opened.heard()));
     }
 
     /** What the leader would hand to an operator's call. */

@@ -149,7 +149,7 @@ public abstract class RandomLife<C extends RandomLife.Client> {
             hear(story.decide(List.of(new CommitCommand.Admit(
                     GroupStory.GROUP,
                     "c" + names,
-                    CommitCommand.Connection.justOpened(client.id),
+                    MemberRequest.Connection.justOpened(client.id),
                     new CommitCommand.Committer(client.id, "", client.epoch),
                     CommitCommand.Kind.PLAIN,
                     9,

@@ -69,6 +69,7 @@ public abstract class StoryScript {
         List<String> words = List.of(step.split(" "));
         return switch (words.get(0)) {
             case "time" -> story.pass(Long.parseLong(words.get(1)));
+            case "connect" -> done(() -> story.connect(words.get(1)));
             case "new-leader" -> story.newLeader();
             case "topics-created" -> done(story::topicsAreCreated);
             case "wall-clock" -> done(() -> story.wallClockJumps(Long.parseLong(words.get(1))));
@@ -79,7 +80,7 @@ public abstract class StoryScript {
             case "topics" -> topics(words);
             default ->
                 story.decide(Stream.of(step.split(" & "))
-                        .map(one -> command(List.of(one.split(" "))))
+                        .map(one -> sent(List.of(one.split(" "))))
                         .toList());
         };
     }
@@ -111,6 +112,16 @@ public abstract class StoryScript {
         story.topic(name, Integer.parseInt(countAndRacks[0]), racks);
     }
 
+    /** {@code via=CONNECTION [delayed=MILLIS]} names the connection of a member's request, and its time from the gateway to the leader. */
+    private Command sent(List<String> words) {
+        Map<String, String> options = options(words);
+        Command command = command(words);
+        return options.containsKey("via")
+                ? ((MemberRequest) command)
+                        .on(story.connection(options.get("via"), Long.parseLong(options.getOrDefault("delayed", "0"))))
+                : command;
+    }
+
     private Command command(List<String> words) {
         String group = GroupStory.GROUP;
         Map<String, String> options = options(words);
@@ -119,6 +130,8 @@ public abstract class StoryScript {
             case "describe" -> new GroupCommand.Describe(group, type);
             case "inspect" -> new GroupCommand.Inspect(group);
             case "config" -> config(words.get(1));
+            case "classic-leave" ->
+                new GroupCommand.RemoveMembers(group, List.of(new GroupCommand.MemberKey(words.get(1), "")), false);
             case "remove" ->
                 new GroupCommand.RemoveMembers(
                         group,
@@ -170,14 +183,18 @@ public abstract class StoryScript {
         return new GroupCommand.AlterConfigs(GroupStory.GROUP, changes, false);
     }
 
-    /** {@code commit ID MEMBER EPOCH TOPIC PARTITION [via=CONNECTION]}. */
+    /** {@code commit ID MEMBER EPOCH TOPIC PARTITION [txn=TRANSACTIONAL_ID]}; the member may be {@code -}. */
     private static Command commit(List<String> words, Map<String, String> options) {
         return new CommitCommand.Admit(
                 GroupStory.GROUP,
                 words.get(1),
-                CommitCommand.Connection.justOpened(options.getOrDefault("via", words.get(2))),
-                new CommitCommand.Committer(words.get(2), "", Integer.parseInt(words.get(3))),
-                CommitCommand.Kind.PLAIN,
+                MemberRequest.Connection.justOpened(words.get(2)),
+                new CommitCommand.Committer(
+                        words.get(2).equals("-") ? "" : words.get(2),
+                        "",
+                        Integer.parseInt(words.get(3)),
+                        options.getOrDefault("txn", "")),
+                options.containsKey("txn") ? CommitCommand.Kind.TRANSACTIONAL : CommitCommand.Kind.PLAIN,
                 9,
                 Set.of(new TopicPartition(words.get(4), Integer.parseInt(words.get(5)))));
     }

@@ -130,7 +130,10 @@ public final class StoryText {
         } else if (record instanceof CommonRecord.ClaimSet set) {
             return "claim: " + set.claim().getClass().getSimpleName();
         } else if (record instanceof CommonRecord.CommitConnectionSet set) {
-            return "commits: " + set.memberId() + " by " + set.connection().id();
+            return set.connections().byPurpose().entrySet().stream()
+                    .map(entry -> (entry.getKey().equals(ConnectionUse.COMMITS) ? "commits" : entry.getKey()) + ": "
+                            + set.memberId() + " by " + entry.getValue().id())
+                    .collect(Collectors.joining(", "));
         } else if (record instanceof CommonRecord.TopicBasisSet set) {
             return "basis: "
                     + set.topics().values().stream()

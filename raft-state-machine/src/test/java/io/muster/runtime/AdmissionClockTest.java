@@ -4,8 +4,9 @@ import static org.assertj.core.api.Assertions.assertThat;
 
 import io.muster.core.CommitCommand;
 import io.muster.core.CommitCommand.Kind;
-import io.muster.core.CommitConnection;
-import io.muster.core.CommonRecord;
+import io.muster.core.KnownConnections;
+import io.muster.core.MemberRequest;
+import io.muster.core.PersistentMap;
 import io.muster.core.ShardTime;
 import java.util.ArrayList;
 import java.util.List;
@@ -50,19 +51,19 @@ class AdmissionClockTest {
     }
 
     private void admitByNewConnection() {
-        clock.decided(List.of(new CommonRecord.CommitConnectionSet("m", new CommitConnection("c", next()))));
+        clock.decided(new KnownConnections(0, PersistentMap.empty(), next()));
     }
 
     private void admitByKnownConnection() {
         var unused = next();
-        clock.decided(List.of());
+        clock.decided(KnownConnections.UNKNOWN);
     }
 
     private ShardTime next() {
         CommitCommand admit = new CommitCommand.Admit(
                 "g",
                 "a",
-                CommitCommand.Connection.justOpened("c"),
+                MemberRequest.Connection.justOpened("c"),
                 new CommitCommand.Committer("m", "", 1),
                 Kind.PLAIN,
                 9,

@@ -8,6 +8,7 @@ import io.muster.core.ConsumerHeartbeat;
 import io.muster.core.CoordinatorConfig;
 import io.muster.core.GroupCommand;
 import io.muster.core.GroupError;
+import io.muster.core.MemberRequest;
 import io.muster.core.Response;
 import io.muster.core.Response.ConsumerHeartbeatAnswer;
 import io.muster.core.TopicInfo;
@@ -59,6 +60,21 @@ final class KeepAlivesTest {
         keepAlive();
 
         assertThat(reused()).isEqualTo(before + 1);
+    }
+
+    @Test
+    void keepAlive_onANewConnection_isDecidedOnce_andSupersedesTheOldOne() {
+        shard.ask(beat("g", "m", epoch).on(new MemberRequest.Connection("old", 60_000, List.of())));
+        long before = reused();
+
+        for (int ageMillis = 0; ageMillis < 3; ageMillis++) {
+            shard.ask(beat("g", "m", epoch).on(new MemberRequest.Connection("new", ageMillis, List.of())));
+        }
+
+        assertThat(reused()).isEqualTo(before + 2);
+        assertRefused(
+                shard.leader().submit(beat("g", "m", -1).on(new MemberRequest.Connection("old", 60_000, List.of()))),
+                GroupError.CONNECTION_SUPERSEDED);
     }
 
     @Test
@@ -150,7 +166,7 @@ final class KeepAlivesTest {
         Response admission = shard.ask(new CommitCommand.Admit(
                 "g",
                 id,
-                CommitCommand.Connection.justOpened("connection"),
+                MemberRequest.Connection.justOpened("connection"),
                 new CommitCommand.Committer("m", "", epoch),
                 CommitCommand.Kind.PLAIN,
                 9,

@@ -19,6 +19,7 @@ import io.muster.core.GroupError;
 import io.muster.core.GroupInspection;
 import io.muster.core.GroupType;
 import io.muster.core.MemberHeartbeat;
+import io.muster.core.MemberRequest;
 import io.muster.core.Partitions;
 import io.muster.core.Response;
 import io.muster.core.Response.ConsumerHeartbeatAnswer;
@@ -408,7 +409,7 @@ final class ShardLeaderTest {
         return new CommitCommand.Admit(
                 "g",
                 connection,
-                CommitCommand.Connection.justOpened(connection),
+                MemberRequest.Connection.justOpened(connection),
                 new CommitCommand.Committer("m", "", epoch),
                 Kind.PLAIN,
                 9,

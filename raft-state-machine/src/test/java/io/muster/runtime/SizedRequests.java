@@ -4,6 +4,7 @@ import io.muster.core.ClientInfo;
 import io.muster.core.CommitCommand;
 import io.muster.core.ConsumerHeartbeat;
 import io.muster.core.MemberHeartbeat.Sender;
+import io.muster.core.MemberRequest;
 import io.muster.core.Partitions;
 import io.muster.core.StreamsHeartbeat;
 import io.muster.core.StreamsHeartbeat.OffsetReport;
@@ -77,7 +78,7 @@ final class SizedRequests {
         return new CommitCommand.Admit(
                 groupId,
                 "admission-of-" + memberId + "-for-" + partitions,
-                CommitCommand.Connection.justOpened("connection-of-" + memberId),
+                MemberRequest.Connection.justOpened("connection-of-" + memberId),
                 new CommitCommand.Committer(memberId, "", epoch),
                 CommitCommand.Kind.PLAIN,
                 9,

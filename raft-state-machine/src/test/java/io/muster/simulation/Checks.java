@@ -84,6 +84,7 @@ final class Checks {
                 Map.entry("groups deleted", groups.deletions()),
                 Map.entry("groups evicted", evictions.evictions()),
                 Map.entry("evicted groups joined again", evictions.returns()),
+                Map.entry("late heartbeats refused", requests.supersededHeartbeats()),
                 Map.entry("sessions expired", groups.expirations()),
                 Map.entry("entries too large with one group", requests.refusedEntries()),
                 Map.entry("entries too large with several groups", requests.splitEntries()),

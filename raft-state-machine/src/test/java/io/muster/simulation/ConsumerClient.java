@@ -23,6 +23,7 @@ final class ConsumerClient {
     private final @Nullable String instanceId;
     private final VirtualTime time;
     private final SimulatedCluster cluster;
+    private final HeartbeatConnection connection;
     private final List<String> topics;
     private final int silencePercent;
     private final boolean transactional;
@@ -43,6 +44,7 @@ final class ConsumerClient {
         this.instanceId = instanceId;
         this.time = cluster.time();
         this.cluster = cluster;
+        this.connection = new HeartbeatConnection(cluster);
         this.topics = topics;
         this.memberId = name;
         this.transactional = time.chance(30);
@@ -159,10 +161,11 @@ final class ConsumerClient {
         String sender = memberId;
         boolean answerLost = time.chance(3);
         if (time.chance(3)) {
+            connection.giveUp(heartbeat);
             tellAll = true;
             return;
         }
-        cluster.askAsMember(heartbeat, sender, (sentAt, response) -> {
+        connection.send(heartbeat, (sentAt, response) -> {
             if (response instanceof ConsumerHeartbeatAnswer answer && answer.memberEpoch() > 0) {
                 Partitions<UUID> told = answer.assignment() == null ? Partitions.none() : answer.assignment();
                 cluster.checks()

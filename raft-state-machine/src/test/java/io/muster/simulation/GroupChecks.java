@@ -36,6 +36,9 @@ final class GroupChecks {
     /** By group: when it was deleted last, virtual milliseconds. */
     private final Map<String, Long> deletedAt = new HashMap<>();
 
+    /** By group and member id: when it was removed, virtual milliseconds. */
+    private final Map<List<String>, List<Long>> removals = new HashMap<>();
+
     private final VirtualTime time;
     private final SimulatedTopics topics;
     private final ClaimChecks claims;
@@ -71,6 +74,11 @@ final class GroupChecks {
     /** When the group was deleted last, virtual milliseconds; before all time if it never was. The end of a migration does not count. */
     long deletedAt(String groupId) {
         return deletedAt.getOrDefault(groupId, -1L);
+    }
+
+    boolean wasRemovedBetween(String groupId, String memberId, long fromMillis, long toMillis) {
+        return removals.getOrDefault(List.of(groupId, memberId), List.of()).stream()
+                .anyMatch(millis -> millis >= fromMillis && millis <= toMillis);
     }
 
     /** Log index of the last change of a group, 0 if there was none. */
@@ -110,6 +118,10 @@ final class GroupChecks {
     }
 
     private void follow(String groupId, GroupRecord record) {
+        if (record instanceof GroupRecord.OfRemoval removal) {
+            removals.computeIfAbsent(List.of(groupId, removal.memberId()), key -> new ArrayList<>())
+                    .add(time.now());
+        }
         if (record instanceof CommonRecord.GroupDeleted) {
             groupEpochs.remove(groupId);
             if (migrations.stageOf(groupId) == Migration.Stage.NONE) {

@@ -92,7 +92,7 @@ final class OffsetPositions {
 
     /** Processes a while, then commits what is processed. */
     void commit(int memberEpoch) {
-        commit(new CommitCommand.Committer(memberId, "", memberEpoch), false);
+        commit(new CommitCommand.Committer(memberId, "", memberEpoch, transactional ? memberId : ""), false);
     }
 
     /** The same for a classic member, whose id changes while its process runs. */

@@ -37,6 +37,7 @@ final class RequestChecks {
     private int refusedEntries;
     private int splitEntries;
     private int refusedCommands;
+    private int supersededHeartbeats;
     private long lastRefusalMillis;
     private int refusedAtOnce;
 
@@ -57,6 +58,15 @@ final class RequestChecks {
     /** Commands that were refused since they were too large by themselves. */
     int refusedCommands() {
         return refusedCommands;
+    }
+
+    /** Late heartbeats that were refused because their member had a newer connection. */
+    int supersededHeartbeats() {
+        return supersededHeartbeats;
+    }
+
+    void lateHeartbeatRefused(GroupError error) {
+        supersededHeartbeats += error == GroupError.CONNECTION_SUPERSEDED ? 1 : 0;
     }
 
     /** A command reached a process. */

@@ -155,6 +155,12 @@ final class SimulatedCluster {
         return readyLeaders().max(BY_TERM);
     }
 
+    /** 0 unless exactly one node believes that it leads. */
+    long termOfOnlyLeader() {
+        List<ShardProcess> leaders = readyLeaders().toList();
+        return leaders.size() == 1 ? leaders.get(0).raft().term() : 0;
+    }
+
     private Stream<ShardProcess> readyLeaders() {
         return nodes.stream()
                 .flatMap(node -> node.process().stream())

@@ -3,6 +3,7 @@ package io.muster.simulation;
 import io.muster.core.ClaimIdentity;
 import io.muster.core.CommitCommand;
 import io.muster.core.GroupError;
+import io.muster.core.MemberRequest;
 import io.muster.core.Response;
 import io.muster.core.ShardTime;
 import io.muster.simulation.ClaimChecks.JoinStage;
@@ -84,7 +85,7 @@ final class SimulatedGateway {
     }
 
     /** What a gateway adds to a commit: names, and how long ago the connection was opened. */
-    record Asking(String admissionId, CommitCommand.Connection connection) {}
+    record Asking(String admissionId, MemberRequest.Connection connection) {}
 
     /**
      * A commit as its client sends it.
@@ -109,6 +110,14 @@ final class SimulatedGateway {
         private boolean busy;
         private boolean reset;
         private Admission standing;
+
+        long openedAt() {
+            return openedAt;
+        }
+
+        MemberRequest.Connection asOfNow() {
+            return new MemberRequest.Connection(connectionId, time.now() - openedAt, heardBefore);
+        }
 
         void commit(Commit commit) {
             commits.add(commit);
@@ -144,9 +153,7 @@ final class SimulatedGateway {
 
         private void ask(Commit commit, int tries) {
             String admission = "a" + id + "-" + lastAdmission++;
-            CommitCommand.Admit admit = commit.asked()
-                    .apply(new Asking(
-                            admission, new CommitCommand.Connection(connectionId, time.now() - openedAt, heardBefore)));
+            CommitCommand.Admit admit = commit.asked().apply(new Asking(admission, asOfNow()));
             if (commit.ofClassicMember() && !classic.owns(commit.groupId())) {
                 pass(commit, admit);
                 return;

@@ -32,6 +32,7 @@ final class StreamsClient {
     private final String id;
     private final VirtualTime time;
     private final SimulatedCluster cluster;
+    private final HeartbeatConnection connection;
     private final OffsetPositions offsets;
     private int epoch;
     private TaskAssignment running = TaskAssignment.EMPTY;
@@ -43,6 +44,7 @@ final class StreamsClient {
         this.id = id;
         this.time = cluster.time();
         this.cluster = cluster;
+        this.connection = new HeartbeatConnection(cluster);
         this.offsets = new OffsetPositions(groupId, id, exactlyOnce, time, cluster);
         time.after(time.pick(2_000), this::live);
         cluster.prompts().add(groupId, this::commitIfMember);
@@ -116,10 +118,11 @@ final class StreamsClient {
     private void send(StreamsHeartbeat heartbeat, int sentEpoch) {
         boolean answerLost = time.chance(3);
         if (time.chance(3)) {
+            connection.giveUp(heartbeat);
             tellAll = true;
             return;
         }
-        cluster.askAsMember(heartbeat, id, (sentAt, response) -> {
+        connection.send(heartbeat, (sentAt, response) -> {
             if (response instanceof StreamsHeartbeatAnswer answer && answer.memberEpoch() > 0) {
                 TaskAssignment told = answer.assignment() == null ? TaskAssignment.EMPTY : answer.assignment();
                 cluster.checks()

@@ -253,6 +253,7 @@ final class MixedGroup implements RandomGroup {
     private String rebalance() throws IOException {
         described = MissingNode.getInstance();
         new ClassicRebalance(target, present()).run();
+        target.disconnectAll();
         for (MixedMember member : present()) {
             // An upgrade takes the generation as the epoch of every partition.
             member.holdings().clear();

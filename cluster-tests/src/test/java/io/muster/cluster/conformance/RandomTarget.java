@@ -8,6 +8,7 @@ import java.io.IOException;
 import java.time.Duration;
 import java.util.ArrayList;
 import java.util.List;
+import java.util.Set;
 import org.apache.kafka.common.Uuid;
 import org.apache.kafka.common.message.ApiMessageType;
 
@@ -17,6 +18,16 @@ final class RandomTarget implements AutoCloseable {
 
     private static final Duration MOVING_LIMIT = Duration.ofSeconds(20);
     private static final String PIPELINE = "pipeline";
+
+    /** These share the connection of pipelines: no client goes back to an older connection, and Muster would close it (ADR 4). */
+    private static final Set<ApiMessageType> OF_MEMBERS = Set.of(
+            ApiMessageType.CONSUMER_GROUP_HEARTBEAT,
+            ApiMessageType.STREAMS_GROUP_HEARTBEAT,
+            ApiMessageType.JOIN_GROUP,
+            ApiMessageType.SYNC_GROUP,
+            ApiMessageType.HEARTBEAT,
+            ApiMessageType.LEAVE_GROUP);
+
     private static final long RETRY_MILLIS = 20;
     private static final int TOPIC_MILLIS = 20_000;
 
@@ -101,7 +112,8 @@ final class RandomTarget implements AutoCloseable {
     JsonNode call(ApiMessageType api, int version, ObjectNode body) throws IOException {
         Deadline deadline = Deadline.in(MOVING_LIMIT);
         while (true) {
-            KafkaConnection connection = connections.coordinating("random", api, body);
+            KafkaConnection connection =
+                    connections.coordinating(OF_MEMBERS.contains(api) ? PIPELINE : "random", api, body);
             KafkaConnection.Sent request = connection.send(
                     api, (short) version, CaseConnections.CLIENT_ID, JsonMessages.request(api, body.deepCopy(), (short)
                             version));
@@ -152,6 +164,11 @@ final class RandomTarget implements AutoCloseable {
         } else {
             connection.shutDownOutput();
         }
+    }
+
+    /** Closes all connections, so that the next request of any member comes on its newest one. */
+    void disconnectAll() throws IOException {
+        connections.close();
     }
 
     /** Closes the connection of pipelines. */

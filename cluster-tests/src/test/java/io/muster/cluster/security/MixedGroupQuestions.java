@@ -44,7 +44,11 @@ final class MixedGroupQuestions {
                             Requests.READER,
                             reader -> reader.as(Users.ADMINISTRATOR, on -> {
                                 int generation = found(on, group);
-                                assertThat(ask(reader, group, generation)).containsOnly(expected);
+                                // A member only moves to a newer connection.
+                                on.as(
+                                        Requests.READER,
+                                        later -> assertThat(ask(later, group, generation))
+                                                .containsOnly(expected));
                                 delete(on, group);
                             })));
         }

@@ -17,6 +17,7 @@ import io.muster.core.InternalCommand;
 import io.muster.core.LeaderMemory;
 import io.muster.core.LeaderMemory.ClaimProgress;
 import io.muster.core.LeaderMemory.ClaimProgress.Wanted;
+import io.muster.core.MemberConnections;
 import io.muster.core.Migration;
 import io.muster.core.Response;
 import io.muster.core.TimerKey;

@@ -19,7 +19,9 @@ import io.muster.core.GroupCommand;
 import io.muster.core.GroupDraft;
 import io.muster.core.GroupRecord;
 import io.muster.core.InternalCommand;
+import io.muster.core.KnownConnections;
 import io.muster.core.LeaderMemory;
+import io.muster.core.MemberRequest;
 import io.muster.core.NoGroup;
 import io.muster.core.ShardTime;
 import io.muster.core.TimerKey;
@@ -86,7 +88,7 @@ final class ClaimStory {
 
     /** What the log keeps stays, the rest is forgotten; the group is not seen to yet. */
     void forget() {
-        memory = LeaderMemory.UNKNOWN.withConnections(LeaderMemory.CommitConnections.completeSince(nowMillis));
+        memory = LeaderMemory.UNKNOWN.withConnections(KnownConnections.completeSince(nowMillis));
     }
 
     Decision step(Consumer<GroupDraft> decide) {
@@ -208,7 +210,7 @@ final class ClaimStory {
         return new CommitCommand.Admit(
                 "g",
                 admissionId,
-                CommitCommand.Connection.justOpened(memberId),
+                MemberRequest.Connection.justOpened(memberId),
                 new CommitCommand.Committer(memberId, "", 1),
                 CommitCommand.Kind.PLAIN,
                 9,
@@ -220,7 +222,7 @@ final class ClaimStory {
         return new CommitCommand.Admit(
                 "g",
                 admissionId,
-                CommitCommand.Connection.justOpened("elsewhere"),
+                MemberRequest.Connection.justOpened("elsewhere"),
                 new CommitCommand.Committer(memberId, "", 1),
                 CommitCommand.Kind.PLAIN,
                 9,
@@ -263,7 +265,7 @@ final class ClaimStory {
             return group.withTyped(new NoGroup()).withClaim(new Claim.None());
         }
         if (record instanceof CommonRecord.CommitConnectionSet set) {
-            return group.withCommitConnections(group.commitConnections().with(set.memberId(), set.connection()));
+            return group.withCommitConnections(group.commitConnections().with(set.memberId(), set.connections()));
         }
         if (record instanceof CommonRecord.HistoryAppended || record instanceof GroupRecord.OfRemoval) {
             return group;

@@ -10,11 +10,14 @@ import io.muster.core.ClaimIdentity;
 import io.muster.core.ClaimOperation;
 import io.muster.core.ClaimOutcome;
 import io.muster.core.CommitCommand;
-import io.muster.core.CommitConnection;
 import io.muster.core.CommonRecord;
+import io.muster.core.ConnectionUse;
 import io.muster.core.Decision;
 import io.muster.core.Effect;
 import io.muster.core.GroupError;
+import io.muster.core.MemberRequest;
+import io.muster.core.RecordedConnection;
+import io.muster.core.RecordedConnections;
 import io.muster.core.Response;
 import io.muster.core.ShardTime;
 import io.muster.core.TimerChange;
@@ -121,12 +124,16 @@ class MemberConnectionsTest {
 
         // Then
         assertThat(first.records())
-                .containsExactly(
-                        new CommonRecord.CommitConnectionSet("a", new CommitConnection("one", ShardTime.NONE)));
+                .containsExactly(new CommonRecord.CommitConnectionSet(
+                        "a",
+                        RecordedConnections.NONE.with(
+                                ConnectionUse.COMMITS, new RecordedConnection("one", ShardTime.NONE))));
         assertThat(second.records()).isEmpty();
         assertThat(other.records())
-                .containsExactly(
-                        new CommonRecord.CommitConnectionSet("a", new CommitConnection("two", ShardTime.NONE)));
+                .containsExactly(new CommonRecord.CommitConnectionSet(
+                        "a",
+                        RecordedConnections.NONE.with(
+                                ConnectionUse.COMMITS, new RecordedConnection("two", ShardTime.NONE))));
     }
 
     @Test
@@ -182,8 +189,8 @@ class MemberConnectionsTest {
     }
 
     /** A connection that is older than the new leadership. */
-    private static CommitCommand.Connection heardOf(String connectionId, ShardTime time) {
-        return new CommitCommand.Connection(connectionId, 1_000, List.of(time));
+    private static MemberRequest.Connection heardOf(String connectionId, ShardTime time) {
+        return new MemberRequest.Connection(connectionId, 1_000, List.of(time));
     }
 
     @Test
@@ -245,10 +252,10 @@ class MemberConnectionsTest {
     }
 
     private static CommitCommand.Admit commitBy(String connectionId, long ageMillis, String admissionId) {
-        return commitBy(new CommitCommand.Connection(connectionId, ageMillis, List.of()), admissionId);
+        return commitBy(new MemberRequest.Connection(connectionId, ageMillis, List.of()), admissionId);
     }
 
-    private static CommitCommand.Admit commitBy(CommitCommand.Connection connection, String admissionId) {
+    private static CommitCommand.Admit commitBy(MemberRequest.Connection connection, String admissionId) {
         return new CommitCommand.Admit(
                 "g",
                 admissionId,

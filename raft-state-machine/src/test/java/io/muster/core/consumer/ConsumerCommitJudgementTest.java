@@ -15,6 +15,7 @@ import io.muster.core.Group;
 import io.muster.core.GroupError;
 import io.muster.core.GroupStory;
 import io.muster.core.MemberProfile;
+import io.muster.core.MemberRequest;
 import io.muster.core.Partitions;
 import io.muster.core.TopicInfo;
 import io.muster.core.group.CommitJudgement;
@@ -71,7 +72,7 @@ class ConsumerCommitJudgementTest {
         Admit unread = new Admit(
                 "g",
                 "a",
-                CommitCommand.Connection.justOpened("connection"),
+                MemberRequest.Connection.justOpened("connection"),
                 new CommitCommand.Committer("m", "", 7),
                 Kind.PLAIN,
                 9,
@@ -131,7 +132,7 @@ class ConsumerCommitJudgementTest {
         return new Admit(
                 "g",
                 "a",
-                CommitCommand.Connection.justOpened("connection"),
+                MemberRequest.Connection.justOpened("connection"),
                 new CommitCommand.Committer(memberId, "", epoch),
                 kind,
                 version,

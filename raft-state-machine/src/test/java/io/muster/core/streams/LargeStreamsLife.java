@@ -10,6 +10,7 @@ import io.muster.core.GroupCommand;
 import io.muster.core.GroupConfigs;
 import io.muster.core.GroupState;
 import io.muster.core.GroupType;
+import io.muster.core.MemberRequest;
 import io.muster.core.MeteredGroup;
 import io.muster.core.Response;
 import io.muster.core.StreamsCommand;
@@ -214,7 +215,7 @@ final class LargeStreamsLife {
         Response response = group.decide(new CommitCommand.Admit(
                 MeteredGroup.GROUP,
                 "admission",
-                CommitCommand.Connection.justOpened("connection"),
+                MemberRequest.Connection.justOpened("connection"),
                 new CommitCommand.Committer(id, "", application.epochOf(id)),
                 CommitCommand.Kind.PLAIN,
                 9,

@@ -12,6 +12,7 @@ import io.muster.core.CommitCommand.Kind;
 import io.muster.core.CommitCommand.TopicPartition;
 import io.muster.core.GroupError;
 import io.muster.core.MemberProfile;
+import io.muster.core.MemberRequest;
 import io.muster.core.Partitions;
 import io.muster.core.StreamsGroupRecord.CurrentSet;
 import io.muster.core.StreamsGroupRecord.GroupSet;
@@ -108,7 +109,7 @@ class StreamsCommitJudgementTest {
         return new Admit(
                 "g",
                 "a",
-                CommitCommand.Connection.justOpened("connection"),
+                MemberRequest.Connection.justOpened("connection"),
                 new CommitCommand.Committer(memberId, "", epoch),
                 kind,
                 version,

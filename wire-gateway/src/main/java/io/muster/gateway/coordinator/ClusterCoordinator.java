@@ -6,6 +6,7 @@ import io.muster.core.ClassicCommand;
 import io.muster.core.Command;
 import io.muster.core.GroupError;
 import io.muster.core.MemberHeartbeat;
+import io.muster.core.MemberRequest;
 import io.muster.core.ObservedGroup;
 import io.muster.core.Response;
 import io.muster.core.ShardTime;
@@ -102,10 +103,11 @@ public final class ClusterCoordinator implements Coordinator, AutoCloseable {
     public CompletableFuture<Response> submit(Command command, BooleanSupplier wanted) {
         CompletableFuture<Response> decided = new CompletableFuture<>();
         long deadlineNanos = System.nanoTime() + config.answerPatience().toNanos();
-        ask(new Question.Decide(command, wanted), deadlineNanos, answer -> {
+        Question.Decide question = new Question.Decide(forItsShard(command), wanted);
+        ask(question, deadlineNanos, answer -> {
             Response response = responseOf(answer);
             if (lostItsLeader(response)
-                    && command instanceof MemberHeartbeat heartbeat
+                    && question.toSend() instanceof MemberHeartbeat heartbeat
                     && heartbeat.isKeepAlive()
                     && System.nanoTime() - deadlineNanos < 0) {
                 repeat(heartbeat, wanted, response, deadlineNanos, decided);
@@ -114,6 +116,15 @@ public final class ClusterCoordinator implements Coordinator, AutoCloseable {
             }
         });
         return decided;
+    }
+
+    /** A connection knows a logical time of every shard, and a leader needs only its own. */
+    private Command forItsShard(Command command) {
+        return command instanceof MemberRequest request
+                        && request.connection().heardBefore().size() > 1
+                        && routing.shards() > 0
+                ? request.on(request.connection().forShard(routing.shardOf(command.groupId())))
+                : command;
     }
 
     /**

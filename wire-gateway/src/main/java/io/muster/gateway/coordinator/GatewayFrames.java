@@ -31,7 +31,7 @@ final class GatewayFrames {
     static Wire.Request encode(PendingRequest request) {
         Wire.Request.Builder message = Wire.Request.newBuilder().setCorrelationId(request.number());
         return request.asked() instanceof Question.Decide decide
-                ? message.setCommand(CommandCodec.encode(decide.command())).build()
+                ? message.setCommand(CommandCodec.encode(decide.toSend())).build()
                 : message.setListShard(((Question.ListGroups) request.asked()).shard())
                         .build();
     }

@@ -78,7 +78,7 @@ final class LocalSession implements NodeSession, AutoCloseable {
         }
         unanswered.incrementAndGet();
         if (request.asked() instanceof Question.Decide decide) {
-            opened.submit(decide.command(), answer -> answered(request.number(), answer));
+            opened.submit(decide.toSend(), answer -> answered(request.number(), answer));
         } else {
             opened.listGroups(
                     ((Question.ListGroups) request.asked()).shard(), answer -> answered(request.number(), answer));

@@ -1,7 +1,9 @@
 package io.muster.gateway.coordinator;
 
 import io.muster.core.Command;
+import io.muster.core.MemberRequest;
 import io.muster.session.CoordinatorAnswer;
+import java.util.concurrent.TimeUnit;
 import java.util.function.BooleanSupplier;
 import java.util.function.Consumer;
 
@@ -24,8 +26,26 @@ record PendingRequest(
 
     /** What is asked. */
     sealed interface Question {
-        /** That a command is decided, if it is still wanted when its turn comes. */
-        record Decide(Command command, BooleanSupplier wanted) implements Question {}
+        /**
+         * That a command is decided, if it is still wanted when its turn comes.
+         *
+         * @param askedNanos when it was submitted, {@link System#nanoTime()}
+         */
+        record Decide(Command command, BooleanSupplier wanted, long askedNanos) implements Question {
+            Decide(Command command, BooleanSupplier wanted) {
+                this(command, wanted, System.nanoTime());
+            }
+
+            /** The command as it is sent now: a connection must not look younger because its request has waited for a leader. */
+            Command toSend() {
+                long waitedMillis = TimeUnit.NANOSECONDS.toMillis(System.nanoTime() - askedNanos);
+                return waitedMillis > 0
+                                && command instanceof MemberRequest request
+                                && request.connection().isKnown()
+                        ? request.on(request.connection().after(waitedMillis))
+                        : command;
+            }
+        }
 
         /** The groups of a shard. */
         record ListGroups(int shard) implements Question {}

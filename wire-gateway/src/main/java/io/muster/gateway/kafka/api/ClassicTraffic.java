@@ -154,8 +154,8 @@ final class ClassicTraffic {
     /** Asks the coordinator, through a change of leader if the group is known to be Muster's. */
     CompletableFuture<Response> ask(ClassicCommand command, KafkaRequest request, ClientSession session) {
         return coordinator.owns(command.groupId())
-                ? session.ask(command, request)
-                : coordinator.submit(command, session::isFresh).thenApplyAsync(Function.identity(), session.thread());
+                ? MemberRequests.ask(command, session, request.deadlineNanos())
+                : MemberRequests.submit(coordinator, command, session);
     }
 
     static JoinGroupResponseData joinRefusal(Errors error, short version) {

@@ -10,7 +10,6 @@ import io.muster.gateway.kafka.order.Concern;
 import io.muster.gateway.kafka.permissions.RememberedMembers;
 import java.util.Optional;
 import java.util.concurrent.CompletableFuture;
-import java.util.function.Function;
 import org.apache.kafka.common.protocol.ApiMessage;
 import org.apache.kafka.common.protocol.Errors;
 
@@ -61,7 +60,8 @@ final class HeartbeatPipeline {
             return decide(heartbeat, session, deadlineNanos);
         }
         if (verdict.keepsAlive()) {
-            var unused = coordinator.submit(heartbeat.command().asKeepAlive(), session::isFresh);
+            var unused = coordinator.submit(
+                    session.offsets().onThisConnection(heartbeat.command().asKeepAlive()), session::isFresh);
         }
         return CompletableFuture.completedFuture(heartbeat.refusal(verdict.error()));
     }
@@ -82,9 +82,7 @@ final class HeartbeatPipeline {
     private CompletableFuture<Response> decided(GroupHeartbeat heartbeat, ClientSession session, long deadlineNanos) {
         return heartbeat.command().leaves()
                 ? leaves.answer(new Leaves.Leave(heartbeat.command(), heartbeat.left(), deadlineNanos), session)
-                : coordinator
-                        .submit(heartbeat.command(), session::isFresh)
-                        .thenApplyAsync(Function.identity(), session.thread());
+                : MemberRequests.submit(coordinator, heartbeat.command(), session);
     }
 
     private CompletableFuture<Response> followed(GroupHeartbeat heartbeat, Response answer, ClientSession session) {

@@ -3,6 +3,7 @@ package io.muster.gateway.kafka.api;
 import io.muster.core.GroupCommand;
 import io.muster.core.GroupCommand.MemberKey;
 import io.muster.core.GroupError;
+import io.muster.core.MemberRequest;
 import io.muster.core.Response;
 import io.muster.gateway.coordinator.Coordinator;
 import io.muster.gateway.kafka.Api;
@@ -51,11 +52,11 @@ final class LeaveGroupApi implements Api {
         List<MemberKey> members = request.version() < FIRST_WITH_MEMBERS
                 ? List.of(new MemberKey(asked.memberId(), ""))
                 : asked.members().stream().map(LeaveGroupApi::key).toList();
-        GroupCommand command = new GroupCommand.RemoveMembers(asked.groupId(), members, false);
+        MemberRequest command = new GroupCommand.RemoveMembers(asked.groupId(), members, false);
         return Route.Answer.of(Answers.forReader(
                 session,
                 asked.groupId(),
-                () -> session.ask(command, request)
+                () -> MemberRequests.ask(command, session, request.deadlineNanos())
                         .thenCompose(response -> Answers.isNotFound(response)
                                 ? session.upstream().call(key(), request.version(), asked)
                                 : CompletableFuture.completedFuture(answer(response, request.version()))),

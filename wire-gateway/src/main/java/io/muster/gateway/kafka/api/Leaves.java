@@ -1,9 +1,9 @@
 package io.muster.gateway.kafka.api;
 
-import io.muster.core.Command;
 import io.muster.core.GroupCommand;
 import io.muster.core.GroupError;
 import io.muster.core.MemberHeartbeat;
+import io.muster.core.MemberRequest;
 import io.muster.core.Response;
 import io.muster.gateway.coordinator.Coordinator;
 import io.muster.gateway.kafka.ClientSession;
@@ -31,18 +31,16 @@ final class Leaves {
      * rejoined.
      */
     CompletableFuture<Response> answer(Leave leave, ClientSession session) {
-        return coordinator
-                .submit(leave.heartbeat(), session::isFresh)
+        return MemberRequests.submit(coordinator, leave.heartbeat(), session)
                 .thenCompose(first -> OffsetRequests.passes(first)
                         ? shortenSession(leave, session)
                         : CompletableFuture.completedFuture(first));
     }
 
     private static CompletableFuture<Response> shortenSession(Leave leave, ClientSession session) {
-        Command command = new GroupCommand.ShortenSession(
+        MemberRequest command = new GroupCommand.ShortenSession(
                 leave.heartbeat().groupId(), leave.heartbeat().memberId());
-        return session.offsets()
-                .ask(command, leave.deadlineNanos())
+        return MemberRequests.ask(command, session, leave.deadlineNanos())
                 .thenApply(later -> hasLeft(later) ? leave.left() : later);
     }
 

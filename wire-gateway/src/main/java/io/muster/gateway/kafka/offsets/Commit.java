@@ -3,6 +3,7 @@ package io.muster.gateway.kafka.offsets;
 import io.muster.core.ClaimIdentity;
 import io.muster.core.CommitCommand;
 import io.muster.core.CommitCommand.TopicPartition;
+import io.muster.core.MemberRequest;
 import java.util.ArrayList;
 import java.util.Collection;
 import java.util.LinkedHashMap;
@@ -88,10 +89,11 @@ final class Commit {
         return new CommitCommand.Committer(
                 request.memberId(),
                 request.groupInstanceId() == null ? "" : request.groupInstanceId(),
-                request.generationIdOrMemberEpoch());
+                request.generationIdOrMemberEpoch(),
+                messages.transactionalId());
     }
 
-    CommitCommand.Admit admission(CommitCommand.Connection connection, String admissionId) {
+    CommitCommand.Admit admission(MemberRequest.Connection connection, String admissionId) {
         Set<TopicPartition> partitions = request.topics().stream()
                 .filter(this::isKnown)
                 .flatMap(topic -> topic.partitions().stream()

@@ -12,6 +12,9 @@ interface CommitMessages {
 
     CommitCommand.Kind kind();
 
+    /** Empty for a plain commit. */
+    String transactionalId();
+
     /** The client's. */
     short version();
 

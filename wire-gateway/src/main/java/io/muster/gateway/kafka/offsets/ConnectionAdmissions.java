@@ -1,6 +1,6 @@
 package io.muster.gateway.kafka.offsets;
 
-import io.muster.core.CommitCommand;
+import io.muster.core.MemberRequest;
 import io.muster.core.Response;
 import io.muster.gateway.kafka.order.ConnectionThread;
 import java.time.Duration;
@@ -27,7 +27,7 @@ final class ConnectionAdmissions {
     private final PatientCoordinator coordinator;
     private final ConnectionThread thread;
     private final Supplier<String> ids;
-    private final CommitCommand.Connection opened;
+    private final MemberRequest.Connection opened;
     private final long openedNanos;
 
     /** By group id, then by member id. */
@@ -44,7 +44,7 @@ final class ConnectionAdmissions {
             PatientCoordinator coordinator,
             ConnectionThread thread,
             Supplier<String> ids,
-            CommitCommand.Connection opened) {
+            MemberRequest.Connection opened) {
         this.coordinator = coordinator;
         this.thread = thread;
         this.ids = ids;
@@ -98,9 +98,9 @@ final class ConnectionAdmissions {
         return new CommitAdmission(coordinator, commit.admission(opened, ids.get()), standing);
     }
 
-    private CommitCommand.Connection connectionNow() {
-        long ageMillis = TimeUnit.NANOSECONDS.toMillis(thread.nanoTime() - openedNanos);
-        return new CommitCommand.Connection(opened.id(), ageMillis, opened.heardBefore());
+    /** The connection with its present age. Any thread. */
+    MemberRequest.Connection connectionNow() {
+        return opened.after(TimeUnit.NANOSECONDS.toMillis(thread.nanoTime() - openedNanos));
     }
 
     private RecentCommits recentOf(Commit commit) {

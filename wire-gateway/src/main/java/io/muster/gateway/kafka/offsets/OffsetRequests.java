@@ -2,6 +2,7 @@ package io.muster.gateway.kafka.offsets;
 
 import io.muster.core.Command;
 import io.muster.core.CommitCommand;
+import io.muster.core.MemberRequest;
 import io.muster.core.Response;
 import io.muster.gateway.kafka.order.ConnectionThread;
 import java.util.HashMap;
@@ -37,7 +38,7 @@ public final class OffsetRequests {
                 this.coordinator,
                 thread,
                 OffsetRequests::freshAdmissionId,
-                new CommitCommand.Connection(freshAdmissionId(), 0, coordinator.heardTimes()));
+                new MemberRequest.Connection(freshAdmissionId(), 0, coordinator.heardTimes()));
         this.upstream = upstream;
         this.names = names;
     }
@@ -52,7 +53,13 @@ public final class OffsetRequests {
      * @param deadlineNanos the request's
      */
     public CompletableFuture<Response> ask(Command command, long deadlineNanos) {
-        return coordinator.ask(command, deadlineNanos);
+        return coordinator.ask(
+                () -> command instanceof MemberRequest request ? onThisConnection(request) : command, deadlineNanos);
+    }
+
+    /** The request with this connection and its present age. Any thread. */
+    public MemberRequest onThisConnection(MemberRequest request) {
+        return request.on(admissions.connectionNow());
     }
 
     /** Whether the coordinator refuses for a reason that passes; what it was asked for may have been done all the same. */

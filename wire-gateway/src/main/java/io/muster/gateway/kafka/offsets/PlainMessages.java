@@ -22,6 +22,11 @@ record PlainMessages(OffsetCommitRequestData request, short version, short upstr
     }
 
     @Override
+    public String transactionalId() {
+        return "";
+    }
+
+    @Override
     public CommitCommand.Kind kind() {
         return CommitCommand.Kind.PLAIN;
     }

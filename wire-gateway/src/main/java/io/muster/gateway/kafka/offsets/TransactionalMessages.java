@@ -41,6 +41,11 @@ record TransactionalMessages(TxnOffsetCommitRequestData original, short version,
     }
 
     @Override
+    public String transactionalId() {
+        return original.transactionalId();
+    }
+
+    @Override
     public CommitCommand.Kind kind() {
         return CommitCommand.Kind.TRANSACTIONAL;
     }

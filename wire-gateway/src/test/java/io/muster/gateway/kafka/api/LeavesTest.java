@@ -8,6 +8,7 @@ import io.muster.core.GroupCommand;
 import io.muster.core.GroupError;
 import io.muster.core.MemberHeartbeat;
 import io.muster.core.MemberHeartbeat.Sender;
+import io.muster.core.MemberRequest;
 import io.muster.core.Response;
 import java.time.Duration;
 import java.util.List;
@@ -38,7 +39,8 @@ class LeavesTest {
 
         // Then
         assertThat(answer).isCompletedWithValue(LEFT);
-        assertThat(answers.asked()).containsExactly(LEAVE, new GroupCommand.ShortenSession("g", "m"));
+        assertThat(answers.asked())
+                .containsExactly(LEAVE.on(connection()), new GroupCommand.ShortenSession("g", "m", connection()));
     }
 
     @Test
@@ -64,11 +66,15 @@ class LeavesTest {
 
         // Then
         assertThat(answer).isCompletedWithValue(unknown);
-        assertThat(answers.asked()).containsExactly(LEAVE);
+        assertThat(answers.asked()).containsExactly(LEAVE.on(connection()));
     }
 
     private CompletableFuture<Response> leave() {
         return new Leaves(answers).answer(new Leaves.Leave(LEAVE, LEFT, DEADLINE_NANOS), new Session(answers));
+    }
+
+    private MemberRequest.Connection connection() {
+        return ((MemberRequest) answers.asked().get(0)).connection();
     }
 
     private static Response refused(GroupError error) {

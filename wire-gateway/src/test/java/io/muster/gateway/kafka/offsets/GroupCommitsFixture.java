@@ -1,7 +1,7 @@
 package io.muster.gateway.kafka.offsets;
 
 import io.muster.core.ClaimIdentity;
-import io.muster.core.CommitCommand;
+import io.muster.core.MemberRequest;
 import io.muster.gateway.kafka.order.VirtualThread;
 import java.time.Duration;
 import java.util.ArrayList;
@@ -31,7 +31,7 @@ abstract class GroupCommitsFixture {
             patient,
             upstream,
             new ConnectionAdmissions(
-                    patient, thread, () -> "c" + ids++, CommitCommand.Connection.justOpened("connection")));
+                    patient, thread, () -> "c" + ids++, MemberRequest.Connection.justOpened("connection")));
 
     CompletableFuture<OffsetCommitResponseData> submit(Commit commit) {
         return commits.submit(CompletableFuture.completedFuture(commit), deadlineNanos(), true);

@@ -1,0 +1,135 @@
+package io.muster.gateway.kafka.api;
+
+import static org.assertj.core.api.Assertions.assertThat;
+
+import io.muster.core.Command;
+import io.muster.core.CommitCommand;
+import io.muster.core.GroupError;
+import io.muster.core.MemberRequest;
+import io.muster.core.Response;
+import io.muster.gateway.coordinator.Coordinator;
+import io.muster.gateway.kafka.Api;
+import io.muster.gateway.kafka.KafkaFrames;
+import io.muster.gateway.kafka.KafkaRequest;
+import io.muster.gateway.kafka.MalformedRequestException;
+import io.muster.gateway.kafka.Route;
+import io.muster.gateway.kafka.permissions.RememberedMembers;
+import java.nio.ByteBuffer;
+import java.time.Duration;
+import java.util.ArrayList;
+import java.util.List;
+import java.util.concurrent.CancellationException;
+import java.util.concurrent.CompletableFuture;
+import org.apache.kafka.common.message.ConsumerGroupHeartbeatRequestData;
+import org.apache.kafka.common.message.HeartbeatRequestData;
+import org.apache.kafka.common.message.JoinGroupRequestData;
+import org.apache.kafka.common.message.LeaveGroupRequestData;
+import org.apache.kafka.common.message.SyncGroupRequestData;
+import org.apache.kafka.common.message.TxnOffsetCommitRequestData;
+import org.apache.kafka.common.protocol.ApiKeys;
+import org.apache.kafka.common.protocol.ApiMessage;
+import org.junit.jupiter.api.Test;
+import org.junit.jupiter.params.ParameterizedTest;
+import org.junit.jupiter.params.provider.MethodSource;
+
+class MemberRequestsTest {
+    private static final short VERSION = 1;
+
+    private final Superseding coordinator = new Superseding();
+    private final Session session = new Session(coordinator);
+
+    static List<ApiMessage> requests() {
+        return List.of(
+                new ConsumerGroupHeartbeatRequestData()
+                        .setGroupId("g")
+                        .setMemberId("m")
+                        .setMemberEpoch(0),
+                new ConsumerGroupHeartbeatRequestData()
+                        .setGroupId("g")
+                        .setMemberId("m")
+                        .setMemberEpoch(3),
+                new ConsumerGroupHeartbeatRequestData()
+                        .setGroupId("g")
+                        .setMemberId("m")
+                        .setMemberEpoch(-1),
+                new JoinGroupRequestData().setGroupId("g").setMemberId("m"),
+                new SyncGroupRequestData().setGroupId("g").setMemberId("m"),
+                new HeartbeatRequestData().setGroupId("g").setMemberId("m"),
+                new LeaveGroupRequestData().setGroupId("g").setMemberId("m"));
+    }
+
+    @ParameterizedTest
+    @MethodSource("requests")
+    void request_namesItsConnection_andFailsIfThatIsSuperseded(ApiMessage request) throws MalformedRequestException {
+        // Given
+        session.advance(Duration.ofSeconds(7));
+
+        // When
+        CompletableFuture<ApiMessage> answer = send(request, session);
+        var unused = send(request, new Session(coordinator));
+
+        // Then
+        assertThat(coordinator.asked)
+                .extracting(asked -> asked.connection().ageMillis())
+                .containsExactly(7_000L, 0L);
+        assertThat(coordinator.asked)
+                .extracting(asked -> asked.connection().id())
+                .doesNotHaveDuplicates();
+        assertThat(answer.handle((body, failure) -> failure).join())
+                .hasRootCauseInstanceOf(CancellationException.class);
+    }
+
+    @Test
+    void transactionalCommit_namesItsProducer() {
+        // When
+        var unused = session.offsets()
+                .commit(new TxnOffsetCommitRequestData().setGroupId("g").setTransactionalId("t"), (short) 3, 0, true);
+
+        // Then
+        assertThat(((CommitCommand.Admit) coordinator.asked.get(0)).committer().transactionalId())
+                .isEqualTo("t");
+    }
+
+    private CompletableFuture<ApiMessage> send(ApiMessage request, Session on) throws MalformedRequestException {
+        ApiKeys key = ApiKeys.forId(request.apiKey());
+        Api api = List.of(
+                        new ConsumerGroupHeartbeatApi(coordinator, new RememberedMembers(10, Long.MAX_VALUE, () -> 0L)),
+                        new JoinGroupApi(coordinator),
+                        new SyncGroupApi(coordinator),
+                        new HeartbeatApi(coordinator),
+                        new LeaveGroupApi(coordinator))
+                .stream()
+                .filter(each -> each.key() == key)
+                .findFirst()
+                .orElseThrow();
+        short version = (short) Math.max(VERSION, key.oldestVersion());
+        ByteBuffer frame = KafkaFrames.request(key, version, "client", 1, request);
+        return ((Route.Answer) api.route(KafkaRequest.parse(frame.position(KafkaFrames.LENGTH_BYTES)), on)).message();
+    }
+
+    private static final class Superseding extends GroupOwner {
+        private final List<MemberRequest> asked = new ArrayList<>();
+
+        @Override
+        public CompletableFuture<Response> submit(Command command) {
+            asked.add((MemberRequest) command);
+            return CompletableFuture.completedFuture(new Response.Refused(GroupError.CONNECTION_SUPERSEDED, "late"));
+        }
+    }
+
+    /** A connection to a broker that refuses nothing. */
+    private static final class Session extends OpenSession {
+        Session(Coordinator coordinator) {
+            super(coordinator);
+        }
+
+        void advance(Duration by) {
+            thread.advance(by);
+        }
+
+        @Override
+        public CompletableFuture<ApiMessage> call(ApiKeys api, short version, ApiMessage request) {
+            return CompletableFuture.completedFuture(api.messageType.newResponse());
+        }
+    }
+}
