@@ -227,7 +227,7 @@ raft:
   # The log shows a leader's part as shard -1. For the gateway's part, one broker sees 300 short connections of client muster-warm-up,
   # one after the other (30 with gateway.tls, none with clientCaFile); they change nothing. Default true.
   warmUp: true
-  # Log entries after which a shard takes a snapshot. 100 to 100000000, default 100000.
+  # Log entries after which a shard takes a snapshot, or sooner if its share of the heap is small. 100 to 100000000, default 100000.
   snapshotThreshold: 100000
 
 # The disk of node.dataDirectory; of no effect without the role coordinator. See docs/operations.md. The first three keys are free space. They must

@@ -6,6 +6,9 @@ import static org.assertj.core.api.Assertions.assertThat;
 import java.io.IOException;
 import java.nio.file.Files;
 import java.nio.file.Path;
+import java.util.List;
+import java.util.Map;
+import org.junit.jupiter.api.BeforeEach;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
 
@@ -26,23 +29,48 @@ final class LauncherTest {
     @TempDir
     Path home;
 
-    @Test
-    void launcher_whenAnotherAdoptsTheClassArchiveFirst_startsWithIt() throws Exception {
+    @BeforeEach
+    void install() throws IOException {
         Path bin = Files.createDirectory(home.resolve("bin"));
         Files.createDirectory(home.resolve("lib"));
         Files.copy(Path.of("src/main/bin/muster"), bin.resolve("muster"));
         assertThat(Files.writeString(bin.resolve("java"), JAVA).toFile().setExecutable(true))
                 .isTrue();
+    }
+
+    @Test
+    void serverAndCheckConfig_getTheSameHeap_andTwiceAsMuchDirectMemory() throws Exception {
+        for (String command : List.of("server", "check-config")) {
+            assertThat(launch(command, Map.of())).contains("-Xmx1g -XX:MaxDirectMemorySize=2g");
+            assertThat(launch(command, Map.of("MUSTER_HEAP", "400m")))
+                    .contains("-Xmx400m -XX:MaxDirectMemorySize=800m");
+        }
+    }
+
+    @Test
+    void directMemory_followsTheUsersOptions() throws Exception {
+        assertThat(launch("server", Map.of("MUSTER_JVM_OPTIONS", "-Xmx8g"))).contains("-XX:MaxDirectMemorySize=16g");
+        assertThat(launch("server", Map.of("JAVA_TOOL_OPTIONS", "-XX:MaxDirectMemorySize=5g")))
+                .doesNotContain("MaxDirectMemorySize");
+    }
+
+    @Test
+    void launcher_whenAnotherAdoptsTheClassArchiveFirst_startsWithIt() throws Exception {
         assertThat(launch()).contains("-XX:ArchiveClassesAtExit");
 
         assertThat(launch()).contains("-XX:SharedArchiveFile", "io.muster.cli.Main server");
     }
 
     private String launch() throws IOException, InterruptedException {
+        return launch("server", Map.of());
+    }
+
+    private String launch(String command, Map<String, String> environment) throws IOException, InterruptedException {
         ProcessBuilder builder =
-                new ProcessBuilder("bash", home.resolve("bin/muster").toString(), "server");
+                new ProcessBuilder("bash", home.resolve("bin/muster").toString(), command);
         builder.environment().put("JAVA_HOME", home.toString());
-        builder.environment().remove("MUSTER_CACHE");
+        builder.environment().keySet().removeIf(name -> name.startsWith("MUSTER_"));
+        builder.environment().putAll(environment);
         Process launcher = builder.redirectErrorStream(true).start();
         String output = new String(launcher.getInputStream().readAllBytes(), UTF_8);
         assertThat(launcher.waitFor()).as(output).isZero();

@@ -8,20 +8,21 @@ package io.muster.core;
  * @param messageBytes a message from a gateway to a node; the gateway refuses a larger one, which would end the stream that all clients
  *     share
  * @param entryBytes a log entry; a larger batch of commands is split, and a single command that needs more is refused
- * @param appenderBytes one batch of Ratis's log appender; a larger entry would cost the leader its leadership
+ * @param appenderBytes one batch of Ratis's log appender; a larger entry would cost the leader its leadership. Every shard
+ *     has a write buffer of this size
  * @param answerBytes a message from a node to a gateway or to an operator; a larger answer is replaced by a refusal
  */
 public record Limits(int clientRequestBytes, int messageBytes, int entryBytes, int appenderBytes, int answerBytes) {
     private static final int MB = 1024 * 1024;
 
+    /** An ample allowance for the few hundred bytes that Ratis adds to an entry. */
+    private static final int FRAMING_BYTES = 64 * 1024;
+
     /**
      * The limits in use. A 12 MB entry holds the target assignment of a group with about 400,000 partitions. Kafka's own limit is 1 MB
      * per record.
      */
-    public static final Limits DEFAULT = new Limits(4 * MB, 8 * MB, 12 * MB, 16 * MB, 64 * MB);
-
-    /** An ample allowance for the few hundred bytes that Ratis adds to an entry. */
-    private static final int FRAMING_BYTES = 64 * 1024;
+    public static final Limits DEFAULT = new Limits(4 * MB, 8 * MB, 12 * MB, 12 * MB + 2 * FRAMING_BYTES, 64 * MB);
 
     public Limits {
         requireBelow("a client's request", clientRequestBytes, "a message", messageBytes);

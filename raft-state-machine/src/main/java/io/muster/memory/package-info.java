@@ -1,4 +1,4 @@
-/** How a node divides its memory. Depends on the core's size limits only. */
+/** How a node divides its memory. Depends only on the core's limits and the units of {@code disk}. */
 @NullMarked
 package io.muster.memory;
 

@@ -37,9 +37,13 @@ final class LogTrimmer {
         this.snapshots = snapshots;
     }
 
-    /** Cuts a log above the limit down to half of it. Never throws: a failure only leaves the log longer. One thread. */
+    /**
+     * Cuts a log above the limit down to half of it, and its cache to the planned size. Never throws: a failure only leaves the log
+     * longer. One thread.
+     */
     void trim(long limitBytes) {
         try {
+            LogCache.evictExcess(division.getRaftLog());
             purge(
                     FileTrees.bytesIn(place.log()) > limitBytes
                             ? snapshotOfOldest(limitBytes / 2)

@@ -1,6 +1,7 @@
 package io.muster.raft;
 
 import io.muster.core.Copies;
+import io.muster.memory.MemoryPlan;
 import io.muster.security.ClusterCredentials;
 import java.nio.file.Path;
 import java.util.List;
@@ -12,9 +13,19 @@ import org.jspecify.annotations.Nullable;
  *
  * @param skippedEntries passed over, instead of being applied
  */
-public record RaftConfig(Cluster cluster, Self self, Pace pace, Set<SkippedEntry> skippedEntries) {
+public record RaftConfig(Cluster cluster, Self self, Pace pace, Set<SkippedEntry> skippedEntries, MemoryPlan memory) {
     public RaftConfig {
         skippedEntries = Copies.setOf(skippedEntries);
+    }
+
+    /** With the memory of this JVM. */
+    public RaftConfig(Cluster cluster, Self self, Pace pace, Set<SkippedEntry> skippedEntries) {
+        this(cluster, self, pace, skippedEntries, MemoryPlan.ofThisJvm(cluster.shards()));
+    }
+
+    /** The log entries after which a shard takes a snapshot: as configured, unless the heap cannot index that many. */
+    long snapshotThreshold() {
+        return Math.min(pace.snapshotThreshold(), memory.logEntries());
     }
 
     /**

@@ -1,6 +1,8 @@
 package io.muster.raft;
 
 import io.muster.core.Limits;
+import io.muster.disk.ByteSizes;
+import io.muster.memory.MemoryPlan;
 import java.nio.file.Path;
 import java.util.List;
 import org.apache.ratis.conf.RaftProperties;
@@ -31,15 +33,14 @@ final class RaftSettings {
         GrpcConfigKeys.Server.setPort(properties, port);
         setElections(properties, config);
         setLog(properties, config);
+        setMemory(properties, config.memory());
         properties.set("raft.server.close.threshold", LONGEST_PAUSE);
         properties.set("raft.server.read.option", "LINEARIZABLE");
         properties.set("raft.server.read.leader.lease.enabled", "true");
         // A read only confirms the leadership. It need not wait for entries that nobody has been told of yet.
         RaftServerConfigKeys.Read.ReadIndex.setType(properties, RaftServerConfigKeys.Read.ReadIndex.Type.APPLIED_INDEX);
         properties.set("raft.server.snapshot.auto.trigger.enabled", "true");
-        properties.set(
-                "raft.server.snapshot.auto.trigger.threshold",
-                Long.toString(config.pace().snapshotThreshold()));
+        properties.set("raft.server.snapshot.auto.trigger.threshold", Long.toString(config.snapshotThreshold()));
         properties.set("raft.server.snapshot.retention.file.num", "3");
         return properties;
     }
@@ -86,10 +87,24 @@ final class RaftSettings {
         properties.set("raft.server.log.purge.preservation.log.num", "0");
         properties.set("raft.server.log.purge.gap", "1");
         properties.set("raft.server.log.unsafe-flush.enabled", "false");
-        properties.set("raft.server.log.segment.size.max", "16MB");
-        properties.set("raft.server.log.preallocated.size", "1MB");
-        properties.set("raft.server.log.appender.buffer.byte-limit", Integer.toString(Limits.DEFAULT.appenderBytes()));
-        properties.set("raft.server.log.write.buffer.size", "20MB");
+    }
+
+    /** Ratis applies each of these limits to every shard by itself. */
+    private static void setMemory(RaftProperties properties, MemoryPlan plan) {
+        long segmentBytes = plan.logSegmentBytes();
+        properties.setLong("raft.server.log.segment.size.max", segmentBytes);
+        properties.setLong("raft.server.log.preallocated.size", Math.min(ByteSizes.MEGABYTE, segmentBytes));
+        properties.setInt("raft.server.log.segment.cache.num.max", 1);
+        properties.setLong("raft.server.log.segment.cache.size.max", segmentBytes);
+        properties.setLong("raft.server.log.queue.byte-limit", plan.pendingEntryBytes());
+        properties.setLong("raft.server.write.byte-limit", plan.pendingEntryBytes());
+        // This is also the largest entry that Ratis reads from a segment.
+        properties.setInt("raft.server.log.appender.buffer.byte-limit", Limits.DEFAULT.appenderBytes());
+        properties.setLong("raft.server.log.write.buffer.size", plan.logWriteBufferBytes());
+        // A leader has eight chunks in flight per shard and follower.
+        properties.set("raft.server.log.appender.snapshot.chunk.size.max", "1MB");
+        // No proposal is ever repeated, so Ratis need not keep each reply for a minute.
+        properties.set("raft.server.retrycache.expirytime", "10s");
         properties.set("raft.grpc.message.size.max", "64MB");
     }
 }

@@ -8,7 +8,6 @@ import io.muster.runtime.LeadershipListener;
 import io.muster.runtime.NodeDirectory;
 import io.muster.runtime.ReplicatedLog;
 import io.muster.storage.AppliedIndex;
-import io.muster.storage.RocksShardStore;
 import io.muster.storage.ShardStore;
 import java.io.IOException;
 import java.nio.charset.StandardCharsets;
@@ -191,12 +190,12 @@ public final class RatisNode implements AutoCloseable {
      * @throws NotAMemberException if the cluster has removed this node, or lists it at other addresses
      */
     public static RatisNode start(RaftConfig config, KnownNodes nodes, FatalHandler fatalHandler) throws IOException {
-        return start(config, nodes, RocksShardStore::open, fatalHandler);
+        return start(config, nodes, StoreFactory.rocksDb(config.memory()), fatalHandler);
     }
 
     /** Starts a node that keeps the directory of nodes by itself. */
     public static RatisNode start(RaftConfig config, FatalHandler fatalHandler) throws IOException {
-        return start(config, RocksShardStore::open, fatalHandler);
+        return start(config, StoreFactory.rocksDb(config.memory()), fatalHandler);
     }
 
     static RatisNode start(RaftConfig config, StoreFactory stores, FatalHandler fatalHandler) throws IOException {
@@ -261,12 +260,11 @@ public final class RatisNode implements AutoCloseable {
     }
 
     private void keepTrimmed(int shard, RaftServer.Division division) {
-        LogTrimmer trimmer =
-                new LogTrimmer(division, placeOf(groupOf(shard)), config.pace().snapshotThreshold(), () -> {
-                    if (machineOf(shard).store().flushAhead()) {
-                        takeSnapshot(shard);
-                    }
-                });
+        LogTrimmer trimmer = new LogTrimmer(division, placeOf(groupOf(shard)), config.snapshotThreshold(), () -> {
+            if (machineOf(shard).store().flushAhead()) {
+                takeSnapshot(shard);
+            }
+        });
         var unused = trimming.scheduleWithFixedDelay(
                 () -> trimmer.trim(logLimitBytes), TRIM_PERIOD_MILLIS, TRIM_PERIOD_MILLIS, TimeUnit.MILLISECONDS);
     }

@@ -22,6 +22,7 @@ import org.apache.ratis.protocol.RaftClientRequest;
 import org.apache.ratis.protocol.RaftPeerId;
 import org.apache.ratis.rpc.CallId;
 import org.apache.ratis.server.RaftServer;
+import org.apache.ratis.server.RaftServerConfigKeys;
 import org.apache.ratis.thirdparty.com.google.protobuf.UnsafeByteOperations;
 import org.jspecify.annotations.Nullable;
 
@@ -31,6 +32,7 @@ final class RatisReplicatedLog implements ReplicatedLog {
     private final RaftPeerId selfId;
     private final RaftServer.Division division;
     private final LongConsumer commitNanos;
+    private final long segmentBytes;
 
     /** @param clientId from whom {@link EntryAdmission} takes entries */
     RatisReplicatedLog(RaftServer.Division division, ClientId clientId, LongConsumer commitNanos) {
@@ -38,6 +40,9 @@ final class RatisReplicatedLog implements ReplicatedLog {
         this.clientId = clientId;
         this.division = division;
         this.selfId = division.getId();
+        this.segmentBytes = RaftServerConfigKeys.Log.segmentSizeMax(
+                        division.getRaftServer().getProperties())
+                .getSize();
     }
 
     @Override
@@ -48,7 +53,12 @@ final class RatisReplicatedLog implements ReplicatedLog {
         }
         Message message = Message.valueOf(UnsafeByteOperations.unsafeWrap(bytes));
         long proposedNanos = System.nanoTime();
-        return submit(message, RaftClientRequest.writeRequestType()).handle((reply, failure) -> {
+        CompletableFuture<RaftClientReply> replied = submit(message, RaftClientRequest.writeRequestType());
+        if (bytes.length > segmentBytes) {
+            // Every node caches its open segment. Another entry closes it, so that the large one can be evicted.
+            var unused = submit(Message.valueOf(EntryAdmission.NOTHING), RaftClientRequest.writeRequestType());
+        }
+        return replied.handle((reply, failure) -> {
             ProposalOutcome outcome = outcome(entry, reply, failure);
             if (outcome instanceof Judged) {
                 commitNanos.accept(System.nanoTime() - proposedNanos);

@@ -1,5 +1,7 @@
 package io.muster.raft;
 
+import io.muster.memory.MemoryPlan;
+import io.muster.storage.RocksShardStore;
 import io.muster.storage.ShardStore;
 import java.nio.file.Path;
 
@@ -12,4 +14,8 @@ interface StoreFactory {
      * @throws io.muster.storage.StoreException if it cannot be opened
      */
     ShardStore open(Path directory);
+
+    static StoreFactory rocksDb(MemoryPlan plan) {
+        return directory -> RocksShardStore.open(directory, plan.storeBufferBytes());
+    }
 }

@@ -8,8 +8,8 @@ import static org.assertj.core.api.Assertions.assertThat;
 import io.muster.core.Command;
 import io.muster.core.MemberHeartbeat;
 import io.muster.core.Response;
+import io.muster.memory.LiveHeap;
 import io.muster.memory.MemoryPlan;
-import java.lang.management.ManagementFactory;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.concurrent.CompletableFuture;
@@ -135,19 +135,14 @@ final class GroupWeightHeapTest {
         send(heartbeat -> heartbeat);
         keepAlives.clear();
         long charged = shard.leader().budget().usedBytes();
-        long leading = heapBytes();
+        long leading = LiveHeap.bytes();
         shard.leader().leaderLost();
         shard.run(3_600_000);
-        long freed = leading - heapBytes();
+        long freed = leading - LiveHeap.bytes();
         assertThat(shard.leader().budget().usedBytes()).isZero();
         assertThat((double) charged / freed)
                 .as("%,d charged for %,d bytes", charged, freed)
                 .isBetween(0.75, 1.6);
         return charged;
-    }
-
-    private static long heapBytes() {
-        System.gc();
-        return ManagementFactory.getMemoryMXBean().getHeapMemoryUsage().getUsed();
     }
 }

@@ -36,8 +36,7 @@ public final class RocksShardStore implements ShardStore {
     private static final byte[] APPLIED_KEY = {OWN, 'a'};
     private static final byte[] FORMAT_KEY = {OWN, 'f'};
 
-    private static final long WRITE_BUFFER_BYTES = 16L << 20;
-    private static final long BLOCK_CACHE_BYTES = 16L << 20;
+    private static final long DEFAULT_BUFFER_BYTES = 16L << 20;
 
     private final Path directory;
     private final LRUCache cache;
@@ -54,12 +53,12 @@ public final class RocksShardStore implements ShardStore {
     private boolean flushingAhead;
     private boolean closed;
 
-    private RocksShardStore(Path directory, long writeBufferBytes) throws RocksDBException {
+    private RocksShardStore(Path directory, long bufferBytes) throws RocksDBException {
         this.directory = directory;
-        this.cache = new LRUCache(BLOCK_CACHE_BYTES);
+        this.cache = new LRUCache(bufferBytes);
         this.options = new Options()
                 .setCreateIfMissing(true)
-                .setWriteBufferSize(writeBufferBytes)
+                .setWriteBufferSize(bufferBytes)
                 .setAtomicFlush(true)
                 .setKeepLogFileNum(2)
                 .setMaxOpenFiles(256)
@@ -80,15 +79,15 @@ public final class RocksShardStore implements ShardStore {
      * @throws StoreException if it is open elsewhere, was written by a newer version, or is damaged, or RocksDB cannot be loaded
      */
     public static RocksShardStore open(Path directory) {
-        return open(directory, WRITE_BUFFER_BYTES);
+        return open(directory, DEFAULT_BUFFER_BYTES);
     }
 
-    /** @param writeBufferBytes how many bytes may be buffered in memory before a flush */
-    static RocksShardStore open(Path directory, long writeBufferBytes) {
+    /** @param bufferBytes the size of each of the two memtables, and of the block cache */
+    public static RocksShardStore open(Path directory, long bufferBytes) {
         RocksLibrary.load();
         try {
             Files.createDirectories(directory);
-            RocksShardStore store = new RocksShardStore(directory, writeBufferBytes);
+            RocksShardStore store = new RocksShardStore(directory, bufferBytes);
             store.readOwnKeys();
             return store;
         } catch (IOException e) {

@@ -15,7 +15,8 @@ import picocli.CommandLine.Parameters;
 @Command(
         name = "check-config",
         description = "Checks a node's configuration file and the files that it names, and asks the upstream brokers."
-                + " Lists all faults and changes nothing. Run it on the node's machine, as the node's user.",
+                + " Lists all faults and changes nothing. Run it on the node's machine, as the node's user, with"
+                + " the node's MUSTER_HEAP.",
         footer = {
             "%nExamples:",
             "  muster check-config /etc/muster/muster.yaml",

@@ -45,7 +45,13 @@ public record ConfigCheck(
     public static ConfigCheck of(Path file, boolean online) {
         try {
             MusterConfig config = ConfigFile.read(file);
+            Optional<NodeMemory> memory = NodeMemory.of(config);
+            Optional<String> tooLittle = memory.flatMap(NodeMemory::fault);
+            if (tooLittle.isPresent()) {
+                throw new ConfigException(tooLittle.get());
+            }
             List<String> warnings = warningsOf(config);
+            memory.flatMap(NodeMemory::warning).ifPresent(warnings::add);
             return online && config.node().has(Role.GATEWAY)
                     ? withUpstream(config, warnings)
                     : new ConfigCheck(List.of(), warnings, UpstreamState.NOT_ASKED, "", List.of());

@@ -2,6 +2,7 @@ package io.muster.cli.server;
 
 import io.muster.cli.config.MusterConfig;
 import io.muster.cli.config.MusterConfig.Role;
+import io.muster.cli.config.NodeMemory;
 import io.muster.cli.console.ConsoleServer;
 import io.muster.cli.monitoring.MonitoringServer;
 import io.muster.cli.monitoring.Readiness;
@@ -15,6 +16,7 @@ import io.muster.rpc.transport.DaemonThreads;
 import io.muster.security.ClusterTls;
 import java.net.InetSocketAddress;
 import java.time.Duration;
+import java.util.Map;
 import java.util.Optional;
 import java.util.Set;
 import java.util.concurrent.CompletableFuture;
@@ -23,6 +25,7 @@ import java.util.concurrent.atomic.AtomicBoolean;
 import org.jspecify.annotations.Nullable;
 import org.slf4j.Logger;
 import org.slf4j.LoggerFactory;
+import org.slf4j.spi.LoggingEventBuilder;
 
 /** One node: a coordinator, a gateway, or both. It leaves signals and exit codes to its caller, so a JVM can hold several. */
 public final class MusterServer {
@@ -61,6 +64,7 @@ public final class MusterServer {
     /** Starts all roles; returns when their ports are open, which may be before there is a quorum, a broker or room on the disk. */
     public void start() throws StartException {
         checkSkippedEntries();
+        checkMemory();
         if (config.cluster().credentials() instanceof ClusterTls tls) {
             ExpiryWarning.start(tls.expiry());
         }
@@ -78,6 +82,7 @@ public final class MusterServer {
 
     /** Logs that the node has started and when it is ready, and begins the warm-up. */
     void announce() {
+        NodeMemory.of(config).ifPresent(MusterServer::logMemory);
         logStart();
         if (config.raft().warmUp() && config.cluster().nodes().size() > 1) {
             Optional<GatewayNode> own = Optional.ofNullable(gateway);
@@ -151,6 +156,22 @@ public final class MusterServer {
         } catch (RuntimeException e) {
             LOG.warn("the warm-up failed", e);
         }
+    }
+
+    private void checkMemory() throws StartException {
+        Optional<String> fault = NodeMemory.of(config).flatMap(NodeMemory::fault);
+        if (fault.isPresent()) {
+            throw new StartException(fault.get(), null);
+        }
+    }
+
+    private static void logMemory(NodeMemory memory) {
+        LoggingEventBuilder line = LOG.atInfo();
+        for (Map.Entry<String, String> share : memory.shares().entrySet()) {
+            line = line.addKeyValue(share.getKey(), share.getValue());
+        }
+        line.log("the node's memory is divided");
+        memory.warning().ifPresent(LOG::warn);
     }
 
     private void checkSkippedEntries() throws StartException {
