@@ -42,12 +42,23 @@ public record RefusalTally(
      * @param request Kafka's name of the API
      * @param error Kafka's name of the error
      */
-    public record Key(String groupId, String request, String error, String gatewayId) {
+    public record Key(String groupId, String request, String error, String gatewayId) implements Comparable<Key> {
+        private static final Comparator<Key> ORDER = Comparator.comparing(Key::groupId)
+                .thenComparing(Key::request)
+                .thenComparing(Key::error)
+                .thenComparing(Key::gatewayId);
+
         public Key {
             groupId = cut(groupId, MAX_TEXT_LENGTH);
             request = cut(request, MAX_ID_LENGTH);
             error = cut(error, MAX_ID_LENGTH);
             gatewayId = cut(gatewayId, MAX_ID_LENGTH);
+        }
+
+        /** Keeps a hash map fast when a client chooses group ids that collide. */
+        @Override
+        public int compareTo(Key other) {
+            return ORDER.compare(this, other);
         }
 
         boolean isOf(String id) {

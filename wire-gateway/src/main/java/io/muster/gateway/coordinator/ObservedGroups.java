@@ -3,11 +3,14 @@ package io.muster.gateway.coordinator;
 import io.muster.core.ClassicSubscription;
 import io.muster.core.ObservedGroup;
 import io.muster.core.Partitions;
+import java.util.Arrays;
+import java.util.Collection;
 import java.util.HashMap;
 import java.util.LinkedHashMap;
 import java.util.LinkedHashSet;
 import java.util.List;
 import java.util.Map;
+import java.util.Objects;
 import java.util.concurrent.TimeUnit;
 import java.util.function.LongSupplier;
 import java.util.function.Predicate;
@@ -16,14 +19,22 @@ import org.jspecify.annotations.Nullable;
 /**
  * What this gateway has seen of the members of classic groups, for their upgrade (ADR 15). A member is remembered for
  * its session timeout after the broker last answered it. Memory is bounded: the members that were heard longest ago go
- * first. Thread-safe.
+ * first. Their groups then count as not completely seen, so an upgrade neither rests on another gateway's older view nor takes them for
+ * members that bypass Muster. Thread-safe.
  */
 public final class ObservedGroups {
-    /** Members, topics and partitions together; some tens of megabytes at most. */
-    private static final int MOST_WEIGHT = 1_000_000;
+    private static final int HEAP_SHARE = 16;
 
-    private static final int MEMBER_WEIGHT = 10;
+    // Estimates of the heap, in bytes.
+    private static final int MEMBER_BYTES = 600;
+    private static final int STRING_BYTES = 48;
+    private static final int TOPIC_BYTES = 48;
+    private static final int PARTITION_BYTES = Integer.BYTES;
+
     private static final int MOST_JOINING_GROUPS = 10_000;
+
+    /** Groups share these by the hash of their ids. Sharing one can only delay an upgrade. */
+    private static final int GAP_SLOTS = 4_096;
 
     /** For a member whose session timeout is not known, and the least for a JoinGroup whose answer may never come. */
     private static final long DEFAULT_NANOS = TimeUnit.MINUTES.toNanos(1);
@@ -35,8 +46,15 @@ public final class ObservedGroups {
     private final LongSupplier nanoClock;
     private final Map<String, Map<String, Seen>> byGroup = new HashMap<>();
     private final LinkedHashSet<Seen> oldestFirst = new LinkedHashSet<>();
-    private final LinkedHashMap<String, Joins> joining = new LinkedHashMap<>();
-    private final LinkedHashMap<String, Long> releasedAtNanos = new LinkedHashMap<>();
+    private final long limitBytes;
+
+    // By the hash of the group's id, which may be 32 kB long. A collision can only make an error retriable.
+    private final LinkedHashMap<Integer, Joins> joining = new LinkedHashMap<>();
+    private final LinkedHashMap<Integer, Long> releasedAtNanos = new LinkedHashMap<>();
+
+    /** Until when something that was not kept would have counted. */
+    private final long[] gapsUntilNanos = new long[GAP_SLOTS];
+
     private long weight;
 
     private record Joins(int unanswered, long untilNanos) {}
@@ -46,9 +64,9 @@ public final class ObservedGroups {
         private final String groupId;
         private final ObservedGroup.Member member;
         private final long untilNanos;
-        private final int weight;
+        private final long weight;
 
-        Seen(String groupId, ObservedGroup.Member member, long untilNanos, int weight) {
+        Seen(String groupId, ObservedGroup.Member member, long untilNanos, long weight) {
             this.groupId = groupId;
             this.member = member;
             this.untilNanos = untilNanos;
@@ -56,25 +74,35 @@ public final class ObservedGroups {
         }
     }
 
+    /** With a 16th of the heap. */
     public ObservedGroups(LongSupplier nanoClock) {
+        this(nanoClock, Runtime.getRuntime().maxMemory() / HEAP_SHARE);
+    }
+
+    ObservedGroups(LongSupplier nanoClock, long limitBytes) {
         this.nanoClock = nanoClock;
+        this.limitBytes = limitBytes;
+        Arrays.fill(gapsUntilNanos, nanoClock.getAsLong());
     }
 
     /** A JoinGroup goes to the broker, which may list its member for a whole rebalance timeout before it answers. */
     public synchronized void joinPassed(String groupId, int rebalanceTimeoutMillis) {
         long waitNanos = Math.min(TimeUnit.MILLISECONDS.toNanos(rebalanceTimeoutMillis), LONGEST_JOIN_NANOS);
-        Joins before = joining.remove(groupId);
+        Joins before = joining.remove(groupId.hashCode());
         int earlier = before == null || isLost(before) ? 0 : before.unanswered();
-        joining.put(groupId, new Joins(earlier + 1, nanoClock.getAsLong() + Math.max(DEFAULT_NANOS, waitNanos)));
+        joining.put(
+                groupId.hashCode(), new Joins(earlier + 1, nanoClock.getAsLong() + Math.max(DEFAULT_NANOS, waitNanos)));
         if (joining.size() > MOST_JOINING_GROUPS) {
-            joining.remove(joining.keySet().iterator().next());
+            Map.Entry<Integer, Joins> oldest = joining.entrySet().iterator().next();
+            noteGap(oldest.getKey(), oldest.getValue().untilNanos());
+            joining.remove(oldest.getKey());
         }
     }
 
     /** Ends what {@link #joinPassed} began. The answer's member must be noted before. */
     public synchronized void joinAnswered(String groupId) {
         joining.computeIfPresent(
-                groupId,
+                groupId.hashCode(),
                 (id, joins) -> joins.unanswered() == 1 ? null : new Joins(joins.unanswered() - 1, joins.untilNanos()));
     }
 
@@ -92,7 +120,7 @@ public final class ObservedGroups {
         ObservedGroup.Member known = before != null && before.member.generation() == member.generation()
                 ? before.member.plus(member)
                 : withUserDataOf(before, member);
-        int newWeight = before != null && isBare(member) && !isBare(known) ? before.weight : weightOf(known);
+        long newWeight = before != null && isBare(member) && !isBare(known) ? before.weight : weightOf(groupId, known);
         if (before != null) {
             remove(before);
         }
@@ -104,10 +132,19 @@ public final class ObservedGroups {
         return true;
     }
 
+    /** Like {@link #note}, for an answer that could not be read: a member has partitions that no gateway knows. */
+    public synchronized boolean noteUnknown(String groupId, Predicate<String> intercepted) {
+        if (intercepted.test(groupId)) {
+            return false;
+        }
+        noteGap(groupId.hashCode(), nanoClock.getAsLong() + DEFAULT_NANOS);
+        return true;
+    }
+
     /** Muster has given the group up. */
     public synchronized void released(String groupId) {
-        releasedAtNanos.remove(groupId);
-        releasedAtNanos.put(groupId, nanoClock.getAsLong());
+        releasedAtNanos.remove(groupId.hashCode());
+        releasedAtNanos.put(groupId.hashCode(), nanoClock.getAsLong());
         if (releasedAtNanos.size() > MOST_RELEASED_GROUPS) {
             releasedAtNanos.remove(releasedAtNanos.keySet().iterator().next());
         }
@@ -119,7 +156,7 @@ public final class ObservedGroups {
      * loads the group just then refuses them until the session of the placeholder has ended (ADR 15).
      */
     public synchronized boolean wasJustReleased(String groupId) {
-        Long at = releasedAtNanos.get(groupId);
+        Long at = releasedAtNanos.get(groupId.hashCode());
         return at != null && nanoClock.getAsLong() - at < RELEASE_NANOS;
     }
 
@@ -129,16 +166,30 @@ public final class ObservedGroups {
                 .filter(seen -> !isExpired(seen))
                 .map(seen -> seen.member)
                 .toList();
-        Joins joins = joining.get(groupId);
-        return new ObservedGroup(members, joins == null || isLost(joins));
+        Joins joins = joining.get(groupId.hashCode());
+        boolean complete = nanoClock.getAsLong() - gapsUntilNanos[slotOf(groupId.hashCode())] >= 0;
+        return new ObservedGroup(members, complete && (joins == null || isLost(joins)), complete);
+    }
+
+    /** A client chooses its timeouts, so a gap lasts no longer than a join can. */
+    private void noteGap(int groupHash, long untilNanos) {
+        long now = nanoClock.getAsLong();
+        int slot = slotOf(groupHash);
+        gapsUntilNanos[slot] =
+                now + Math.max(gapsUntilNanos[slot] - now, Math.min(untilNanos - now, LONGEST_JOIN_NANOS));
+    }
+
+    private static int slotOf(int groupHash) {
+        return Math.floorMod(groupHash, GAP_SLOTS);
     }
 
     private void trim() {
         while (!oldestFirst.isEmpty()) {
             Seen oldest = oldestFirst.iterator().next();
-            if (weight <= MOST_WEIGHT && !isExpired(oldest)) {
+            if (weight <= limitBytes && !isExpired(oldest)) {
                 return;
             }
+            noteGap(oldest.groupId.hashCode(), oldest.untilNanos);
             remove(oldest);
         }
     }
@@ -181,13 +232,34 @@ public final class ObservedGroups {
         return member.subscription() == null && member.assigned() == null;
     }
 
-    private static int weightOf(ObservedGroup.Member member) {
+    /** The map of a group keeps the id that came with its first member, so each member may stand for two. */
+    private static long weightOf(String groupId, ObservedGroup.Member member) {
         ClassicSubscription subscription = member.subscription();
         Partitions<String> assigned = member.assigned();
-        return MEMBER_WEIGHT
-                + (subscription == null
-                        ? 0
-                        : subscription.topics().size() + subscription.owned().size())
-                + (assigned == null ? 0 : assigned.size());
+        return MEMBER_BYTES
+                + 2 * (weightOf(groupId) + weightOf(member.memberId()))
+                + (subscription == null ? 0 : weightOf(subscription))
+                + (assigned == null ? 0 : weightOf(assigned));
+    }
+
+    private static long weightOf(ClassicSubscription subscription) {
+        return weightOf(subscription.topics())
+                + weightOf(subscription.profile().protocols())
+                + weightOf(Objects.requireNonNullElse(subscription.rackId(), ""))
+                + weightOf(subscription.owned());
+    }
+
+    private static long weightOf(Partitions<String> partitions) {
+        return weightOf(partitions.byKey().keySet())
+                + (long) TOPIC_BYTES * partitions.byKey().size()
+                + (long) PARTITION_BYTES * partitions.size();
+    }
+
+    private static long weightOf(Collection<String> names) {
+        return names.stream().mapToLong(ObservedGroups::weightOf).sum();
+    }
+
+    private static long weightOf(String name) {
+        return STRING_BYTES + (long) Character.BYTES * name.length();
     }
 }

@@ -2,22 +2,28 @@ package io.muster.gateway.kafka;
 
 import io.muster.core.ClassicProfile;
 import io.muster.core.ClassicSubscription;
+import io.muster.core.Limits;
 import io.muster.core.Partitions;
 import java.nio.ByteBuffer;
 import java.util.ArrayList;
+import java.util.Arrays;
 import java.util.List;
 import java.util.Map;
 import java.util.Optional;
 import java.util.TreeMap;
-import org.apache.kafka.clients.consumer.internals.ConsumerProtocol;
 import org.apache.kafka.common.message.ConsumerProtocolAssignment;
 import org.apache.kafka.common.message.ConsumerProtocolSubscription;
 import org.apache.kafka.common.message.JoinGroupRequestData;
-import org.apache.kafka.common.protocol.types.SchemaException;
-import org.apache.kafka.common.utils.Utils;
+import org.apache.kafka.common.protocol.Message;
+import org.apache.kafka.common.protocol.types.Struct;
 
-/** Reads and writes the bytes that classic consumers exchange inside JoinGroup and SyncGroup. */
+/** Reads and writes the bytes that classic consumers exchange inside JoinGroup and SyncGroup. It goes by Kafka's schemas, because
+ * the generated classes keep topics in a hash table that takes cubic time for names that collide. */
 public final class EmbeddedProtocol {
+    private static final short SUBSCRIPTION_VERSION = ConsumerProtocolSubscription.HIGHEST_SUPPORTED_VERSION;
+    private static final short ASSIGNMENT_VERSION = ConsumerProtocolAssignment.HIGHEST_SUPPORTED_VERSION;
+    private static final String ASSIGNED = "assigned_partitions";
+
     private EmbeddedProtocol() {}
 
     /** @param hasUserData whether a custom assignor has added data, which a consumer group would lose */
@@ -41,57 +47,79 @@ public final class EmbeddedProtocol {
 
     /** The subscription in these bytes, with the session timeout and protocols of {@code known}; a negative version if there is none. */
     public static ClassicSubscription subscription(byte[] metadata, ClassicProfile known, int rebalanceTimeoutMillis) {
-        try {
-            ByteBuffer bytes = ByteBuffer.wrap(metadata);
-            short version = ConsumerProtocol.deserializeVersion(bytes);
-            ConsumerProtocolSubscription read =
-                    ConsumerProtocol.deserializeConsumerProtocolSubscription(bytes, version);
-            Map<String, List<Integer>> owned = new TreeMap<>();
-            read.ownedPartitions().forEach(topic -> add(owned, topic.topic(), topic.partitions()));
-            return new ClassicSubscription(
-                    new ClassicProfile(known.sessionTimeoutMillis(), known.protocols(), version),
-                    rebalanceTimeoutMillis,
-                    read.topics(),
-                    read.rackId() == null || read.rackId().isEmpty() ? null : read.rackId(),
-                    Partitions.copyOf(owned));
-        } catch (SchemaException malformed) {
+        Optional<Struct> read = read(metadata, ConsumerProtocolSubscription.class, SUBSCRIPTION_VERSION);
+        if (read.isEmpty()) {
             ClassicProfile unread = new ClassicProfile(known.sessionTimeoutMillis(), known.protocols(), -1);
             return new ClassicSubscription(unread, rebalanceTimeoutMillis, List.of(), null, Partitions.none());
         }
+        Struct fields = read.get();
+        String rackId = fields.hasField("rack_id") ? fields.getString("rack_id") : null;
+        return new ClassicSubscription(
+                new ClassicProfile(
+                        known.sessionTimeoutMillis(),
+                        known.protocols(),
+                        ByteBuffer.wrap(metadata).getShort()),
+                rebalanceTimeoutMillis,
+                Arrays.stream((Object[]) fields.get("topics"))
+                        .map(String.class::cast)
+                        .toList(),
+                rackId == null || rackId.isEmpty() ? null : rackId,
+                fields.hasField("owned_partitions") ? partitions(fields, "owned_partitions") : Partitions.none());
     }
 
-    /** Empty if the bytes are malformed. No bytes at all stand for no partitions. */
+    /** Empty if the bytes are malformed or too many. No bytes at all stand for no partitions. */
     public static Optional<Assignment> assignment(byte[] bytes) {
         if (bytes.length == 0) {
             return Optional.of(new Assignment(Partitions.none(), false));
         }
-        try {
-            ConsumerProtocolAssignment read =
-                    ConsumerProtocol.deserializeConsumerProtocolAssignment(ByteBuffer.wrap(bytes));
-            Map<String, List<Integer>> assigned = new TreeMap<>();
-            read.assignedPartitions().forEach(topic -> add(assigned, topic.topic(), topic.partitions()));
-            boolean hasUserData = read.userData() != null && read.userData().hasRemaining();
-            return Optional.of(new Assignment(Partitions.copyOf(assigned), hasUserData));
-        } catch (SchemaException malformed) {
-            return Optional.empty();
-        }
+        return read(bytes, ConsumerProtocolAssignment.class, ASSIGNMENT_VERSION)
+                .map(fields -> new Assignment(
+                        partitions(fields, ASSIGNED),
+                        fields.get("user_data") instanceof ByteBuffer userData && userData.hasRemaining()));
     }
 
     /** @param version of the member's subscription, 0 or more; the newest known one is used for a higher one */
     public static byte[] bytesOf(Partitions<String> assigned, int version) {
-        ConsumerProtocolAssignment assignment = new ConsumerProtocolAssignment();
-        assigned.byKey()
-                .forEach((topic, numbers) -> assignment
-                        .assignedPartitions()
-                        .add(new ConsumerProtocolAssignment.TopicPartition()
-                                .setTopic(topic)
-                                .setPartitions(List.copyOf(numbers))));
-        return Utils.toArray(ConsumerProtocol.serializeAssignment(assignment, (short) version));
+        short known = (short) Math.min(version, ASSIGNMENT_VERSION);
+        Struct fields = new Struct(ConsumerProtocolAssignment.SCHEMAS[known]);
+        Object[] topics = assigned.byKey().entrySet().stream()
+                .map(topic -> fields.instance(ASSIGNED)
+                        .set("topic", topic.getKey())
+                        .set("partitions", topic.getValue().toArray()))
+                .toArray();
+        fields.set(ASSIGNED, topics);
+        ByteBuffer bytes = ByteBuffer.allocate(Short.BYTES + fields.sizeOf()).putShort(known);
+        fields.writeTo(bytes);
+        return bytes.array();
     }
 
-    private static void add(Map<String, List<Integer>> all, String topic, List<Integer> partitions) {
-        partitions.stream()
-                .filter(partition -> partition >= 0)
-                .forEach(all.computeIfAbsent(topic, none -> new ArrayList<>())::add);
+    /** Empty if the bytes are malformed or exceed the limits of a request. A future version is read as the newest known one. */
+    private static Optional<Struct> read(byte[] embedded, Class<? extends Message> type, short newestVersion) {
+        if (embedded.length > Limits.DEFAULT.clientRequestBytes()) {
+            return Optional.empty();
+        }
+        try {
+            ByteBuffer bytes = ByteBuffer.wrap(embedded);
+            MessageLayout layout = MessageLayout.of(type, (short) Math.min(bytes.getShort(), newestVersion));
+            return layout.count(bytes).hasTooManyElements()
+                    ? Optional.empty()
+                    : Optional.of(layout.schema().read(bytes));
+        } catch (RuntimeException malformed) {
+            return Optional.empty();
+        }
+    }
+
+    private static Partitions<String> partitions(Struct fields, String list) {
+        Map<String, List<Integer>> all = new TreeMap<>();
+        for (Object each : (Object[]) fields.get(list)) {
+            Struct topic = (Struct) each;
+            List<Integer> numbers = all.computeIfAbsent(topic.getString("topic"), none -> new ArrayList<>());
+            for (Object partition : (Object[]) topic.get("partitions")) {
+                if ((Integer) partition >= 0) {
+                    numbers.add((Integer) partition);
+                }
+            }
+        }
+        return Partitions.copyOf(all);
     }
 }

@@ -1,6 +1,7 @@
 package io.muster.gateway.kafka;
 
 import java.nio.ByteBuffer;
+import java.util.Optional;
 import java.util.function.IntFunction;
 import org.apache.kafka.common.message.RequestHeaderData;
 import org.apache.kafka.common.message.ResponseHeaderData;
@@ -59,6 +60,15 @@ public final class KafkaFrames {
         ApiMessage message = api.messageType.newResponse();
         message.read(new ByteBufferAccessor(body), version);
         return message;
+    }
+
+    /** Like {@link #readResponse}; empty if the response exceeds the limits of a request, because its size follows the client's. */
+    public static Optional<ApiMessage> readResponseIfAffordable(ByteBuffer body, ApiKeys api, short version) {
+        MessageLayout layout = MessageLayout.of(api.messageType.newResponse().getClass(), version);
+        DecodeCost cost = layout.measure(body);
+        return cost.tooManyElements().or(cost::tooManyKeys).isPresent()
+                ? Optional.empty()
+                : Optional.of(readResponse(body, api, version));
     }
 
     private record Part(Message message, short version) {

@@ -1,6 +1,8 @@
 package io.muster.gateway.kafka;
 
+import io.muster.core.ClientLimit;
 import java.nio.ByteBuffer;
+import java.util.Objects;
 import java.util.Optional;
 import org.apache.kafka.common.message.RequestHeaderData;
 import org.apache.kafka.common.protocol.ApiKeys;
@@ -8,10 +10,17 @@ import org.apache.kafka.common.protocol.ApiMessage;
 import org.apache.kafka.common.protocol.ByteBufferAccessor;
 import org.jspecify.annotations.Nullable;
 
-/** A request whose header was read. The body is valid while its frame is, and is read only when asked for. */
+/** A request whose header was read. The body is valid while its frame is. It is decoded only when asked for, after it was measured against
+ * the limits and its memory was reserved (ADR 11). */
 public final class KafkaRequest {
     private static final int BYTES_BEFORE_CLIENT_ID = 8;
     private static final long NO_DEADLINE = Long.MAX_VALUE;
+
+    /** A string may take two bytes for one, and is encoded again for the broker or a node. */
+    private static final int HEAP_BYTES_PER_BYTE = 3;
+
+    /** The decoded objects, and what an API makes of them: a command, a request to the broker, the answer. */
+    private static final int COPIES = 2;
 
     private final ApiKeys api;
     private final short version;
@@ -24,6 +33,7 @@ public final class KafkaRequest {
     private final long deadlineNanos;
     private long decodedBytes;
     private @Nullable ApiMessage read;
+    private @Nullable ApiMessage head;
 
     private KafkaRequest(
             ApiKeys api,
@@ -111,7 +121,7 @@ public final class KafkaRequest {
         return deadlineNanos;
     }
 
-    /** The unread body; its position is not moved. */
+    /** The unread body, or the beginning of a large one. */
     public ByteBuffer bodyBytes() {
         return body.duplicate();
     }
@@ -119,26 +129,97 @@ public final class KafkaRequest {
     /**
      * Reads the body, once; bytes after it are ignored, as Kafka does. The message must not be changed.
      *
-     * @throws MalformedRequestException if the version is too old or the body cannot be read
+     * @throws MalformedRequestException if the version is too old, the body cannot be read, exceeds a limit or finds no memory
      */
     public <M extends ApiMessage> M body(Class<M> type) throws MalformedRequestException {
-        if (read != null) {
-            return type.cast(read);
+        if (read == null) {
+            refuseIf(decode(DecodeMemory.Need.REQUIRED));
         }
-        if (!api.isVersionSupported(version)) {
-            throw new MalformedRequestException(api.name + " of version " + version);
+        return type.cast(Objects.requireNonNull(read));
+    }
+
+    /**
+     * Like {@link #body}, for a request that can also pass unread.
+     *
+     * @return empty if decoding it would cost too much, or memory is short
+     */
+    public <M extends ApiMessage> Optional<M> bodyIfAffordable(Class<M> type) throws MalformedRequestException {
+        if (read == null) {
+            var unused = decode(DecodeMemory.Need.OPTIONAL);
         }
-        if (!memory.take(bytes.size(), DecodeMemory.Need.REQUIRED)) {
-            throw new MalformedRequestException("there is no memory to decode " + api.name);
+        return Optional.ofNullable(read).map(type::cast);
+    }
+
+    /**
+     * Reads the fields of the body that precede its first list, once, whatever the size of the request. The others may be missing.
+     *
+     * @param list the list's name in Kafka's schema
+     */
+    public <M extends ApiMessage> M fieldsBefore(String list, Class<M> type) throws MalformedRequestException {
+        if (head == null) {
+            requireSupportedVersion();
+            try {
+                MessageHead<ApiMessage> first = MessageHead.read(api.messageType.newRequest(), version, list, body);
+                refuseIf(reserve(first.size(), 0, DecodeMemory.Need.REQUIRED));
+                head = first.fields();
+            } catch (RuntimeException malformedOrBeyondTheFirstPiece) {
+                head = body(type);
+            }
         }
-        decodedBytes = bytes.size();
+        return type.cast(head);
+    }
+
+    /**
+     * Returns why the body was not decoded, if it was not. Measuring needs no reservation: the copy in one piece is as short-lived as
+     * this call, and the frame that it copies is counted.
+     *
+     * @throws MalformedRequestException also for a request that no application sends, so that it does not cost the broker either
+     */
+    private Optional<String> decode(DecodeMemory.Need need) throws MalformedRequestException {
+        requireSupportedVersion();
+        boolean isLarge = bytes.size() > bytes.maxGroupRequestSize();
+        if (isLarge && (api == ApiKeys.JOIN_GROUP || api == ApiKeys.SYNC_GROUP)) {
+            // The size of other group requests is checked when their first bytes arrive.
+            return Optional.of("It has " + bytes.size() + " bytes, and the limit is " + bytes.maxGroupRequestSize()
+                    + " (gateway.maxGroupRequestBytes).");
+        }
+        refuseIf(ClientLimit.DECODED_REQUEST_BYTES.refusal(bytes.size()));
         try {
             ApiMessage message = api.messageType.newRequest();
-            message.read(new ByteBufferAccessor(bytes.whole().get().position(headerSize)), version);
-            read = message;
-            return type.cast(message);
+            ByteBuffer whole = bytes.whole().get().position(headerSize);
+            DecodeCost cost = MessageLayout.of(message.getClass(), version).measure(whole);
+            refuseIf(cost.tooManyElements());
+            Optional<String> refusal = cost.tooManyKeys().or(() -> reserve(bytes.size(), cost.objectBytes(), need));
+            if (refusal.isEmpty()) {
+                message.read(new ByteBufferAccessor(whole), version);
+                read = message;
+            }
+            return refusal;
         } catch (RuntimeException e) {
             throw new MalformedRequestException(api.name + " of version " + version + " cannot be read", e);
+        }
+    }
+
+    /** Returns the refusal if there is no memory. */
+    private Optional<String> reserve(int size, long objectBytes, DecodeMemory.Need need) {
+        long heapBytes = (long) HEAP_BYTES_PER_BYTE * size + COPIES * objectBytes;
+        if (!memory.take(heapBytes, need)) {
+            return Optional.of("The gateway has no memory to decode it.");
+        }
+        decodedBytes += heapBytes;
+        return Optional.empty();
+    }
+
+    /** Ends the connection if the request exceeds a limit; the reason is logged. */
+    public void refuseIf(Optional<String> refusal) throws MalformedRequestException {
+        if (refusal.isPresent()) {
+            throw new MalformedRequestException(api.name + " is refused. " + refusal.get());
+        }
+    }
+
+    private void requireSupportedVersion() throws MalformedRequestException {
+        if (!api.isVersionSupported(version)) {
+            throw new MalformedRequestException(api.name + " of version " + version);
         }
     }
 
@@ -147,8 +228,8 @@ public final class KafkaRequest {
         return decodedBytes;
     }
 
-    /** The body if it was parsed, even after its frame is released. */
+    /** The body as far as it was decoded, even after its frame is released. */
     public Optional<ApiMessage> readBody() {
-        return Optional.ofNullable(read);
+        return Optional.ofNullable(read == null ? head : read);
     }
 }

@@ -1,6 +1,7 @@
 package io.muster.gateway.kafka;
 
-/** A request for which Kafka closes the connection: an unknown API, an unsupported version or an unreadable body. */
+/** A request for which Kafka closes the connection: an unknown API, an unsupported version or an unreadable body. Also one
+ * that is too costly to decode. */
 public final class MalformedRequestException extends Exception {
     private static final long serialVersionUID = 1L;
 

@@ -1,5 +1,6 @@
 package io.muster.gateway.kafka;
 
+import io.muster.core.Limits;
 import java.nio.ByteBuffer;
 import java.util.function.Supplier;
 
@@ -8,13 +9,13 @@ import java.util.function.Supplier;
  *
  * @param head the beginning, which must hold the header
  * @param size the size of the whole request
- * @param maxDecodedSize a larger request is never decoded
+ * @param maxGroupRequestSize a larger JoinGroup or SyncGroup is not decoded
  * @param whole gives the whole request, and may have to copy it
  */
-public record RequestBytes(ByteBuffer head, int size, int maxDecodedSize, Supplier<ByteBuffer> whole) {
-    /** A request in one piece, which may be decoded at any size. */
+public record RequestBytes(ByteBuffer head, int size, int maxGroupRequestSize, Supplier<ByteBuffer> whole) {
+    /** A request in one piece, with the default limit on its size. */
     public static RequestBytes of(ByteBuffer request) {
         ByteBuffer whole = request.slice();
-        return new RequestBytes(request, whole.remaining(), Integer.MAX_VALUE, whole::duplicate);
+        return new RequestBytes(request, whole.remaining(), Limits.DEFAULT.clientRequestBytes(), whole::duplicate);
     }
 }

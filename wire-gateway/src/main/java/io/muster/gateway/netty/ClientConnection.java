@@ -94,7 +94,8 @@ final class ClientConnection extends ChannelInboundHandlerAdapter implements Cli
         this.calls = new ClientCalls(
                 upstream, channel.eventLoop(), services.upstream().versions(), brokerId);
         this.offsets = services.offsets().of(calls, thread, freshness::isFresh);
-        this.permissions = new Permissions(calls, services.permissions());
+        this.permissions =
+                new Permissions(calls, services.permissions(), services.frames().permissions());
         this.pressure = new BackPressure(
                 ReadGate.of(channel), services.frames().limits().inFlight());
         this.order = new RequestOrder(thread, services.patience().heartbeat(), this::finishIfDone);
@@ -317,7 +318,7 @@ final class ClientConnection extends ChannelInboundHandlerAdapter implements Cli
     private void finishIfDone() {
         if (gone && !answered.any() && order.isEmpty()) {
             upstream.closeOnceIdle();
-            var unused = finished.thenRun(decoded::close);
+            var unused = finished.thenRun(this::freeMemory);
         }
     }
 
@@ -325,7 +326,12 @@ final class ClientConnection extends ChannelInboundHandlerAdapter implements Cli
         services.abandoned().increment();
         LOG.atDebug().addKeyValue("client", end.host()).log("requests of a closed connection were given up");
         upstream.close();
+        freeMemory();
+    }
+
+    private void freeMemory() {
         decoded.close();
+        permissions.forget();
     }
 
     /** After the delay, reads no more requests and closes the connection once those that were read are answered. Any thread. */

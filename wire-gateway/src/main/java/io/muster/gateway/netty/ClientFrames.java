@@ -4,14 +4,20 @@ import io.muster.core.ClientLimit;
 import io.muster.gateway.kafka.KafkaFrames;
 import io.muster.gateway.kafka.RequestBytes;
 import io.muster.gateway.kafka.api.ApiRegistry;
+import io.muster.gateway.kafka.permissions.PermissionMemory;
 import io.netty.buffer.ByteBuf;
 import io.netty.channel.Channel;
 import java.util.Set;
 import java.util.function.BooleanSupplier;
 import java.util.stream.Collectors;
 
-/** The size and memory limits for clients' requests and replies. */
-record ClientFrames(ConnectionLimits limits, RequestMemory requests, DecodedMemory decoded, ReplyMemory replies) {
+/** The size and memory limits for clients' requests, permissions and replies. */
+record ClientFrames(
+        ConnectionLimits limits,
+        RequestMemory requests,
+        DecodedMemory decoded,
+        PermissionMemory permissions,
+        ReplyMemory replies) {
     /** A bare token of an authentication may be empty. */
     private static final int LEAST_BYTES = 0;
 

@@ -24,6 +24,8 @@ final class DecodedMemory {
     /** A connection is not read while it holds more than this part of the memory. */
     private static final int PARTS = 16;
 
+    private static final int HEAP_SHARE = 8;
+
     private final long limitBytes;
     private final LongSupplier nanoClock;
     private final Set<Account> holders = new HashSet<>();
@@ -44,6 +46,11 @@ final class DecodedMemory {
     DecodedMemory(long limitBytes, LongSupplier nanoClock) {
         this.limitBytes = limitBytes;
         this.nanoClock = nanoClock;
+    }
+
+    /** An eighth of the heap. */
+    static DecodedMemory ofHeap() {
+        return new DecodedMemory(Runtime.getRuntime().maxMemory() / HEAP_SHARE, System::nanoTime);
     }
 
     Account of(Holder connection) {

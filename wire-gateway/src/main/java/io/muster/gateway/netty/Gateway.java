@@ -8,6 +8,7 @@ import io.muster.gateway.kafka.UpstreamVersions;
 import io.muster.gateway.kafka.VirtualBrokers;
 import io.muster.gateway.kafka.api.ApiRegistry;
 import io.muster.gateway.kafka.offsets.TopicNames;
+import io.muster.gateway.kafka.permissions.PermissionMemory;
 import io.muster.gateway.kafka.permissions.PermissionRefresh;
 import io.muster.gateway.metrics.Meters;
 import io.muster.gateway.upstream.BrokerPulse;
@@ -111,7 +112,8 @@ public final class Gateway implements AutoCloseable {
                 new ClientFrames(
                         config.limits(),
                         new RequestMemory(config.limits().requestMemoryBytes(), System::nanoTime),
-                        new DecodedMemory(config.limits().requestMemoryBytes(), System::nanoTime),
+                        DecodedMemory.ofHeap(),
+                        PermissionMemory.ofHeap(),
                         replies),
                 ConnectionPatience.of(config.patience(), defaults),
                 new Services.Offsets(coordinator, new TopicNames()),

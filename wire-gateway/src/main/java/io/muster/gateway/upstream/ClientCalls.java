@@ -16,6 +16,9 @@ import org.jspecify.annotations.Nullable;
 
 /** Muster's requests on a client's own upstream connection, between those of the client. Any thread. */
 public final class ClientCalls implements ClientUpstream {
+    /** A small request can have a huge answer, which takes several times its size once it is decoded. */
+    private static final long MAX_ANSWER_BYTES = Runtime.getRuntime().maxMemory() / 32;
+
     private final ClientUpstreamConnection connection;
     private final EventLoop loop;
     private final UpstreamVersions versions;
@@ -64,6 +67,9 @@ public final class ClientCalls implements ClientUpstream {
         @Override
         public void received(ByteBuf frame) {
             try {
+                if (frame.readableBytes() > MAX_ANSWER_BYTES) {
+                    throw new IllegalStateException(frame.readableBytes() + " bytes are too many for the heap");
+                }
                 ByteBuffer response = frame.nioBuffer(
                         frame.readerIndex() + KafkaFrames.LENGTH_BYTES,
                         frame.readableBytes() - KafkaFrames.LENGTH_BYTES);

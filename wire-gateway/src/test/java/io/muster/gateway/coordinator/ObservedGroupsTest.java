@@ -19,7 +19,7 @@ class ObservedGroupsTest {
     private static final Partitions<String> ASSIGNED = Partitions.of("t", 0, 1);
 
     private long nowNanos;
-    private final ObservedGroups groups = new ObservedGroups(() -> nowNanos);
+    private final ObservedGroups groups = new ObservedGroups(() -> nowNanos, 4_000_000);
 
     @Test
     void note_ofJoinSyncAndHeartbeatOfOneGeneration_addsUp() {
@@ -160,6 +160,51 @@ class ObservedGroupsTest {
         assertThat(List.of("first", "second", "third"))
                 .filteredOn(group -> !groups.of(group).members().isEmpty())
                 .containsExactly("first", "third");
+    }
+
+    @Test
+    void members_withLongNames_countByTheirBytes_andTheirGroupIsNotCompletelySeen() {
+        // Given
+        List<String> topics =
+                IntStream.range(0, 30).mapToObj(i -> "t".repeat(30_000) + i).toList();
+        ClassicSubscription large =
+                new ClassicSubscription(SUBSCRIPTION.profile(), 20_000, topics, null, Partitions.none());
+        note("g", joined(1));
+
+        // When
+        IntStream.range(0, 100).forEach(i -> note("flood", new Member("m" + i, -1, large, null, false)));
+
+        // Then
+        assertThat(groups.of("flood").members()).hasSize(2);
+        assertThat(groups.of("g")).isEqualTo(ObservedGroup.UNKNOWN);
+        assertThat(groups.of("other")).isEqualTo(ObservedGroup.NOTHING);
+        pass(Duration.ofSeconds(30));
+        assertThat(groups.of("g")).isEqualTo(ObservedGroup.NOTHING);
+    }
+
+    @Test
+    void join_thatIsDisplacedByOthers_keepsItsGroupInconclusive() {
+        // Given
+        groups.joinPassed("g", 20_000);
+
+        // When
+        IntStream.range(0, 10_000).forEach(i -> groups.joinPassed("other-" + i, 20_000));
+
+        // Then
+        assertThat(groups.of("g").conclusive()).isFalse();
+    }
+
+    @Test
+    void assignment_thatCouldNotBeRead_leavesItsGroupIncomplete() {
+        // Given
+        note("g", joined(1));
+
+        // When
+        assertThat(groups.noteUnknown("g", id -> false)).isTrue();
+
+        // Then
+        assertThat(groups.of("g").complete()).isFalse();
+        assertThat(groups.noteUnknown("g", "g"::equals)).isFalse();
     }
 
     private void note(String groupId, Member member) {

@@ -1,12 +1,16 @@
 package io.muster.gateway.kafka;
 
+import static org.assertj.core.api.Assertions.assertThat;
+
 import io.muster.core.CoordinatorConfig;
 import io.muster.core.Partitions;
 import io.muster.core.StreamsCommand.PartitionEnd;
 import io.muster.gateway.kafka.api.ApiRegistry;
 import io.muster.gateway.kafka.api.OpenSession;
+import java.nio.ByteBuffer;
 import java.util.EnumSet;
 import java.util.List;
+import java.util.Optional;
 import java.util.Set;
 import java.util.concurrent.CompletableFuture;
 import java.util.stream.Collectors;
@@ -38,6 +42,35 @@ final class FuzzedSession extends OpenSession {
 
     ApiDispatcher dispatcher() {
         return dispatcher;
+    }
+
+    /** Handles a frame without its length: "answered", "passed", "waits" or "malformed". */
+    String outcomeOf(byte[] frame) {
+        try {
+            KafkaRequest request = KafkaRequest.parse(ByteBuffer.wrap(frame));
+            dispatcher.concern(request);
+            Optional<ApiMessage> late = dispatcher.late(request);
+            late.ifPresent(answer -> write(request, answer));
+            Route route = dispatcher.route(request, this);
+            if (!(route instanceof Route.Answer answer)) {
+                return "passed";
+            }
+            answer.late().ifPresent(message -> write(request, message.get()));
+            var written = answer.message().thenAccept(message -> write(request, message));
+            if (!answer.message().isDone()) {
+                return "waits";
+            }
+            written.join();
+            return "answered";
+        } catch (MalformedRequestException e) {
+            assertThat(e.getMessage()).isNotNull();
+            return "malformed";
+        }
+    }
+
+    private static void write(KafkaRequest request, ApiMessage message) {
+        assertThat(KafkaFrames.response(request, message, ByteBuffer::allocate).position())
+                .isPositive();
     }
 
     Set<ApiKeys> apis() {

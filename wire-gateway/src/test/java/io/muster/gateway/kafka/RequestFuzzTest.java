@@ -3,11 +3,9 @@ package io.muster.gateway.kafka;
 import static org.assertj.core.api.Assertions.assertThat;
 
 import java.io.IOException;
-import java.nio.ByteBuffer;
 import java.nio.charset.StandardCharsets;
 import java.util.HexFormat;
 import java.util.List;
-import java.util.Optional;
 import java.util.Random;
 import java.util.stream.Stream;
 import net.jqwik.api.Arbitraries;
@@ -19,7 +17,6 @@ import net.jqwik.api.Property;
 import net.jqwik.api.Provide;
 import net.jqwik.api.statistics.Statistics;
 import org.apache.kafka.common.protocol.ApiKeys;
-import org.apache.kafka.common.protocol.ApiMessage;
 
 /**
  * Requests of any bytes to every API that is not simply passed on: an answer that can be written, or the one exception that closes
@@ -38,7 +35,7 @@ class RequestFuzzTest {
     @Property
     void requests_wellFormedOrChanged_areAnsweredPassedOrMalformed(@ForAll("frames") String frame) {
         int before = groups.commands;
-        String outcome = outcome(HexFormat.of().parseHex(frame));
+        String outcome = session.outcomeOf(HexFormat.of().parseHex(frame));
         Statistics.label("outcome").collect(outcome);
         Statistics.label("outcome").coverage(seen -> {
             seen.check("answered").count(count -> count > 0);
@@ -64,7 +61,9 @@ class RequestFuzzTest {
         List<String> corpus = corpus();
         assertThat(corpus).isNotEmpty();
         for (String line : corpus) {
-            assertThat(outcome(HexFormat.of().parseHex(line))).as(line).isNotEmpty();
+            assertThat(session.outcomeOf(HexFormat.of().parseHex(line)))
+                    .as(line)
+                    .isNotEmpty();
         }
     }
 
@@ -74,34 +73,6 @@ class RequestFuzzTest {
             bytes = edit.of(bytes);
         }
         return HexFormat.of().formatHex(bytes);
-    }
-
-    private String outcome(byte[] frame) {
-        try {
-            KafkaRequest request = KafkaRequest.parse(ByteBuffer.wrap(frame));
-            session.dispatcher().concern(request);
-            Optional<ApiMessage> late = session.dispatcher().late(request);
-            late.ifPresent(answer -> write(request, answer));
-            Route route = session.dispatcher().route(request, session);
-            if (!(route instanceof Route.Answer answer)) {
-                return "passed";
-            }
-            answer.late().ifPresent(message -> write(request, message.get()));
-            var written = answer.message().thenAccept(message -> write(request, message));
-            if (!answer.message().isDone()) {
-                return "waits";
-            }
-            written.join();
-            return "answered";
-        } catch (MalformedRequestException e) {
-            assertThat(e.getMessage()).isNotNull();
-            return "malformed";
-        }
-    }
-
-    private static void write(KafkaRequest request, ApiMessage message) {
-        assertThat(KafkaFrames.response(request, message, ByteBuffer::allocate).position())
-                .isPositive();
     }
 
     private static List<String> corpus() throws IOException {

@@ -16,6 +16,7 @@ import io.muster.gateway.kafka.UpstreamVersions;
 import io.muster.gateway.kafka.VirtualBrokers;
 import io.muster.gateway.kafka.offsets.TopicNames;
 import io.muster.gateway.kafka.order.Concern;
+import io.muster.gateway.kafka.permissions.PermissionMemory;
 import io.muster.gateway.kafka.permissions.PermissionRefresh;
 import io.muster.gateway.upstream.BrokerPulse;
 import io.muster.gateway.upstream.BrokerSilentException;
@@ -223,7 +224,8 @@ class FailedRequestsTest {
                 new ClientFrames(
                         ConnectionLimits.defaults(),
                         new RequestMemory(1, System::nanoTime),
-                        new DecodedMemory(1 << 20, System::nanoTime),
+                        DecodedMemory.ofHeap(),
+                        PermissionMemory.ofHeap(),
                         replies),
                 new ConnectionPatience(ALWAYS_LATE, PATIENCE, PATIENCE, PATIENCE, PATIENCE),
                 new Services.Offsets(new NoGroups(), new TopicNames()),

@@ -13,7 +13,6 @@ import java.util.function.ToIntFunction;
 import org.apache.kafka.common.message.DescribeClusterResponseData;
 import org.apache.kafka.common.message.DescribeClusterResponseData.DescribeClusterBroker;
 import org.apache.kafka.common.message.FetchResponseData;
-import org.apache.kafka.common.message.MetadataResponseData;
 import org.apache.kafka.common.message.MetadataResponseData.MetadataResponseBroker;
 import org.apache.kafka.common.message.ProduceResponseData;
 import org.apache.kafka.common.message.ShareAcknowledgeResponseData;
@@ -61,8 +60,7 @@ final class AddressRewrites {
 
     static Api metadata(LiveBrokers live) {
         VirtualBrokers brokers = live.brokers();
-        Rewriting rewriting = new Rewriting(ApiKeys.METADATA, 0, response -> {
-            MetadataResponseData answer = (MetadataResponseData) response;
+        MetadataRewriting rewriting = new MetadataRewriting(answer -> {
             if (brokers.isForeign(answer.clusterId())) {
                 // Clients ignore an answer without brokers.
                 answer.brokers().clear();
@@ -73,7 +71,6 @@ final class AddressRewrites {
                     answer.brokers().stream()
                             .map(MetadataResponseBroker::nodeId)
                             .toList()));
-            return true;
         });
         return SilentAnswers.metadata(new LoweredMetadata(rewriting), live);
     }

@@ -3,8 +3,10 @@ package io.muster.gateway.kafka.api;
 import io.muster.core.GroupError;
 import io.muster.core.Response;
 import io.muster.gateway.kafka.ClientSession;
+import java.util.ArrayList;
 import java.util.List;
 import java.util.concurrent.CompletableFuture;
+import java.util.concurrent.Executor;
 import java.util.concurrent.TimeUnit;
 import java.util.function.Function;
 import java.util.function.Supplier;
@@ -15,6 +17,8 @@ import org.apache.kafka.common.protocol.Errors;
 final class Answers {
     /** The timeout of a permission check; shorter than any session. */
     static final long PERMISSION_MILLIS = 3_000;
+
+    private static final int ITEMS_PER_TURN = 2_000;
 
     private Answers() {}
 
@@ -43,6 +47,27 @@ final class Answers {
                 .exceptionally(unknown -> Errors.COORDINATOR_NOT_AVAILABLE)
                 .thenCompose(error ->
                         error == Errors.NONE ? answer.get() : CompletableFuture.completedFuture(refusal.apply(error)));
+    }
+
+    /**
+     * Asks about many items, a limited number at a time, so that other clients' commands get between them. The answers are in order.
+     *
+     * @param thread starts all turns but the first
+     */
+    static <I, T> CompletableFuture<List<T>> inTurns(
+            List<I> items, Function<I, CompletableFuture<T>> ask, Executor thread) {
+        List<T> answers = new ArrayList<>();
+        Function<Integer, CompletableFuture<Void>> turn =
+                from -> all(items.subList(from, Math.min(items.size(), from + ITEMS_PER_TURN)).stream()
+                                .map(ask)
+                                .toList())
+                        .thenAccept(answers::addAll);
+        CompletableFuture<Void> last = turn.apply(0);
+        for (int next = ITEMS_PER_TURN; next < items.size(); next += ITEMS_PER_TURN) {
+            int from = next;
+            last = last.thenComposeAsync(done -> turn.apply(from), thread);
+        }
+        return last.thenApply(done -> answers);
     }
 
     static <T> CompletableFuture<List<T>> all(List<CompletableFuture<T>> futures) {

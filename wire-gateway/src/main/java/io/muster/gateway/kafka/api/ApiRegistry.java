@@ -20,7 +20,7 @@ import org.apache.kafka.common.protocol.ApiKeys;
 
 /** All APIs that are not simply passed through, one line each. */
 public final class ApiRegistry {
-    private static final int MOST_REMEMBERED = 100_000;
+    private static final long REMEMBERED_BYTES = Runtime.getRuntime().maxMemory() / 32;
     private static final Duration REMEMBERED_FOR = Duration.ofMinutes(5);
 
     private static final Set<ApiKeys> GROUP_REQUESTS = Copies.setOf(EnumSet.of(
@@ -43,7 +43,8 @@ public final class ApiRegistry {
 
     private ApiRegistry() {}
 
-    /** Requests about groups that become commands of Muster's nodes; none of them needs to be large. */
+    /** Requests about groups that become commands of Muster's nodes; none of them needs to be large. JoinGroup and SyncGroup
+     * have the same limit only if the group is Muster's. */
     public static Set<ApiKeys> groupRequests() {
         return GROUP_REQUESTS;
     }
@@ -68,7 +69,7 @@ public final class ApiRegistry {
         VirtualBrokers brokers = parts.brokers();
         LiveBrokers live = new LiveBrokers(brokers, parts.isSilent());
         RememberedMembers remembered =
-                new RememberedMembers(MOST_REMEMBERED, REMEMBERED_FOR.toNanos(), System::nanoTime);
+                new RememberedMembers(REMEMBERED_BYTES, REMEMBERED_FOR.toNanos(), System::nanoTime);
         List<Api> apis = new ArrayList<>(TransactionRequests.all());
         apis.addAll(List.of(
                 new ApiVersionsApi(parts.versions()),

@@ -187,8 +187,11 @@ final class ClassicTraffic {
                 : Optional.empty();
     }
 
-    /** The protocol that the broker has chosen goes first, because the member names it in SyncGroup. */
+    /** The protocol that the broker has chosen goes first, because the member names it in SyncGroup. A join that passed unread has none. */
     private static ObservedGroup.Member member(JoinGroupRequestData asked, JoinGroupResponseData answer) {
+        if (asked.protocols().isEmpty()) {
+            return new ObservedGroup.Member(answer.memberId(), answer.generationId(), null, null, false);
+        }
         ClassicSubscription said = EmbeddedProtocol.subscription(asked);
         ClassicProfile profile = said.profile();
         List<String> protocols = new ArrayList<>(profile.protocols());
@@ -213,7 +216,7 @@ final class ClassicTraffic {
                         asked.groupId(),
                         new ObservedGroup.Member(
                                 asked.memberId(), asked.generationId(), null, read.partitions(), read.hasUserData())))
-                .orElse(true);
+                .orElseGet(() -> coordinator.observedGroups().noteUnknown(asked.groupId(), coordinator::owns));
     }
 
     private boolean note(String groupId, ObservedGroup.Member member) {

@@ -6,11 +6,13 @@ import io.muster.core.Partitions;
 import io.muster.gateway.coordinator.Coordinator;
 import io.muster.gateway.kafka.Api;
 import io.muster.gateway.kafka.ClientSession;
+import io.muster.gateway.kafka.ErrorResponses;
 import io.muster.gateway.kafka.KafkaRequest;
 import io.muster.gateway.kafka.MalformedRequestException;
 import io.muster.gateway.kafka.Route;
 import io.muster.gateway.kafka.order.Concern;
 import java.util.List;
+import java.util.Optional;
 import java.util.Set;
 import java.util.SortedMap;
 import java.util.UUID;
@@ -23,6 +25,8 @@ import org.apache.kafka.common.message.ConsumerGroupDescribeResponseData.Describ
 import org.apache.kafka.common.message.ConsumerGroupDescribeResponseData.Member;
 import org.apache.kafka.common.message.ConsumerGroupDescribeResponseData.TopicPartitions;
 import org.apache.kafka.common.protocol.ApiKeys;
+import org.apache.kafka.common.protocol.ApiMessage;
+import org.apache.kafka.common.protocol.Errors;
 
 /** ConsumerGroupDescribe (KIP-848). */
 final class ConsumerGroupDescribeApi implements Api {
@@ -45,12 +49,22 @@ final class ConsumerGroupDescribeApi implements Api {
     public Concern concern(KafkaRequest request) throws MalformedRequestException {
         List<String> groupIds =
                 request.body(ConsumerGroupDescribeRequestData.class).groupIds();
-        return Concern.of(Concern.Kind.READ, groupIds, false);
+        return Concern.of(Concern.Kind.DESCRIBE, groupIds, false);
+    }
+
+    @Override
+    public Optional<ApiMessage> late(KafkaRequest request) throws MalformedRequestException {
+        return Optional.of(
+                ErrorResponses.of(request, request.body(ApiMessage.class), Errors.COORDINATOR_NOT_AVAILABLE));
     }
 
     @Override
     public Route route(KafkaRequest request, ClientSession session) throws MalformedRequestException {
         ConsumerGroupDescribeRequestData asked = request.body(ConsumerGroupDescribeRequestData.class);
+        Optional<Route> refusal = GroupListLimits.refusal(request, asked, asked.groupIds());
+        if (refusal.isPresent()) {
+            return refusal.get();
+        }
         return Route.Answer.of(pipeline.describe(asked.groupIds(), session)
                 .thenApply(outcomes -> new ConsumerGroupDescribeResponseData()
                         .setGroups(outcomes.stream()

@@ -8,6 +8,7 @@ import io.muster.gateway.kafka.Api;
 import io.muster.gateway.kafka.ClientSession;
 import io.muster.gateway.kafka.ErrorMapper;
 import io.muster.gateway.kafka.KafkaRequest;
+import io.muster.gateway.kafka.KeyCrowding;
 import io.muster.gateway.kafka.MalformedRequestException;
 import io.muster.gateway.kafka.Route;
 import io.muster.gateway.kafka.offsets.ClientUpstream;
@@ -57,6 +58,8 @@ final class DeleteGroupsApi implements Api {
         if (owned.isEmpty()) {
             return Route.Pass.UNREAD;
         }
+        request.refuseIf(KeyCrowding.refusal(
+                asked.groupsNames().stream().distinct().map(id -> new DeletableGroupResult().setGroupId(id))));
         return Route.Answer.of(session.permissions().groups(owned).thenCompose(access -> {
             Map<String, Errors> refused = new HashMap<>();
             owned.forEach(id -> GroupDeletions.withheld(access.get(id)).ifPresent(error -> refused.put(id, error)));
@@ -120,9 +123,11 @@ final class DeleteGroupsApi implements Api {
             Set<String> owned,
             Map<String, Errors> refused) {
         DeletableGroupResultCollection all = new DeletableGroupResultCollection();
+        Map<String, DeletableGroupResult> upstreams = new HashMap<>();
+        answer.results().forEach(result -> upstreams.putIfAbsent(result.groupId(), result));
         for (String id : new LinkedHashSet<>(asked.groupsNames())) {
             DeletableGroupResult result = new DeletableGroupResult().setGroupId(id);
-            DeletableGroupResult upstream = answer.results().find(id);
+            DeletableGroupResult upstream = upstreams.get(id);
             Errors refusal = refused.get(id);
             if (refusal != null) {
                 result.setErrorCode(refusal.code());

@@ -17,6 +17,7 @@ import java.util.Deque;
 import java.util.HashMap;
 import java.util.List;
 import java.util.Map;
+import java.util.Optional;
 import java.util.SortedMap;
 import java.util.concurrent.CompletableFuture;
 import org.apache.kafka.common.acl.AclOperation;
@@ -60,6 +61,13 @@ final class DescribeConfigsApi implements Api {
         if (groups.isEmpty() || anyUnknownType) {
             // Upstream answers no part of a request that it cannot fully parse.
             return Route.Pass.UNREAD;
+        }
+        Optional<Route> refusal = GroupListLimits.refusal(
+                request,
+                asked,
+                groups.stream().map(DescribeConfigsResource::resourceName).toList());
+        if (refusal.isPresent()) {
+            return refusal.get();
         }
         return Route.Answer.of(session.upstream()
                 .call(key(), request.version(), asked)

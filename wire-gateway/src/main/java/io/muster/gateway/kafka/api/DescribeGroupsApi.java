@@ -8,6 +8,7 @@ import io.muster.gateway.kafka.MalformedRequestException;
 import io.muster.gateway.kafka.Route;
 import io.muster.gateway.kafka.order.Concern;
 import java.util.List;
+import java.util.Optional;
 import org.apache.kafka.common.message.DescribeGroupsRequestData;
 import org.apache.kafka.common.message.DescribeGroupsResponseData;
 import org.apache.kafka.common.message.DescribeGroupsResponseData.DescribedGroup;
@@ -45,6 +46,10 @@ final class DescribeGroupsApi implements Api {
         boolean owned = asked.groups().stream().anyMatch(coordinator::owns);
         if (!owned && upstreamVersion == request.version()) {
             return Route.Pass.UNREAD;
+        }
+        Optional<Route> refusal = GroupListLimits.refusal(request, asked, asked.groups());
+        if (refusal.isPresent()) {
+            return refusal.get();
         }
         return Route.Answer.of(session.upstream()
                 .call(key(), upstreamVersion, asked)

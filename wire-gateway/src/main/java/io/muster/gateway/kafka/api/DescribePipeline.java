@@ -68,9 +68,8 @@ final class DescribePipeline<D extends GroupDescription> {
     CompletableFuture<List<Outcome<D>>> describe(List<String> groupIds, ClientSession session) {
         return session.permissions()
                 .groups(groupIds)
-                .thenCompose(access -> Answers.all(groupIds.stream()
-                        .map(id -> describe(id, access.get(id), session.upstream()))
-                        .toList()))
+                .thenCompose(access -> Answers.inTurns(
+                        groupIds, id -> describe(id, access.get(id), session.upstream()), session.thread()))
                 .thenCompose(outcomes -> withoutHidden(outcomes, session))
                 .thenApply(DescribePipeline::deniedFirst);
     }

@@ -56,6 +56,9 @@ public final class GroupErrors {
 
     private static final byte GROUP_KEY = 0;
 
+    /** A larger answer of the broker passes unread. */
+    private static final int MAX_SEARCHED_BYTES = 1024 * 1024;
+
     private final Consumer<Found> sink;
 
     /** An error. The member id and the message may be empty. */
@@ -95,7 +98,8 @@ public final class GroupErrors {
     static Route passNotingRefusals(KafkaRequest request, ApiMessage asked) {
         ApiKeys api = request.api();
         short version = request.version();
-        return Route.Pass.rewritten(body -> ifRefusal(asked, KafkaFrames.readResponse(body, api, version)));
+        return Route.Pass.rewritten(Rewriting.unlessLarge(
+                MAX_SEARCHED_BYTES, body -> ifRefusal(asked, KafkaFrames.readResponse(body, api, version))));
     }
 
     private static boolean isRefusal(short code) {

@@ -24,7 +24,8 @@ import org.apache.kafka.common.protocol.Errors;
 
 /**
  * JoinGroup (classic protocol). An owned consumer group with members takes the classic member in (ADR 15). An empty
- * group is released to the brokers, just as Kafka converts it to a classic group. Joins of any other group are passed.
+ * group is released to the brokers, just as Kafka converts it to a classic group. Joins of any other group are passed,
+ * at any size.
  */
 final class JoinGroupApi implements Api {
     private static final short FIRST_THAT_LEARNS_ID = 4;
@@ -46,21 +47,27 @@ final class JoinGroupApi implements Api {
 
     @Override
     public Concern concern(KafkaRequest request) throws MalformedRequestException {
-        String groupId = request.body(JoinGroupRequestData.class).groupId();
+        String groupId = withoutProtocols(request).groupId();
         return Concern.of(Concern.Kind.CLASSIC, groupId, !traffic.isForCoordinator(groupId));
     }
 
     @Override
     public Route route(KafkaRequest request, ClientSession session) throws MalformedRequestException {
-        JoinGroupRequestData asked = request.body(JoinGroupRequestData.class);
-        if (!traffic.isForCoordinator(asked.groupId())) {
+        JoinGroupRequestData head = withoutProtocols(request);
+        if (!traffic.isForCoordinator(head.groupId())) {
+            JoinGroupRequestData asked =
+                    request.bodyIfAffordable(JoinGroupRequestData.class).orElse(head);
             return traffic.join(asked, request.version()).route();
         }
-        Join join = new Join(traffic, asked, request, session);
+        Join join = new Join(traffic, request.body(JoinGroupRequestData.class), request, session);
         return Route.Answer.of(join.ofNoProtocol()
                 .thenCompose(upstream -> ABOUT_THE_GROUP.contains(Errors.forCode(upstream.errorCode()))
                         ? join.decide()
                         : CompletableFuture.<ApiMessage>completedFuture(upstream)));
+    }
+
+    private static JoinGroupRequestData withoutProtocols(KafkaRequest request) throws MalformedRequestException {
+        return request.fieldsBefore("protocols", JoinGroupRequestData.class);
     }
 
     /** One request on its way. */

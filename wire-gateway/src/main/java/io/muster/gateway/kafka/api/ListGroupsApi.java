@@ -5,6 +5,7 @@ import io.muster.core.GroupType;
 import io.muster.gateway.coordinator.Coordinator;
 import io.muster.gateway.kafka.Api;
 import io.muster.gateway.kafka.ClientSession;
+import io.muster.gateway.kafka.ErrorResponses;
 import io.muster.gateway.kafka.KafkaRequest;
 import io.muster.gateway.kafka.MalformedRequestException;
 import io.muster.gateway.kafka.Route;
@@ -49,7 +50,13 @@ final class ListGroupsApi implements Api {
 
     @Override
     public Concern concern(KafkaRequest request) {
-        return Concern.ofAllGroups(Concern.Kind.READ, false);
+        return Concern.ofAllGroups(Concern.Kind.DESCRIBE, false);
+    }
+
+    @Override
+    public Optional<ApiMessage> late(KafkaRequest request) throws MalformedRequestException {
+        return Optional.of(
+                ErrorResponses.of(request, request.body(ApiMessage.class), Errors.COORDINATOR_NOT_AVAILABLE));
     }
 
     @Override

@@ -24,12 +24,15 @@ import org.apache.kafka.common.requests.MetadataResponse;
  *
  * @param passing handles the requests that need no translation, and rewrites the addresses
  */
-record LoweredMetadata(Rewriting passing) implements Api {
+record LoweredMetadata(MetadataRewriting passing) implements Api {
     static final short FIRST_WITH_LOOKUP_BY_ID = 12;
 
     private static final short FIRST_WITH_OPERATIONS = 8;
     private static final short FIRST_WITH_RELIABLE_EPOCHS = 9;
     private static final short FIRST_WITH_IDS = 10;
+
+    /** Further unknown ids are left out of an answer. They have no names, so they all collide in its list of topics. */
+    private static final int MAX_UNKNOWN_IDS = 250;
 
     @Override
     public ApiKeys key() {
@@ -41,17 +44,20 @@ record LoweredMetadata(Rewriting passing) implements Api {
         short upstreamMax = session.upstream().maxVersion(key());
         short version = (short) Math.min(request.version(), upstreamMax);
         if (upstreamMax >= FIRST_WITH_LOOKUP_BY_ID || (version == request.version() && version < FIRST_WITH_IDS)) {
-            return passing.route(request, session);
+            return passing.pass(request.version());
         }
         MetadataRequestData asked = request.body(MetadataRequestData.class);
         List<Uuid> ids = request.version() < FIRST_WITH_LOOKUP_BY_ID ? List.of() : idsIn(asked);
+        if (ids.isEmpty()) {
+            request.refuseIf(MetadataRewriting.crowding(asked));
+        }
         MetadataRequestData lowered = lowered(asked, version);
         if (!ids.isEmpty()) {
             lowered.setTopics(null);
         }
         return Route.Answer.of(session.upstream().call(key(), version, lowered).thenApply(response -> {
             MetadataResponseData answer = raised((MetadataResponseData) response, asked, version);
-            var unused = passing.change().test(answer);
+            passing.change().accept(answer);
             return ids.isEmpty() ? answer : only(ids, answer);
         }));
     }
@@ -93,9 +99,14 @@ record LoweredMetadata(Rewriting passing) implements Api {
         Map<Uuid, MetadataResponseTopic> byId = new HashMap<>();
         all.topics().forEach(topic -> byId.put(topic.topicId(), topic));
         MetadataResponseTopicCollection some = new MetadataResponseTopicCollection(ids.size());
+        int unknown = 0;
         for (Uuid id : ids) {
             MetadataResponseTopic topic = byId.get(id);
-            some.add(topic == null ? unknown(id) : topic.duplicate());
+            if (topic != null) {
+                some.add(topic.duplicate());
+            } else if (unknown++ < MAX_UNKNOWN_IDS) {
+                some.add(unknown(id));
+            }
         }
         return all.setTopics(some);
     }

@@ -64,7 +64,8 @@ final class OffsetFetchApi implements Api {
         boolean concerned = groupIds(request).stream().anyMatch(this::isOwned);
         boolean passable = request.version() <= session.upstream().maxVersion(key());
         if (concerned || !passable) {
-            return Route.Answer.of(answer(session.offsets(), fetch, request));
+            return GroupListLimits.refusal(request, fetch, groupIds(request))
+                    .orElseGet(() -> Route.Answer.of(answer(session, fetch, request)));
         }
         return asksForAllTopics(fetch) ? Route.Pass.UNREAD : GroupErrors.passNotingRefusals(request, fetch);
     }
@@ -102,17 +103,19 @@ final class OffsetFetchApi implements Api {
     }
 
     private CompletableFuture<ApiMessage> answer(
-            OffsetRequests connection, OffsetFetchRequestData fetch, KafkaRequest request) {
+            ClientSession session, OffsetFetchRequestData fetch, KafkaRequest request) {
+        OffsetRequests connection = session.offsets();
         short version = request.version();
         if (version < FIRST_WITH_GROUPS) {
             return connection.fetch(fetch, version).thenApply(ApiMessage.class::cast);
         }
-        List<CompletableFuture<Verdict>> verdicts = fetch.groups().stream()
-                .map(group -> isOwned(group.groupId())
-                        ? judge(connection, group, request.deadlineNanos())
-                        : CompletableFuture.completedFuture(Verdict.PASS))
-                .toList();
-        return Answers.all(verdicts).thenCompose(judged -> fetch(connection, fetch, version, judged));
+        return Answers.inTurns(
+                        fetch.groups(),
+                        group -> isOwned(group.groupId())
+                                ? judge(connection, group, request.deadlineNanos())
+                                : CompletableFuture.completedFuture(Verdict.PASS),
+                        session.thread())
+                .thenCompose(judged -> fetch(connection, fetch, version, judged));
     }
 
     /** How to handle one group of the request. */

@@ -5,6 +5,8 @@ import io.muster.gateway.kafka.ClientSession;
 import io.muster.gateway.kafka.KafkaFrames;
 import io.muster.gateway.kafka.KafkaRequest;
 import io.muster.gateway.kafka.Route;
+import java.nio.ByteBuffer;
+import java.util.Arrays;
 import java.util.Optional;
 import java.util.function.Predicate;
 import org.apache.kafka.common.protocol.ApiKeys;
@@ -22,6 +24,21 @@ record Rewriting(ApiKeys key, int firstVersion, Predicate<ApiMessage> change) im
         return request.version() < firstVersion
                 ? Route.Pass.UNREAD
                 : Route.Pass.rewritten(rewrite(key, request.version(), change));
+    }
+
+    /** For a rewrite that only takes note of a response: one above this size passes unread. */
+    static Route.ResponseRewrite unlessLarge(int maxBytes, Route.ResponseRewrite noting) {
+        return new Route.ResponseRewrite() {
+            @Override
+            public Optional<ApiMessage> rewrite(ByteBuffer body) {
+                return noting.rewrite(body);
+            }
+
+            @Override
+            public boolean concerns(ByteBuffer[] frame) {
+                return Arrays.stream(frame).mapToInt(ByteBuffer::remaining).sum() <= maxBytes;
+            }
+        };
     }
 
     static Route.ResponseRewrite rewrite(ApiKeys key, short version, Predicate<ApiMessage> change) {

@@ -45,6 +45,7 @@ record SilentAnswers(Api api, BiFunction<KafkaRequest, ClientSession, Optional<R
         return request.readBody()
                 .map(MetadataRequestData.class::cast)
                 .filter(asked -> !isForAllTopics(asked, request.version()))
+                .filter(asked -> MetadataRewriting.crowding(asked).isEmpty())
                 .map(asked -> asked.topics().isEmpty()
                         ? new MetadataResponseData()
                         : ErrorResponses.of(request, asked, Errors.LEADER_NOT_AVAILABLE));
@@ -95,7 +96,7 @@ record SilentAnswers(Api api, BiFunction<KafkaRequest, ClientSession, Optional<R
         }
     }
 
-    /** An API whose requests are forwarded, and also parsed if their version is known. */
+    /** An API whose requests are forwarded, and also decoded if their version is known and they are not too costly. */
     private record Read(Api api) implements Api {
         @Override
         public ApiKeys key() {
@@ -105,7 +106,7 @@ record SilentAnswers(Api api, BiFunction<KafkaRequest, ClientSession, Optional<R
         @Override
         public Route route(KafkaRequest request, ClientSession session) throws MalformedRequestException {
             if (key().isVersionSupported(request.version())) {
-                var unused = request.body(ApiMessage.class);
+                var unused = request.bodyIfAffordable(ApiMessage.class);
             }
             return api.route(request, session);
         }

@@ -6,18 +6,22 @@ import io.muster.core.GroupType;
 import io.muster.gateway.coordinator.Coordinator;
 import io.muster.gateway.kafka.Api;
 import io.muster.gateway.kafka.ClientSession;
+import io.muster.gateway.kafka.ErrorResponses;
 import io.muster.gateway.kafka.KafkaRequest;
 import io.muster.gateway.kafka.MalformedRequestException;
 import io.muster.gateway.kafka.Route;
 import io.muster.gateway.kafka.order.Concern;
 import java.nio.ByteBuffer;
 import java.util.List;
+import java.util.Optional;
 import org.apache.kafka.common.message.StreamsGroupDescribeRequestData;
 import org.apache.kafka.common.message.StreamsGroupDescribeResponseData;
 import org.apache.kafka.common.message.StreamsGroupDescribeResponseData.DescribedGroup;
 import org.apache.kafka.common.message.StreamsGroupDescribeResponseData.TopologyDescription;
 import org.apache.kafka.common.protocol.ApiKeys;
+import org.apache.kafka.common.protocol.ApiMessage;
 import org.apache.kafka.common.protocol.ByteBufferAccessor;
+import org.apache.kafka.common.protocol.Errors;
 
 /** StreamsGroupDescribe (KIP-1071). */
 final class StreamsGroupDescribeApi implements Api {
@@ -43,12 +47,22 @@ final class StreamsGroupDescribeApi implements Api {
     public Concern concern(KafkaRequest request) throws MalformedRequestException {
         List<String> groupIds =
                 request.body(StreamsGroupDescribeRequestData.class).groupIds();
-        return Concern.of(Concern.Kind.READ, groupIds, false);
+        return Concern.of(Concern.Kind.DESCRIBE, groupIds, false);
+    }
+
+    @Override
+    public Optional<ApiMessage> late(KafkaRequest request) throws MalformedRequestException {
+        return Optional.of(
+                ErrorResponses.of(request, request.body(ApiMessage.class), Errors.COORDINATOR_NOT_AVAILABLE));
     }
 
     @Override
     public Route route(KafkaRequest request, ClientSession session) throws MalformedRequestException {
         StreamsGroupDescribeRequestData asked = request.body(StreamsGroupDescribeRequestData.class);
+        Optional<Route> refusal = GroupListLimits.refusal(request, asked, asked.groupIds());
+        if (refusal.isPresent()) {
+            return refusal.get();
+        }
         return Route.Answer.of(pipeline.describe(asked.groupIds(), session)
                 .thenApply(outcomes -> new StreamsGroupDescribeResponseData()
                         .setGroups(outcomes.stream()

@@ -35,21 +35,27 @@ final class SyncGroupApi implements Api {
 
     @Override
     public Concern concern(KafkaRequest request) throws MalformedRequestException {
-        String groupId = request.body(SyncGroupRequestData.class).groupId();
+        String groupId = withoutAssignments(request).groupId();
         return Concern.of(Concern.Kind.CLASSIC, groupId, !traffic.isForCoordinator(groupId));
     }
 
     @Override
     public Route route(KafkaRequest request, ClientSession session) throws MalformedRequestException {
-        SyncGroupRequestData asked = request.body(SyncGroupRequestData.class);
+        SyncGroupRequestData asked = withoutAssignments(request);
         boolean lacksProtocol = request.version() >= FIRST_WITH_PROTOCOL
                 && (asked.protocolType() == null || asked.protocolName() == null);
         if (lacksProtocol || !traffic.isForCoordinator(asked.groupId())) {
             // The broker refuses a request without a protocol before it looks at the group.
             return traffic.sync(asked, request.version()).route();
         }
+        SyncGroupRequestData whole = request.body(SyncGroupRequestData.class);
         return Route.Answer.of(Answers.forReader(
-                session, asked.groupId(), () -> decide(asked, request, session), SyncGroupApi::refusal));
+                session, whole.groupId(), () -> decide(whole, request, session), SyncGroupApi::refusal));
+    }
+
+    /** The leader of a group of the brokers sends all members' assignments, which may be large and need not be read. */
+    private static SyncGroupRequestData withoutAssignments(KafkaRequest request) throws MalformedRequestException {
+        return request.fieldsBefore("assignments", SyncGroupRequestData.class);
     }
 
     private CompletableFuture<ApiMessage> decide(

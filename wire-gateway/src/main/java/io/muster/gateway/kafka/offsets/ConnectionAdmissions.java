@@ -24,6 +24,9 @@ final class ConnectionAdmissions {
     /** A member commits often from this many commits in one period on. Others gain nothing from an admission that stands. */
     static final int OFTEN = 5;
 
+    /** Members with longer ids are not remembered, because no budget counts them here. */
+    private static final int MAX_ID_LENGTH = 1_000;
+
     private final PatientCoordinator coordinator;
     private final ConnectionThread thread;
     private final Supplier<String> ids;
@@ -54,7 +57,8 @@ final class ConnectionAdmissions {
 
     /** The admission that stands and covers the commit; otherwise a new one, which has no identity and must be {@link #request}ed. */
     CommitAdmission of(Commit commit) {
-        if (!commit.isPlainCommitOfMember()) {
+        if (!commit.isPlainCommitOfMember()
+                || commit.groupId().length() + commit.memberId().length() > MAX_ID_LENGTH) {
             return fresh(commit, false);
         }
         RecentCommits member = recentOf(commit);

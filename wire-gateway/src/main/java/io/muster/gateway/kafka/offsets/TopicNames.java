@@ -3,10 +3,12 @@ package io.muster.gateway.kafka.offsets;
 import java.util.Collection;
 import java.util.HashMap;
 import java.util.LinkedHashSet;
+import java.util.List;
 import java.util.Map;
 import java.util.Set;
 import java.util.concurrent.CompletableFuture;
 import java.util.concurrent.ConcurrentHashMap;
+import java.util.stream.Stream;
 import org.apache.kafka.common.Uuid;
 import org.apache.kafka.common.message.MetadataRequestData;
 import org.apache.kafka.common.message.MetadataRequestData.MetadataRequestTopic;
@@ -18,6 +20,9 @@ import org.apache.kafka.common.protocol.Errors;
 /** The names of topics by their ids, which never change; shared by the connections of a gateway. Any thread. */
 public final class TopicNames {
     private static final short METADATA_VERSION = 12;
+
+    /** Deleted topics stay unless somebody asks about them, so the cache starts anew when it has about a 32nd of the heap. */
+    private static final long MAX_KNOWN = Runtime.getRuntime().maxMemory() / 32 / 256;
 
     private final Map<Uuid, String> known = new ConcurrentHashMap<>();
 
@@ -40,13 +45,11 @@ public final class TopicNames {
         if (missing.isEmpty()) {
             return CompletableFuture.completedFuture(names);
         }
-        MetadataRequestData request = new MetadataRequestData()
-                .setAllowAutoTopicCreation(false)
-                .setTopics(missing.stream()
-                        .map(id -> new MetadataRequestTopic().setTopicId(id).setName(null))
-                        .toList());
-        return upstream.call(ApiKeys.METADATA, METADATA_VERSION, request).thenApply(response -> {
-            ((MetadataResponseData) response).topics().forEach(topic -> learn(topic, names));
+        List<MetadataRequestTopic> asked = missing.stream()
+                .map(id -> new MetadataRequestTopic().setTopicId(id).setName(null))
+                .toList();
+        return describe(upstream, asked).thenApply(topics -> {
+            topics.forEach(topic -> learn(topic, names));
             return names;
         });
     }
@@ -56,26 +59,39 @@ public final class TopicNames {
         if (names.isEmpty()) {
             return CompletableFuture.completedFuture(Map.of());
         }
-        MetadataRequestData request = new MetadataRequestData()
-                .setAllowAutoTopicCreation(false)
-                .setTopics(names.stream()
-                        .distinct()
-                        .map(name -> new MetadataRequestTopic().setName(name))
-                        .toList());
-        return upstream.call(ApiKeys.METADATA, METADATA_VERSION, request).thenApply(response -> {
+        List<MetadataRequestTopic> asked = names.stream()
+                .distinct()
+                .map(name -> new MetadataRequestTopic().setName(name))
+                .toList();
+        return describe(upstream, asked).thenApply(topics -> {
             Map<String, Uuid> ids = new HashMap<>();
-            ((MetadataResponseData) response)
-                    .topics().stream()
-                            .filter(topic -> topic.errorCode() == Errors.NONE.code())
-                            .forEach(topic -> ids.put(topic.name(), topic.topicId()));
+            topics.filter(topic -> topic.errorCode() == Errors.NONE.code())
+                    .forEach(topic -> ids.put(topic.name(), topic.topicId()));
             return ids;
         });
+    }
+
+    private static CompletableFuture<Stream<MetadataResponseTopic>> describe(
+            ClientUpstream upstream, List<MetadataRequestTopic> topics) {
+        return Batches.ask(
+                        topics,
+                        some -> upstream.call(
+                                ApiKeys.METADATA,
+                                METADATA_VERSION,
+                                new MetadataRequestData()
+                                        .setAllowAutoTopicCreation(false)
+                                        .setTopics(some)))
+                .thenApply(answers ->
+                        answers.stream().flatMap(answer -> ((MetadataResponseData) answer).topics().stream()));
     }
 
     /** Only a deleted topic leaves the shared cache, not one that is hidden from this client. */
     private void learn(MetadataResponseTopic topic, Map<Uuid, String> names) {
         String name = topic.name();
         if (topic.errorCode() == Errors.NONE.code() && name != null) {
+            if (known.size() >= MAX_KNOWN) {
+                known.clear();
+            }
             known.put(topic.topicId(), name);
             names.put(topic.topicId(), name);
         } else if (topic.errorCode() == Errors.UNKNOWN_TOPIC_ID.code()) {

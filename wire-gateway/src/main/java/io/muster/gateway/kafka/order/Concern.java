@@ -37,6 +37,8 @@ public record Concern(Kind kind, Set<String> groups, String memberId, String ins
         TRANSACTIONAL_COMMIT,
         /** Reads offsets or members. */
         READ,
+        /** Reads whole groups or their list. The answer may be large, so a connection gets one at a time, as from a broker. */
+        DESCRIBE,
         /** Any other change: removes members, or changes offsets, configs or the group's existence. */
         WRITE,
         /** JoinGroup and SyncGroup of the classic protocol. */
@@ -115,7 +117,7 @@ public record Concern(Kind kind, Set<String> groups, String memberId, String ins
             case TRANSACTIONAL_COMMIT ->
                 earlier.kind == Kind.TRANSACTION_END ? Wait.UNTIL_BEGUN : commitWaitsFor(earlier);
             case READ -> Wait.untilDoneIf(!earlier.isOfTransaction() && (passes || earlier.kind != kind));
-            case WRITE, CLASSIC, CLASSIC_HEARTBEAT -> Wait.untilDoneIf(!earlier.isOfTransaction());
+            case DESCRIBE, WRITE, CLASSIC, CLASSIC_HEARTBEAT -> Wait.untilDoneIf(!earlier.isOfTransaction());
             case TRANSACTION_PART -> earlier.kind == Kind.TRANSACTION_END ? Wait.UNTIL_BEGUN : Wait.NOT;
             case TRANSACTION_END -> Wait.untilDoneIf(earlier.kind == Kind.TRANSACTIONAL_COMMIT);
         };

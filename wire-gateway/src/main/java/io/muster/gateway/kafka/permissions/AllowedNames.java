@@ -7,22 +7,25 @@ import java.util.Map;
 
 /** Caches the resource names that the broker has authorized for one connection, each with its refresh time. Thread-safe. */
 final class AllowedNames {
-    /** More than any client uses at a time. Beyond this, the name checked longest ago is evicted. */
+    /** More than any client uses at a time. Beyond this, or without memory, the name checked longest ago is evicted. */
     private static final int MOST_NAMES = 1_000;
 
+    /** What a connection may cache however full the shared memory is. */
+    private static final int OWN_BYTES = 2 * 1024;
+
+    private static final int ENTRY_BYTES = 128;
+
     private final PermissionRefresh refresh;
-    private final Map<String, Grant> grants = new LinkedHashMap<>(16, 0.75f, true) {
-        @Override
-        protected boolean removeEldestEntry(Map.Entry<String, Grant> eldest) {
-            return size() > MOST_NAMES;
-        }
-    };
+    private final PermissionMemory shared;
+    private final Map<String, Grant> grants = new LinkedHashMap<>(16, 0.75f, true);
+    private long bytes;
     private long authentications;
 
     private record Grant(long atNanos, long askAgainAtNanos) {}
 
-    AllowedNames(PermissionRefresh refresh) {
+    AllowedNames(PermissionRefresh refresh, PermissionMemory shared) {
         this.refresh = refresh;
+        this.shared = shared;
     }
 
     /** Counts re-authentications. Answers requested before the latest one are ignored. */
@@ -77,17 +80,52 @@ final class AllowedNames {
         if (askedIn != authentications) {
             return;
         }
-        if (allowed) {
+        if (!allowed) {
+            remove(name);
+        } else if (grants.containsKey(name) || makeRoomFor(name)) {
             long now = refresh.nanoClock().getAsLong();
             grants.put(name, new Grant(now, refresh.afterAnswer(now)));
-        } else {
-            grants.remove(name);
         }
     }
 
-    /** Clears the cache because the client is re-authenticating. */
+    /** Clears the cache because the client is re-authenticating or gone. */
     synchronized void forget() {
         authentications++;
         grants.clear();
+        resize(0);
+    }
+
+    /** Evicts the names that were checked longest ago, as far as needed. */
+    private boolean makeRoomFor(String name) {
+        while (grants.size() >= MOST_NAMES || !resize(bytes + bytesOf(name))) {
+            if (grants.isEmpty()) {
+                return false;
+            }
+            remove(grants.keySet().iterator().next());
+        }
+        return true;
+    }
+
+    private void remove(String name) {
+        if (grants.remove(name) != null) {
+            resize(bytes - bytesOf(name));
+        }
+    }
+
+    /** False, with nothing changed, if the shared memory has no room. */
+    private boolean resize(long now) {
+        long more = Math.max(0, now - OWN_BYTES) - Math.max(0, bytes - OWN_BYTES);
+        if (more > 0 && !shared.take(more)) {
+            return false;
+        }
+        if (more < 0) {
+            shared.giveBack(-more);
+        }
+        bytes = now;
+        return true;
+    }
+
+    private static int bytesOf(String name) {
+        return ENTRY_BYTES + Character.BYTES * name.length();
     }
 }

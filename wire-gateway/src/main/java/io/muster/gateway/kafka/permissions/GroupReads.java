@@ -17,9 +17,9 @@ final class GroupReads {
     private final ClientUpstream upstream;
     private final AllowedNames allowed;
 
-    GroupReads(ClientUpstream upstream, PermissionRefresh refresh) {
+    GroupReads(ClientUpstream upstream, AllowedNames allowed) {
         this.upstream = upstream;
-        this.allowed = new AllowedNames(refresh);
+        this.allowed = allowed;
     }
 
     /** Asks the broker, bypassing the cache. */

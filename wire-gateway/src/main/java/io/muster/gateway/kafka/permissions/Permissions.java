@@ -1,5 +1,6 @@
 package io.muster.gateway.kafka.permissions;
 
+import io.muster.gateway.kafka.offsets.Batches;
 import io.muster.gateway.kafka.offsets.ClientUpstream;
 import java.util.Collection;
 import java.util.HashMap;
@@ -40,11 +41,16 @@ public final class Permissions {
     private final OrderedReads ordered;
     private final TopicDescribes describes;
 
+    /** With memory of its own, and no bound on that. */
     public Permissions(ClientUpstream upstream, PermissionRefresh refresh) {
+        this(upstream, refresh, new PermissionMemory(Long.MAX_VALUE));
+    }
+
+    public Permissions(ClientUpstream upstream, PermissionRefresh refresh, PermissionMemory memory) {
         this.upstream = upstream;
-        this.reads = new GroupReads(upstream, refresh);
+        this.reads = new GroupReads(upstream, new AllowedNames(refresh, memory));
         this.ordered = new OrderedReads(reads);
-        this.describes = new TopicDescribes(upstream, refresh);
+        this.describes = new TopicDescribes(upstream, new AllowedNames(refresh, memory));
     }
 
     /** Asks the broker whether the client may READ the group. */
@@ -70,7 +76,7 @@ public final class Permissions {
         return ordered.allowed(groupId);
     }
 
-    /** Clears the cache because the client is re-authenticating. */
+    /** Clears the cache because the client is re-authenticating or gone. */
     public void forget() {
         reads.forget();
         describes.forget();
@@ -81,9 +87,16 @@ public final class Permissions {
         if (groupIds.isEmpty()) {
             return CompletableFuture.completedFuture(Map.of());
         }
-        DescribeGroupsRequestData request = new DescribeGroupsRequestData()
-                .setGroups(groupIds.stream().distinct().toList())
-                .setIncludeAuthorizedOperations(true);
+        return Batches.ask(groupIds.stream().distinct().toList(), this::access).thenApply(batches -> {
+            Map<String, GroupAccess> all = new HashMap<>();
+            batches.forEach(all::putAll);
+            return all;
+        });
+    }
+
+    private CompletableFuture<Map<String, GroupAccess>> access(List<String> groupIds) {
+        DescribeGroupsRequestData request =
+                new DescribeGroupsRequestData().setGroups(groupIds).setIncludeAuthorizedOperations(true);
         short version = (short) Math.min(DESCRIBE_GROUPS, upstream.maxVersion(ApiKeys.DESCRIBE_GROUPS));
         return upstream.call(ApiKeys.DESCRIBE_GROUPS, version, request).thenApply(answer -> {
             Map<String, GroupAccess> access = new HashMap<>();
@@ -113,7 +126,7 @@ public final class Permissions {
                 : metadata(topics).thenApply(Permissions::readErrors);
     }
 
-    private static SortedMap<String, Errors> readErrors(MetadataResponseData answer) {
+    private static SortedMap<String, Errors> readErrors(TopicAccess answer) {
         SortedMap<String, Errors> errors = new TreeMap<>();
         answer.topics().forEach(topic -> {
             if (!has(topic, AclOperation.READ)) {
@@ -138,20 +151,30 @@ public final class Permissions {
         return metadata(List.of()).thenApply(answer -> has(answer.clusterAuthorizedOperations(), operation));
     }
 
-    private CompletableFuture<MetadataResponseData> metadata(Collection<String> topics) {
+    private record TopicAccess(int clusterAuthorizedOperations, List<MetadataResponseTopic> topics) {}
+
+    private CompletableFuture<TopicAccess> metadata(Collection<String> topics) {
+        return Batches.ask(topics.stream().distinct().toList(), this::metadataOfBatch)
+                .thenApply(answers -> new TopicAccess(
+                        answers.get(0).clusterAuthorizedOperations(),
+                        answers.stream()
+                                .flatMap(answer -> answer.topics().stream())
+                                .toList()));
+    }
+
+    private CompletableFuture<MetadataResponseData> metadataOfBatch(List<String> topics) {
         short version = (short) Math.min(METADATA, upstream.maxVersion(ApiKeys.METADATA));
         MetadataRequestData request = new MetadataRequestData()
                 .setAllowAutoTopicCreation(false)
                 .setIncludeClusterAuthorizedOperations(version >= FIRST_METADATA_WITH_OPERATIONS)
                 .setIncludeTopicAuthorizedOperations(version >= FIRST_METADATA_WITH_OPERATIONS)
                 .setTopics(topics.stream()
-                        .distinct()
                         .map(name -> new MetadataRequestTopic().setName(name))
                         .toList());
         return upstream.call(ApiKeys.METADATA, version, request).thenApply(MetadataResponseData.class::cast);
     }
 
-    private static SortedSet<String> names(MetadataResponseData answer, Predicate<MetadataResponseTopic> which) {
+    private static SortedSet<String> names(TopicAccess answer, Predicate<MetadataResponseTopic> which) {
         SortedSet<String> names = new TreeSet<>();
         answer.topics().stream().filter(which).map(MetadataResponseTopic::name).forEach(names::add);
         return names;

@@ -3,6 +3,7 @@ package io.muster.gateway.kafka.permissions;
 import io.muster.core.ClientInfo;
 import java.util.Map;
 import java.util.concurrent.ConcurrentHashMap;
+import java.util.concurrent.atomic.AtomicLong;
 import java.util.function.LongSupplier;
 
 /**
@@ -10,7 +11,10 @@ import java.util.function.LongSupplier;
  * expire after some idle minutes. Thread-safe.
  */
 public final class RememberedMembers {
-    private final int maxMembers;
+    /** An estimate of the heap, without the characters of the ids. */
+    private static final int MEMBER_BYTES = 256;
+
+    private final long maxBytes;
     private final long generationNanos;
     private final LongSupplier nanoClock;
     private volatile Generations generations;
@@ -25,24 +29,33 @@ public final class RememberedMembers {
     }
 
     /** The members seen in the current and the previous generation. */
-    private record Generations(Map<Member, ClientInfo> current, Map<Member, ClientInfo> before, long sinceNanos) {}
+    private record Generations(
+            Map<Member, ClientInfo> current, Map<Member, ClientInfo> before, AtomicLong addedBytes, long sinceNanos) {}
 
     /**
-     * @param maxMembers the maximum number of members per generation
+     * @param maxBytes the heap that the members of one generation may take
      * @param generationNanos a member is remembered for between one and two times this long
      */
-    public RememberedMembers(int maxMembers, long generationNanos, LongSupplier nanoClock) {
-        this.maxMembers = maxMembers;
+    public RememberedMembers(long maxBytes, long generationNanos, LongSupplier nanoClock) {
+        this.maxBytes = maxBytes;
         this.generationNanos = generationNanos;
         this.nanoClock = nanoClock;
-        this.generations = new Generations(new ConcurrentHashMap<>(), Map.of(), nanoClock.getAsLong());
+        this.generations =
+                new Generations(new ConcurrentHashMap<>(), Map.of(), new AtomicLong(), nanoClock.getAsLong());
     }
 
     public void add(String groupId, String memberId, ClientInfo client) {
-        Map<Member, ClientInfo> current = generations().current();
+        Generations both = generations();
         Member member = new Member(groupId, memberId);
-        if (!client.equals(current.get(member)) && (current.size() < maxMembers || current.containsKey(member))) {
-            current.put(member, client);
+        if (client.equals(both.current().get(member))) {
+            return;
+        }
+        int characters =
+                groupId.length() + memberId.length() + client.clientId().length();
+        if (both.addedBytes().addAndGet(MEMBER_BYTES + (long) Character.BYTES * characters) <= maxBytes) {
+            both.current().put(member, client);
+        } else if (!contains(groupId, memberId, client)) {
+            remove(groupId, memberId);
         }
     }
 
@@ -73,7 +86,7 @@ public final class RememberedMembers {
         long age = now - generations.sinceNanos();
         if (age >= generationNanos) {
             Map<Member, ClientInfo> before = age < 2 * generationNanos ? generations.current() : Map.of();
-            generations = new Generations(new ConcurrentHashMap<>(), before, now);
+            generations = new Generations(new ConcurrentHashMap<>(), before, new AtomicLong(), now);
         }
         return generations;
     }

@@ -24,9 +24,9 @@ final class TopicDescribes {
     private final ClientUpstream upstream;
     private final AllowedNames allowed;
 
-    TopicDescribes(ClientUpstream upstream, PermissionRefresh refresh) {
+    TopicDescribes(ClientUpstream upstream, AllowedNames allowed) {
         this.upstream = upstream;
-        this.allowed = new AllowedNames(refresh);
+        this.allowed = allowed;
     }
 
     /** The topics that the client may not describe. Asks the broker, bypassing the cache. */

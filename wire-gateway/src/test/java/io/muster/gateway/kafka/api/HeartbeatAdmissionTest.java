@@ -38,7 +38,7 @@ import org.junit.jupiter.params.provider.MethodSource;
 class HeartbeatAdmissionTest {
     private final Heard coordinator = new Heard();
     private final ConsumerGroupHeartbeatApi api =
-            new ConsumerGroupHeartbeatApi(coordinator, new RememberedMembers(10, Long.MAX_VALUE, () -> 0L));
+            new ConsumerGroupHeartbeatApi(coordinator, new RememberedMembers(10_000, Long.MAX_VALUE, () -> 0L));
     private final Session session = new Session(coordinator);
 
     static List<Supplier<IOException>> unknown() {

@@ -124,7 +124,7 @@ class RequestOrderTest {
         requests.enter("leave g", leave("g", "a"));
 
         // When
-        requests.enter("list", Concern.ofAllGroups(Kind.READ, false));
+        requests.enter("list", Concern.ofAllGroups(Kind.DESCRIBE, false));
 
         // Then
         assertThat(requests.begun()).containsExactly("leave g");
@@ -137,6 +137,7 @@ class RequestOrderTest {
         "COMMIT, WRITE",
         "WRITE, COMMIT",
         "WRITE, WRITE",
+        "DESCRIBE, DESCRIBE",
         "CLASSIC, COMMIT",
         "CLASSIC, CLASSIC",
         "TRANSACTIONAL_COMMIT, READ",

@@ -1,0 +1,30 @@
+package io.muster.gateway.kafka.api;
+
+import io.muster.core.ClientLimit;
+import io.muster.gateway.kafka.ErrorResponses;
+import io.muster.gateway.kafka.KafkaRequest;
+import io.muster.gateway.kafka.MalformedRequestException;
+import io.muster.gateway.kafka.Route;
+import java.util.HashSet;
+import java.util.List;
+import java.util.Optional;
+import org.apache.kafka.common.protocol.ApiMessage;
+import org.apache.kafka.common.protocol.Errors;
+
+/** Limits the groups that Muster answers about in one request. Each costs a command, and a repeated one multiplies the answer. */
+final class GroupListLimits {
+    private GroupListLimits() {}
+
+    /**
+     * INVALID_REQUEST for every item of a request that repeats groups too often.
+     *
+     * @throws MalformedRequestException if it names so many that even this answer would be large
+     */
+    static Optional<Route> refusal(KafkaRequest request, ApiMessage asked, List<String> groupIds)
+            throws MalformedRequestException {
+        request.refuseIf(ClientLimit.GROUPS_IN_REQUEST.refusal(groupIds.size()));
+        return ClientLimit.REPEATED_GROUPS
+                .refusal(groupIds.size() - new HashSet<>(groupIds).size())
+                .map(why -> Route.Answer.of(ErrorResponses.of(request, asked, Errors.INVALID_REQUEST.exception(why))));
+    }
+}

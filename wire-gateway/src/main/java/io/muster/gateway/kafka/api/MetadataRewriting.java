@@ -1,0 +1,35 @@
+package io.muster.gateway.kafka.api;
+
+import io.muster.gateway.kafka.KeyCrowding;
+import io.muster.gateway.kafka.MessageHead;
+import io.muster.gateway.kafka.Route;
+import java.util.List;
+import java.util.Optional;
+import java.util.function.Consumer;
+import java.util.stream.Stream;
+import org.apache.kafka.common.message.MetadataRequestData;
+import org.apache.kafka.common.message.MetadataResponseData;
+import org.apache.kafka.common.message.MetadataResponseData.MetadataResponseTopic;
+
+/**
+ * Changes the brokers in Metadata responses. The topics pass unread: the client chooses how many there are, and their names.
+ *
+ * @param change changes the fields before the topics, in place
+ */
+record MetadataRewriting(Consumer<MetadataResponseData> change) {
+    /** The refusal, if a decoded answer to this request would take too long to fill. */
+    static Optional<String> crowding(MetadataRequestData asked) {
+        return KeyCrowding.refusal(Stream.ofNullable(asked.topics())
+                .flatMap(List::stream)
+                .map(topic -> new MetadataResponseTopic().setName(topic.name())));
+    }
+
+    Route pass(short version) {
+        return Route.Pass.rewritten(body -> {
+            MessageHead<MetadataResponseData> head =
+                    MessageHead.read(new MetadataResponseData(), version, "topics", body);
+            change.accept(head.fields());
+            return Optional.of(head.withRestOf(body));
+        });
+    }
+}
