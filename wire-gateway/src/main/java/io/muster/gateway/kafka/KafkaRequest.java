@@ -2,12 +2,15 @@ package io.muster.gateway.kafka;
 
 import io.muster.core.ClientLimit;
 import java.nio.ByteBuffer;
+import java.util.Arrays;
 import java.util.Objects;
 import java.util.Optional;
+import java.util.stream.Stream;
 import org.apache.kafka.common.message.RequestHeaderData;
 import org.apache.kafka.common.protocol.ApiKeys;
 import org.apache.kafka.common.protocol.ApiMessage;
 import org.apache.kafka.common.protocol.ByteBufferAccessor;
+import org.apache.kafka.common.protocol.types.Struct;
 import org.jspecify.annotations.Nullable;
 
 /** A request whose header was read. The body is valid while its frame is. It is decoded only when asked for, after it was measured against
@@ -167,6 +170,26 @@ public final class KafkaRequest {
             }
         }
         return type.cast(head);
+    }
+
+    /**
+     * The elements of a list, read by Kafka's schema, for which names that collide cost nothing. No memory is reserved, so the caller
+     * must not keep them.
+     *
+     * @param list the list's name in Kafka's schema
+     */
+    public Stream<Struct> elementsOf(String list) throws MalformedRequestException {
+        requireSupportedVersion();
+        refuseIf(ClientLimit.DECODED_REQUEST_BYTES.refusal(bytes.size()));
+        try {
+            ByteBuffer whole = bytes.whole().get().position(headerSize);
+            MessageLayout layout = MessageLayout.of(api.messageType.newRequest().getClass(), version);
+            refuseIf(layout.count(whole).tooManyElements());
+            return Arrays.stream((Object[]) layout.schema().read(whole).get(list))
+                    .map(Struct.class::cast);
+        } catch (RuntimeException e) {
+            throw new MalformedRequestException(api.name + " of version " + version + " cannot be read", e);
+        }
     }
 
     /**

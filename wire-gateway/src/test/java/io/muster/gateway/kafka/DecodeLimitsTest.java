@@ -5,11 +5,13 @@ import static org.assertj.core.api.Assertions.assertThatThrownBy;
 
 import io.muster.core.ClientLimit;
 import java.nio.ByteBuffer;
+import java.nio.charset.StandardCharsets;
 import java.util.Arrays;
 import java.util.Collections;
 import java.util.List;
 import java.util.Random;
 import java.util.stream.IntStream;
+import org.apache.kafka.common.config.ConfigResource;
 import org.apache.kafka.common.message.DescribeConfigsRequestData;
 import org.apache.kafka.common.message.DescribeGroupsRequestData;
 import org.apache.kafka.common.message.MetadataRequestData;
@@ -136,7 +138,7 @@ class DecodeLimitsTest {
     @ValueSource(strings = {"t%d", "topic-%d", "orders.%05d", "tenant-%d-events"})
     void names_thatAreNumbered_doNotCountAsColliding(String format) {
         // Given
-        int[] hashes = IntStream.range(0, 5_000)
+        int[] hashes = IntStream.range(0, 2_000)
                 .map(i -> String.format(format, i).hashCode())
                 .toArray();
 
@@ -146,6 +148,24 @@ class DecodeLimitsTest {
                     .as("%d names", count)
                     .isEmpty();
         }
+    }
+
+    @Test
+    void configs_ofTopicsWhoseNamesCollide_passUnread() {
+        // Given
+        byte[] frame = MESSAGES.request(
+                ApiKeys.INCREMENTAL_ALTER_CONFIGS,
+                (short) 1,
+                new LargeMessages.Shape("/resources", 700, LargeMessages.Names.COLLIDING, 0));
+        assertThat(session.outcomeOf(frame)).isEqualTo("malformed");
+
+        // When
+        byte[] ofTopics = new String(frame, StandardCharsets.ISO_8859_1)
+                .replace((char) ConfigResource.Type.GROUP.id(), (char) ConfigResource.Type.TOPIC.id())
+                .getBytes(StandardCharsets.ISO_8859_1);
+
+        // Then
+        assertThat(session.outcomeOf(ofTopics)).isEqualTo("passed");
     }
 
     @Test

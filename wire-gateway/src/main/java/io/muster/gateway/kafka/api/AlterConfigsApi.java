@@ -29,6 +29,9 @@ final class AlterConfigsApi implements Api {
 
     @Override
     public Route route(KafkaRequest request, ClientSession session) throws MalformedRequestException {
+        if (AlterConfigsPipeline.passesUnread(request)) {
+            return Route.Pass.UNREAD;
+        }
         return AlterConfigsPipeline.route(new Messages(request.body(AlterConfigsRequestData.class)), request, session);
     }
 

@@ -2,6 +2,7 @@ package io.muster.gateway.kafka.api;
 
 import io.muster.gateway.kafka.ClientSession;
 import io.muster.gateway.kafka.KafkaRequest;
+import io.muster.gateway.kafka.MalformedRequestException;
 import io.muster.gateway.kafka.Route;
 import io.muster.gateway.kafka.api.AlterConfigsMessages.Outcome;
 import io.muster.gateway.kafka.api.AlterConfigsMessages.Resource;
@@ -32,6 +33,13 @@ final class AlterConfigsPipeline {
         this.request = request;
         this.session = session;
         this.changes = new GroupConfigChanges(session, request);
+    }
+
+    /** Whether the request is too costly to decode, and need not be, because it names no group. */
+    static boolean passesUnread(KafkaRequest request) throws MalformedRequestException {
+        return request.bodyIfAffordable(ApiMessage.class).isEmpty()
+                && request.elementsOf("resources")
+                        .noneMatch(one -> one.get("resource_type").equals(GroupConfigChanges.GROUP));
     }
 
     /** @param messages read from the request */

@@ -31,6 +31,9 @@ final class IncrementalAlterConfigsApi implements Api {
 
     @Override
     public Route route(KafkaRequest request, ClientSession session) throws MalformedRequestException {
+        if (AlterConfigsPipeline.passesUnread(request)) {
+            return Route.Pass.UNREAD;
+        }
         return AlterConfigsPipeline.route(
                 new Messages(request.body(IncrementalAlterConfigsRequestData.class)), request, session);
     }
