@@ -36,6 +36,10 @@ final class ClassicCommits {
         settings.put("group.id", GROUP);
         settings.put("group.protocol", "classic");
         settings.put("session.timeout.ms", 20_000);
+        // The only broker's address is the paused gateway, and each try to ask it takes a request timeout.
+        settings.put("metadata.recovery.rebootstrap.trigger.ms", 1_000);
+        // Also the timeout of a JoinGroup.
+        settings.put("max.poll.interval.ms", 30_000);
         settings.put("enable.auto.commit", false);
         settings.put("auto.offset.reset", "earliest");
         return new Member(new KafkaConsumer<>(settings, new StringDeserializer(), new StringDeserializer()));

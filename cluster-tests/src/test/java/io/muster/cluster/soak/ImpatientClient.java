@@ -20,7 +20,10 @@ final class ImpatientClient implements AutoCloseable {
     private final Thread thread;
     private final AtomicLong steps = new AtomicLong();
     private volatile long lastRetriedStep = -1;
-    private volatile boolean reconnect;
+    /** The instance of the client that should run, and the one that made the last step. */
+    private final AtomicLong wantedInstance = new AtomicLong();
+
+    private volatile long workingInstance = -1;
 
     /** One instance of the client. */
     interface Steps extends AutoCloseable {
@@ -61,16 +64,21 @@ final class ImpatientClient implements AutoCloseable {
 
     /** Replaces the client after its step, so that it uses the gateway that is named now. */
     void reconnect() {
-        reconnect = true;
+        wantedInstance.incrementAndGet();
+    }
+
+    /** Whether the client has made a step since it was last told to {@link #reconnect}. */
+    boolean isReconnected() {
+        return workingInstance == wantedInstance.get();
     }
 
     private void run() {
         try {
             while (!thread.isInterrupted()) {
+                long instance = wantedInstance.get();
                 try (Steps client = clients.get()) {
-                    reconnect = false;
-                    while (!reconnect) {
-                        step(client);
+                    while (instance == wantedInstance.get()) {
+                        step(client, instance);
                     }
                 }
             }
@@ -82,9 +90,10 @@ final class ImpatientClient implements AutoCloseable {
         }
     }
 
-    private void step(Steps client) throws InterruptedException {
+    private void step(Steps client, long instance) throws InterruptedException {
         long begin = System.nanoTime();
         if (client.step()) {
+            workingInstance = instance;
             long number = steps.incrementAndGet();
             if (System.nanoTime() - begin > REQUEST_TIMEOUT.toNanos()) {
                 lastRetriedStep = number;

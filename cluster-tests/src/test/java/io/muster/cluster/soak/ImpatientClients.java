@@ -52,15 +52,18 @@ final class ImpatientClients implements AutoCloseable {
         };
     }
 
-    /** Waits until both clients work, checks the transactions, and has both find the gateway that is named now. */
+    /** A client stays with a gateway that works, so the next round's hang of the named one would miss it. */
+    void reconnect() {
+        producer.reconnect();
+        consumer.reconnect();
+    }
+
+    /** Waits until both clients work again after {@link #reconnect}, and checks the transactions. */
     void awaitWell(Duration limit, Runnable failFast) {
-        List<Mark> marks = List.of(new Mark(producer), new Mark(consumer));
         Awaitility.await("the transactional producer and the classic consumer work")
                 .atMost(limit)
                 .failFast(failFast::run)
-                .until(() -> marks.stream().allMatch(mark -> mark.isPassedBy(1)));
-        producer.reconnect();
-        consumer.reconnect();
+                .until(() -> producer.isReconnected() && consumer.isReconnected());
         transactions.verify(brokers, limit);
     }
 

@@ -121,6 +121,7 @@ final class SoakWorkload implements AutoCloseable {
             SoakTest.say("  %s is stable after %d ms"
                     .formatted(group, Duration.between(begin, Instant.now()).toMillis()));
         });
+        impatient.reconnect();
         awaitProcessed();
         impatient.awaitWell(LIMIT, violations::assertNone);
         SoakTest.say("  all is processed after %d ms"

@@ -34,8 +34,8 @@ public enum CloseReason {
     BROKER_GONE(Level.INFO),
     /** A request that Muster answers failed for an external reason. */
     REQUEST_FAILED(Level.INFO),
-    /** The client may have given up its requests and repeated them elsewhere: see {@link Freshness}. */
-    STALE_REQUESTS(Level.WARN),
+    /** Its requests waited while the gateway stood still, so the client may have repeated them elsewhere. */
+    GATEWAY_PAUSED(Level.WARN),
     GATEWAY_STOPPING(Level.INFO),
     /** A defect of the gateway. */
     INTERNAL_ERROR(Level.ERROR);

@@ -114,7 +114,7 @@ final class Freshness extends ChannelInboundHandlerAdapter {
     public void channelRead(ChannelHandlerContext context, Object bytes) {
         if (clock.isCatchingUp() || (acceptedLate && !clock.hasPolledAfter(firstPoll))) {
             ReferenceCountUtil.release(bytes);
-            reset();
+            resetAfterPause();
         } else {
             context.fireChannelRead(bytes);
         }
@@ -134,7 +134,7 @@ final class Freshness extends ChannelInboundHandlerAdapter {
     private void onPause() {
         boolean unread = channel.isOpen() && !gate.isOpen();
         if (unread || backlog.holdsAny() || (holder != null && holder.holdsBytes())) {
-            reset();
+            resetAfterPause();
         }
     }
 
@@ -156,12 +156,16 @@ final class Freshness extends ChannelInboundHandlerAdapter {
         var unused = channel.eventLoop().schedule(task, LoopClock.TICK.toNanos(), TimeUnit.NANOSECONDS);
     }
 
+    private void resetAfterPause() {
+        CloseReason.GATEWAY_PAUSED.note(channel, null);
+        reset();
+    }
+
     private void reset() {
         if (reset) {
             return;
         }
         reset = true;
-        CloseReason.STALE_REQUESTS.note(channel, null);
         Sockets.reset(channel);
         if (holder != null) {
             holder.drop();

@@ -108,7 +108,7 @@ class StaleRequestsTest {
 
         // Then
         assertThatThrownBy(waiting::receive).isInstanceOf(SocketException.class);
-        gateway.awaitMetric(2, "client.disconnects", "reason", "stale_requests");
+        gateway.awaitMetric(2, "client.disconnects", "reason", "gateway_paused");
         gateway.awaitMetric(2, "client.abandoned.connections");
         HeldLoops.awaitPolls(loops());
         assertServed(idle);
@@ -163,7 +163,7 @@ class StaleRequestsTest {
         }
 
         // Then
-        gateway.awaitMetric(40, "client.disconnects", "reason", "stale_requests");
+        gateway.awaitMetric(40, "client.disconnects", "reason", "gateway_paused");
         awaitNothingDelivered();
     }
 
