@@ -40,7 +40,6 @@ final class LogMemoryTest {
     @Test
     void log_thatGrowsAndEndsWithTheLargestEntry_leavesTheHeap_andOpensAgain() throws IOException {
         try (RatisNode node = start()) {
-            write(node, 1);
             long before = LiveHeap.bytes();
 
             // When

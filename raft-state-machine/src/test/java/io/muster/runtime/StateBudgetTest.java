@@ -31,6 +31,7 @@ final class StateBudgetTest {
     private static final int SHARD_BYTES = 1024 * 1024;
     private static final int GROUP_BYTES = SHARD_BYTES / 4;
     private static final int QUEUE_BYTES = SHARD_BYTES;
+    private static final String LONG_ID = "x".repeat(30_000);
     private static final String SHARD_LIMIT = "the limit is 1.0 MB (SHARD_STATE_BYTES)";
     private static final String GROUP_LIMIT = "the limit is 256 kB (GROUP_STATE_BYTES)";
 
@@ -148,16 +149,16 @@ final class StateBudgetTest {
 
     @Test
     void join_besideOneThatIsTooLarge_isAccepted() {
-        shard.joined("g", "first");
-        shard.joined("other", "first");
-        CompletableFuture<Response> large = shard.leader().submit(join("g", "m".repeat(100_000)));
+        shard.joined("g", "a" + LONG_ID);
+        shard.joined("g", "b" + LONG_ID);
+        CompletableFuture<Response> large = shard.leader().submit(join("g", "c" + LONG_ID));
         CompletableFuture<Response> small = shard.leader().submit(join("g", "small"));
 
         shard.run(10);
 
-        assertThat(large.join()).isInstanceOf(Response.Refused.class);
+        assertThat(((Response.Refused) large.join()).message()).contains(GROUP_LIMIT);
         assertThat(small.join()).isInstanceOf(Response.ConsumerHeartbeatAnswer.class);
-        assertThat(shard.members("g")).containsExactly("first", "small");
+        assertThat(shard.members("g")).hasSize(3).contains("small");
     }
 
     @Test
@@ -191,8 +192,8 @@ final class StateBudgetTest {
     void state_storedAboveBothBudgets_opensAndGoesOn() {
         ShardFixture larger = new ShardFixture();
         larger.lead();
-        for (int member = 0; member < 4; member++) {
-            assertThat(larger.ask(join("huge", "m" + member + "x".repeat(120_000))))
+        for (int member = 0; member < 15; member++) {
+            assertThat(larger.ask(join("huge", "m" + member + LONG_ID)))
                     .isInstanceOf(Response.ConsumerHeartbeatAnswer.class);
         }
 
@@ -202,8 +203,8 @@ final class StateBudgetTest {
 
         // Then
         assertThat(used()).isGreaterThan(SHARD_BYTES + SHARD_BYTES / 8);
-        assertAccepted(beat("huge", "m0" + "x".repeat(120_000), MemberHeartbeat.LEAVE_EPOCH));
-        shard.joined("huge", "n0" + "x".repeat(120_000));
+        assertAccepted(beat("huge", "m0" + LONG_ID, MemberHeartbeat.LEAVE_EPOCH));
+        shard.joined("huge", "n0" + LONG_ID);
         shard.joined("huge", "small");
         assertRefused(join("new", "a"), GroupError.COORDINATOR_NOT_AVAILABLE, SHARD_LIMIT);
     }
