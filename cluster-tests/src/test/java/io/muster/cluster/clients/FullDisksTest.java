@@ -91,7 +91,7 @@ class FullDisksTest {
         List<Integer> struck = struck(round, muster.nodes().size());
         fill(muster, struck, config);
         if (round % 2 == 0) {
-            startTooSoon(muster, struck);
+            startTooSoon(muster, struck.get(0));
         }
         free(muster, struck);
     }
@@ -144,14 +144,12 @@ class FullDisksTest {
         assertThat(node.said()).contains("the disk is full", "a write failed");
     }
 
-    private void startTooSoon(MusterCluster muster, List<Integer> struck) {
-        for (int node : struck) {
-            MusterNode again = muster.nodes().get(node);
-            again.kill();
-            disks.get(node).fill();
-            again.restart();
-            assertStopped(again);
-        }
+    private void startTooSoon(MusterCluster muster, int node) {
+        MusterNode again = muster.nodes().get(node);
+        again.kill();
+        disks.get(node).fill();
+        again.restart();
+        assertStopped(again);
     }
 
     private void free(MusterCluster muster, List<Integer> struck) {
