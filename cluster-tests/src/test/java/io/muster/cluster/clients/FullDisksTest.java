@@ -120,8 +120,12 @@ class FullDisksTest {
     /** A member joins again and again, with another rack each time, whose name is as long as can be. */
     private static void writeMuch(MusterNode through) {
         try (RawKafka client = new RawKafka(through.gatewayPort()).waitAtMost(ANSWER)) {
-            for (int i = 0; i < JOINS; i++) {
-                client.call(ApiKeys.CONSUMER_GROUP_HEARTBEAT, 1, join(), ConsumerGroupHeartbeatResponseData.class);
+            // Without a quorum, each join would wait for a leader.
+            short error = 0;
+            for (int i = 0; i < JOINS && error == 0; i++) {
+                error = client.call(
+                                ApiKeys.CONSUMER_GROUP_HEARTBEAT, 1, join(), ConsumerGroupHeartbeatResponseData.class)
+                        .errorCode();
             }
         } catch (UncheckedIOException silent) {
             LOG.debug("{} does not answer", through.id(), silent);
