@@ -87,7 +87,9 @@ class StaleRequestsTest {
         for (RawClient client : clients) {
             client.close();
         }
-        gateway.close();
+        if (gateway != null) {
+            gateway.close();
+        }
         broker.close();
     }
 
