@@ -67,9 +67,7 @@ final class LogMemoryTest {
                 Set.of(),
                 PLAN);
         RatisNode node = RatisNode.start(config, (reason, cause) -> fatal.add(reason + ": " + cause));
-        await().atMost(TIMEOUT)
-                .until(() ->
-                        node.log(0).confirmLeadership(node.status(0).term()).join());
+        await("a leader that takes entries").atMost(TIMEOUT).untilAsserted(() -> write(node, 1));
         return node;
     }
 
