@@ -7,6 +7,7 @@ import org.jspecify.annotations.Nullable;
 /**
  * ConsumerGroupHeartbeat (KIP-848). A null field did not change since the last heartbeat.
  *
+ * @param subscribedTopicNames sorted here, because the shard's thread may decide on a heartbeat several times
  * @param ownedPartitions by topic id
  */
 public record ConsumerHeartbeat(
@@ -18,7 +19,9 @@ public record ConsumerHeartbeat(
         Delivery delivery)
         implements ConsumerCommand, MemberHeartbeat {
     public ConsumerHeartbeat {
-        subscribedTopicNames = subscribedTopicNames == null ? null : List.copyOf(subscribedTopicNames);
+        subscribedTopicNames = subscribedTopicNames == null
+                ? null
+                : subscribedTopicNames.stream().sorted().toList();
     }
 
     /** A heartbeat as its client sent it. */

@@ -4,8 +4,11 @@ import java.util.Collection;
 import java.util.Collections;
 import java.util.HashMap;
 import java.util.HashSet;
+import java.util.List;
 import java.util.Map;
 import java.util.Set;
+import java.util.SortedSet;
+import java.util.TreeMap;
 
 /**
  * Unmodifiable sets and maps of keys that a client may have chosen. {@link Set#copyOf} and {@link Map#copyOf} probe linearly, so they
@@ -28,5 +31,12 @@ public final class Copies {
     /** The entries, in no particular order. */
     public static <K, V> Map<K, V> mapOf(Map<? extends K, ? extends V> entries) {
         return entries.size() <= MAX_PROBED ? Map.copyOf(entries) : Collections.unmodifiableMap(new HashMap<>(entries));
+    }
+
+    /** The distinct elements in their natural order. Unlike filling a tree, this takes linear time for runs that are sorted already. */
+    public static <E extends Comparable<? super E>> SortedSet<E> sortedSetOf(Collection<E> elements) {
+        List<E> ascending = elements.stream().sorted().distinct().toList();
+        return Collections.unmodifiableSortedSet(
+                new TreeMap<>(SortedArrayMap.ofAscending(ascending, ascending)).navigableKeySet());
     }
 }

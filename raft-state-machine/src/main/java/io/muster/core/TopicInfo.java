@@ -24,7 +24,8 @@ public record TopicInfo(String name, UUID id, int partitions, PartitionRacks rac
         }
         for (int place = 0; place < name.length(); place++) {
             char c = name.charAt(place);
-            if (c != '.' && c != '_' && c != '-' && !(c < 0x80 && Character.isLetterOrDigit(c))) {
+            boolean alphanumeric = (c >= 'a' && c <= 'z') || (c >= '0' && c <= '9') || (c >= 'A' && c <= 'Z');
+            if (!alphanumeric && c != '.' && c != '_' && c != '-') {
                 return false;
             }
         }

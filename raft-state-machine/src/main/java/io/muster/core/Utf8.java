@@ -2,6 +2,8 @@ package io.muster.core;
 
 /** Measures text as Kafka's protocol writes it. */
 public final class Utf8 {
+    public static final int MAX_BYTES_PER_CHAR = 3;
+
     private Utf8() {}
 
     /** The number of bytes that the text is encoded to. */

@@ -3,6 +3,7 @@ package io.muster.runtime;
 import io.muster.core.NameSet;
 import io.muster.core.TopicInfo;
 import java.util.ArrayList;
+import java.util.Arrays;
 import java.util.Collections;
 import java.util.HashMap;
 import java.util.List;
@@ -20,7 +21,7 @@ final class TopicInterest {
     /** Replaces a group's interest; returns whether the set of all topics changed. */
     boolean set(String groupId, SortedSet<String> topics) {
         SortedSet<String> before = topicsByGroup.getOrDefault(groupId, Collections.emptySortedSet());
-        if (before.equals(topics)) {
+        if (areEqual(before, topics)) {
             // Keeping this instance makes the next comparison one of references.
             topicsByGroup.replace(groupId, topics);
             return false;
@@ -49,12 +50,22 @@ final class TopicInterest {
     /** Adds to a group's interest; returns whether the set of all topics changed. */
     boolean add(String groupId, SortedSet<String> topics) {
         SortedSet<String> before = topicsByGroup.getOrDefault(groupId, Collections.emptySortedSet());
-        if (before.equals(topics)) {
+        if (areEqual(before, topics)) {
             return false;
         }
         SortedSet<String> both = new TreeSet<>(topics);
         both.addAll(before);
         return set(groupId, both);
+    }
+
+    /** Takes linear time, where a sorted set's own comparison looks each element up. */
+    private static boolean areEqual(SortedSet<String> before, SortedSet<String> topics) {
+        return isSame(before, topics)
+                || (before.size() == topics.size() && Arrays.equals(before.toArray(), topics.toArray()));
+    }
+
+    private static boolean isSame(Object one, Object other) {
+        return one == other;
     }
 
     /** Returns whether the group is the topic's first. */

@@ -2,6 +2,7 @@ package io.muster.core.consumer;
 
 import io.muster.core.ConsumerGroupRecord.CurrentSet;
 import io.muster.core.ConsumerGroupRecord.MemberSet;
+import io.muster.core.Copies;
 import io.muster.core.GroupMembers;
 import io.muster.core.Partitions;
 import io.muster.core.PersistentMap;
@@ -14,7 +15,6 @@ import java.util.List;
 import java.util.Objects;
 import java.util.Optional;
 import java.util.SortedSet;
-import java.util.TreeSet;
 import java.util.UUID;
 
 /**
@@ -93,9 +93,9 @@ record ConsumerMembers(
 
     /** The topics that this profile subscribes to, by name or by pattern. */
     SortedSet<String> subscribedTopics(MemberSet profile) {
-        TreeSet<String> subscribed = new TreeSet<>(profile.subscribedTopicNames());
+        List<String> subscribed = new ArrayList<>(profile.subscribedTopicNames());
         subscribed.addAll(matchesOf(profile.subscribedTopicRegex()));
-        return subscribed;
+        return Copies.sortedSetOf(subscribed);
     }
 
     /** Whether this profile subscribes to the topic, by name or by pattern. */

@@ -7,6 +7,7 @@ import io.muster.core.ConsumerGroupRecord.GroupSet;
 import io.muster.core.ConsumerGroupRecord.MemberSet;
 import io.muster.core.ConsumerGroupRecord.TargetSet;
 import io.muster.core.ConsumerHeartbeat;
+import io.muster.core.Copies;
 import io.muster.core.GroupDraft;
 import io.muster.core.HistoryEntry.Reason;
 import io.muster.core.HistoryMessages;
@@ -21,8 +22,8 @@ import io.muster.core.group.GroupValidation;
 import io.muster.core.group.MemberRemoval;
 import java.util.Collections;
 import java.util.List;
+import java.util.Objects;
 import java.util.Optional;
-import java.util.TreeSet;
 import java.util.UUID;
 
 /** Applies the joins, updates and leaves in heartbeats. Assignments are answered in a later step. */
@@ -65,16 +66,14 @@ final class ConsumerMembership {
 
     /** Requests the claim and the topic metadata together, and waits for both. */
     private boolean mayGoOn(GroupDraft draft, int index, Arrival arrival, ConsumerHeartbeat heartbeat) {
-        List<String> names = heartbeat.subscribedTopicNames();
-        TreeSet<String> subscribed = new TreeSet<>(names == null ? List.of() : names);
-        TreeSet<String> unknown = KnownTopics.of(draft).unknownAmong(subscribed);
+        List<String> names = Objects.requireNonNullElse(heartbeat.subscribedTopicNames(), List.of());
         boolean admitted = !heartbeat.joins() || claims.admitsJoin(draft, index, arrival);
         if (draft.isAnswered(index)) {
             return false;
         }
-        if (arrival.mayWait() && !(admitted && unknown.isEmpty())) {
+        if (arrival.mayWait() && (!admitted || names.stream().anyMatch(KnownTopics.of(draft)::isUnknown))) {
             // Ask for the known topics too, or they could be dropped from the catalogue while the claim is pending.
-            draft.awaitTopics(index, subscribed);
+            draft.awaitTopics(index, Copies.sortedSetOf(names));
             return false;
         }
         return admitted;

@@ -1,13 +1,13 @@
 package io.muster.core.consumer;
 
+import io.muster.core.Copies;
 import io.muster.core.group.Counts;
+import java.util.ArrayList;
 import java.util.Collection;
-import java.util.Collections;
 import java.util.HashSet;
 import java.util.List;
 import java.util.Set;
 import java.util.SortedSet;
-import java.util.TreeSet;
 import org.jspecify.annotations.Nullable;
 
 /**
@@ -36,15 +36,15 @@ final class SubscribedTopics {
         if (before.equals(after)) {
             return this;
         }
-        Counts<String> both = named.plus(after);
-        Counts<String> next = both.minus(before);
+        Counts<String> both = changed(named, after, 1);
+        Counts<String> next = changed(both, before, -1);
         boolean sameTopics = size(both) == size(named) && size(next) == size(named);
         return new SubscribedTopics(next, matched, sameTopics ? all : null);
     }
 
     /** After one pattern has changed its matches. */
     SubscribedTopics withMatches(Collection<String> before, Collection<String> after) {
-        return new SubscribedTopics(named, matched.plus(after).minus(before), null);
+        return new SubscribedTopics(named, changed(changed(matched, after, 1), before, -1), null);
     }
 
     boolean contains(String topic) {
@@ -75,12 +75,20 @@ final class SubscribedTopics {
     SortedSet<String> all() {
         SortedSet<String> known = all;
         if (known == null) {
-            TreeSet<String> topics = new TreeSet<>(named.byKey().keys());
+            List<String> topics = new ArrayList<>(named.byKey().keys());
             topics.addAll(matched.byKey().keys());
-            known = Collections.unmodifiableSortedSet(topics);
+            known = Copies.sortedSetOf(topics);
             all = known;
         }
         return known;
+    }
+
+    private static Counts<String> changed(Counts<String> counts, Collection<String> topics, int change) {
+        return new Counts<>(counts.byKey()
+                .changed(topics.stream().sorted().distinct().toList(), (topic, before) -> {
+                    int count = (before == null ? 0 : before) + change;
+                    return count == 0 ? null : count;
+                }));
     }
 
     private static int size(Counts<String> counts) {

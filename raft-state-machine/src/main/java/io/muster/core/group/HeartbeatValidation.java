@@ -39,7 +39,9 @@ public final class HeartbeatValidation {
     public static Optional<Refused> longStrings(Collection<? extends @Nullable String> strings) {
         long most = 0;
         for (String string : strings) {
-            most = Math.max(most, string == null ? 0 : Utf8.length(string));
+            if (string != null && string.length() > ClientLimit.STRING_BYTES.max() / Utf8.MAX_BYTES_PER_CHAR) {
+                most = Math.max(most, Utf8.length(string));
+            }
         }
         return past(ClientLimit.STRING_BYTES, most);
     }

@@ -2,6 +2,7 @@ package io.muster.gateway.kafka.api;
 
 import io.muster.core.ClientInfo;
 import io.muster.core.ConsumerHeartbeat;
+import io.muster.core.Copies;
 import io.muster.core.MemberHeartbeat.Sender;
 import io.muster.core.Partitions;
 import io.muster.core.Response;
@@ -19,7 +20,6 @@ import java.util.Collections;
 import java.util.List;
 import java.util.Optional;
 import java.util.Set;
-import java.util.TreeSet;
 import java.util.UUID;
 import java.util.concurrent.CompletableFuture;
 import org.apache.kafka.common.message.ConsumerGroupHeartbeatRequestData;
@@ -71,7 +71,7 @@ final class ConsumerGroupHeartbeatApi implements Api {
         @Override
         public Set<String> topics() {
             List<String> subscribed = command.subscribedTopicNames();
-            return subscribed == null ? Set.of() : new TreeSet<>(subscribed);
+            return subscribed == null ? Set.of() : Copies.sortedSetOf(subscribed);
         }
 
         @Override

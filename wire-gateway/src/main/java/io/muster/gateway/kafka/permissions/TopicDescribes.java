@@ -21,6 +21,9 @@ final class TopicDescribes {
     /** Brokers have had this version since Kafka 2.2. */
     private static final short LIST_OFFSETS_VERSION = 5;
 
+    /** A broker takes quadratic time for a request whose names have the same hash code. */
+    private static final int TOPICS_PER_REQUEST = 2_000;
+
     private final ClientUpstream upstream;
     private final AllowedNames allowed;
 
@@ -31,15 +34,22 @@ final class TopicDescribes {
 
     /** The topics that the client may not describe. Asks the broker, bypassing the cache. */
     CompletableFuture<SortedSet<String>> ask(Collection<String> topics) {
-        if (topics.isEmpty()) {
-            return CompletableFuture.completedFuture(new TreeSet<>());
+        List<String> distinct = topics.stream().distinct().toList();
+        CompletableFuture<SortedSet<String>> hidden = CompletableFuture.completedFuture(new TreeSet<>());
+        for (int first = 0; first < distinct.size(); first += TOPICS_PER_REQUEST) {
+            List<String> some = distinct.subList(first, Math.min(distinct.size(), first + TOPICS_PER_REQUEST));
+            hidden = hidden.thenCombine(askAtOnce(some), (all, more) -> {
+                all.addAll(more);
+                return all;
+            });
         }
+        return hidden;
+    }
+
+    private CompletableFuture<SortedSet<String>> askAtOnce(List<String> topics) {
         ListOffsetsRequestData request = new ListOffsetsRequestData()
                 .setReplicaId(ListOffsetsRequest.CONSUMER_REPLICA_ID)
-                .setTopics(topics.stream()
-                        .distinct()
-                        .map(TopicDescribes::firstPartitionOf)
-                        .toList());
+                .setTopics(topics.stream().map(TopicDescribes::firstPartitionOf).toList());
         short version = (short) Math.min(LIST_OFFSETS_VERSION, upstream.maxVersion(ApiKeys.LIST_OFFSETS));
         long askedIn = allowed.authentication();
         return upstream.call(ApiKeys.LIST_OFFSETS, version, request).thenApply(answer -> {
