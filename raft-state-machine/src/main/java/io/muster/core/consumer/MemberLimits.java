@@ -75,7 +75,7 @@ public final class MemberLimits {
                 .or(() -> topics.named() + names.size() <= ClientLimit.GROUP_TOPICS.max()
                         ? Optional.empty()
                         : past(ClientLimit.GROUP_TOPICS, topics.namedAfter(before, names)))
-                .or(() -> WatchLimit.refusal(draft, names));
+                .or(() -> WatchLimit.refusal(draft, () -> names));
     }
 
     private static Optional<Refused> patternRefusal(GroupDraft draft, ConsumerHeartbeat heartbeat) {

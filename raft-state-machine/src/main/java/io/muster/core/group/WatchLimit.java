@@ -7,6 +7,7 @@ import io.muster.core.KnownTopics;
 import io.muster.core.Response.Refused;
 import java.util.Collection;
 import java.util.Optional;
+import java.util.function.Supplier;
 
 /**
  * Limits the topic watch, which all groups of a shard share. A full watch still takes a few names at a time, so that the client that
@@ -16,13 +17,14 @@ public final class WatchLimit {
     private WatchLimit() {}
 
     /** Refuses a request that would add many topics to a full watch. The error is retriable, because other groups may make room. */
-    public static Optional<Refused> refusal(GroupDraft draft, Collection<String> topics) {
+    public static Optional<Refused> refusal(GroupDraft draft, Supplier<? extends Collection<String>> topics) {
         if (!draft.context().topics().watchIsFull() && draft.awaitedTopics() <= ClientLimit.WATCHED_TOPICS.max()) {
             return Optional.empty();
         }
         return ClientLimit.TOPICS_ADDED_TO_FULL_WATCH
-                .refusal(
-                        topics.stream().filter(KnownTopics.of(draft)::isUnknown).count())
+                .refusal(topics.get().stream()
+                        .filter(KnownTopics.of(draft)::isUnknown)
+                        .count())
                 .map(message -> new Refused(GroupError.COORDINATOR_NOT_AVAILABLE, message));
     }
 }

@@ -25,6 +25,7 @@ final class StreamsHeartbeatValidation {
                 .or(() -> unchecked.flatMap(TopologyValidation::namesRefusal))
                 .or(() -> unsupported(heartbeat))
                 .or(() -> HeartbeatValidation.emptyStrings(heartbeat, true))
+                .or(() -> HeartbeatValidation.longStrings(heartbeat))
                 .or(() -> epoch(heartbeat, unchecked))
                 .or(() -> tasks(heartbeat.tasks()))
                 .or(() -> unless(

@@ -24,6 +24,7 @@ import io.muster.core.Topology;
 import io.muster.core.group.EpochRecords;
 import io.muster.core.group.Freezes;
 import io.muster.core.group.MemberRemoval;
+import io.muster.core.group.WatchLimit;
 import java.util.Objects;
 import java.util.Optional;
 import java.util.SortedSet;
@@ -47,7 +48,9 @@ final class StreamsMembership {
         }
         Optional<Refused> refusal = StreamsHeartbeatValidation.refusal(
                         heartbeat, StreamsGroup.of(draft).topologies())
-                .or(() -> groupRefusal(draft, heartbeat));
+                .or(() -> groupRefusal(draft, heartbeat))
+                .or(() -> Optional.ofNullable(heartbeat.topology())
+                        .flatMap(sent -> WatchLimit.refusal(draft, sent::requiredTopics)));
         if (refusal.isPresent()) {
             draft.reply(index, refusal.get());
         } else if (heartbeat.leaves()) {

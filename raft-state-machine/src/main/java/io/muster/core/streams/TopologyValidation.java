@@ -2,6 +2,7 @@ package io.muster.core.streams;
 
 import io.muster.core.GroupError;
 import io.muster.core.Response.Refused;
+import io.muster.core.TopicInfo;
 import io.muster.core.Topology;
 import io.muster.core.Topology.CopartitionGroup;
 import io.muster.core.Topology.InternalTopic;
@@ -15,7 +16,6 @@ import java.util.stream.Stream;
 
 /** Validates a topology's structure, regardless of which topics exist. */
 final class TopologyValidation {
-    private static final int LONGEST_TOPIC_NAME = 249;
 
     private static final List<String> KAFKA_INTERNAL_TOPICS =
             List.of("__consumer_offsets", "__transaction_state", "__share_group_state");
@@ -29,7 +29,7 @@ final class TopologyValidation {
             return invalid("Use of Kafka internal topics " + String.join(",", internal)
                     + " in a Kafka Streams topology is prohibited.");
         }
-        List<String> bad = namesThat(topology, name -> !isTopicName(name));
+        List<String> bad = namesThat(topology, name -> !TopicInfo.isLegalName(name));
         if (!bad.isEmpty()) {
             return invalid("Topic names " + String.join(",", bad) + " are not valid topic names.");
         }
@@ -136,19 +136,6 @@ final class TopologyValidation {
                 .filter(matches)
                 .distinct()
                 .toList();
-    }
-
-    private static boolean isTopicName(String name) {
-        if (name.isEmpty() || name.length() > LONGEST_TOPIC_NAME || name.equals(".") || name.equals("..")) {
-            return false;
-        }
-        for (int place = 0; place < name.length(); place++) {
-            char next = name.charAt(place);
-            if (next > 'z' || !(Character.isLetterOrDigit(next) || next == '.' || next == '_' || next == '-')) {
-                return false;
-            }
-        }
-        return true;
     }
 
     private static Optional<Refused> invalid(String message) {
