@@ -179,9 +179,10 @@ final class ConsumerClient {
                                 sentAt);
             }
             time.after(time.pick(20), () -> {
-                if (answerLost) {
+                // An answer to a request of an earlier epoch is ignored, and may have carried an assignment.
+                if (answerLost || sentEpoch != epoch) {
                     tellAll = true;
-                } else if (sentEpoch == epoch && !gone && sender.equals(memberId)) {
+                } else if (!gone && sender.equals(memberId)) {
                     hear(response);
                 }
             });

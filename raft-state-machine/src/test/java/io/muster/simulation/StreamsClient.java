@@ -133,9 +133,10 @@ final class StreamsClient {
                                 sentAt);
             }
             time.after(time.pick(20), () -> {
-                if (answerLost) {
+                // An answer to a request of an earlier epoch is ignored, and may have carried an assignment.
+                if (answerLost || sentEpoch != epoch) {
                     tellAll = true;
-                } else if (sentEpoch == epoch && !gone) {
+                } else if (!gone) {
                     hear(response);
                 }
             });
