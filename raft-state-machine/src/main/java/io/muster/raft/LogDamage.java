@@ -22,7 +22,7 @@ record LogDamage(Kind kind, Path segment, Position at) {
     enum Kind {
         /** A write did not finish, so nothing from here on was acknowledged. */
         TORN,
-        /** The last entry was written to its end, and may have been acknowledged. */
+        /** The entry was written to its end, and no intact one follows. It may have been acknowledged. */
         DOUBTFUL,
         /** The entry had been synced. */
         SYNCED

@@ -93,12 +93,16 @@ final class SegmentFile {
     }
 
     /**
-     * Whether the damaged data from this offset on is one entry that was written to its end. Then either its length fits the data, or
-     * its checksum fits once the length is corrected. A checksum may end in zeros.
+     * Whether the damaged entry at this offset was written to its end. Then data reaches as far as its length says, or its checksum fits
+     * once the length is corrected. A checksum may end in zeros.
      */
     boolean isWholeEntry(int offset) {
+        int claimedEnd = frameAt(offset).end();
+        if (claimedEnd < dataEnd && beginsLikeAnEntry(offset) && !hasUnwrittenSector(offset, claimedEnd)) {
+            return true;
+        }
         for (int end = dataEnd; end < dataEnd + CHECKSUM_BYTES && end <= bytes.length; end++) {
-            if (frameAt(offset).end() == end || hasDamagedLength(offset, end)) {
+            if (claimedEnd == end || hasDamagedLength(offset, end)) {
                 return !hasUnwrittenSector(offset, end);
             }
         }

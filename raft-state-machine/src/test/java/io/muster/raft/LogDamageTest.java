@@ -97,6 +97,19 @@ final class LogDamageTest {
     }
 
     @Test
+    void damage_toSeveralLastEntries_isNeverTakenForATornWrite() throws IOException {
+        byte[] whole = segment(600, 100, 100, 100);
+        byte[] twoFlips = whole.clone();
+        twoFlips[offsets.get(2) + 50] ^= 1;
+        twoFlips[offsets.get(3) + 50] ^= 1;
+        byte[] foreignSector = whole.clone();
+        Arrays.fill(foreignSector, SECTOR, 2 * SECTOR, (byte) 0xFF);
+
+        assertThat(List.of(found(OPEN, twoFlips), found(OPEN, foreignSector)))
+                .containsExactly("DOUBTFUL 12", "DOUBTFUL 10");
+    }
+
+    @Test
     void zeros_beforeMoreEntriesThanOneSyncHolds_orInPlaceOfTheHeader_areDamage() throws IOException {
         int[] sizes = new int[140];
         Arrays.fill(sizes, 600);
