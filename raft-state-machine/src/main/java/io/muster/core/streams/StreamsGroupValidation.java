@@ -5,7 +5,6 @@ import io.muster.core.GroupDraft;
 import io.muster.core.GroupError;
 import io.muster.core.Partitions;
 import io.muster.core.Response.Refused;
-import io.muster.core.StreamsGroupRecord.TaskOffsetsSet;
 import io.muster.core.StreamsHeartbeat;
 import io.muster.core.TaskAssignment;
 import io.muster.core.TaskOffset;
@@ -35,7 +34,7 @@ final class StreamsGroupValidation {
         StreamsGroup group = StreamsGroup.of(draft);
         return GroupValidation.refusal(draft, heartbeat)
                 .or(() -> heartbeat.joins() ? topologyRefusal(group, heartbeat) : tasksRefusal(draft, group, heartbeat))
-                .or(() -> offsetsRefusal(group, heartbeat));
+                .or(() -> offsetsRefusal(heartbeat));
     }
 
     /** KIP-1071: the next topology epoch updates the group's topology. A known member may rejoin with its old one. */
@@ -141,18 +140,12 @@ final class StreamsGroupValidation {
         return Optional.empty();
     }
 
-    private static Optional<Refused> offsetsRefusal(StreamsGroup group, StreamsHeartbeat heartbeat) {
+    private static Optional<Refused> offsetsRefusal(StreamsHeartbeat heartbeat) {
         StreamsHeartbeat.OffsetReport report = heartbeat.offsets();
         if (heartbeat.leaves() || report.equals(StreamsHeartbeat.OffsetReport.UNCHANGED)) {
             return Optional.empty();
         }
-        TaskOffsetsSet before = group.members().offsetsOf(heartbeat.memberId());
-        int growth = ReportedTasks.sizeOf(TaskOffsets.updated(before, report)) - ReportedTasks.sizeOf(before);
-        return ClientLimit.GROUP_TASK_OFFSETS
-                .refusal(growth > 0 ? group.members().reported().size() + growth : 0)
-                .flatMap(message -> refused(GroupError.INVALID_REQUEST, message))
-                .or(() -> offsetsRefusal(report.offsets()))
-                .or(() -> offsetsRefusal(report.endOffsets()));
+        return offsetsRefusal(report.offsets()).or(() -> offsetsRefusal(report.endOffsets()));
     }
 
     private static Optional<Refused> offsetsRefusal(@Nullable List<TaskOffset> offsets) {

@@ -1,5 +1,6 @@
 package io.muster.core.streams;
 
+import io.muster.core.ClientLimit;
 import io.muster.core.GroupDraft;
 import io.muster.core.HistoryEntry.Reason;
 import io.muster.core.HistoryMessages;
@@ -20,7 +21,7 @@ final class TaskOffsets {
     private TaskOffsets() {}
 
     /** A member's offsets after this report. */
-    static TaskOffsetsSet updated(TaskOffsetsSet before, StreamsHeartbeat.OffsetReport report) {
+    private static TaskOffsetsSet updated(TaskOffsetsSet before, StreamsHeartbeat.OffsetReport report) {
         return new TaskOffsetsSet(
                 before.memberId(),
                 Objects.requireNonNullElse(report.offsets(), before.offsets()),
@@ -34,7 +35,7 @@ final class TaskOffsets {
         TaskOffsetsSet after = updated(before, heartbeat.offsets());
         boolean reportsNow = heartbeat.offsets().offsets() != null
                 && !group.members().offsets().containsKey(heartbeat.memberId());
-        if (!reportsNow && after.equals(before)) {
+        if ((!reportsNow && after.equals(before)) || growsPastLimit(group, before, after)) {
             return;
         }
         Set<TaskId> withEnds = new HashSet<>();
@@ -46,6 +47,12 @@ final class TaskOffsets {
                 EndOffsets.readAgain(draft);
             }
         });
+    }
+
+    /** Such a report is ignored. Offsets only guide the assignor, and a refusal would end the member's stream thread. */
+    private static boolean growsPastLimit(StreamsGroup group, TaskOffsetsSet before, TaskOffsetsSet after) {
+        int growth = ReportedTasks.sizeOf(after) - ReportedTasks.sizeOf(before);
+        return growth > 0 && group.members().reported().size() + growth > ClientLimit.GROUP_TASK_OFFSETS.max();
     }
 
     /**

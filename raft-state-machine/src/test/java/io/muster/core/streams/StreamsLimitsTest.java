@@ -161,7 +161,7 @@ class StreamsLimitsTest {
     }
 
     @Test
-    void offsets_pastTheGroupsLimit_areRefusedWhileOthersAreReplaced() {
+    void offsets_pastTheGroupsLimit_areIgnoredWhileOthersAreReplaced() {
         group.topics(Map.of("in", 1));
         int each = ClientLimit.TASK_OFFSETS.max();
         OffsetReport report = new OffsetReport(offsets(each), null);
@@ -171,11 +171,14 @@ class StreamsLimitsTest {
         }
         application.send(join("last", SMALL));
 
-        assertRefused(
-                group.decide(application.heartbeat("last", new OffsetReport(offsets(1), null))),
-                ClientLimit.GROUP_TASK_OFFSETS);
+        assertThat(group.decide(application.heartbeat("last", new OffsetReport(offsets(1), null))))
+                .isInstanceOf(StreamsHeartbeatAnswer.class);
+        assertThat(StreamsGroup.of(group.group()).members().reported().size())
+                .isEqualTo(ClientLimit.GROUP_TASK_OFFSETS.max());
         assertThat(group.decide(application.heartbeat("m0", new OffsetReport(null, offsets(each)))))
                 .isInstanceOf(StreamsHeartbeatAnswer.class);
+        assertThat(StreamsGroup.of(group.group()).members().offsetsOf("m0").endOffsets())
+                .hasSize(each);
     }
 
     @Test
