@@ -35,7 +35,7 @@ public final class TopicPoller implements TopicWatcher, AutoCloseable {
     private static final long RETRY_MILLIS = 250;
 
     /** Kafka's messages keep topics in a table that probes linearly, here and on the broker. Clients can choose names that collide. */
-    private static final int NAMES_PER_REQUEST = 2_000;
+    private static final int NAMES_PER_REQUEST = 250;
 
     /** Keeps a report well below the size of a message to a node, and the wait of other groups short. */
     private static final int CHARACTERS_PER_PORTION = 1_000_000;
