@@ -58,7 +58,7 @@ public final class KafkaFrames {
     /** Reads the body of a response. */
     public static ApiMessage readResponse(ByteBuffer body, ApiKeys api, short version) {
         ApiMessage message = api.messageType.newResponse();
-        message.read(new ByteBufferAccessor(body), version);
+        SizedResponses.read(message, version, body);
         return message;
     }
 

@@ -14,11 +14,34 @@ public final class KeyCrowding {
     /** The work for a run of as many elements as the limit allows, such as the partition numbers of one topic. */
     static final long MAX_STEPS = (long) ClientLimit.KEYED_ELEMENTS.max() * ClientLimit.KEYED_ELEMENTS.max();
 
+    /** A probe divides, and an answer is decoded and then built again. */
+    private static final int STEPS_PER_SIZED_PROBE = 4;
+
     private KeyCrowding() {}
 
     /** The refusal, if a list of these generated elements would take too long to fill. */
     public static Optional<String> refusal(Stream<?> elements) {
         return refusal(steps(elements.mapToInt(Object::hashCode).toArray()));
+    }
+
+    /** Like {@link #refusal(Stream)}, for a list that is created with {@link #roomFor} all elements. That takes quadratic time at worst. */
+    public static Optional<String> refusalIfSized(Stream<?> elements) {
+        int[] hashes = elements.mapToInt(Object::hashCode).toArray();
+        boolean[] taken = new boolean[2 * roomFor(hashes.length) + 1];
+        long steps = 0;
+        for (int i = 0; i < hashes.length && steps <= MAX_STEPS; i++) {
+            int slot = (hashes[i] & Integer.MAX_VALUE) % taken.length;
+            for (; taken[slot]; steps += STEPS_PER_SIZED_PROBE) {
+                slot = slot + 1 == taken.length ? 0 : slot + 1;
+            }
+            taken[slot] = true;
+        }
+        return refusal(steps);
+    }
+
+    /** The size to create a list with, so that it never grows. One of the exact size grows for its last element. */
+    public static int roomFor(int elements) {
+        return elements + 1;
     }
 
     static Optional<String> refusal(long steps) {

@@ -71,7 +71,8 @@ final class AnsweredRequests {
     private static Optional<ApiMessage> refusal(KafkaRequest request, Throwable failure) {
         Throwable cause = failure instanceof CompletionException ? failure.getCause() : failure;
         return cause instanceof BrokerSilentException
-                ? request.readBody().map(body -> ErrorResponses.of(request, body, Errors.COORDINATOR_NOT_AVAILABLE))
+                ? request.readBody()
+                        .flatMap(body -> ErrorResponses.ifAffordable(request, body, Errors.COORDINATOR_NOT_AVAILABLE))
                 : Optional.empty();
     }
 

@@ -4,14 +4,17 @@ import static org.assertj.core.api.Assertions.assertThat;
 import static org.assertj.core.api.Assertions.assertThatThrownBy;
 
 import io.muster.core.ClientLimit;
+import java.lang.management.ManagementFactory;
 import java.nio.ByteBuffer;
 import java.nio.charset.StandardCharsets;
+import java.time.Duration;
 import java.util.Arrays;
 import java.util.Collections;
 import java.util.List;
 import java.util.Random;
 import java.util.stream.IntStream;
 import org.apache.kafka.common.config.ConfigResource;
+import org.apache.kafka.common.message.DeleteGroupsResponseData;
 import org.apache.kafka.common.message.DescribeConfigsRequestData;
 import org.apache.kafka.common.message.DescribeGroupsRequestData;
 import org.apache.kafka.common.message.MetadataRequestData;
@@ -122,7 +125,6 @@ class DecodeLimitsTest {
         "OFFSET_DELETE, /topics, malformed",
         "ALTER_CONFIGS, /resources, malformed",
         "INCREMENTAL_ALTER_CONFIGS, /resources/configs, malformed",
-        "DELETE_GROUPS, /groups_names, malformed",
         "OFFSET_FOR_LEADER_EPOCH, /topics, passed"
     })
     void names_thatCollide_areNotDecoded(ApiKeys api, String list, String outcome) {
@@ -195,14 +197,7 @@ class DecodeLimitsTest {
     }
 
     @ParameterizedTest
-    @EnumSource(
-            names = {
-                "CONSUMER_GROUP_DESCRIBE",
-                "STREAMS_GROUP_DESCRIBE",
-                "DESCRIBE_GROUPS",
-                "OFFSET_FETCH",
-                "DESCRIBE_CONFIGS"
-            })
+    @EnumSource(names = {"OFFSET_FETCH", "DESCRIBE_CONFIGS"})
     void groups_thatAreRepeatedTooOften_areInvalid(ApiKeys api) throws MalformedRequestException {
         // Given
         String list = LargeMessages.paths(api.messageType.requestSchemas()[api.latestVersion()], "")
@@ -217,6 +212,111 @@ class DecodeLimitsTest {
                 .isFalse();
     }
 
+    @ParameterizedTest
+    @EnumSource(names = {"CONSUMER_GROUP_DESCRIBE", "STREAMS_GROUP_DESCRIBE"})
+    void groups_thatAreRepeatedTooOften_areDescribedOnce(ApiKeys api) throws MalformedRequestException {
+        // Given
+        int repeated = 1 + ClientLimit.REPEATED_GROUPS.max();
+
+        // Then
+        assertThat(describedOf(api, repeated)).isEqualTo(repeated);
+        assertThat(describedOf(api, repeated + 1)).isOne();
+    }
+
+    @Test
+    void deletion_ofGroups_isRefusedOnlyIfTheirNamesAllCollide() {
+        // Given
+        LargeMessages.Shape colliding =
+                new LargeMessages.Shape("/groups_names", 15_000, LargeMessages.Names.COLLIDING, 0);
+
+        // Then
+        assertThat(session.outcomeOf(frame(ApiKeys.DELETE_GROUPS, "/groups_names", 20_000)))
+                .isEqualTo("answered");
+        assertThat(session.outcomeOf(MESSAGES.request(ApiKeys.DELETE_GROUPS, (short) 2, colliding)))
+                .isEqualTo("malformed");
+    }
+
+    @Test
+    void errorResponse_forRepeatedGroups_isNotBuilt() throws MalformedRequestException {
+        // Given
+        LargeMessages.Shape same = new LargeMessages.Shape("/groups_names", 1_500, LargeMessages.Names.SAME, 0);
+        KafkaRequest many =
+                KafkaRequest.parse(ByteBuffer.wrap(MESSAGES.request(ApiKeys.DELETE_GROUPS, (short) 2, same)));
+        KafkaRequest few = request(ApiKeys.DELETE_GROUPS, "/groups_names", 100);
+
+        // Then
+        assertThat(ErrorResponses.ifAffordable(many, many.body(ApiMessage.class), Errors.NOT_COORDINATOR))
+                .isEmpty();
+        assertThat(ErrorResponses.ifAffordable(few, few.body(ApiMessage.class), Errors.NOT_COORDINATOR))
+                .isPresent();
+    }
+
+    @Test
+    void offsetDelete_ofAGroupOfTheBrokers_passesWhateverItsTopics() {
+        // Given
+        LargeMessages.Shape shape = new LargeMessages.Shape("/topics", 700, LargeMessages.Names.COLLIDING, 0);
+        byte[] frame = new String(
+                        MESSAGES.request(ApiKeys.OFFSET_DELETE, (short) 0, shape), StandardCharsets.ISO_8859_1)
+                .replace(FuzzedGroups.OWNED, "other")
+                .getBytes(StandardCharsets.ISO_8859_1);
+
+        // Then
+        assertThat(session.outcomeOf(frame)).isEqualTo("passed");
+    }
+
+    @Test
+    void describeConfigs_ofTopics_passesWithoutMemory() throws MalformedRequestException {
+        // Given
+        DescribeConfigsRequestData asked = new DescribeConfigsRequestData();
+        asked.resources()
+                .add(new DescribeConfigsRequestData.DescribeConfigsResource()
+                        .setResourceType(ConfigResource.Type.TOPIC.id()));
+        ByteBuffer frame = KafkaFrames.request(ApiKeys.DESCRIBE_CONFIGS, (short) 4, "client", 0, asked);
+        RequestBytes bytes = RequestBytes.of(frame.position(KafkaFrames.LENGTH_BYTES));
+
+        // Then
+        assertThat(session.dispatcher().route(KafkaRequest.parse(bytes, 0, (heapBytes, need) -> false), session))
+                .isInstanceOf(Route.Pass.class);
+    }
+
+    @Test
+    void metadata_inASizedTable_equalsWhatWasWritten() {
+        for (short version : ApiKeys.METADATA.allVersions()) {
+            // Given
+            MetadataResponseData written = new MetadataResponseData()
+                    .setErrorCode((short) (version < 13 ? 0 : 7))
+                    .setClusterAuthorizedOperations(version >= 8 && version <= 10 ? 5 : Integer.MIN_VALUE);
+            written.brokers().add(new MetadataResponseData.MetadataResponseBroker().setHost("broker"));
+            written.topics().add(new MetadataResponseData.MetadataResponseTopic().setName("t"));
+            written.topics().add(new MetadataResponseData.MetadataResponseTopic().setName("u"));
+
+            // Then
+            assertThat(writtenAndRead(ApiKeys.METADATA, version, written)).isEqualTo(written);
+        }
+    }
+
+    /** Kafka's reader needs billions of steps. */
+    @Test
+    void responses_whoseNamesCollide_areReadQuickly() {
+        // Given
+        int count = 5_000;
+        MetadataResponseData metadata = new MetadataResponseData()
+                .setTopics(new MetadataResponseData.MetadataResponseTopicCollection(KeyCrowding.roomFor(count)));
+        DeleteGroupsResponseData deletion = new DeleteGroupsResponseData()
+                .setResults(new DeleteGroupsResponseData.DeletableGroupResultCollection(KeyCrowding.roomFor(count)));
+        IntStream.range(0, count).mapToObj(LargeMessages.Names.COLLIDING::of).forEach(name -> {
+            metadata.topics().add(new MetadataResponseData.MetadataResponseTopic().setName(name));
+            deletion.results().add(new DeleteGroupsResponseData.DeletableGroupResult().setGroupId(name));
+        });
+        long startNanos = ManagementFactory.getThreadMXBean().getCurrentThreadCpuTime();
+
+        // Then
+        assertThat(writtenAndRead(ApiKeys.METADATA, (short) 12, metadata)).isEqualTo(metadata);
+        assertThat(writtenAndRead(ApiKeys.DELETE_GROUPS, (short) 1, deletion)).isEqualTo(deletion);
+        assertThat(Duration.ofNanos(ManagementFactory.getThreadMXBean().getCurrentThreadCpuTime() - startNanos))
+                .isLessThan(Duration.ofSeconds(10));
+    }
+
     @Test
     void groups_ofOneRequest_areLimited() {
         // Given
@@ -225,6 +325,23 @@ class DecodeLimitsTest {
         // Then
         assertThat(session.outcomeOf(frame(ApiKeys.CONSUMER_GROUP_DESCRIBE, "/group_ids", count)))
                 .isEqualTo("malformed");
+    }
+
+    private static ApiMessage writtenAndRead(ApiKeys api, short version, ApiMessage response) {
+        return KafkaFrames.readResponse(
+                MessageUtil.toByteBufferAccessor(response, version).buffer(), api, version);
+    }
+
+    private int describedOf(ApiKeys api, int count) throws MalformedRequestException {
+        short version = api.latestVersion();
+        LargeMessages.Shape shape = new LargeMessages.Shape("/group_ids", count, LargeMessages.Names.SAME, 0);
+        KafkaRequest request = KafkaRequest.parse(ByteBuffer.wrap(MESSAGES.request(api, version, shape)));
+        ApiMessage answer = ((Route.Answer) session.dispatcher().route(request, session))
+                .message()
+                .getNow(null);
+        Struct fields = api.messageType.responseSchemas()[version].read(
+                MessageUtil.toByteBufferAccessor(answer, version).buffer());
+        return ((Object[]) fields.get("groups")).length;
     }
 
     private boolean isInvalid(ApiKeys api, LargeMessages.Shape shape) throws MalformedRequestException {

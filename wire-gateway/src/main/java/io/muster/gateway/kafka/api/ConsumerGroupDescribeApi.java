@@ -61,11 +61,7 @@ final class ConsumerGroupDescribeApi implements Api {
     @Override
     public Route route(KafkaRequest request, ClientSession session) throws MalformedRequestException {
         ConsumerGroupDescribeRequestData asked = request.body(ConsumerGroupDescribeRequestData.class);
-        Optional<Route> refusal = GroupListLimits.refusal(request, asked, asked.groupIds());
-        if (refusal.isPresent()) {
-            return refusal.get();
-        }
-        return Route.Answer.of(pipeline.describe(asked.groupIds(), session)
+        return Route.Answer.of(pipeline.describe(GroupListLimits.toDescribe(request, asked.groupIds()), session)
                 .thenApply(outcomes -> new ConsumerGroupDescribeResponseData()
                         .setGroups(outcomes.stream()
                                 .map(outcome -> group(outcome, asked.includeAuthorizedOperations(), request.version()))

@@ -58,7 +58,7 @@ final class DeleteGroupsApi implements Api {
         if (owned.isEmpty()) {
             return Route.Pass.UNREAD;
         }
-        request.refuseIf(KeyCrowding.refusal(
+        request.refuseIf(KeyCrowding.refusalIfSized(
                 asked.groupsNames().stream().distinct().map(id -> new DeletableGroupResult().setGroupId(id))));
         return Route.Answer.of(session.permissions().groups(owned).thenCompose(access -> {
             Map<String, Errors> refused = new HashMap<>();
@@ -122,10 +122,11 @@ final class DeleteGroupsApi implements Api {
             DeleteGroupsRequestData asked,
             Set<String> owned,
             Map<String, Errors> refused) {
-        DeletableGroupResultCollection all = new DeletableGroupResultCollection();
+        Set<String> groupIds = new LinkedHashSet<>(asked.groupsNames());
+        DeletableGroupResultCollection all = new DeletableGroupResultCollection(KeyCrowding.roomFor(groupIds.size()));
         Map<String, DeletableGroupResult> upstreams = new HashMap<>();
         answer.results().forEach(result -> upstreams.putIfAbsent(result.groupId(), result));
-        for (String id : new LinkedHashSet<>(asked.groupsNames())) {
+        for (String id : groupIds) {
             DeletableGroupResult result = new DeletableGroupResult().setGroupId(id);
             DeletableGroupResult upstream = upstreams.get(id);
             Errors refusal = refused.get(id);

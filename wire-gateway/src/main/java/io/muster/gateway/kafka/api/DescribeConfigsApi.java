@@ -51,6 +51,9 @@ final class DescribeConfigsApi implements Api {
 
     @Override
     public Route route(KafkaRequest request, ClientSession session) throws MalformedRequestException {
+        if (AlterConfigsPipeline.passesUnread(request)) {
+            return Route.Pass.UNREAD;
+        }
         DescribeConfigsRequestData asked = request.body(DescribeConfigsRequestData.class);
         List<DescribeConfigsResource> groups = asked.resources().stream()
                 .filter(resource -> resource.resourceType() == GroupConfigChanges.GROUP)

@@ -8,7 +8,6 @@ import io.muster.gateway.kafka.MalformedRequestException;
 import io.muster.gateway.kafka.Route;
 import io.muster.gateway.kafka.order.Concern;
 import java.util.List;
-import java.util.Optional;
 import org.apache.kafka.common.message.DescribeGroupsRequestData;
 import org.apache.kafka.common.message.DescribeGroupsResponseData;
 import org.apache.kafka.common.message.DescribeGroupsResponseData.DescribedGroup;
@@ -47,12 +46,10 @@ final class DescribeGroupsApi implements Api {
         if (!owned && upstreamVersion == request.version()) {
             return Route.Pass.UNREAD;
         }
-        Optional<Route> refusal = GroupListLimits.refusal(request, asked, asked.groups());
-        if (refusal.isPresent()) {
-            return refusal.get();
-        }
+        DescribeGroupsRequestData limited =
+                asked.duplicate().setGroups(GroupListLimits.toDescribe(request, asked.groups()));
         return Route.Answer.of(session.upstream()
-                .call(key(), upstreamVersion, asked)
+                .call(key(), upstreamVersion, limited)
                 .thenApply(answer -> merged((DescribeGroupsResponseData) answer, request.version(), upstreamVersion)));
     }
 

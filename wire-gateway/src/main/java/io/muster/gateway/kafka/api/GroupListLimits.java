@@ -16,6 +16,17 @@ final class GroupListLimits {
     private GroupListLimits() {}
 
     /**
+     * The groups to describe: as they were asked for, or each once if they repeat too often. Clients look descriptions up by group id.
+     *
+     * @throws MalformedRequestException if there are too many
+     */
+    static List<String> toDescribe(KafkaRequest request, List<String> groupIds) throws MalformedRequestException {
+        request.refuseIf(ClientLimit.GROUPS_IN_REQUEST.refusal(groupIds.size()));
+        List<String> distinct = groupIds.stream().distinct().toList();
+        return groupIds.size() - distinct.size() > ClientLimit.REPEATED_GROUPS.max() ? distinct : groupIds;
+    }
+
+    /**
      * INVALID_REQUEST for every item of a request that repeats groups too often.
      *
      * @throws MalformedRequestException if it names so many that even this answer would be large

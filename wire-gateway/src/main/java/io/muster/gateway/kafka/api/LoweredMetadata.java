@@ -3,6 +3,7 @@ package io.muster.gateway.kafka.api;
 import io.muster.gateway.kafka.Api;
 import io.muster.gateway.kafka.ClientSession;
 import io.muster.gateway.kafka.KafkaRequest;
+import io.muster.gateway.kafka.KeyCrowding;
 import io.muster.gateway.kafka.MalformedRequestException;
 import io.muster.gateway.kafka.Route;
 import io.muster.gateway.kafka.TopicIds;
@@ -98,7 +99,7 @@ record LoweredMetadata(MetadataRewriting passing) implements Api {
     private static MetadataResponseData only(List<Uuid> ids, MetadataResponseData all) {
         Map<Uuid, MetadataResponseTopic> byId = new HashMap<>();
         all.topics().forEach(topic -> byId.put(topic.topicId(), topic));
-        MetadataResponseTopicCollection some = new MetadataResponseTopicCollection(ids.size());
+        MetadataResponseTopicCollection some = new MetadataResponseTopicCollection(KeyCrowding.roomFor(ids.size()));
         int unknown = 0;
         for (Uuid id : ids) {
             MetadataResponseTopic topic = byId.get(id);

@@ -19,7 +19,7 @@ import org.apache.kafka.common.message.MetadataResponseData.MetadataResponseTopi
 record MetadataRewriting(Consumer<MetadataResponseData> change) {
     /** The refusal, if a decoded answer to this request would take too long to fill. */
     static Optional<String> crowding(MetadataRequestData asked) {
-        return KeyCrowding.refusal(Stream.ofNullable(asked.topics())
+        return KeyCrowding.refusalIfSized(Stream.ofNullable(asked.topics())
                 .flatMap(List::stream)
                 .map(topic -> new MetadataResponseTopic().setName(topic.name())));
     }

@@ -49,16 +49,20 @@ final class OffsetDeleteApi implements Api {
 
     @Override
     public Concern concern(KafkaRequest request) throws MalformedRequestException {
-        String groupId = request.body(OffsetDeleteRequestData.class).groupId();
+        String groupId = groupId(request);
         return Concern.of(Concern.Kind.WRITE, groupId, !concernsMuster(groupId));
     }
 
     @Override
     public Route route(KafkaRequest request, ClientSession session) throws MalformedRequestException {
-        OffsetDeleteRequestData deletion = request.body(OffsetDeleteRequestData.class);
-        return concernsMuster(deletion.groupId())
-                ? Route.Answer.of(answer(session, deletion, request.deadlineNanos()))
+        return concernsMuster(groupId(request))
+                ? Route.Answer.of(answer(session, request.body(OffsetDeleteRequestData.class), request.deadlineNanos()))
                 : Route.Pass.UNREAD;
+    }
+
+    /** The topics of the brokers' groups are not read, so no limit applies to them. */
+    private static String groupId(KafkaRequest request) throws MalformedRequestException {
+        return request.fieldsBefore("topics", OffsetDeleteRequestData.class).groupId();
     }
 
     private boolean concernsMuster(String groupId) {

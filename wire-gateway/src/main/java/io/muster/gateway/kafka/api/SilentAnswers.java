@@ -45,10 +45,9 @@ record SilentAnswers(Api api, BiFunction<KafkaRequest, ClientSession, Optional<R
         return request.readBody()
                 .map(MetadataRequestData.class::cast)
                 .filter(asked -> !isForAllTopics(asked, request.version()))
-                .filter(asked -> MetadataRewriting.crowding(asked).isEmpty())
-                .map(asked -> asked.topics().isEmpty()
-                        ? new MetadataResponseData()
-                        : ErrorResponses.of(request, asked, Errors.LEADER_NOT_AVAILABLE));
+                .flatMap(asked -> asked.topics().isEmpty()
+                        ? Optional.of(new MetadataResponseData())
+                        : ErrorResponses.ifAffordable(request, asked, Errors.LEADER_NOT_AVAILABLE));
     }
 
     private static boolean isForAllTopics(MetadataRequestData asked, short version) {

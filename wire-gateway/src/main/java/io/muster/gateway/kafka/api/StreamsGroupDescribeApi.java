@@ -59,11 +59,7 @@ final class StreamsGroupDescribeApi implements Api {
     @Override
     public Route route(KafkaRequest request, ClientSession session) throws MalformedRequestException {
         StreamsGroupDescribeRequestData asked = request.body(StreamsGroupDescribeRequestData.class);
-        Optional<Route> refusal = GroupListLimits.refusal(request, asked, asked.groupIds());
-        if (refusal.isPresent()) {
-            return refusal.get();
-        }
-        return Route.Answer.of(pipeline.describe(asked.groupIds(), session)
+        return Route.Answer.of(pipeline.describe(GroupListLimits.toDescribe(request, asked.groupIds()), session)
                 .thenApply(outcomes -> new StreamsGroupDescribeResponseData()
                         .setGroups(outcomes.stream()
                                 .map(outcome -> group(outcome, asked, request.version()))
