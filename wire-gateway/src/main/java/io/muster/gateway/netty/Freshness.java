@@ -84,9 +84,6 @@ final class Freshness extends ChannelInboundHandlerAdapter {
 
     /** Takes note of a request that gets a response. */
     Backlog.Entry arrived(ApiKeys api) {
-        if (clock.hasPolledAfter(readingPoll) && gate.isOpen()) {
-            unreadSinceNanos = clock.polledNanos();
-        }
         return backlog.add(api, unreadSinceNanos);
     }
 
@@ -115,9 +112,12 @@ final class Freshness extends ChannelInboundHandlerAdapter {
         if (clock.isCatchingUp() || (acceptedLate && !clock.hasPolledAfter(firstPoll))) {
             ReferenceCountUtil.release(bytes);
             resetAfterPause();
-        } else {
-            context.fireChannelRead(bytes);
+            return;
         }
+        if (clock.hasPolledAfter(readingPoll) && gate.isOpen()) {
+            unreadSinceNanos = clock.polledNanos();
+        }
+        context.fireChannelRead(bytes);
     }
 
     /** While reading is off, the channel stays open for the frames that the client has left behind. */

@@ -11,6 +11,7 @@ import io.muster.core.GroupError;
 import io.muster.core.Response;
 import io.netty.channel.epoll.Epoll;
 import io.netty.util.concurrent.EventExecutor;
+import java.io.ByteArrayOutputStream;
 import java.io.IOException;
 import java.net.SocketException;
 import java.nio.file.Path;
@@ -368,6 +369,29 @@ class StaleRequestsTest {
         client.send(endTxn()).close();
         gateway.awaitMetric(1, "client.disconnects", "reason", "client_closed");
         brokerFree.complete(null);
+
+        // Then
+        await().atMost(LIMIT).until(() -> delivered.contains(ApiKeys.END_TXN));
+    }
+
+    /** The gateway stops reading in the middle of so many requests, to give other clients a turn. */
+    @Test
+    void request_sentJustBeforeTheClose_atTheEndOfABurstAfterSilence_isCarriedOut() throws Exception {
+        // Given
+        start();
+        broker.answers(ApiKeys.PRODUCE, request -> Optional.empty());
+        RawClient client = served();
+        passWhileRunning(loops());
+        ByteArrayOutputStream burst = new ByteArrayOutputStream();
+        for (int i = 0; i < 400; i++) {
+            burst.writeBytes(produce(0, 0));
+        }
+        burst.writeBytes(endTxn());
+
+        // When
+        try (HeldLoops busy = new HeldLoops(loops())) {
+            client.send(burst.toByteArray()).close();
+        }
 
         // Then
         await().atMost(LIMIT).until(() -> delivered.contains(ApiKeys.END_TXN));
