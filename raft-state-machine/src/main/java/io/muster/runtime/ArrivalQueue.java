@@ -1,5 +1,6 @@
 package io.muster.runtime;
 
+import io.muster.core.HeapBytes;
 import io.muster.core.InternalCommand.MemberSilent;
 import io.muster.core.InternalCommand.TimerFired;
 import io.muster.core.Response;
@@ -8,6 +9,7 @@ import java.util.ArrayDeque;
 import java.util.ArrayList;
 import java.util.Deque;
 import java.util.HashMap;
+import java.util.Iterator;
 import java.util.List;
 import java.util.Map;
 import java.util.Optional;
@@ -17,6 +19,9 @@ import java.util.Optional;
  * cannot postpone it. Oversized batches are taken in parts. Confined to the shard's thread.
  */
 final class ArrivalQueue {
+    /** The heap of the commands in one decision, whose time is in proportion to it. Thousands of usual joins fit. */
+    static final long MAX_BATCH_BYTES = 4 * 1024 * 1024;
+
     private final Deque<PendingCommand> commands = new ArrayDeque<>();
     /** The timers in the queue that still count, by their keys. */
     private final Map<TimerKey, PendingCommand> fired = new HashMap<>();
@@ -75,6 +80,16 @@ final class ArrivalQueue {
         toSplit -= most;
         mostInPart = 2 * most;
         return take(most);
+    }
+
+    /** Takes commands until they have reached {@link #MAX_BATCH_BYTES}. */
+    List<PendingCommand> takeBatch() {
+        int count = 0;
+        long bytes = 0;
+        for (Iterator<PendingCommand> each = commands.iterator(); each.hasNext() && bytes < MAX_BATCH_BYTES; count++) {
+            bytes += HeapBytes.of(each.next().command());
+        }
+        return take(count);
     }
 
     List<PendingCommand> takeAll() {

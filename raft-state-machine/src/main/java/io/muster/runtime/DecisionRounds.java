@@ -15,6 +15,9 @@ final class DecisionRounds {
     /** A keep-alive waits for the decisions of at most this many groups. */
     static final int MOST_GROUPS = 128;
 
+    /** No further decision begins once the decisions since the last keep-alives have taken this long. */
+    static final long MAX_TURN_MILLIS = 100;
+
     private final ShardParts parts;
     private final GroupDecider decider;
     private final StateBudget budget;
@@ -45,16 +48,17 @@ final class DecisionRounds {
     }
 
     /**
-     * Decides on the touched mailboxes. Those beyond {@link #MOST_GROUPS} wait until the inbox has been drained again.
+     * Decides on the touched mailboxes. Those beyond {@link #MOST_GROUPS} or {@link #MAX_TURN_MILLIS} wait until the inbox has been drained again.
      *
      * @param term the current Raft term
      */
     void run(long term) {
         int left = MOST_GROUPS;
-        while (left > 0 && parts.mailboxes().hasTouched()) {
+        long endMillis = nowMillis() + MAX_TURN_MILLIS;
+        while (left > 0 && parts.mailboxes().hasTouched() && nowMillis() < endMillis) {
             List<GroupMailbox> mailboxes = parts.mailboxes().takeTouched(left);
             left -= mailboxes.size();
-            runRound(term, mailboxes);
+            runRound(term, mailboxes, endMillis);
         }
         budget.publish();
         if (parts.mailboxes().hasTouched()) {
@@ -69,10 +73,12 @@ final class DecisionRounds {
         budget.end();
     }
 
-    private void runRound(long term, List<GroupMailbox> mailboxes) {
+    private void runRound(long term, List<GroupMailbox> mailboxes, long endMillis) {
         Round round = new Round(term, new ArrayList<>(), new ArrayList<>());
         for (GroupMailbox mailbox : mailboxes) {
-            if (!mailbox.isInFlight()) {
+            if (nowMillis() >= endMillis) {
+                parts.mailboxes().touch(mailbox);
+            } else if (!mailbox.isInFlight()) {
                 decide(mailbox, round);
             }
         }
@@ -83,6 +89,10 @@ final class DecisionRounds {
         if (!round.quiet().isEmpty()) {
             confirm(term, round.quiet());
         }
+    }
+
+    private long nowMillis() {
+        return parts.ports().clock().monotonicMillis();
     }
 
     private void decide(GroupMailbox mailbox, Round round) {

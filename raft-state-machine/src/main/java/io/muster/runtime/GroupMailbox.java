@@ -278,11 +278,14 @@ final class GroupMailbox {
         return taken;
     }
 
-    /** Like {@link #takeAll}, but takes only the next part of a split batch. */
+    /** Takes the commands of the next decision: those that wait and a batch of arrivals, or the next part of a split batch. */
     List<PendingCommand> take() {
         tookPart = arrived.isSplit();
         if (!tookPart) {
-            return takeAll();
+            waitingLeftOut = false;
+            List<PendingCommand> taken = takeWaiting();
+            taken.addAll(arrived.takeBatch());
+            return taken;
         }
         waitingLeftOut = hasWaiting();
         return arrived.takePart();
