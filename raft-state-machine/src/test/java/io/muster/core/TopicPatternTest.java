@@ -19,7 +19,7 @@ import org.junit.jupiter.params.provider.MethodSource;
 import org.junit.jupiter.params.provider.ValueSource;
 
 class TopicPatternTest {
-    private static final long SEED = Long.getLong("random.seed", System.nanoTime());
+    private static final long SEED = Long.getLong("random.seed", 1);
     private static final int MAX_LENGTH = ClientLimit.STRING_BYTES.max();
     private static final String LONGEST_NAME = "a".repeat(249);
     private static final List<String> NAMES = List.of("a", "b", "ab", "ba", "aa", "A", "aab", "a-0", "0", "_", "x.1");

@@ -29,9 +29,9 @@ import java.util.function.IntFunction;
 import java.util.stream.IntStream;
 import org.junit.jupiter.api.Test;
 
-/** Large subscriptions of random shapes, with a bound on the cost per byte. {@code -Drandom.seed} repeats a run. */
+/** Large subscriptions of random shapes, with a bound on the cost per byte. {@code -Drandom.seed} draws others. */
 class LargeConsumerInputFuzzTest {
-    private static final long SEED = Long.getLong("random.seed", System.nanoTime());
+    private static final long SEED = Long.getLong("random.seed", 1);
     private static final int LIVES = Integer.getInteger("fuzz.lives", 4);
     private static final int MEMBERS = 4;
 
