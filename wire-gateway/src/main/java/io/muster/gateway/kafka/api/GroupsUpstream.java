@@ -49,14 +49,20 @@ final class GroupsUpstream {
     }
 
     /**
-     * Whether the broker may not know yet what the members of a group that was just handed back subscribe to. It learns that at the end
-     * of their first rebalance; until then it knows only the placeholder, which subscribes to nothing (ADR 15).
+     * Why no offset of a group that was just handed back may be deleted yet; NONE if the broker can judge that. It learns the members'
+     * topics at the end of their first rebalance. Until then it knows only the placeholder, which subscribes to nothing (ADR 15).
      */
-    static CompletableFuture<Boolean> awaitsMembers(String groupId, ClientUpstream upstream) {
-        return describe(groupId, upstream)
-                .thenApply(group -> group.groupState().endsWith("Rebalance")
-                        || group.members().stream()
-                                .anyMatch(member -> MusterMembers.isPlaceholder(member.groupInstanceId())));
+    static CompletableFuture<Errors> obstacleToDeletion(String groupId, ClientUpstream upstream) {
+        return describe(groupId, upstream).thenApply(group -> {
+            Errors error = Errors.forCode(group.errorCode());
+            if (error != Errors.NONE && error != Errors.GROUP_ID_NOT_FOUND) {
+                return error;
+            }
+            boolean awaitsMembers = group.groupState().endsWith("Rebalance")
+                    || group.members().stream()
+                            .anyMatch(member -> MusterMembers.isPlaceholder(member.groupInstanceId()));
+            return awaitsMembers ? Errors.GROUP_SUBSCRIBED_TO_TOPIC : Errors.NONE;
+        });
     }
 
     private static CompletableFuture<Response> ofAnotherTypeIf(

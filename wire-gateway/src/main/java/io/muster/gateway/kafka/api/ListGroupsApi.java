@@ -64,8 +64,11 @@ final class ListGroupsApi implements Api {
         ListGroupsRequestData asked = request.body(ListGroupsRequestData.class);
         CompletableFuture<ListGroupsResponseData> upstream = upstream(asked, request.version(), session.upstream());
         if (Stream.of(GroupType.values()).noneMatch(type -> isAskedFor(type, asked))) {
-            // The brokers' own types can be listed without a quorum.
-            return Route.Answer.of(upstream.thenApply(theirs -> merged(theirs, List.of())));
+            // The brokers' own types can be listed without a quorum, if the gateway can tell the claims from them.
+            return Route.Answer.of(upstream.thenApply(
+                    theirs -> theirs.groups().stream().allMatch(group -> coordinator.ownershipKnown(group.groupId()))
+                            ? merged(theirs, List.of())
+                            : incomplete(theirs)));
         }
         CompletableFuture<Optional<List<GroupSummary>>> own = coordinator
                 .listGroups()

@@ -148,13 +148,15 @@ final class OffsetDeleteApi implements Api {
     /** The group is the brokers'. If Muster had it until just now, its members may still be on their way there. */
     private CompletableFuture<ApiMessage> byBroker(OffsetRequests connection, OffsetDeleteRequestData request) {
         String groupId = request.groupId();
-        CompletableFuture<Boolean> awaitsMembers = coordinator.owns(groupId) || wasJustReleased(groupId)
-                ? GroupsUpstream.awaitsMembers(groupId, connection.upstream())
-                : CompletableFuture.completedFuture(false);
-        return awaitsMembers.thenCompose(awaits -> awaits
-                ? CompletableFuture.completedFuture(
-                        withSubscribed(new OffsetDeleteResponseData(), request, new TreeSet<>()))
-                : connection.upstream().call(ApiKeys.OFFSET_DELETE, VERSION, request));
+        CompletableFuture<Errors> obstacle = coordinator.owns(groupId) || wasJustReleased(groupId)
+                ? GroupsUpstream.obstacleToDeletion(groupId, connection.upstream())
+                : CompletableFuture.completedFuture(Errors.NONE);
+        return obstacle.thenCompose(error -> error == Errors.NONE
+                ? connection.upstream().call(ApiKeys.OFFSET_DELETE, VERSION, request)
+                : CompletableFuture.completedFuture(
+                        error == Errors.GROUP_SUBSCRIBED_TO_TOPIC
+                                ? withSubscribed(new OffsetDeleteResponseData(), request, new TreeSet<>())
+                                : new OffsetDeleteResponseData().setErrorCode(error.code())));
     }
 
     private static CompletableFuture<OffsetDeleteResponseData> delete(
