@@ -62,7 +62,8 @@ gateway:
   # Largest request, bytes; a larger one ends its connection. 1024 to 1073741823, default 104857600 as Kafka's
   # socket.request.max.bytes.
   maxRequestBytes: 104857600
-  # The same for requests about groups, which go to Muster's nodes. 1024 to 4194304, default 4194304.
+  # The same for requests about groups, which go to Muster's nodes. JoinGroup and SyncGroup of the brokers' groups are exempt.
+  # 1024 to 4194304, default 4194304.
   maxGroupRequestBytes: 4194304
   # Unanswered requests at which the gateway stops reading from a connection. 1 to 10000, default 200.
   maxRequestsInFlight: 200
@@ -207,7 +208,8 @@ coordinator:
   # a group wait at least 8s for the brokers to say whether the group is in use.
   patience: 3s
   # Members times partitions (or tasks) of a group above which its assignment is computed on a thread of its own, so that no other
-  # group waits for it. 0 to 2147483647, default 5000000.
+  # group waits for it. A group counts as at least 100 members; standbys, tags and reported offsets add to its tasks.
+  # 0 to 2147483647, default 5000000.
   largeTargetSize: 5000000
 
 raft:

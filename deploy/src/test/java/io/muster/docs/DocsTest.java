@@ -2,15 +2,18 @@ package io.muster.docs;
 
 import static org.assertj.core.api.Assertions.assertThat;
 
+import io.muster.core.ClientLimit;
 import java.io.IOException;
 import java.nio.file.Files;
 import java.nio.file.Path;
 import java.util.List;
+import java.util.Locale;
 import java.util.Optional;
 import java.util.stream.Stream;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
 import org.junit.jupiter.params.ParameterizedTest;
+import org.junit.jupiter.params.provider.EnumSource;
 import org.junit.jupiter.params.provider.MethodSource;
 import org.junit.jupiter.params.provider.ValueSource;
 
@@ -36,6 +39,18 @@ class DocsTest {
 
         assertThat(faults.flatMap(Optional::stream)).as("commands in %s", file).isEmpty();
         assertThat(page.brokenLinks()).as("broken links in %s", file).isEmpty();
+    }
+
+    @ParameterizedTest
+    @EnumSource
+    void limit_hasItsRowInTheTable(ClientLimit limit) throws IOException {
+        int max = limit.max();
+        String value = max % (1 << 20) == 0
+                ? (max >> 20) + " MB"
+                : max % (1 << 10) == 0 ? (max >> 10) + " kB" : String.format(Locale.ROOT, "%,d", max);
+
+        assertThat(Files.readString(Path.of("../docs/limits.md")))
+                .containsPattern("`" + limit.name() + "` \\| " + value + ",? ");
     }
 
     @Test
