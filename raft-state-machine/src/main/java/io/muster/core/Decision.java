@@ -32,6 +32,10 @@ public record Decision(
         topicsNeeded = Collections.unmodifiableSortedSet(new TreeSet<>(topicsNeeded));
     }
 
+    public Decision withMemory(LeaderMemory next) {
+        return new Decision(records, replies, timers, effects, waiting, topicsNeeded, after, next);
+    }
+
     /**
      * The response to the arrival of this index.
      *

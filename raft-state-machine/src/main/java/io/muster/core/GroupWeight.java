@@ -18,7 +18,12 @@ public record GroupWeight(long members, long shared) {
     // The constants are fitted to the heap that GroupWeightHeapTest measures.
     private static final int GROUP = 1_100;
     private static final int LIVE_GROUP = 600;
-    private static final int MEMBER = 600;
+
+    /** The connections of a usual member's heartbeats and commits, as the leader and the log know them. */
+    private static final int USUAL_CONNECTIONS = 700;
+
+    private static final int MEMBER = 600 + USUAL_CONNECTIONS;
+    private static final int RECORDED_PRODUCER = 100;
     private static final int WATCHED_TOPIC = 280;
     private static final int BASIS_TOPIC = 110;
     private static final int PARTITION = 80;
@@ -37,9 +42,15 @@ public record GroupWeight(long members, long shared) {
     public static GroupWeight of(Group group) {
         long members = 0;
         for (GroupMember member : group.typed().members().all()) {
-            members += weighOnly(member.records(), List.of());
+            members += weighOnly(member.records(), List.of()) + weighProducers(group, member.id());
         }
         return new GroupWeight(members, weighShared(group));
+    }
+
+    /** What only this leader holds of the group: commits in flight, and more connections than its members are charged for. */
+    public static long of(LeaderMemory memory, Group group) {
+        long usual = (long) USUAL_CONNECTIONS * group.typed().members().size();
+        return memory.commits().heapBytes() + Math.max(0, memory.connections().bytes() - usual);
     }
 
     public long bytes() {
@@ -71,6 +82,7 @@ public record GroupWeight(long members, long shared) {
             List<GroupRecord> had = recordsOf(before, memberId);
             List<GroupRecord> has = recordsOf(decision.after(), memberId);
             next += weighOnly(has, had) - weighOnly(had, has);
+            next += weighProducers(decision.after(), memberId) - weighProducers(before, memberId);
         }
         return new GroupWeight(next, sharedChanged ? weighShared(decision.after()) : shared);
     }
@@ -80,6 +92,18 @@ public record GroupWeight(long members, long shared) {
         return record instanceof MemberProfile
                 || record instanceof GroupRecord.OfRemoval
                 || !(record instanceof GroupRecord.OfMember);
+    }
+
+    private static long weighProducers(Group group, String memberId) {
+        if (group.typed().find(memberId).isEmpty()) {
+            return 0;
+        }
+        return group.commitConnections().find(memberId).orElse(RecordedConnections.NONE).byPurpose().entrySet().stream()
+                .filter(entry -> ConnectionUse.isOfProducer(entry.getKey()))
+                .mapToLong(entry -> RECORDED_PRODUCER
+                        + HeapBytes.of(entry.getKey())
+                        + HeapBytes.of(entry.getValue().id()))
+                .sum();
     }
 
     private static List<GroupRecord> recordsOf(Group group, String memberId) {

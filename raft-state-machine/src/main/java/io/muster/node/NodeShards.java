@@ -64,6 +64,7 @@ public final class NodeShards implements LocalShards, LocalNode, AutoCloseable {
     private static final long DRAIN_MILLIS = 500;
     private static final long DETACH_MILLIS = 10_000;
     private static final long DRAIN_POLL_MILLIS = 2;
+    private static final long WEIGH_MILLIS = 1_000;
     private static final long ANNOUNCE_AGAIN_MILLIS = 1_000;
 
     private final String nodeId;
@@ -126,6 +127,22 @@ public final class NodeShards implements LocalShards, LocalNode, AutoCloseable {
                             ids,
                             founding),
                     memory));
+        }
+        var unused = timer.scheduleWithFixedDelay(this::weighStores, WEIGH_MILLIS, WEIGH_MILLIS, TimeUnit.MILLISECONDS);
+    }
+
+    /** A store that is behind its log would look emptier than the shard is. */
+    private void weighStores() {
+        for (int shard = 0; shard < count(); shard++) {
+            try {
+                if (status(shard)
+                        .filter(status -> !status.leaderId().isEmpty() && status.appliedIndex() >= status.commitIndex())
+                        .isPresent()) {
+                    leaders.get(shard).weighStore();
+                }
+            } catch (RuntimeException e) {
+                LOG.atDebug().addKeyValue("shard", shard).setCause(e).log("the shard's status cannot be read");
+            }
         }
     }
 

@@ -138,15 +138,15 @@ final class GroupMailbox {
         return weight;
     }
 
-    /** The heap that the loaded group takes, with its commits in flight, in bytes. */
+    /** The heap that the loaded group takes, with its commits in flight and its connections, in bytes. */
     long weight() {
-        return weight.bytes() + memory.commits().heapBytes();
+        return weight.bytes() + GroupWeight.of(memory, group());
     }
 
     /** The weight after a decision on the loaded group, which becomes its weight if the decision is {@linkplain #applied applied}. */
     long weigh(Decision decision) {
         decidedWeight = weight.after(group(), decision);
-        return decidedWeight.bytes() + decision.memory().commits().heapBytes();
+        return decidedWeight.bytes() + GroupWeight.of(decision.memory(), decision.after());
     }
 
     void remember(LeaderMemory next) {

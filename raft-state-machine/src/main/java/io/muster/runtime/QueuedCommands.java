@@ -6,27 +6,35 @@ import io.muster.core.GroupError;
 import io.muster.core.HeapBytes;
 import io.muster.core.MemberHeartbeat;
 import io.muster.disk.ByteSizes;
-import java.util.concurrent.atomic.AtomicLong;
+import java.util.HashMap;
+import java.util.Map;
 
 /**
- * Bounds the heap of the commands that wait for an answer in all shards of a node. Joins wait longest, so they get only half of it. Other
- * small commands are not counted, so members heartbeat and commit however full it is. Any thread.
+ * Bounds the heap of the commands that wait for an answer in all shards of a node. Small joins, large joins and other large commands
+ * each have a part, and one group gets half of a part. Other small commands are not counted, so members heartbeat and commit however full
+ * it is. Any thread.
  */
 public final class QueuedCommands {
     private static final long SMALL_BYTES = 4 * 1024;
 
-    private final long limitBytes;
-    private final AtomicLong usedBytes = new AtomicLong();
+    /** Enough for a usual Streams topology. */
+    private static final long SMALL_JOIN_BYTES = 16 * 1024;
+
+    private final Part smallJoins;
+    private final Part largeJoins;
+    private final Part others;
 
     public QueuedCommands(long limitBytes) {
-        this.limitBytes = limitBytes;
+        this.smallJoins = new Part(limitBytes / 4);
+        this.largeJoins = new Part(limitBytes / 4);
+        this.others = new Part(limitBytes / 2);
     }
 
     long usedBytes() {
-        return usedBytes.get();
+        return smallJoins.usedBytes() + largeJoins.usedBytes() + others.usedBytes();
     }
 
-    /** Counts the command until it is answered, or refuses it with an error that clients retry. The last one in may pass the limit. */
+    /** Counts the command until it is answered, or refuses it with an error that clients retry. */
     boolean refuses(PendingCommand pending) {
         Command command = pending.command();
         if (command instanceof MemberHeartbeat heartbeat && heartbeat.isKeepAlive()) {
@@ -38,15 +46,49 @@ public final class QueuedCommands {
         if (!joins && bytes <= SMALL_BYTES) {
             return false;
         }
-        long limit = joins ? limitBytes / 2 : limitBytes;
-        if (usedBytes.getAndUpdate(used -> used < limit ? used + bytes : used) >= limit) {
+        Part part = joins ? partOfJoin(bytes) : others;
+        String groupId = command.groupId();
+        if (!part.take(groupId, bytes)) {
             pending.refuse(
                     GroupError.COORDINATOR_LOAD_IN_PROGRESS,
-                    "The requests that wait for the coordinator have reached the limit of " + ByteSizes.text(limit)
-                            + " (QUEUED_REQUEST_BYTES).");
+                    "Too many such requests wait for the coordinator. The limit is " + ByteSizes.text(part.limitBytes)
+                            + ", and half of that for one group (QUEUED_REQUEST_BYTES).");
             return true;
         }
-        var unused = pending.answer().whenComplete((response, failure) -> usedBytes.addAndGet(-bytes));
+        var unused = pending.answer().whenComplete((response, failure) -> part.add(groupId, -bytes));
         return false;
+    }
+
+    private Part partOfJoin(long bytes) {
+        return bytes <= SMALL_JOIN_BYTES ? smallJoins : largeJoins;
+    }
+
+    private static final class Part {
+        final long limitBytes;
+        private final Map<String, Long> byGroup = new HashMap<>();
+        private long usedBytes;
+
+        Part(long limitBytes) {
+            this.limitBytes = limitBytes;
+        }
+
+        synchronized long usedBytes() {
+            return usedBytes;
+        }
+
+        /** The last one in may pass the part's limit, and a group's first command may pass its half, so that none is too large. */
+        synchronized boolean take(String groupId, long bytes) {
+            long held = byGroup.getOrDefault(groupId, 0L);
+            if (usedBytes >= limitBytes || (held > 0 && held + bytes > limitBytes / 2)) {
+                return false;
+            }
+            add(groupId, bytes);
+            return true;
+        }
+
+        synchronized void add(String groupId, long bytes) {
+            usedBytes += bytes;
+            byGroup.merge(groupId, bytes, (held, more) -> held + more == 0 ? null : held + more);
+        }
     }
 }

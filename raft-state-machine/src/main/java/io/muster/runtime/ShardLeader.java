@@ -46,6 +46,7 @@ public final class ShardLeader implements LeadershipListener, GroupQueries {
     private final DecisionRounds decisions;
     private final NewGroupGate newGroups;
     private final StateBudget budget;
+    private final StoreScale scale;
     private final QueuedCommands queue;
     private final RestoredMembers restored;
     private final FailingGroups failing;
@@ -75,6 +76,7 @@ public final class ShardLeader implements LeadershipListener, GroupQueries {
         this.budget = new StateBudget(shard, memory, ports.clock());
         this.queue = memory.queue();
         this.parts = ShardParts.of(shard, engine, ports, this::decideAll);
+        this.scale = new StoreScale(shard, parts.reader(), ports, this::enqueue);
         this.owned = new OwnedGroupsAnnouncer(shard, ports.announcements());
         this.rounds = new LeaderRounds(
                 config,
@@ -257,6 +259,11 @@ public final class ShardLeader implements LeadershipListener, GroupQueries {
         return budget;
     }
 
+    /** Finds out whether the shard has room, if that is not known, so that joins need not wait once this node leads it. */
+    public void weighStore() {
+        enqueue(() -> budget.weigh(scale));
+    }
+
     /** What this shard's leader did so far. */
     public ShardCounters counters() {
         return parts.counters();
@@ -350,6 +357,7 @@ public final class ShardLeader implements LeadershipListener, GroupQueries {
         parts.timers().begin();
         parts.admissions().begin(newTerm);
         rounds.begin(newTerm);
+        budget.weigh(scale);
         proposeFirstChange(newTerm);
     }
 

@@ -14,4 +14,8 @@ public record ShardMemory(long shardBytes, long groupBytes, QueuedCommands queue
     static ShardMemory unlimited() {
         return new ShardMemory(PETABYTE, PETABYTE, new QueuedCommands(PETABYTE));
     }
+
+    boolean isUnlimited() {
+        return shardBytes >= PETABYTE;
+    }
 }

@@ -7,6 +7,7 @@ import java.util.Iterator;
 import java.util.LinkedHashSet;
 import java.util.Map;
 import java.util.Set;
+import java.util.function.LongConsumer;
 
 /**
  * What each group of one leadership is charged, and whether it may grow (ADR 18). A group that has left memory stays charged, because
@@ -18,6 +19,9 @@ final class StateAccounts {
 
     /** What any group that exists may take from the reserve: a few usual members. */
     private static final long MIN_OVERDRAFT = 16 * 1024;
+
+    /** Above every budget. */
+    private static final long UNKNOWN = Long.MAX_VALUE / 2;
 
     private final ShardMemory limits;
     private final Map<String, Account> accounts = new HashMap<>();
@@ -31,11 +35,11 @@ final class StateAccounts {
     private boolean scanned;
     private long used;
 
-    /** What was granted before all groups were read. */
-    private long grantedBlindly;
+    /** The shard's total when this node last knew it. Other leaders may have added to it since. */
+    private long lastTotal;
 
-    /** The lowest total since all groups were read. It is above the budget if the state was stored under a larger one. */
-    private long inherited = Long.MAX_VALUE;
+    /** What this node has granted since then, over all its leaderships, without knowing the total. */
+    private long grantedBlindly;
 
     /** Why a group may not grow, if it may not. */
     enum Verdict {
@@ -62,12 +66,36 @@ final class StateAccounts {
 
         long periodEndsMillis;
 
-        /** How far it may grow on the reserve; 0 unless it draws on it. */
-        long ceiling;
+        /** How much of the charge it has drawn from the reserve. */
+        long drawn;
     }
 
     StateAccounts(ShardMemory limits) {
         this.limits = limits;
+        this.lastTotal = limits.isUnlimited() ? 0 : UNKNOWN;
+    }
+
+    /** The accounts of this node's next leadership. They inherit what it knows of the total, so a new term is no new allowance. */
+    StateAccounts next() {
+        StateAccounts next = new StateAccounts(limits);
+        next.lastTotal = isComplete() ? used : lastTotal;
+        next.grantedBlindly = isComplete() ? 0 : grantedBlindly;
+        return next;
+    }
+
+    /** Whether new state may have to wait for all groups to load, unless the store is weighed. */
+    boolean needsWeighing() {
+        return !isComplete()
+                && (grantedBlindly > blindAllowance() / 2 || lastTotal + blindAllowance() > limits.shardBytes());
+    }
+
+    /** A weighing of the store begins; returns what takes its result. */
+    LongConsumer beginWeighing() {
+        long grantedBefore = grantedBlindly;
+        return total -> {
+            lastTotal = total;
+            grantedBlindly -= grantedBefore;
+        };
     }
 
     long used() {
@@ -89,7 +117,7 @@ final class StateAccounts {
 
     /** Whether it is certain that nothing is charged for the group. */
     boolean isUnknown(String groupId) {
-        return isComplete() && !accounts.containsKey(groupId);
+        return scanned && !unread.contains(groupId) && !accounts.containsKey(groupId);
     }
 
     private boolean isComplete() {
@@ -103,33 +131,37 @@ final class StateAccounts {
         if (growth <= 0) {
             return Verdict.FITS;
         }
-        Verdict verdict = judge(weight, growth);
-        return !verdict.fits() && exists && account != null && weight <= ceilingOf(account) && hasReserve(growth)
-                ? Verdict.FITS_RESERVE
-                : verdict;
+        if (exists && account != null && mayDraw(account, growth)) {
+            Verdict verdict = judgeShard(growth, limits.shardBytes() + reserve());
+            return verdict.fits() && !judge(weight, growth).fits() ? Verdict.FITS_RESERVE : verdict;
+        }
+        return judge(weight, growth);
     }
 
     private Verdict judge(long weight, long growth) {
-        if (weight > limits.groupBytes()) {
-            return Verdict.GROUP_FULL;
-        } else if (used + growth > limits.shardBytes()) {
+        return weight > limits.groupBytes() ? Verdict.GROUP_FULL : judgeShard(growth, limits.shardBytes());
+    }
+
+    private Verdict judgeShard(long growth, long mostTotal) {
+        if (used + growth > mostTotal) {
             return Verdict.SHARD_FULL;
         }
-        return isComplete() || grantedBlindly + growth <= reserve() / 2 ? Verdict.FITS : Verdict.LOADING;
+        long blindly = grantedBlindly + growth;
+        return isComplete() || (blindly <= blindAllowance() && lastTotal + blindly <= mostTotal)
+                ? Verdict.FITS
+                : Verdict.LOADING;
+    }
+
+    private long blindAllowance() {
+        return limits.shardBytes() / 16;
     }
 
     private long reserve() {
         return limits.shardBytes() / 8;
     }
 
-    private boolean hasReserve(long growth) {
-        return isComplete()
-                ? used + growth <= Math.max(limits.shardBytes(), Math.min(inherited, used)) + reserve()
-                : grantedBlindly + growth <= reserve();
-    }
-
-    private static long ceilingOf(Account account) {
-        return account.ceiling > 0 ? account.ceiling : account.charge + Math.max(MIN_OVERDRAFT, account.charge / 16);
+    private static boolean mayDraw(Account account, long growth) {
+        return account.drawn + growth <= Math.max(MIN_OVERDRAFT, (account.charge - account.drawn) / 16);
     }
 
     /** Notes a decision that is carried out, before its weight is {@linkplain #set set}. */
@@ -140,8 +172,8 @@ final class StateAccounts {
             return;
         }
         grantedBlindly += isComplete() ? 0 : growth;
-        if (account != null) {
-            account.ceiling = verdict == Verdict.FITS ? 0 : ceilingOf(account);
+        if (account != null && verdict.fits()) {
+            account.drawn = verdict == Verdict.FITS ? 0 : account.drawn + growth;
         }
     }
 
@@ -185,9 +217,7 @@ final class StateAccounts {
 
     private void charge(Account account, long charge) {
         used += charge - account.charge;
+        account.drawn = Math.max(0, account.drawn - Math.max(0, account.charge - charge));
         account.charge = charge;
-        if (isComplete()) {
-            inherited = Math.min(inherited, used);
-        }
     }
 }

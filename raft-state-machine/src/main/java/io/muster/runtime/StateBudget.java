@@ -68,8 +68,15 @@ public final class StateBudget {
 
     /** A leadership ends. */
     void end() {
-        accounts = new StateAccounts(limits);
+        accounts = accounts.next();
         usedBytes = 0;
+    }
+
+    /** Has the store weighed, unless this node knows that the shard has room. A leadership that ends meanwhile voids the result. */
+    void weigh(StoreScale scale) {
+        if (accounts.needsWeighing()) {
+            scale.weigh(accounts.beginWeighing());
+        }
     }
 
     /** Ends a round of decisions. */
@@ -122,6 +129,11 @@ public final class StateBudget {
                     commands = withoutHeavierHalf(commands, causes, growth, verdict, weight);
                     continue;
                 }
+                if (decision.memory().connections().bytes()
+                        > mailbox.memory().connections().bytes()) {
+                    decision = withFewestConnections(decision);
+                    weight = mailbox.weigh(decision);
+                }
             }
             if (takesHeap(decision.after())) {
                 accounts.grant(mailbox.groupId(), weight, verdict);
@@ -129,6 +141,12 @@ public final class StateBudget {
             }
             return new PendingReplies(decision, commands);
         }
+    }
+
+    /** A leave or a commit cannot be refused, so a group without room remembers less of who has sent them. */
+    private static Decision withFewestConnections(Decision decision) {
+        return decision.withMemory(decision.memory()
+                .withConnections(decision.memory().connections().leastFor(decision.after())));
     }
 
     private void charge(Group group, long weight) {

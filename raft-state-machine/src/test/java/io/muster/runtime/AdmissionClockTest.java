@@ -51,7 +51,7 @@ class AdmissionClockTest {
     }
 
     private void admitByNewConnection() {
-        clock.decided(new KnownConnections(0, PersistentMap.empty(), next()));
+        clock.decided(new KnownConnections(0, PersistentMap.empty(), 0, next()));
     }
 
     private void admitByKnownConnection() {

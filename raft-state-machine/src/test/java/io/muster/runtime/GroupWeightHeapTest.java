@@ -7,6 +7,7 @@ import static org.assertj.core.api.Assertions.assertThat;
 
 import io.muster.core.Command;
 import io.muster.core.MemberHeartbeat;
+import io.muster.core.MemberRequest;
 import io.muster.core.Response;
 import io.muster.memory.LiveHeap;
 import io.muster.memory.MemoryPlan;
@@ -38,8 +39,8 @@ final class GroupWeightHeapTest {
 
         long perGroup = assertChargeFollowsHeap() / groups;
 
-        assertThat(50_000 * perGroup).isLessThan(new MemoryPlan(GIGABYTE, 1).shardStateBytes());
-        assertThat(100_000 * perGroup).isLessThan(new MemoryPlan(2 * GIGABYTE, 1).shardStateBytes());
+        assertThat(40_000 * perGroup).isLessThan(new MemoryPlan(GIGABYTE, 1).shardStateBytes());
+        assertThat(80_000 * perGroup).isLessThan(new MemoryPlan(2 * GIGABYTE, 1).shardStateBytes());
     }
 
     @Test
@@ -97,7 +98,8 @@ final class GroupWeightHeapTest {
         for (int group = 0; group < groups; group++) {
             for (int member = 0; member < members; member++) {
                 String memberId = "member-" + (1_000_000_000 + group) + "-" + member;
-                keepAlives.add(join.apply("order-processing-" + (1_000_000 + group), memberId));
+                keepAlives.add(join.apply("order-processing-" + (1_000_000 + group), memberId)
+                        .on(MemberRequest.Connection.justOpened("connection-of-" + memberId)));
             }
         }
         for (int round = 0; round < 4; round++) {
@@ -116,7 +118,8 @@ final class GroupWeightHeapTest {
                 : ((Response.StreamsHeartbeatAnswer) answer).memberEpoch();
         return last.asKeepAlive()
                 .withSender(new MemberHeartbeat.Sender(
-                        last.groupId(), last.memberId(), epoch, null, null, -1, last.client(), 1));
+                        last.groupId(), last.memberId(), epoch, null, null, -1, last.client(), 1))
+                .on(last.connection());
     }
 
     private List<Response> send(Function<MemberHeartbeat, Command> command) {

@@ -15,6 +15,7 @@ import io.muster.core.CoordinatorConfig;
 import io.muster.core.GroupCommand;
 import io.muster.core.GroupError;
 import io.muster.core.MemberHeartbeat;
+import io.muster.core.MemberRequest;
 import io.muster.core.Response;
 import io.muster.core.StreamsCommand;
 import io.muster.core.StreamsGroupRecord;
@@ -24,6 +25,7 @@ import java.util.Optional;
 import java.util.TreeMap;
 import java.util.concurrent.CompletableFuture;
 import java.util.stream.IntStream;
+import java.util.stream.Stream;
 import org.junit.jupiter.api.BeforeEach;
 import org.junit.jupiter.api.Test;
 
@@ -206,6 +208,7 @@ final class StateBudgetTest {
         assertAccepted(beat("huge", "m0" + LONG_ID, MemberHeartbeat.LEAVE_EPOCH));
         shard.joined("huge", "n0" + LONG_ID);
         shard.joined("huge", "small");
+        assertRefused(join("huge", "x".repeat(15_000)), GroupError.COORDINATOR_NOT_AVAILABLE, SHARD_LIMIT);
         assertRefused(join("new", "a"), GroupError.COORDINATOR_NOT_AVAILABLE, SHARD_LIMIT);
     }
 
@@ -220,13 +223,142 @@ final class StateBudgetTest {
                 .toList();
 
         // Then
-        assertThat(waiting).filteredOn(answer -> !answer.isDone()).hasSize(6);
-        assertRefused(join("new", "a"), GroupError.COORDINATOR_LOAD_IN_PROGRESS, "(QUEUED_REQUEST_BYTES)");
+        assertThat(waiting).filteredOn(answer -> !answer.isDone()).hasSize(3);
+        assertRefused(join("new", "a" + LONG_ID), GroupError.COORDINATOR_LOAD_IN_PROGRESS, "(QUEUED_REQUEST_BYTES)");
+        shard.joined("new", "a");
         assertAccepted(beat("old", "a", epoch));
         assertThat(shard.ask(commit("old", "a", epoch, "orders", 100))).isInstanceOf(Response.CommitAdmitted.class);
         shard.leader().leaderLost();
         shard.run(10);
         assertThat(queue.usedBytes()).isZero();
+    }
+
+    @Test
+    void leadersThatTakeTurns_stayNearTheBudget() {
+        List<ShardFixture> nodes = List.of(shard, node(), node());
+        nodes.forEach(node -> node.leader().weighStore());
+        nodes.forEach(node -> node.run(100));
+        fill();
+
+        // When
+        for (int change = 1; change <= 6; change++) {
+            takeOver(nodes.get((change - 1) % 3), nodes.get(change % 3), "turn-" + change);
+        }
+
+        // Then each node has granted a sixteenth at most once
+        assertThat(used()).isLessThan(SHARD_BYTES + SHARD_BYTES / 8 + 3L * SHARD_BYTES / 16);
+    }
+
+    @Test
+    void leadersThatRestart_stayWithinTheReserve() {
+        fill();
+        ShardFixture leader = shard;
+
+        // When
+        for (int change = 1; change <= 3; change++) {
+            ShardFixture restarted = node();
+            takeOver(leader, restarted, "turn-" + change);
+            leader = restarted;
+        }
+
+        // Then
+        assertThat(leader.leader().budget().usedBytes()).isLessThanOrEqualTo(SHARD_BYTES + SHARD_BYTES / 8);
+    }
+
+    @Test
+    void newLeader_ofAShardWithRoom_takesJoinsAtOnce() {
+        names("tiny-", 120).forEach(group -> shard.joined(group, "m"));
+        ShardFixture follower = node();
+        follower.copyStoreOf(shard);
+        follower.leader().weighStore();
+        follower.run(1_000);
+
+        // When
+        follower.lead();
+
+        // Then
+        follower.joined("new", "a");
+        follower.joined("tiny-1", "b");
+        assertThat(follower.leader().budget().usedBytes()).isLessThan(used() / 10);
+    }
+
+    @Test
+    void group_thatGrewWithItsTopic_stillReplacesAMember() {
+        shard.joined("old", "a");
+        fill();
+        int epoch = shard.joined("old", "b").memberEpoch();
+
+        // When
+        shard.partitions(500);
+        shard.reportTopics();
+        shard.run(2_000);
+        assertAccepted(beat("old", "b", epoch));
+
+        // Then
+        shard.joined("old", "successor-of-a");
+    }
+
+    @Test
+    void leavesOfUnknownMembers_areCharged() {
+        shard.joined("old", "a");
+        long before = used();
+
+        leaveAsStrangers("old");
+
+        assertThat(used() - before).isGreaterThan(60 * 255);
+    }
+
+    @Test
+    void leavesOfUnknownMembers_inAFullShard_areForgotten() {
+        fill();
+
+        IntStream.range(1_000, 1_020).forEach(group -> leaveAsStrangers("tiny-" + group));
+
+        assertThat(used()).isBetween((long) SHARD_BYTES, SHARD_BYTES + SHARD_BYTES / 8 + 20 * 1_024L);
+    }
+
+    @Test
+    void joinsOfOneGroup_thatWait_leaveRoomForOthers() {
+        shard.joined("old", "a");
+        shard.topicsAreSilent();
+
+        // When
+        List<CompletableFuture<Response>> answers = Stream.<Command>concat(
+                        names("m", 1_000).stream().map(member -> join("greedy", member, 1)),
+                        names("n", 20).stream().map(member -> streamsJoin("large", member, 1, 3, 30_000)))
+                .map(shard.leader()::submit)
+                .toList();
+
+        // Then
+        assertThat(answers).filteredOn(answer -> !answer.isDone()).hasSizeBetween(50, 200);
+        shard.joined("old", "b");
+        assertAccepted(subscribe("other", "a" + LONG_ID, 0, List.of("orders")));
+    }
+
+    private void leaveAsStrangers(String groupId) {
+        for (String memberId : names("x".repeat(250), 60)) {
+            shard.ask(beat(groupId, memberId, MemberHeartbeat.LEAVE_EPOCH)
+                    .on(MemberRequest.Connection.justOpened("connection")));
+        }
+    }
+
+    private ShardFixture node() {
+        return new ShardFixture(CoordinatorConfig.defaults("test"), new ShardMemory(SHARD_BYTES, GROUP_BYTES, queue));
+    }
+
+    /** Clients add groups and members before the new leader has loaded all groups, and afterwards. */
+    private static void takeOver(ShardFixture previous, ShardFixture next, String prefix) {
+        previous.leader().leaderLost();
+        previous.run(10);
+        next.copyStoreOf(previous);
+        next.lead();
+        for (int round = 0; round < 2; round++) {
+            for (int i = 0; i < 25; i++) {
+                next.ask(join(prefix + "-" + round + "-" + i, "m"));
+                next.ask(join("tiny-" + (1_000 + i), prefix + round, 10));
+            }
+            next.run(round == 0 ? 30_000 : 0);
+        }
     }
 
     /** Founds tiny groups until one is refused. */
