@@ -97,7 +97,7 @@ gateway:
   requestPatience: 25s
   # If the gateway stands still for longer than this, it resets the connections whose requests waited meanwhile: their clients may have
   # repeated them through another gateway. The requests of a client that has disconnected are carried out only up to this age. Keep it well
-  # below the clients' request.timeout.ms, and above the longest garbage collection. 500ms to 10m, default 2s.
+  # below the clients' request.timeout.ms, and above the longest garbage collection. 1500ms to 10m, default 2s.
   staleAfter: 2s
   # How long a connection caches a permission that the brokers granted: for a group's heartbeats and commits, and for the topics in a
   # heartbeat. A revoked permission can still be used for this long. The gateway refreshes it in the background, up to a quarter sooner.

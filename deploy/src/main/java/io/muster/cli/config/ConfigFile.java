@@ -211,7 +211,7 @@ public final class ConfigFile {
                 Duration.ofMillis(section.millis("requestTimeout", "30s", "1s", "1h")),
                 Duration.ofMillis(section.millis("idleTimeout", "10m", "10s", "7d")),
                 Duration.ofMillis(section.millis("drainTimeout", "6s", "100ms", "10m")),
-                Duration.ofMillis(section.millis("staleAfter", "2s", "500ms", "10m")));
+                Duration.ofMillis(section.millis("staleAfter", "2s", "1500ms", "10m")));
     }
 
     private static long megabytes(ConfigSection section, String key, long byDefault) throws ConfigException {
