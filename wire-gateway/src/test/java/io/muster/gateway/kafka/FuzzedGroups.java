@@ -5,6 +5,7 @@ import io.muster.core.GroupError;
 import io.muster.core.Response;
 import io.muster.gateway.coordinator.Coordinator;
 import io.muster.wire.CommandCodec;
+import java.util.EnumSet;
 import java.util.List;
 import java.util.Set;
 import java.util.concurrent.CompletableFuture;
@@ -13,7 +14,10 @@ import java.util.concurrent.CompletableFuture;
 final class FuzzedGroups implements Coordinator {
     static final String OWNED = "owned";
 
-    private static final GroupError[] ERRORS = GroupError.values();
+    /** All that have an answer. A superseded connection is closed instead, as {@code MemberRequestsTest} shows. */
+    private static final GroupError[] ERRORS =
+            EnumSet.complementOf(EnumSet.of(GroupError.CONNECTION_SUPERSEDED)).toArray(GroupError[]::new);
+
     private int turn;
     int commands;
 
