@@ -35,9 +35,10 @@ record CommitDecisions(GroupTypes types, ClaimRules claims, DraftedArrival draft
             return Optional.empty();
         }
         TreeSet<String> allowed = new TreeSet<>(delete.topics());
-        // During a migration some members are with the brokers or on their way, so any topic may have a reader.
-        boolean migrating = drafted.group().typed().migration().isUnderWay();
-        allowed.removeIf(topic -> migrating || logic.get().consumes(drafted.group(), topic));
+        TypedGroup group = drafted.group().typed();
+        boolean anyMayBeRead =
+                group.migration().hasMembersElsewhere(group.members().size());
+        allowed.removeIf(topic -> anyMayBeRead || logic.get().consumes(drafted.group(), topic));
         if (allowed.isEmpty() || claims.admitsDelete(drafted.draft(), drafted.index(), drafted.arrival(), delete)) {
             drafted.reply(new Response.TopicsAllowed(allowed));
         }

@@ -38,6 +38,15 @@ public record Migration(Stage stage, long sinceMillis, int generation, List<Stri
         return stage != Stage.NONE;
     }
 
+    /**
+     * Whether some members may be with the brokers or on their way there, so that the group does not show all subscriptions.
+     *
+     * @param members how many the group has now
+     */
+    public boolean hasMembersElsewhere(int members) {
+        return stage == Stage.HANDING_BACK ? members < returning.count() : isUnderWay();
+    }
+
     public boolean isAt(Stage other) {
         return stage == other;
     }
