@@ -13,7 +13,7 @@ import io.muster.core.Limits;
  *           1/16  commands that wait for a decision
  *           1/16  entries of the Raft logs
  *           1/32  the index of the Raft logs
- *           1/16  the gateway's caches
+ *           5/32  the gateway's caches, which are seldom full
  *           rest  decoded requests, decisions, and room for the collector
  * direct    12 MB per shard to write the log, and 1/8 of the heap each for the gateway's requests and replies
  * native    up to 3/16 of the heap for RocksDB

@@ -83,13 +83,14 @@ final class ShardRecovery {
         if (joining.isAlone()) {
             throw new IOException(
                     "shard " + shard + " cannot be opened, since " + reason
-                            + ", and no other node has the shard: put the data directory back as it was, or empty it to begin anew");
+                            + ", and no other node has the shard: put back the files that were moved or deleted; for a damaged log or a backup, see docs/recovery.md");
         }
         LOG.atError()
                 .addKeyValue("shard", shard)
                 .addKeyValue("reason", reason)
                 .addKeyValue("setAside", place.setAside(true))
-                .log("store and Raft log do not belong together; both were set aside and are fetched from the leader");
+                .log(
+                        "the store and the Raft log cannot be trusted; both were set aside and are fetched from the leader");
     }
 
     /** Gets what a shard lacks to be opened; returns when that is done, however long it takes. */

@@ -6,7 +6,7 @@ import org.slf4j.Logger;
 import org.slf4j.LoggerFactory;
 
 /**
- * Notices when a shard's thread stays in one step: one task, or one group's decision (ADR 1). It counts the ticks of another thread and
+ * Notices when a shard's thread stays in one step: one task, or one group's decision (ADR 14). It counts the ticks of another thread and
  * reads no clock, so a pause of the whole process is one tick. A thread that works through a backlog is not stuck.
  */
 public final class StuckThreadWatch {

@@ -49,7 +49,7 @@ final class TopologyConfiguration {
     }
 
     /**
-     * Limits stop growth, not a group that already runs: an earlier release may have assigned more tasks than they allow.
+     * A group to which an earlier release assigned more tasks than the limits allow goes on, as long as its topics do not grow.
      *
      * @param ifRunning the configuration for a group that was ready with this topology when its epoch was last raised
      */
