@@ -1,12 +1,12 @@
 package io.muster.node;
 
-import io.muster.core.MemberRequest;
 import io.muster.core.ClientInfo;
 import io.muster.core.Command;
 import io.muster.core.CommitCommand;
 import io.muster.core.ConsumerHeartbeat;
 import io.muster.core.GroupType;
 import io.muster.core.MemberHeartbeat;
+import io.muster.core.MemberRequest;
 import io.muster.core.Partitions;
 import io.muster.core.StreamsHeartbeat;
 import io.muster.core.Topology;
