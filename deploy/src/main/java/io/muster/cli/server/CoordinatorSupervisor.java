@@ -131,7 +131,7 @@ final class CoordinatorSupervisor implements AutoCloseable {
                 });
         try {
             // An election on a disk without any room would cost this node its stored term and vote (ADR 7).
-            if (disk.isWritable()) {
+            if (!attempt.hasEnded() && disk.isWritable()) {
                 running().ifPresent(Run::handOver);
             }
             attempt.close();
@@ -180,6 +180,11 @@ final class CoordinatorSupervisor implements AutoCloseable {
             } else {
                 fatalHandler.fatal(reason, cause);
             }
+        }
+
+        /** Waits for a failure that is being reported: the disk's watch wakes the supervisor before the run is marked. */
+        synchronized boolean hasEnded() {
+            return ended;
         }
 
         void close() {

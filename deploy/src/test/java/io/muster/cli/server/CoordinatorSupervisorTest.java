@@ -4,6 +4,7 @@ import static org.assertj.core.api.Assertions.assertThat;
 import static org.awaitility.Awaitility.await;
 
 import io.muster.disk.DiskLimits;
+import io.muster.disk.DiskState;
 import io.muster.disk.DiskWatch;
 import io.muster.node.StartException;
 import io.muster.raft.FatalHandler;
@@ -62,6 +63,24 @@ class CoordinatorSupervisorTest implements CoordinatorSupervisor.Run {
                                 "close",
                                 "start",
                                 "exit: the coordinator cannot resume after a full disk: the log is damaged"));
+    }
+
+    @Test
+    void failedRun_isNotHandedOver_evenIfTheStopBeginsBeforeItsFailureIsRecorded() {
+        // Given a listener that holds the failing thread up after the supervisor was woken
+        assertThat(supervisor.start()).succeedsWithin(LIMIT);
+        disk.listen(state -> {
+            if (state == DiskState.STOPPING) {
+                await().during(Duration.ofMillis(200)).atMost(LIMIT).until(() -> true);
+            }
+        });
+
+        // When
+        failures.fatal("the log cannot be written", new IOException("No space left on device"));
+
+        // Then
+        await().atMost(LIMIT).until(() -> events.contains("close"));
+        assertThat(events).startsWith("start", "close");
     }
 
     @Test
