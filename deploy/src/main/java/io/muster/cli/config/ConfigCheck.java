@@ -43,20 +43,21 @@ public record ConfigCheck(
 
     /** @param online whether to ask the brokers, which blocks for seconds if some are silent */
     public static ConfigCheck of(Path file, boolean online) {
+        List<String> warnings = new ArrayList<>();
         try {
-            MusterConfig config = ConfigFile.read(file);
+            MusterConfig config = ConfigFile.read(file, warnings::add);
             Optional<NodeMemory> memory = NodeMemory.of(config);
             Optional<String> tooLittle = memory.flatMap(NodeMemory::fault);
             if (tooLittle.isPresent()) {
                 throw new ConfigException(tooLittle.get());
             }
-            List<String> warnings = warningsOf(config);
+            warnings.addAll(warningsOf(config));
             memory.flatMap(NodeMemory::warning).ifPresent(warnings::add);
             return online && config.node().has(Role.GATEWAY)
                     ? withUpstream(config, warnings)
                     : new ConfigCheck(List.of(), warnings, UpstreamState.NOT_ASKED, "", List.of());
         } catch (ConfigException e) {
-            return new ConfigCheck(e.faults(), List.of(), UpstreamState.NOT_ASKED, "", List.of());
+            return new ConfigCheck(e.faults(), warnings, UpstreamState.NOT_ASKED, "", List.of());
         }
     }
 

@@ -24,6 +24,7 @@ import java.util.HashMap;
 import java.util.List;
 import java.util.Map;
 import java.util.Set;
+import java.util.function.Consumer;
 import java.util.regex.Pattern;
 
 /** Reads the configuration file and checks all of it. */
@@ -39,7 +40,20 @@ public final class ConfigFile {
 
     /** @throws ConfigException if the file cannot be used, with one line for each fault */
     public static MusterConfig read(Path file) throws ConfigException {
-        return read(new ConfigReading(YamlDocument.read(file)));
+        return read(file, warning -> {});
+    }
+
+    /**
+     * @param warnings gets one line for each thing that is probably not meant, even if the file has faults
+     * @throws ConfigException if the file cannot be used, with one line for each fault
+     */
+    public static MusterConfig read(Path file, Consumer<String> warnings) throws ConfigException {
+        ConfigReading reading = new ConfigReading(YamlDocument.read(file));
+        try {
+            return read(reading);
+        } finally {
+            reading.warnings().forEach(warnings);
+        }
     }
 
     static MusterConfig read(ConfigReading reading) throws ConfigException {

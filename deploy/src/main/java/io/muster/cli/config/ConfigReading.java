@@ -12,15 +12,16 @@ import java.util.SortedMap;
 import java.util.TreeMap;
 import java.util.TreeSet;
 
-/** What one pass over a configuration file has found: its faults, the keys that were read, and their values. */
+/** What one pass over a configuration file has found: its faults and warnings, the keys that were read, and their values. */
 final class ConfigReading {
     private final YamlDocument document;
-    private final List<Fault> faults = new ArrayList<>();
+    private final List<Finding> faults = new ArrayList<>();
+    private final List<Finding> warnings = new ArrayList<>();
     private final Map<String, ConfigKey> keys = new LinkedHashMap<>();
     private final Set<String> asked = new TreeSet<>();
     private final SortedMap<String, String> values = new TreeMap<>();
 
-    private record Fault(String path, int line, String message) {}
+    private record Finding(String path, int line, String message) {}
 
     ConfigReading(YamlDocument document) {
         this.document = document;
@@ -34,8 +35,18 @@ final class ConfigReading {
     void fault(String path, String message) {
         boolean follows = faults.stream().anyMatch(fault -> isWithin(path, fault.path()));
         if (!follows) {
-            faults.add(new Fault(path, document.lineOf(path), Printable.line(message)));
+            faults.add(new Finding(path, document.lineOf(path), Printable.line(message)));
         }
+    }
+
+    /** Notes what lets the node start, but is probably not meant. */
+    void warn(String path, String message) {
+        warnings.add(new Finding(path, document.lineOf(path), Printable.line(message)));
+    }
+
+    /** Each after the file's name and its line. */
+    List<String> warnings() {
+        return lines(warnings);
     }
 
     /** Whether the key, the sections around it and the keys within it have no fault so far. */
@@ -75,12 +86,16 @@ final class ConfigReading {
     /** @throws ConfigException with all faults, each after the file's name and its line */
     void requireNoFault() throws ConfigException {
         if (!faults.isEmpty()) {
-            throw new ConfigException(faults.stream()
-                    .sorted(Comparator.comparingInt(Fault::line))
-                    .map(fault ->
-                            document.name() + (fault.line() > 0 ? ":" + fault.line() : "") + ": " + fault.message())
-                    .toList());
+            throw new ConfigException(lines(faults));
         }
+    }
+
+    private List<String> lines(List<Finding> findings) {
+        return findings.stream()
+                .distinct()
+                .sorted(Comparator.comparingInt(Finding::line))
+                .map(each -> document.name() + (each.line() > 0 ? ":" + each.line() : "") + ": " + each.message())
+                .toList();
     }
 
     private static boolean isWithin(String path, String outer) {

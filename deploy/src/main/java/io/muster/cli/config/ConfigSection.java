@@ -219,6 +219,11 @@ final class ConfigSection {
         reading.fault(at(key), message);
     }
 
+    /** Notes a warning at a key, in a sentence of its own. {@code check-config} and the node's log show it. */
+    void warn(String key, String message) {
+        reading.warn(at(key), message);
+    }
+
     /** The result of the attempt; empty if it throws, which is then noted as a fault at the key. */
     <T> Optional<T> attempt(String key, Attempt<T> attempt) {
         try {

@@ -9,7 +9,10 @@ import io.muster.raft.SkippedEntry;
 import java.io.PrintWriter;
 import java.nio.charset.StandardCharsets;
 import java.nio.file.Path;
+import java.util.ArrayList;
+import java.util.List;
 import java.util.Set;
+import org.slf4j.LoggerFactory;
 import org.slf4j.bridge.SLF4JBridgeHandler;
 
 /** A node without the command line's parser, which takes a third of its start: for nodes that Muster starts itself. */
@@ -34,10 +37,12 @@ public final class NodeMain {
      */
     static int run(Path configFile, Set<SkippedEntry> skippedEntries, PrintWriter err) throws InterruptedException {
         try {
-            MusterConfig config = ConfigFile.read(configFile);
+            List<String> warnings = new ArrayList<>();
+            MusterConfig config = ConfigFile.read(configFile, warnings::add);
             if (config.monitoring().jsonLogs()) {
                 JsonLogLayout.install();
             }
+            warnings.forEach(warning -> LoggerFactory.getLogger(NodeMain.class).warn("{}", warning));
             // gRPC logs through java.util.logging, which would print its own format on standard error.
             SLF4JBridgeHandler.removeHandlersForRootLogger();
             SLF4JBridgeHandler.install();
