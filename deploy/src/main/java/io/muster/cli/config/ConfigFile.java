@@ -10,7 +10,6 @@ import io.muster.cli.config.MusterConfig.Upstream;
 import io.muster.core.CoordinatorConfig;
 import io.muster.gateway.netty.ConnectionLimits;
 import io.muster.gateway.netty.GatewayConfig.Advertise;
-import io.muster.gateway.upstream.JaasSyntax;
 import io.muster.gateway.upstream.UpstreamConfig.SharedRight;
 import io.muster.raft.RaftConfig;
 import java.net.URI;
@@ -235,23 +234,21 @@ public final class ConfigFile {
 
     private static Upstream upstream(ConfigSection section, Set<Role> roles) throws ConfigException {
         boolean needed = roles.contains(Role.GATEWAY) || section.has("bootstrapServers");
+        List<String> servers = section.has("bootstrapServers") ? section.strings("bootstrapServers") : List.of();
+        UpstreamProperties properties = UpstreamProperties.read(section, needed);
+        if (servers.isEmpty()) {
+            servers = needed && properties.bootstrapServers().isEmpty()
+                    ? section.strings("bootstrapServers")
+                    : properties.bootstrapServers();
+        }
         Upstream upstream = new Upstream(
-                needed ? section.strings("bootstrapServers") : List.of(),
-                section.texts("properties"),
+                servers,
+                properties.values(),
                 sharedRights(section),
                 section.millis("topicPollInterval", "2s", "100ms", "10m"),
                 section.millis("brokerRetention", "15m", "10s", "7d"),
                 section.integer("claimConnections", 500, 1, 10_000));
         section.requireNothingElse();
-        if (upstream.properties().containsKey("bootstrap.servers")) {
-            section.refuse("properties", "must not set bootstrap.servers: use upstream.bootstrapServers");
-        }
-        if (!JaasSyntax.isValid(upstream.properties())) {
-            section.fault(
-                    "properties.sasl.jaas.config",
-                    "upstream.properties: sasl.jaas.config must be one allowed login module,"
-                            + " written as: CLASS required key=\"value\";");
-        }
         for (String server : upstream.bootstrapServers()) {
             if (!BOOTSTRAP_SERVER.matcher(server).matches()) {
                 section.refuse("bootstrapServers", "must hold one host:port per entry, but holds '" + server + "'");

@@ -1,6 +1,7 @@
 package io.muster.cli.config;
 
 import io.muster.cli.text.Printable;
+import java.nio.file.Path;
 import java.util.ArrayList;
 import java.util.Collection;
 import java.util.Comparator;
@@ -15,6 +16,7 @@ import java.util.TreeSet;
 /** What one pass over a configuration file has found: its faults and warnings, the keys that were read, and their values. */
 final class ConfigReading {
     private final YamlDocument document;
+    private final ConfigVariables variables;
     private final List<Finding> faults = new ArrayList<>();
     private final List<Finding> warnings = new ArrayList<>();
     private final Map<String, ConfigKey> keys = new LinkedHashMap<>();
@@ -24,24 +26,33 @@ final class ConfigReading {
     private record Finding(String path, int line, String message) {}
 
     ConfigReading(YamlDocument document) {
+        this(document, System.getenv());
+    }
+
+    ConfigReading(YamlDocument document, Map<String, String> environment) {
         this.document = document;
+        this.variables = new ConfigVariables(Path.of(document.name()), environment);
     }
 
     ConfigSection root() {
-        return new ConfigSection("", document.tree(), this);
+        return new ConfigSection("", variables.resolve(document.tree(), this::fault), this);
+    }
+
+    ConfigVariables variables() {
+        return variables;
     }
 
     /** Notes a fault, unless the key or its section already has one: the second would follow from the first. */
     void fault(String path, String message) {
         boolean follows = faults.stream().anyMatch(fault -> isWithin(path, fault.path()));
         if (!follows) {
-            faults.add(new Finding(path, document.lineOf(path), Printable.line(message)));
+            faults.add(new Finding(path, document.lineOf(path), shown(path, message)));
         }
     }
 
     /** Notes what lets the node start, but is probably not meant. */
     void warn(String path, String message) {
-        warnings.add(new Finding(path, document.lineOf(path), Printable.line(message)));
+        warnings.add(new Finding(path, document.lineOf(path), shown(path, message)));
     }
 
     /** Each after the file's name and its line. */
@@ -96,6 +107,12 @@ final class ConfigReading {
                 .sorted(Comparator.comparingInt(Finding::line))
                 .map(each -> document.name() + (each.line() > 0 ? ":" + each.line() : "") + ": " + each.message())
                 .toList();
+    }
+
+    private String shown(String path, String message) {
+        return Printable.line(variables
+                .hidden()
+                .hideIn(message, key -> path.isEmpty() || isWithin(key, path) || isWithin(path, key)));
     }
 
     private static boolean isWithin(String path, String outer) {
