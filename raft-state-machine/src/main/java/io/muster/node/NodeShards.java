@@ -38,6 +38,7 @@ import io.muster.session.LocalShards;
 import io.muster.session.ShardLeadership;
 import java.io.IOException;
 import java.io.OutputStream;
+import java.time.InstantSource;
 import java.util.ArrayList;
 import java.util.HexFormat;
 import java.util.List;
@@ -93,7 +94,7 @@ public final class NodeShards implements LocalShards, LocalNode, AutoCloseable {
      *
      * @param fatalHandler called when a shard's thread fails: the process must end
      */
-    public NodeShards(NodeConfig config, FatalHandler fatalHandler) {
+    public NodeShards(NodeConfig config, InstantSource wallClock, FatalHandler fatalHandler) {
         this.nodeId = config.nodeId();
         this.takeOverClaims = config.takeOverClaims();
         int shards = config.cluster().shards();
@@ -107,7 +108,7 @@ public final class NodeShards implements LocalShards, LocalNode, AutoCloseable {
         ShardMemory memory = new ShardMemory(
                 plan.shardStateBytes(), plan.groupStateBytes(), new QueuedCommands(plan.queuedCommandBytes()));
         GroupEngine engine = newEngine();
-        Clock clock = new SystemClock();
+        Clock clock = new SystemClock(wallClock);
         IdSource ids = new RandomIds();
         ClusterIdentity founding = config.cluster().of(ids.freshId());
         for (int shard = 0; shard < shards; shard++) {

@@ -22,6 +22,7 @@ import io.muster.runtime.TimerService;
 import io.muster.runtime.TopicReport;
 import io.muster.storage.AppliedIndex;
 import io.muster.storage.InMemoryShardStore;
+import java.time.InstantSource;
 import java.util.List;
 import java.util.Set;
 import java.util.SortedSet;
@@ -49,7 +50,7 @@ final class ScratchShard implements ReplicatedLog, ShardAnnouncements {
                 new ShardPorts.UpstreamPorts((groupId, operation, report) -> claim(operation, report), this::watch),
                 this,
                 thread,
-                new SystemClock(),
+                new SystemClock(InstantSource.system()),
                 new RandomIds(),
                 new ClusterIdentity(NAME, NAME, 1, List.of(NAME)));
         this.leader = new ShardLeader(NUMBER, NodeShards.newEngine(), CoordinatorConfig.defaults(NAME), ports);

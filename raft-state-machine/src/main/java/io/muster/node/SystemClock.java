@@ -1,13 +1,14 @@
 package io.muster.node;
 
 import io.muster.runtime.Clock;
+import java.time.InstantSource;
 import java.util.concurrent.TimeUnit;
 
-/** The machine's clock. */
-final class SystemClock implements Clock {
+/** The machine's monotonic clock, and a wall clock. */
+record SystemClock(InstantSource wall) implements Clock {
     @Override
     public long wallMillis() {
-        return System.currentTimeMillis();
+        return wall.millis();
     }
 
     @Override

@@ -22,6 +22,7 @@ import java.io.IOException;
 import java.nio.file.Files;
 import java.nio.file.Path;
 import java.time.Duration;
+import java.time.InstantSource;
 import java.util.List;
 import java.util.Map;
 import java.util.Set;
@@ -246,6 +247,7 @@ final class LeaderSpreadTest {
         RatisNode raft = RatisNode.start(config, onFatal);
         NodeShards shards = new NodeShards(
                 new NodeConfig(id, new ClusterIdentity("test", "", 3, IDS), false, CoordinatorConfig.defaults("test")),
+                InstantSource.system(),
                 onFatal);
         SpreadingNode node =
                 new SpreadingNode(raft, shards, new LeaderSpread(raft, shards), new StuckShards(raft, shards));

@@ -7,22 +7,25 @@ import io.muster.cli.config.ConfigFile;
 import io.muster.cli.server.MusterServer;
 import io.muster.node.StartException;
 import java.nio.file.Path;
+import java.time.InstantSource;
 import java.util.List;
 import java.util.Set;
 import java.util.concurrent.CopyOnWriteArrayList;
 
 /** A node in the tests' JVM, where its classes are loaded and compiled already. It logs with the test. */
-final class EmbeddedNode implements AutoCloseable {
+public final class EmbeddedNode implements AutoCloseable {
     private final List<String> fatal = new CopyOnWriteArrayList<>();
     private final MusterServer server;
 
-    private EmbeddedNode(Path config) throws ConfigException {
-        this.server = new MusterServer(ConfigFile.read(config), Set.of(), (reason, cause) -> fatal.add(reason));
+    private EmbeddedNode(Path config, InstantSource wallClock) throws ConfigException {
+        this.server =
+                new MusterServer(ConfigFile.read(config), Set.of(), wallClock, (reason, cause) -> fatal.add(reason));
     }
 
-    static EmbeddedNode start(Path config) {
+    /** Returns when it takes connections. */
+    public static EmbeddedNode start(Path config, InstantSource wallClock) {
         try {
-            EmbeddedNode node = new EmbeddedNode(config);
+            EmbeddedNode node = new EmbeddedNode(config, wallClock);
             node.server.start();
             return node;
         } catch (ConfigException | StartException e) {

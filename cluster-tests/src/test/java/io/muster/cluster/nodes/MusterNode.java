@@ -17,6 +17,7 @@ import java.io.UncheckedIOException;
 import java.nio.file.Files;
 import java.nio.file.Path;
 import java.time.Duration;
+import java.time.InstantSource;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.concurrent.TimeUnit;
@@ -138,7 +139,7 @@ public final class MusterNode implements AutoCloseable {
     /** Starts it in this JVM, and returns when it takes connections. */
     void startEmbedded() {
         writeConfig();
-        embedded = EmbeddedNode.start(place.config());
+        embedded = EmbeddedNode.start(place.config(), InstantSource.system());
     }
 
     private void writeConfig() {

@@ -33,6 +33,7 @@ import java.io.IOException;
 import java.net.InetSocketAddress;
 import java.time.Duration;
 import java.time.Instant;
+import java.time.InstantSource;
 import java.util.EnumMap;
 import java.util.List;
 import java.util.Map;
@@ -74,6 +75,7 @@ final class CoordinatorNode implements AutoCloseable {
             Optional<Meters> meters,
             PidFile pidFile,
             Runnable stop,
+            InstantSource wallClock,
             FatalHandler fatalHandler) {}
 
     private CoordinatorNode(
@@ -89,6 +91,7 @@ final class CoordinatorNode implements AutoCloseable {
                         config.cluster().identity(),
                         config.cluster().takeOverClaims(),
                         config.coordinator()),
+                host.wallClock(),
                 host.fatalHandler());
         NodeIdentity identity = membership.identity();
         AdminPeers peers = new AdminPeers(List.of(), config.cluster().credentials());

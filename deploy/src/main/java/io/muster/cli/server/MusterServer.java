@@ -16,6 +16,7 @@ import io.muster.rpc.transport.DaemonThreads;
 import io.muster.security.ClusterTls;
 import java.net.InetSocketAddress;
 import java.time.Duration;
+import java.time.InstantSource;
 import java.util.Map;
 import java.util.Optional;
 import java.util.Set;
@@ -36,6 +37,7 @@ public final class MusterServer {
 
     private final MusterConfig config;
     private final Set<SkippedEntry> skippedEntries;
+    private final InstantSource wallClock;
     private final FatalHandler fatalHandler;
     private final CompletableFuture<Boolean> started = new CompletableFuture<>();
     private final CountDownLatch stopped = new CountDownLatch(1);
@@ -56,6 +58,13 @@ public final class MusterServer {
      * @param fatalHandler called once, after the reason is logged, if the node must not go on. {@link #stop} does nothing from then on
      */
     public MusterServer(MusterConfig config, Set<SkippedEntry> skippedEntries, FatalHandler fatalHandler) {
+        this(config, skippedEntries, InstantSource.system(), fatalHandler);
+    }
+
+    /** @param wallClock dates the groups' history, and decides when it and their freezes expire */
+    public MusterServer(
+            MusterConfig config, Set<SkippedEntry> skippedEntries, InstantSource wallClock, FatalHandler fatalHandler) {
+        this.wallClock = wallClock;
         this.fatalHandler = fatalHandler;
         this.config = config;
         this.skippedEntries = Set.copyOf(skippedEntries);
@@ -112,7 +121,8 @@ public final class MusterServer {
             return;
         }
         CoordinatorNode node = CoordinatorNode.open(
-                config, new CoordinatorNode.Host(skippedEntries, meters, lock, this::stopOnceStarted, this::fatal));
+                config,
+                new CoordinatorNode.Host(skippedEntries, meters, lock, this::stopOnceStarted, wallClock, this::fatal));
         coordinator = node;
         node.addChecks(readiness);
         if (node.endsStartWithin(GATEWAY_DELAY)) {

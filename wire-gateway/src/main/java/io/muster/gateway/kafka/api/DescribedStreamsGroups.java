@@ -1,10 +1,12 @@
 package io.muster.gateway.kafka.api;
 
+import io.muster.core.Bytes;
 import io.muster.core.Endpoint;
 import io.muster.core.GroupDescription;
 import io.muster.core.Partitions;
 import io.muster.core.TaskAssignment;
 import io.muster.core.Topology;
+import java.nio.ByteBuffer;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.SortedMap;
@@ -17,12 +19,18 @@ import org.apache.kafka.common.message.StreamsGroupDescribeResponseData.Subtopol
 import org.apache.kafka.common.message.StreamsGroupDescribeResponseData.TaskIds;
 import org.apache.kafka.common.message.StreamsGroupDescribeResponseData.TaskOffset;
 import org.apache.kafka.common.message.StreamsGroupDescribeResponseData.TopicInfo;
+import org.apache.kafka.common.message.StreamsGroupDescribeResponseData.TopologyDescription;
+import org.apache.kafka.common.protocol.ByteBufferAccessor;
 
 /** Streams groups as StreamsGroupDescribe writes them. */
-final class DescribedStreamsGroups {
+public final class DescribedStreamsGroups {
+    private static final byte NOT_STORED = 1;
+    private static final byte AVAILABLE = 3;
+
     private DescribedStreamsGroups() {}
 
-    static DescribedGroup group(GroupDescription.Streams group) {
+    /** The fields of version 0. */
+    public static DescribedGroup group(GroupDescription.Streams group) {
         DescribedGroup described = new DescribedGroup()
                 .setGroupId(group.groupId())
                 .setGroupState(group.state().kafkaName())
@@ -33,6 +41,16 @@ final class DescribedStreamsGroups {
                         .toList());
         Topology topology = group.topology();
         return topology == null ? described : described.setTopology(topology(topology));
+    }
+
+    /** The stored bytes are the request's, whose schema is the same. */
+    public static DescribedGroup withDescription(DescribedGroup described, Bytes stored) {
+        if (stored.equals(Bytes.EMPTY)) {
+            return described.setTopologyDescriptionStatus(NOT_STORED);
+        }
+        TopologyDescription description = new TopologyDescription();
+        description.read(new ByteBufferAccessor(ByteBuffer.wrap(stored.toArray())), (short) 1);
+        return described.setTopologyDescription(description).setTopologyDescriptionStatus(AVAILABLE);
     }
 
     private static StreamsGroupDescribeResponseData.Topology topology(Topology topology) {

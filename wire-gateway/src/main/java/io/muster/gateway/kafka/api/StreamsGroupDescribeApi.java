@@ -1,6 +1,5 @@
 package io.muster.gateway.kafka.api;
 
-import io.muster.core.Bytes;
 import io.muster.core.GroupDescription;
 import io.muster.core.GroupType;
 import io.muster.gateway.coordinator.Coordinator;
@@ -11,23 +10,17 @@ import io.muster.gateway.kafka.KafkaRequest;
 import io.muster.gateway.kafka.MalformedRequestException;
 import io.muster.gateway.kafka.Route;
 import io.muster.gateway.kafka.order.Concern;
-import java.nio.ByteBuffer;
 import java.util.List;
 import java.util.Optional;
 import org.apache.kafka.common.message.StreamsGroupDescribeRequestData;
 import org.apache.kafka.common.message.StreamsGroupDescribeResponseData;
 import org.apache.kafka.common.message.StreamsGroupDescribeResponseData.DescribedGroup;
-import org.apache.kafka.common.message.StreamsGroupDescribeResponseData.TopologyDescription;
 import org.apache.kafka.common.protocol.ApiKeys;
 import org.apache.kafka.common.protocol.ApiMessage;
-import org.apache.kafka.common.protocol.ByteBufferAccessor;
 import org.apache.kafka.common.protocol.Errors;
 
 /** StreamsGroupDescribe (KIP-1071). */
 final class StreamsGroupDescribeApi implements Api {
-    private static final byte NOT_STORED = 1;
-    private static final byte AVAILABLE = 3;
-
     private final DescribePipeline<GroupDescription.Streams> pipeline;
 
     StreamsGroupDescribeApi(Coordinator coordinator) {
@@ -85,16 +78,8 @@ final class StreamsGroupDescribeApi implements Api {
             return described;
         }
         described.setAssignorName(group.assignorName());
-        return asked.includeTopologyDescription() ? withDescription(described, group.topologyDescription()) : described;
-    }
-
-    /** The stored bytes are the request's, whose schema is the same. */
-    private static DescribedGroup withDescription(DescribedGroup described, Bytes stored) {
-        if (stored.equals(Bytes.EMPTY)) {
-            return described.setTopologyDescriptionStatus(NOT_STORED);
-        }
-        TopologyDescription description = new TopologyDescription();
-        description.read(new ByteBufferAccessor(ByteBuffer.wrap(stored.toArray())), (short) 1);
-        return described.setTopologyDescription(description).setTopologyDescriptionStatus(AVAILABLE);
+        return asked.includeTopologyDescription()
+                ? DescribedStreamsGroups.withDescription(described, group.topologyDescription())
+                : described;
     }
 }
