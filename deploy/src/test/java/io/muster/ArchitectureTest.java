@@ -166,6 +166,16 @@ final class ArchitectureTest {
             .resideInAPackage("io.muster.rpc");
 
     @ArchTest
+    static final ArchRule formatOne_isKnownToDataFormatOnly = noClasses()
+            .that()
+            .resideOutsideOfPackage("io.muster.formatone")
+            .and()
+            .doNotHaveFullyQualifiedName("io.muster.node.DataFormat")
+            .should()
+            .dependOnClassesThat()
+            .resideInAPackage("io.muster.formatone");
+
+    @ArchTest
     static final ArchRule wire_translatesOnly = noClasses()
             .that()
             .resideInAPackage(WIRE)

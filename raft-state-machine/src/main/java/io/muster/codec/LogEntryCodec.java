@@ -15,6 +15,9 @@ import io.muster.storage.StoreBatch;
 
 /** Encodes a leader's decisions as a log entry, and decodes an entry into store writes. Only the leader encodes records. */
 public final class LogEntryCodec {
+    /** Field 3 with the wire type of a message, which {@code Entry} skips. It holds an empty field 4. */
+    private static final byte[] STOP_MARK = {0x1a, 0x02, 0x22, 0x00};
+
     private LogEntryCodec() {}
 
     /** Encodes a leader's decisions. */
@@ -35,6 +38,14 @@ public final class LogEntryCodec {
         }
         entry.batches().forEach(batch -> message.addBatches(encode(batch, entry.token())));
         return message.build().toByteArray();
+    }
+
+    /**
+     * Makes a node of data format 1 stop at this encoded entry, which it would otherwise apply as an empty one. It reads the mark as a
+     * record of an unknown kind. Every later release ignores the mark (ADR 21).
+     */
+    public static byte[] withStopMark(byte[] entry) {
+        return Keys.join(entry, STOP_MARK);
     }
 
     /** The highest level that one of its records needs. */

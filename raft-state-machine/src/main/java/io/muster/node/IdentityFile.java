@@ -21,7 +21,7 @@ import java.util.stream.Stream;
  * there is of use to no other node, and a configuration that was edited does not change it.
  */
 final class IdentityFile {
-    private static final String NAME = "identity.json";
+    static final String NAME = "identity.json";
     private static final ObjectMapper MAPPER = new ObjectMapper().enable(SerializationFeature.INDENT_OUTPUT);
 
     private final Path directory;
@@ -98,8 +98,9 @@ final class IdentityFile {
         }
     }
 
-    /** Must succeed before anything else of the node is stored. */
+    /** Also records the data format. Must succeed before anything else of the node is stored. */
     void writeIfMissing() throws StartException {
+        DataFormat.record(directory);
         Path file = directory.resolve(NAME);
         try {
             if (!Files.exists(file)) {

@@ -20,6 +20,7 @@ import java.nio.file.Path;
 import java.time.Instant;
 import java.util.ArrayList;
 import java.util.List;
+import java.util.Optional;
 import java.util.concurrent.atomic.AtomicInteger;
 import java.util.stream.Stream;
 
@@ -65,7 +66,7 @@ public final class Recovery implements AutoCloseable {
         SurvivingShards shards = SurvivingShards.read(config.dataDirectory(), config.cluster());
         try {
             Recovery recovery = new Recovery(config, shards);
-            var unused = IdentityFile.check(config, recovery.after);
+            var unused = IdentityFile.read(config, recovery.after);
             return recovery;
         } catch (IOException | StartException | RuntimeException e) {
             shards.close();
@@ -73,8 +74,12 @@ public final class Recovery implements AutoCloseable {
         }
     }
 
+    /** Migrated data has entries, but no identity until it has had a leader. */
     private ClusterIdentity oldIdentity() throws StartException {
         ClusterIdentity stored = StoredRecords.identity(shards.store(0))
+                .or(() -> StoredRecords.featureLevel(shards.store(0)) > FeatureLevel.FIRST
+                        ? Optional.of(config.cluster().of(new RandomIds().freshId()))
+                        : Optional.empty())
                 .orElseThrow(() -> new StartException("this node has never been part of a working cluster", null));
         if (stored.shards() != config.cluster().shards()) {
             throw new StartException(

@@ -13,11 +13,11 @@ import java.util.List;
 import java.util.stream.Stream;
 
 /** Directories as wholes: listed, deleted, forced to the disk. What fails is an {@link IOException} in every case. */
-final class FileTrees {
+public final class FileTrees {
     private FileTrees() {}
 
     /** The entries of a directory, by name; none if it does not exist. */
-    static List<Path> list(Path directory) throws IOException {
+    public static List<Path> list(Path directory) throws IOException {
         if (!Files.isDirectory(directory)) {
             return List.of();
         }
@@ -35,14 +35,14 @@ final class FileTrees {
     }
 
     /** Deletes a directory with all that it holds, if it exists. */
-    static void delete(Path tree) throws IOException {
+    public static void delete(Path tree) throws IOException {
         for (Path path : deepestFirst(tree)) {
             Files.deleteIfExists(path);
         }
     }
 
     /** Returns when all files and names below a directory, and its own, are on the disk. */
-    static void force(Path tree) throws IOException {
+    public static void force(Path tree) throws IOException {
         for (Path path : deepestFirst(tree)) {
             forceOne(path);
         }
@@ -53,12 +53,19 @@ final class FileTrees {
     }
 
     /** Writes a file durably: a crash leaves the old content or the new one. */
-    static void replace(Path file, byte[] content) throws IOException {
+    public static void replace(Path file, byte[] content) throws IOException {
         Path unfinished = file.resolveSibling(file.getFileName() + ".tmp");
         Files.write(unfinished, content);
         forceOne(unfinished);
         Files.move(unfinished, file, StandardCopyOption.ATOMIC_MOVE);
         force(file);
+    }
+
+    /** Renames a file or directory atomically, and returns when both its old and its new parent are on the disk. */
+    public static void move(Path from, Path to) throws IOException {
+        Files.move(from, to, StandardCopyOption.ATOMIC_MOVE);
+        forceOne(to.toAbsolutePath().resolveSibling("."));
+        forceOne(from.toAbsolutePath().resolveSibling("."));
     }
 
     private static List<Path> deepestFirst(Path tree) throws IOException {

@@ -8,6 +8,8 @@ import java.util.List;
 import java.util.Optional;
 import java.util.OptionalLong;
 import java.util.function.Consumer;
+import java.util.function.Function;
+import java.util.function.Predicate;
 import java.util.regex.Matcher;
 import java.util.regex.Pattern;
 import org.apache.ratis.proto.RaftProtos.LogEntryProto;
@@ -106,14 +108,31 @@ final class LogOnDisk {
 
     /** The last entry; empty if there is none. Reads a segment or two. */
     Optional<TermIndex> last() throws IOException {
+        return last(entry -> true).map(TermIndex::valueOf);
+    }
+
+    /** The last entry that passes the test. */
+    Optional<LogEntryProto> last(Predicate<LogEntryProto> test) throws IOException {
         for (int i = segments.size() - 1; i >= 0; i--) {
-            @Nullable TermIndex[] last = {null};
-            segments.get(i).open().read(entry -> last[0] = TermIndex.valueOf(entry));
+            @Nullable LogEntryProto[] last = {null};
+            segments.get(i).open().read(entry -> last[0] = test.test(entry) ? entry : last[0]);
             if (last[0] != null) {
                 return Optional.of(last[0]);
             }
         }
         return Optional.empty();
+    }
+
+    /** Writes segments of the same names with changed entries, and returns the number of entries. A torn tail is left out. */
+    long copyTo(Path directory, Function<LogEntryProto, LogEntryProto> change) throws IOException {
+        long count = 0;
+        for (Segment segment : segments) {
+            List<LogEntryProto> entries = new ArrayList<>();
+            segment.open().read(entry -> entries.add(change.apply(entry)));
+            SegmentFile.write(directory.resolve(segment.path().getFileName()), entries);
+            count += entries.size();
+        }
+        return count;
     }
 
     /** Visits the entries after this index, in order. A torn tail is left out. */

@@ -24,8 +24,9 @@ import org.slf4j.LoggerFactory;
  */
 final class RaftPortGuard implements ServerInterceptor {
     private static final Logger LOG = LoggerFactory.getLogger(RaftPortGuard.class);
-    private static final Set<String> SERVICES = Set.of(
-            "ratis.grpc.RaftServerProtocolService", "ratis.grpc.RaftClientProtocolService", "muster.raft.JoinService");
+    private static final String RAFT_SERVICE = "ratis.grpc.RaftServerProtocolService";
+    private static final Set<String> SERVICES =
+            Set.of(RAFT_SERVICE, "ratis.grpc.RaftClientProtocolService", "muster.raft.JoinService");
 
     private final @Nullable ClusterCredentials credentials;
     private final String nodeId;
@@ -59,7 +60,7 @@ final class RaftPortGuard implements ServerInterceptor {
         // The directory of nodes is how a node finds out that it no longer belongs here.
         boolean asksForNodes =
                 call.getMethodDescriptor().getFullMethodName().equals(JoinCalls.NODES.getFullMethodName());
-        Optional<String> mismatch = asksForNodes ? Optional.empty() : mismatch(headers);
+        Optional<String> mismatch = asksForNodes ? Optional.empty() : mismatch(service, headers);
         return mismatch.isPresent()
                 ? refuse(call, Status.FAILED_PRECONDITION.withDescription(mismatch.get()), mismatch.get())
                 : next.startCall(call, headers);
@@ -71,9 +72,13 @@ final class RaftPortGuard implements ServerInterceptor {
                 .isPresent();
     }
 
-    /** The caller is authenticated, but it means another node, or another cluster with the same credentials. */
-    private Optional<String> mismatch(Metadata headers) {
+    /** The caller is authenticated, but it means no node, another node, or another cluster with the same credentials. */
+    private Optional<String> mismatch(String service, Metadata headers) {
         String meant = headers.get(RaftCallHeaders.NODE);
+        if (meant == null && service.equals(RAFT_SERVICE)) {
+            return Optional.of(
+                    "the caller names no node, so it runs a release of data format 1: stop it and upgrade it");
+        }
         if (meant != null && !meant.equals(nodeId)) {
             return Optional.of("this is node " + nodeId + ", not " + meant + ": the addresses under nodes differ");
         }

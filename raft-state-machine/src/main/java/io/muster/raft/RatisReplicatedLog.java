@@ -47,7 +47,7 @@ final class RatisReplicatedLog implements ReplicatedLog {
 
     @Override
     public CompletableFuture<ProposalOutcome> propose(LogEntry entry) {
-        byte[] bytes = LogEntryCodec.encode(entry);
+        byte[] bytes = encode(entry);
         if (bytes.length > Limits.DEFAULT.entryBytes()) {
             return CompletableFuture.completedFuture(new TooLarge(bytes.length, Limits.DEFAULT.entryBytes()));
         }
@@ -65,6 +65,12 @@ final class RatisReplicatedLog implements ReplicatedLog {
             }
             return outcome;
         });
+    }
+
+    /** The entry with the claim mark is the first of a leadership. */
+    private static byte[] encode(LogEntry entry) {
+        byte[] bytes = LogEntryCodec.encode(entry);
+        return entry.change().claimMark().isEmpty() ? bytes : LogEntryCodec.withStopMark(bytes);
     }
 
     private static ProposalOutcome outcome(

@@ -1,11 +1,15 @@
 package io.muster.raft;
 
+import java.io.BufferedOutputStream;
+import java.io.ByteArrayOutputStream;
 import java.io.IOException;
+import java.io.OutputStream;
 import java.nio.ByteBuffer;
 import java.nio.charset.StandardCharsets;
 import java.nio.file.Files;
 import java.nio.file.Path;
 import java.util.Arrays;
+import java.util.List;
 import java.util.Optional;
 import java.util.function.Consumer;
 import java.util.zip.CRC32C;
@@ -47,6 +51,23 @@ final class SegmentFile {
             end--;
         }
         this.dataEnd = end;
+    }
+
+    /** Writes a segment with these entries. */
+    static void write(Path file, List<LogEntryProto> entries) throws IOException {
+        try (OutputStream out = new BufferedOutputStream(Files.newOutputStream(file))) {
+            out.write(HEADER);
+            for (LogEntryProto entry : entries) {
+                ByteArrayOutputStream frame = new ByteArrayOutputStream();
+                entry.writeDelimitedTo(frame);
+                CRC32C checksum = new CRC32C();
+                checksum.update(frame.toByteArray());
+                frame.writeTo(out);
+                out.write(ByteBuffer.allocate(CHECKSUM_BYTES)
+                        .putInt((int) checksum.getValue())
+                        .array());
+            }
+        }
     }
 
     /** Visits the entries up to the first that is missing or damaged, and returns where that one is. */

@@ -6,6 +6,7 @@ import java.io.IOException;
 import java.nio.file.Files;
 import java.nio.file.Path;
 import java.nio.file.StandardCopyOption;
+import java.util.List;
 import java.util.Properties;
 import java.util.UUID;
 import org.apache.ratis.proto.RaftProtos.LogEntryProto;
@@ -88,12 +89,27 @@ final class ShardPlace {
 
     /** The index of the last configuration entry that was applied here; -1 if that is unknown. */
     long configurationIndex() throws IOException {
+        LogEntryProto entry = configuration();
+        return entry.hasConfigurationEntry() ? entry.getIndex() : -1;
+    }
+
+    /** The last configuration entry that was applied here; an entry without a configuration if that is unknown. */
+    LogEntryProto configuration() throws IOException {
         Path file = log().resolve(CONFIGURATION);
         try {
-            LogEntryProto entry = LogEntryProto.parseFrom(Files.exists(file) ? Files.readAllBytes(file) : new byte[0]);
-            return entry.hasConfigurationEntry() ? entry.getIndex() : -1;
+            return LogEntryProto.parseFrom(Files.exists(file) ? Files.readAllBytes(file) : new byte[0]);
         } catch (InvalidProtocolBufferException unreadable) {
-            return -1;
+            return LogEntryProto.getDefaultInstance();
+        }
+    }
+
+    /** Copies the term, the vote and the configuration, as far as they are there. */
+    void copyMetadataTo(ShardPlace target) throws IOException {
+        Files.createDirectories(target.log());
+        for (String file : List.of(METADATA, CONFIGURATION)) {
+            if (Files.exists(log().resolve(file))) {
+                Files.copy(log().resolve(file), target.log().resolve(file));
+            }
         }
     }
 

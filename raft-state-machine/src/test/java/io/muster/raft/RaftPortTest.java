@@ -168,6 +168,11 @@ final class RaftPortTest {
     }
 
     @Test
+    void nodeOfDataFormatOne_whichNamesNoNode_isRefused() throws IOException {
+        assertThat(vote(new Metadata())).isEqualTo(Status.Code.FAILED_PRECONDITION);
+    }
+
+    @Test
     void entryThatTheLogCannotHold_isNotProposed_andTheLeaderStays() {
         awaitLeader();
         long before = term.get();

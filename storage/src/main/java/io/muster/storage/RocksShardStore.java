@@ -39,6 +39,7 @@ public final class RocksShardStore implements ShardStore {
     private static final long DEFAULT_BUFFER_BYTES = 16L << 20;
 
     private final Path directory;
+    private final boolean readOnly;
     private final LRUCache cache;
     private final Options options;
     private final WriteOptions writeOptions;
@@ -53,11 +54,12 @@ public final class RocksShardStore implements ShardStore {
     private boolean flushingAhead;
     private boolean closed;
 
-    private RocksShardStore(Path directory, long bufferBytes) throws RocksDBException {
+    private RocksShardStore(Path directory, long bufferBytes, boolean readOnly) throws RocksDBException {
         this.directory = directory;
+        this.readOnly = readOnly;
         this.cache = new LRUCache(bufferBytes);
         this.options = new Options()
-                .setCreateIfMissing(true)
+                .setCreateIfMissing(!readOnly)
                 .setWriteBufferSize(bufferBytes)
                 .setAtomicFlush(true)
                 .setKeepLogFileNum(2)
@@ -65,7 +67,9 @@ public final class RocksShardStore implements ShardStore {
                 .setTableFormatConfig(new org.rocksdb.BlockBasedTableConfig().setBlockCache(cache));
         this.writeOptions = new WriteOptions().setDisableWAL(true);
         try {
-            this.db = RocksDB.open(options, directory.toString());
+            this.db = readOnly
+                    ? RocksDB.openReadOnly(options, directory.toString())
+                    : RocksDB.open(options, directory.toString());
         } catch (RocksDBException e) {
             closeOptions();
             throw e;
@@ -84,10 +88,26 @@ public final class RocksShardStore implements ShardStore {
 
     /** @param bufferBytes the size of each of the two memtables, and of the block cache */
     public static RocksShardStore open(Path directory, long bufferBytes) {
+        return open(directory, bufferBytes, false);
+    }
+
+    /** Whether a store was completely created in this directory. */
+    public static boolean exists(Path directory) {
+        return Files.exists(directory.resolve("CURRENT"));
+    }
+
+    /** Opens a store that {@link #exists}, or a checkpoint, without changing any file. Writes to it fail. */
+    public static RocksShardStore openReadOnly(Path directory) {
+        return open(directory, DEFAULT_BUFFER_BYTES, true);
+    }
+
+    private static RocksShardStore open(Path directory, long bufferBytes, boolean readOnly) {
         RocksLibrary.load();
         try {
-            Files.createDirectories(directory);
-            RocksShardStore store = new RocksShardStore(directory, bufferBytes);
+            if (!readOnly) {
+                Files.createDirectories(directory);
+            }
+            RocksShardStore store = new RocksShardStore(directory, bufferBytes, readOnly);
             store.readOwnKeys();
             return store;
         } catch (IOException e) {
@@ -113,7 +133,9 @@ public final class RocksShardStore implements ShardStore {
         try {
             byte[] format = db.get(FORMAT_KEY);
             if (format == null) {
-                db.put(writeOptions, FORMAT_KEY, number(FORMAT_VERSION));
+                if (!readOnly) {
+                    db.put(writeOptions, FORMAT_KEY, number(FORMAT_VERSION));
+                }
             } else {
                 long version = own(format, Long.BYTES).getLong();
                 if (version > FORMAT_VERSION) {
@@ -328,7 +350,9 @@ public final class RocksShardStore implements ShardStore {
             }
             closed = true;
             try {
-                flush();
+                if (!readOnly) {
+                    flush();
+                }
             } finally {
                 db.close();
                 closeOptions();

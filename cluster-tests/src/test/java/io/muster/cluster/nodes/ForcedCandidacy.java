@@ -41,6 +41,7 @@ public final class ForcedCandidacy {
                 .setLeaderLastEntry(TermIndex.valueOf(before.getTerm(), 0).toProto())
                 .build();
         Metadata headers = new Metadata();
+        headers.put(Metadata.Key.of("muster-node", Metadata.ASCII_STRING_MARSHALLER), node.id());
         headers.put(
                 Metadata.Key.of("muster-token", Metadata.ASCII_STRING_MARSHALLER),
                 new ClusterSecret(MusterLayout.SECRET).token(ClusterSecret.Port.RAFT));

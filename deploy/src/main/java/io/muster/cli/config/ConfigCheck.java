@@ -4,6 +4,7 @@ import io.muster.cli.config.MusterConfig.Role;
 import io.muster.gateway.kafka.AddressScheme;
 import io.muster.gateway.upstream.UpstreamProbe;
 import io.muster.gateway.upstream.UpstreamProbe.BrokerAnswer;
+import io.muster.node.StartException;
 import io.muster.rpc.transport.DaemonThreads;
 import java.nio.file.Path;
 import java.util.ArrayList;
@@ -52,12 +53,24 @@ public record ConfigCheck(
                 throw new ConfigException(tooLittle.get());
             }
             warnings.addAll(warningsOf(config));
+            checkDataFormat(config, warnings);
             memory.flatMap(NodeMemory::warning).ifPresent(warnings::add);
             return online && config.node().has(Role.GATEWAY)
                     ? withUpstream(config, warnings)
                     : new ConfigCheck(List.of(), warnings, UpstreamState.NOT_ASKED, "", List.of());
         } catch (ConfigException e) {
             return new ConfigCheck(e.faults(), warnings, UpstreamState.NOT_ASKED, "", List.of());
+        }
+    }
+
+    private static void checkDataFormat(MusterConfig config, List<String> warnings) throws ConfigException {
+        try {
+            if (config.needsMigration()) {
+                warnings.add("node.dataDirectory: " + config.node().dataDirectory()
+                        + " is in format 1. 'muster server' will migrate it; stop all nodes first");
+            }
+        } catch (StartException e) {
+            throw new ConfigException("node.dataDirectory: " + e.getMessage());
         }
     }
 

@@ -8,7 +8,11 @@ import io.muster.gateway.netty.TlsConfig;
 import io.muster.gateway.upstream.BrokerWatchConfig;
 import io.muster.gateway.upstream.UpstreamConfig;
 import io.muster.gateway.upstream.UpstreamConfig.SharedRight;
+import io.muster.node.DataFormat;
+import io.muster.node.MembershipConfig;
+import io.muster.node.StartException;
 import io.muster.raft.RaftConfig;
+import io.muster.raft.RaftMember;
 import io.muster.runtime.ClusterIdentity;
 import io.muster.security.ClusterCredentials;
 import java.net.InetSocketAddress;
@@ -167,6 +171,31 @@ public record MusterConfig(
                 .filter(each -> each.id().equals(node.id()))
                 .findFirst()
                 .orElseThrow(() -> new IllegalStateException("node " + node.id() + " is not in the list of nodes"));
+    }
+
+    /** What has to match the data directory; only of a coordinator. */
+    public MembershipConfig membership() {
+        return new MembershipConfig(
+                node.id(),
+                node.dataDirectory(),
+                cluster.identity(),
+                cluster.nodes().stream()
+                        .map(each -> new RaftMember(
+                                each.id(), each.raft().toString(), each.rpc().toString()))
+                        .toList());
+    }
+
+    /**
+     * Recognises the format of the data directory, and writes nothing.
+     *
+     * @throws StartException if this node must not write there
+     */
+    public boolean needsMigration() throws StartException {
+        if (node.has(Role.COORDINATOR)) {
+            return new DataFormat(membership()).needsMigration();
+        }
+        var unused = DataFormat.isRecorded(node.dataDirectory());
+        return false;
     }
 
     /** How this process reaches the brokers; only if it has bootstrap servers, as every gateway does. */

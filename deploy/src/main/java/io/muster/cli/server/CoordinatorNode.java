@@ -9,14 +9,12 @@ import io.muster.disk.DiskWatch;
 import io.muster.gateway.metrics.Meters;
 import io.muster.gateway.upstream.GroupOffsetReader;
 import io.muster.node.ClusterMembership;
-import io.muster.node.MembershipConfig;
 import io.muster.node.NodeConfig;
 import io.muster.node.NodeShards;
 import io.muster.node.RefusalFile;
 import io.muster.node.StartException;
 import io.muster.raft.FatalHandler;
 import io.muster.raft.RaftConfig;
-import io.muster.raft.RaftMember;
 import io.muster.raft.SkippedEntry;
 import io.muster.rpc.AdminService;
 import io.muster.rpc.CoordinatorService;
@@ -119,7 +117,7 @@ final class CoordinatorNode implements AutoCloseable {
         requireRaftPort(config);
         Ports.requireFree("nodes[" + self.id() + "].rpc", config.bound(self.rpc()));
         DiskWatch disk = measureDisk(config);
-        ClusterMembership membership = ClusterMembership.check(membershipConfig(config));
+        ClusterMembership membership = ClusterMembership.check(config.membership());
         RpcServer server = listen(config, membership);
         try {
             return new CoordinatorNode(config, membership, disk, server, host);
@@ -186,14 +184,6 @@ final class CoordinatorNode implements AutoCloseable {
         disk.listen(state -> server.setServing(state != DiskState.STOPPING));
     }
 
-    static MembershipConfig membershipConfig(MusterConfig config) {
-        return new MembershipConfig(
-                config.node().id(),
-                config.node().dataDirectory(),
-                config.cluster().identity(),
-                members(config));
-    }
-
     private static DiskWatch measureDisk(MusterConfig config) throws StartException {
         try {
             return DiskWatch.of(
@@ -217,20 +207,13 @@ final class CoordinatorNode implements AutoCloseable {
         }
     }
 
-    private static List<RaftMember> members(MusterConfig config) {
-        return config.cluster().nodes().stream()
-                .map(node -> new RaftMember(
-                        node.id(), node.raft().toString(), node.rpc().toString()))
-                .toList();
-    }
-
     private static RaftConfig raftConfig(MusterConfig config, Set<SkippedEntry> skippedEntries) {
         return new RaftConfig(
                 new RaftConfig.Cluster(
                         config.cluster().name(),
                         config.cluster().shards(),
                         config.cluster().credentials(),
-                        members(config)),
+                        config.membership().members()),
                 new RaftConfig.Self(
                         config.node().id(),
                         config.node().dataDirectory(),

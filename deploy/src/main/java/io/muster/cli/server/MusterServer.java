@@ -8,6 +8,7 @@ import io.muster.cli.monitoring.MonitoringServer;
 import io.muster.cli.monitoring.Readiness;
 import io.muster.codec.NewerLevelException;
 import io.muster.gateway.metrics.Meters;
+import io.muster.node.DataFormat;
 import io.muster.node.StartException;
 import io.muster.node.WarmUp;
 import io.muster.raft.FatalHandler;
@@ -77,10 +78,15 @@ public final class MusterServer {
         if (config.cluster().credentials() instanceof ClusterTls tls) {
             ExpiryWarning.start(tls.expiry());
         }
+        boolean oldFormat = config.needsMigration();
         PidFile lock = PidFile.take(config.node().dataDirectory());
         pidFile = lock;
         try {
-            startRoles(startMonitoring(), lock);
+            Optional<Meters> meters = startMonitoring();
+            if (oldFormat) {
+                new DataFormat(config.membership()).migrate(config.cluster().credentials());
+            }
+            startRoles(meters, lock);
         } catch (StartException | RuntimeException e) {
             stop();
             throw e;

@@ -2,6 +2,7 @@ package io.muster.cli.server;
 
 import io.muster.cli.config.MusterConfig;
 import io.muster.codec.UnknownRecordException;
+import io.muster.node.DataFormat;
 import io.muster.node.Recovery;
 import io.muster.node.StartException;
 import io.muster.storage.StoreException;
@@ -44,8 +45,9 @@ public final class NodeRecovery {
         }
         try {
             NodeRestore.requireOwner(directory);
+            new DataFormat(config.membership()).requireCurrent();
             try (PidFile lock = PidFile.take(directory);
-                    Recovery recovery = Recovery.prepare(CoordinatorNode.membershipConfig(config))) {
+                    Recovery recovery = Recovery.prepare(config.membership())) {
                 return run(recovery, confirmed);
             }
         } catch (IOException | UncheckedIOException | StoreException | UnknownRecordException e) {

@@ -2,6 +2,7 @@ package io.muster.cli.server;
 
 import io.muster.backup.BackupException;
 import io.muster.cli.config.MusterConfig;
+import io.muster.node.DataFormat;
 import io.muster.node.Restore;
 import io.muster.node.StartException;
 import java.io.IOException;
@@ -24,8 +25,16 @@ public final class NodeRestore {
             throw new BackupException("node " + config.node().id() + " is only a gateway: restore on a coordinator");
         }
         requireOwner(directory);
+        requireNoOtherFormat(config);
         try (PidFile lock = PidFile.take(directory)) {
-            return Restore.run(file, CoordinatorNode.membershipConfig(config));
+            return Restore.run(file, config.membership());
+        }
+    }
+
+    private static void requireNoOtherFormat(MusterConfig config) throws BackupException, StartException {
+        if (new DataFormat(config.membership()).needsMigration()) {
+            throw new BackupException(config.node().dataDirectory()
+                    + " holds a node's data in format 1: move it away, and restore into an empty directory");
         }
     }
 

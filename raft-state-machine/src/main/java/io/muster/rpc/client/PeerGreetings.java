@@ -2,6 +2,7 @@ package io.muster.rpc.client;
 
 import io.grpc.Grpc;
 import io.grpc.ManagedChannel;
+import io.grpc.Status;
 import io.grpc.StatusRuntimeException;
 import io.muster.codec.ValueCodec;
 import io.muster.rpc.client.AdminPeers.Peer;
@@ -48,7 +49,12 @@ public final class PeerGreetings {
         }
 
         /** Nobody answered there, or nobody with the cluster's credentials. */
-        record Silent(String nodeId, String reason) implements Answer {}
+        record Silent(String nodeId, String reason) implements Answer {
+            /** Whether a server runs there that does not have the call. */
+            public boolean knowsNoGreeting() {
+                return reason.startsWith(Status.Code.UNIMPLEMENTED.name());
+            }
+        }
 
         /** The peer is not the expected node of this cluster, or it rejects our identity. */
         record Stranger(String nodeId, String reason) implements Answer {}
