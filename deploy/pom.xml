@@ -58,6 +58,27 @@
           </execution>
         </executions>
       </plugin>
+      <plugin>
+        <groupId>org.codehaus.mojo</groupId>
+        <artifactId>exec-maven-plugin</artifactId>
+        <version>3.6.4</version>
+        <executions>
+          <execution>
+            <id>standalone-proto</id>
+            <phase>prepare-package</phase>
+            <goals><goal>exec</goal></goals>
+            <configuration>
+              <executable>sed</executable>
+              <arguments>
+                <argument>-f</argument>
+                <argument>${basedir}/src/build/standalone-proto.sed</argument>
+                <argument>${basedir}/../raft-state-machine/src/main/proto/admin.proto</argument>
+              </arguments>
+              <outputFile>${project.build.directory}/api/admin.proto</outputFile>
+            </configuration>
+          </execution>
+        </executions>
+      </plugin>
     </plugins>
   </build>
 
@@ -181,7 +202,6 @@
           <plugin>
             <groupId>org.codehaus.mojo</groupId>
             <artifactId>exec-maven-plugin</artifactId>
-            <version>3.6.4</version>
             <executions>
               <execution>
                 <id>sbom</id>

@@ -26,7 +26,7 @@
       </includes>
     </fileSet>
     <fileSet>
-      <directory>../raft-state-machine/src/main/proto</directory>
+      <directory>target/api</directory>
       <outputDirectory>api</outputDirectory>
       <includes>
         <include>admin.proto</include>

@@ -225,6 +225,11 @@ public final class AdminService implements BindableService, AutoCloseable {
                 AdminServiceGrpc.getDescribeGroupMethod(),
                 AdminWire.GroupRequest::getGroupId,
                 request -> groups.describe(request.getGroupId(), threads));
+        addGroupMethod(
+                methods,
+                AdminServiceGrpc.getInspectGroupMethod(),
+                AdminWire.InspectGroupRequest::getGroupId,
+                request -> groups.inspect(request.getGroupId(), threads));
         methods.add(AdminServiceGrpc.getGroupLagMethod(), this::lag);
         addGroupMethod(
                 methods,

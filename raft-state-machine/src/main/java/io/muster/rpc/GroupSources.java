@@ -1,13 +1,18 @@
 package io.muster.rpc;
 
+import io.muster.core.GroupInspection;
 import io.muster.rpc.client.AdminPeers;
 import io.muster.rpc.proto.AdminWire;
+import io.muster.rpc.proto.Wire;
 import io.muster.rpc.transport.ErrorDetails;
+import io.muster.runtime.GroupObservation;
 import io.muster.runtime.ShardRouter;
 import io.muster.session.LocalShards;
 import io.muster.wire.AdminGroupCodec;
+import io.muster.wire.InspectionCodec;
 import java.util.concurrent.CompletableFuture;
 import java.util.concurrent.Executor;
+import java.util.function.Function;
 
 /** Where a node reads groups: at its own shards' leaders, or at other nodes. */
 record GroupSources(String nodeId, LocalShards shards, LocalNode node, AdminPeers peers) {
@@ -21,16 +26,28 @@ record GroupSources(String nodeId, LocalShards shards, LocalNode node, AdminPeer
      * @param encoder takes the encoding off the shard's thread
      */
     CompletableFuture<AdminWire.GroupDetails> describe(String groupId, Executor encoder) {
-        int shard = shardOf(groupId);
-        return node.leader(shard)
+        return read(
+                groupId,
+                observation -> AdminGroupCodec.encode(observation)
+                        .setShard(shardOf(groupId))
+                        .setLeaderId(nodeId)
+                        .build(),
+                encoder);
+    }
+
+    /** As {@link #describe}, for the deprecated InspectGroup. */
+    CompletableFuture<Wire.Inspection> inspect(String groupId, Executor encoder) {
+        return read(
+                groupId, observation -> InspectionCodec.encode((GroupInspection) observation.inspection()), encoder);
+    }
+
+    private <A> CompletableFuture<A> read(String groupId, Function<GroupObservation, A> encode, Executor encoder) {
+        return node.leader(shardOf(groupId))
                 .observe(groupId)
                 .thenApplyAsync(
                         observation -> {
                             AdminErrors.requireDone(observation.inspection(), ErrorDetails.resource("group", groupId));
-                            return AdminGroupCodec.encode(observation)
-                                    .setShard(shard)
-                                    .setLeaderId(nodeId)
-                                    .build();
+                            return encode.apply(observation);
                         },
                         encoder);
     }

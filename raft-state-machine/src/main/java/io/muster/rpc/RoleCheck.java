@@ -8,6 +8,7 @@ import io.grpc.ServerCallHandler;
 import io.grpc.ServerInterceptor;
 import io.grpc.Status;
 import io.grpc.health.v1.HealthGrpc;
+import io.grpc.reflection.v1.ServerReflectionGrpc;
 import io.muster.rpc.proto.AdminServiceGrpc;
 import io.muster.rpc.proto.CoordinatorServiceGrpc;
 import io.muster.security.ClusterRole;
@@ -28,12 +29,15 @@ final class RoleCheck implements ServerInterceptor {
     private static final Map<String, ClusterRole> NEEDED = Map.ofEntries(
             needs(HealthGrpc.getCheckMethod(), ClusterRole.READ),
             needs(HealthGrpc.getWatchMethod(), ClusterRole.READ),
+            needs(ServerReflectionGrpc.getServerReflectionInfoMethod(), ClusterRole.READ),
+            needs(io.grpc.reflection.v1alpha.ServerReflectionGrpc.getServerReflectionInfoMethod(), ClusterRole.READ),
             needs(AdminServiceGrpc.getClusterStatusMethod(), ClusterRole.READ),
             needs(AdminServiceGrpc.getNodeStatusMethod(), ClusterRole.READ),
             needs(AdminServiceGrpc.getDiagnoseMethod(), ClusterRole.READ),
             needs(AdminServiceGrpc.getNodeFactsMethod(), ClusterRole.READ),
             needs(AdminServiceGrpc.getListGroupsMethod(), ClusterRole.READ),
             needs(AdminServiceGrpc.getDescribeGroupMethod(), ClusterRole.READ),
+            needs(AdminServiceGrpc.getInspectGroupMethod(), ClusterRole.READ),
             needs(AdminServiceGrpc.getGroupLagMethod(), ClusterRole.READ),
             needs(AdminServiceGrpc.getWatchGroupMethod(), ClusterRole.READ),
             needs(AdminServiceGrpc.getWatchClusterMethod(), ClusterRole.READ),

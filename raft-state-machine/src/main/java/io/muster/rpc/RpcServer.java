@@ -8,6 +8,7 @@ import io.grpc.ServerCallExecutorSupplier;
 import io.grpc.ServerInterceptor;
 import io.grpc.health.v1.HealthCheckResponse.ServingStatus;
 import io.grpc.protobuf.services.HealthStatusManager;
+import io.grpc.protobuf.services.ProtoReflectionServiceV1;
 import io.muster.core.Limits;
 import io.muster.rpc.proto.CoordinatorServiceGrpc;
 import io.muster.rpc.transport.DaemonThreads;
@@ -25,7 +26,7 @@ import java.util.concurrent.Executors;
 import java.util.concurrent.TimeUnit;
 import org.jspecify.annotations.Nullable;
 
-/** The gRPC server of a node: its services and health on one port. */
+/** The gRPC server of a node: its services, health and reflection on one port. */
 public final class RpcServer implements AutoCloseable {
     private static final int THREADS = 4;
     private static final long CLOSE_TIMEOUT_MILLIS = 2_000;
@@ -62,7 +63,9 @@ public final class RpcServer implements AutoCloseable {
                 .keepAliveTimeout(3, TimeUnit.SECONDS)
                 .permitKeepAliveTime(500, TimeUnit.MILLISECONDS)
                 .permitKeepAliveWithoutCalls(true)
-                .addService(health.getHealthService());
+                .addService(health.getHealthService())
+                .addService(ProtoReflectionServiceV1.newInstance())
+                .addService(reflectionV1Alpha());
         if (credentials != null) {
             builder.intercept(guard(credentials));
         }
@@ -74,6 +77,11 @@ public final class RpcServer implements AutoCloseable {
             loop.close();
             throw e;
         }
+    }
+
+    @SuppressWarnings("deprecation") // many tools know no later version
+    private static BindableService reflectionV1Alpha() {
+        return io.grpc.protobuf.services.ProtoReflectionService.newInstance();
     }
 
     private static ServerInterceptor guard(ClusterCredentials credentials) {

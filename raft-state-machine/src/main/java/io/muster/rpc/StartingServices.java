@@ -6,6 +6,7 @@ import io.grpc.MethodDescriptor;
 import io.grpc.MethodDescriptor.MethodType;
 import io.grpc.ServerCall;
 import io.grpc.ServerMethodDefinition;
+import io.grpc.ServerServiceDefinition;
 import io.grpc.Status;
 import io.grpc.StatusRuntimeException;
 import io.grpc.util.MutableHandlerRegistry;
@@ -14,6 +15,7 @@ import java.io.ByteArrayInputStream;
 import java.io.IOException;
 import java.io.InputStream;
 import java.io.UncheckedIOException;
+import java.util.List;
 import org.jspecify.annotations.Nullable;
 
 /** Holds services that are added while the server is listening. Until all are added, calls to missing ones are told to retry. */
@@ -30,6 +32,12 @@ final class StartingServices extends HandlerRegistry {
     /** All services are there. */
     void complete() {
         complete = true;
+    }
+
+    /** Reflection lists these. */
+    @Override
+    public List<ServerServiceDefinition> getServices() {
+        return added.getServices();
     }
 
     @Override

@@ -20,8 +20,8 @@ import java.util.UUID;
 public final class DescriptionCodec {
     private DescriptionCodec() {}
 
-    static Wire.ConsumerDescription encode(GroupDescription.Consumer description) {
-        Wire.ConsumerDescription.Builder message = Wire.ConsumerDescription.newBuilder()
+    static Wire.DescribedConsumerGroup encode(GroupDescription.Consumer description) {
+        Wire.DescribedConsumerGroup.Builder message = Wire.DescribedConsumerGroup.newBuilder()
                 .setGroupId(description.groupId())
                 .setState(description.state().name())
                 .setGroupEpoch(description.groupEpoch())
@@ -30,14 +30,14 @@ public final class DescriptionCodec {
         description.members().forEach(member -> message.addMembers(encode(member)));
         description
                 .topicNames()
-                .forEach((id, name) -> message.addTopicNames(Wire.ConsumerDescription.TopicName.newBuilder()
+                .forEach((id, name) -> message.addTopicNames(Wire.DescribedConsumerGroup.TopicName.newBuilder()
                         .setIdHigh(id.getMostSignificantBits())
                         .setIdLow(id.getLeastSignificantBits())
                         .setName(name)));
         return message.build();
     }
 
-    static GroupDescription.Consumer decode(Wire.ConsumerDescription message) {
+    static GroupDescription.Consumer decode(Wire.DescribedConsumerGroup message) {
         SortedMap<UUID, String> topicNames = new TreeMap<>();
         message.getTopicNamesList()
                 .forEach(topic -> topicNames.put(new UUID(topic.getIdHigh(), topic.getIdLow()), topic.getName()));
@@ -51,8 +51,8 @@ public final class DescriptionCodec {
                 topicNames);
     }
 
-    private static Wire.ConsumerDescription.Member encode(DescribedConsumerMember member) {
-        Wire.ConsumerDescription.Member.Builder message = Wire.ConsumerDescription.Member.newBuilder()
+    private static Wire.DescribedConsumerGroup.Member encode(DescribedConsumerMember member) {
+        Wire.DescribedConsumerGroup.Member.Builder message = Wire.DescribedConsumerGroup.Member.newBuilder()
                 .setMemberId(member.memberId())
                 .setMemberEpoch(member.memberEpoch())
                 .setClient(ValueCodec.encode(member.client()))
@@ -70,7 +70,7 @@ public final class DescriptionCodec {
         return message.build();
     }
 
-    private static DescribedConsumerMember decode(Wire.ConsumerDescription.Member message) {
+    private static DescribedConsumerMember decode(Wire.DescribedConsumerGroup.Member message) {
         return new DescribedConsumerMember(
                 new GroupDescription.MemberIdentity(
                         message.getMemberId(),
@@ -85,8 +85,8 @@ public final class DescriptionCodec {
                 message.getClassic());
     }
 
-    static Wire.StreamsDescription encode(GroupDescription.Streams description) {
-        Wire.StreamsDescription.Builder message = Wire.StreamsDescription.newBuilder()
+    static Wire.DescribedStreamsGroup encode(GroupDescription.Streams description) {
+        Wire.DescribedStreamsGroup.Builder message = Wire.DescribedStreamsGroup.newBuilder()
                 .setGroupId(description.groupId())
                 .setState(description.state().name())
                 .setGroupEpoch(description.groupEpoch())
@@ -100,7 +100,7 @@ public final class DescriptionCodec {
         return message.build();
     }
 
-    static GroupDescription.Streams decode(Wire.StreamsDescription message) {
+    static GroupDescription.Streams decode(Wire.DescribedStreamsGroup message) {
         return new GroupDescription.Streams(
                 message.getGroupId(),
                 NameCodec.decodeState(message.getState()),
@@ -112,8 +112,8 @@ public final class DescriptionCodec {
                 ValueCodec.decode(message.getTopologyDescription()));
     }
 
-    private static Wire.StreamsDescription.Member encode(DescribedStreamsMember member) {
-        Wire.StreamsDescription.Member.Builder message = Wire.StreamsDescription.Member.newBuilder()
+    private static Wire.DescribedStreamsGroup.Member encode(DescribedStreamsMember member) {
+        Wire.DescribedStreamsGroup.Member.Builder message = Wire.DescribedStreamsGroup.Member.newBuilder()
                 .setMemberId(member.memberId())
                 .setMemberEpoch(member.memberEpoch())
                 .setClient(ValueCodec.encode(member.client()))
@@ -136,7 +136,7 @@ public final class DescriptionCodec {
         return message.build();
     }
 
-    private static DescribedStreamsMember decode(Wire.StreamsDescription.Member message) {
+    private static DescribedStreamsMember decode(Wire.DescribedStreamsGroup.Member message) {
         return new DescribedStreamsMember(
                 new GroupDescription.MemberIdentity(
                         message.getMemberId(),
@@ -156,9 +156,9 @@ public final class DescriptionCodec {
     }
 
     /** Encodes an inspection. */
-    public static Wire.Inspection encode(GroupInspection inspection) {
-        Wire.Inspection.Builder message =
-                Wire.Inspection.newBuilder().setClaim(inspection.claim()).addAllWaiting(inspection.waiting());
+    public static Wire.InspectedGroup encode(GroupInspection inspection) {
+        Wire.InspectedGroup.Builder message =
+                Wire.InspectedGroup.newBuilder().setClaim(inspection.claim()).addAllWaiting(inspection.waiting());
         inspection
                 .description()
                 .match(
@@ -169,7 +169,7 @@ public final class DescriptionCodec {
     }
 
     /** Decodes an inspection; throws {@link InvalidFrameException} for unknown content. */
-    public static GroupInspection decode(Wire.Inspection message) {
+    public static GroupInspection decode(Wire.InspectedGroup message) {
         GroupDescription description = switch (message.getDescriptionCase()) {
             case CONSUMER -> decode(message.getConsumer());
             case STREAMS -> decode(message.getStreams());

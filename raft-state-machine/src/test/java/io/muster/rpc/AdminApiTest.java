@@ -3,49 +3,91 @@ package io.muster.rpc;
 import static java.nio.charset.StandardCharsets.UTF_8;
 import static org.assertj.core.api.Assertions.assertThat;
 
-import com.google.protobuf.DescriptorProtos.FileDescriptorProto;
 import com.google.protobuf.DescriptorProtos.FileDescriptorSet;
+import com.google.protobuf.Descriptors.FileDescriptor;
 import io.muster.rpc.proto.AdminWire;
 import java.io.IOException;
 import java.nio.file.DirectoryStream;
 import java.nio.file.Files;
 import java.nio.file.Path;
+import java.util.List;
+import java.util.Map;
+import java.util.Set;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.CsvSource;
+import org.junit.jupiter.params.provider.MethodSource;
 
-/** Holds admin.proto to the last release and to its reference page. */
+/** Holds admin.proto to every release and to its reference page. */
 class AdminApiTest {
     private static final Path PROTO = Path.of("src/main/proto/admin.proto");
-    private static final Path RELEASED = Path.of("src/test/resources/admin-api/released.binpb");
+    private static final Path RELEASES = Path.of("src/test/resources/admin-api");
+    private static final Path STANDALONE_SCRIPT = Path.of("../deploy/src/build/standalone-proto.sed");
     private static final Path PAGE = Path.of("../docs/admin-api.md");
     private static final String MARK =
             "<!-- AdminApiTest writes the rest of this page from admin.proto, with -Dgolden.update=true. Do not edit it. -->\n";
 
-    /** deploy/release.sh copies it over {@link #RELEASED}. */
+    /** deploy/release.sh copies it into {@link #RELEASES}. */
     private static final Path NEXT_RELEASE = Path.of("target/admin-api.binpb");
+
+    /** Where the two first releases contradict each other, as patterns of promises. None concerns the wire. */
+    private static final Map<String, List<String>> SUPERSEDED = Map.of(
+            // d3dc0ef7 gave these two results other types, and a Java method has one result.
+            "be7ded4.binpb",
+            List.of(
+                    "rpc AdminService.GroupHistory returns .muster.coordinator.v1.GroupHistory",
+                    "(message|field) Wire.GroupHistory[ .].*",
+                    "field AdminWire.ListGroupsResponse.groups = .*",
+                    "(message|field|value) Wire.Group(Listing|Type)[ .].*"),
+            // These numbers have be7ded4's fields, which d3dc0ef7 reads and writes too.
+            "d3dc0ef7.binpb",
+            List.of(
+                    "reserved AdminWire.(Group|ListGroups|RaiseFeatureLevel|RemoveMember|TransferLeadership)Request \\d"));
 
     @TempDir
     Path scratch;
 
-    @Test
-    void api_keepsThePromisesOfTheLastRelease() throws IOException {
-        FileDescriptorProto current = AdminWire.getDescriptor().toProto();
-        Files.write(
-                NEXT_RELEASE,
-                FileDescriptorSet.newBuilder().addFile(current).build().toByteArray());
+    static List<String> releases() {
+        List<String> files = List.of(RELEASES.toFile().list());
+        assertThat(files).containsAll(SUPERSEDED.keySet());
+        return files;
+    }
 
-        assertThat(ApiPromises.broken(read(RELEASED), current))
-                .as("what clients of the last release rely on; add to the API instead of changing it")
+    @ParameterizedTest
+    @MethodSource("releases")
+    void api_keepsThePromisesOfEachRelease(String release) throws Exception {
+        Files.write(
+                NEXT_RELEASE, ApiPromises.withImports(AdminWire.getDescriptor()).toByteArray());
+
+        Set<String> broken = ApiPromises.broken(read(RELEASES.resolve(release)), AdminWire.getDescriptor());
+
+        for (String superseded : SUPERSEDED.getOrDefault(release, List.of())) {
+            assertThat(broken.removeIf(promise -> promise.matches(superseded)))
+                    .as("the exception is still needed: %s", superseded)
+                    .isTrue();
+        }
+        assertThat(broken)
+                .as("what clients of %s rely on; add to the API instead of changing it", release)
                 .isEmpty();
+    }
+
+    @Test
+    void copyInTheDistribution_needsNoOtherFile_andLacksOnlyTheDeprecatedCall() throws Exception {
+        FileDescriptor standalone = compile(run("sed", "-f", STANDALONE_SCRIPT.toString(), PROTO.toString()));
+
+        assertThat(standalone.getDependencies()).isEmpty();
+        assertThat(ApiPromises.broken(AdminWire.getDescriptor(), standalone))
+                .isNotEmpty()
+                .allMatch(promise -> promise.matches(".*(AdminService.InspectGroup|\\bWire\\b).*"));
     }
 
     @Test
     void referencePage_isWhatTheProtoSays() throws Exception {
         String written = Files.readString(PAGE);
-        String page =
-                written.substring(0, written.indexOf(MARK)) + MARK + ApiReference.of(compile(Files.readString(PROTO)));
+        String page = written.substring(0, written.indexOf(MARK))
+                + MARK
+                + ApiReference.of(compile(Files.readString(PROTO)).toProto());
         if (Boolean.getBoolean("golden.update")) {
             Files.writeString(PAGE, page);
         }
@@ -63,47 +105,60 @@ class AdminApiTest {
                 "bool digests = 1;          | repeated bool digests = 1;   | ClusterStatusRequest.digests",
                 "bool digests = 1;          | reserved 1;                  | ClusterStatusRequest.digests",
                 "optional int32 shard = 1;  | int32 shard = 1;             | TakeSnapshotRequest.shard",
-                "reserved 1, 2;             | bool again = 1; reserved 2;  | reserved ListGroupsRequest 1",
                 "STATE_HELD = 2;            | STATE_HELD = 999;            | GroupDetails.Claim.State.STATE_HELD",
+                "v1.Inspection)             | v1.InspectedGroup)           | Wire.Inspection.claim",
                 "rpc DeleteGroup(           | rpc DropGroup(               | AdminService.DeleteGroup",
                 "stream WatchGroupResponse  | WatchGroupResponse           | AdminService.WatchGroup"
             })
     void incompatibleChange_isNoticed(String before, String after, String promise) throws Exception {
-        FileDescriptorProto current = AdminWire.getDescriptor().toProto();
-        FileDescriptorProto changed = compile(Files.readString(PROTO).replace(before, after));
+        FileDescriptor changed = compile(Files.readString(PROTO).replace(before, after));
 
-        assertThat(ApiPromises.broken(current, changed)).anyMatch(line -> line.contains(promise));
+        assertThat(ApiPromises.broken(AdminWire.getDescriptor(), changed)).anyMatch(line -> line.contains(promise));
     }
 
     @Test
     void addition_isCompatible() throws Exception {
         String larger = Files.readString(PROTO).replace("bool digests = 1;", "bool digests = 1; bool more = 999;");
 
-        assertThat(ApiPromises.broken(AdminWire.getDescriptor().toProto(), compile(larger)))
+        assertThat(ApiPromises.broken(AdminWire.getDescriptor(), compile(larger)))
                 .isEmpty();
     }
 
+    @Test
+    void reuseOfAReservedNumber_isNoticed() throws Exception {
+        String source = Files.readString(PROTO);
+        FileDescriptor released = compile(source.replace("GroupResponse {}", "GroupResponse { reserved 1; }"));
+        FileDescriptor changed = compile(source.replace("GroupResponse {}", "GroupResponse { bool again = 1; }"));
+
+        assertThat(ApiPromises.broken(released, changed)).containsExactly("reserved AdminWire.GroupResponse 1");
+    }
+
     /** Runs the protoc that the build has fetched. Generated classes have no comments. */
-    private FileDescriptorProto compile(String source) throws IOException, InterruptedException {
+    private FileDescriptor compile(String source) throws Exception {
         Path proto = Files.writeString(scratch.resolve("admin.proto"), source);
         Path set = scratch.resolve("admin.binpb");
         try (DirectoryStream<Path> found =
                 Files.newDirectoryStream(Path.of("target/protoc-plugins"), "protoc-[0-9]*")) {
-            Process protoc = new ProcessBuilder(
-                            found.iterator().next().toString(),
-                            "-I" + scratch,
-                            "--include_source_info",
-                            "-o" + set,
-                            proto.toString())
-                    .redirectErrorStream(true)
-                    .start();
-            String said = new String(protoc.getInputStream().readAllBytes(), UTF_8);
-            assertThat(protoc.waitFor()).as(said).isZero();
+            run(
+                    found.iterator().next().toString(),
+                    "-I" + scratch,
+                    "-I" + PROTO.getParent(),
+                    "--include_source_info",
+                    "--include_imports",
+                    "-o" + set,
+                    proto.toString());
         }
         return read(set);
     }
 
-    private static FileDescriptorProto read(Path set) throws IOException {
-        return FileDescriptorSet.parseFrom(Files.readAllBytes(set)).getFile(0);
+    private static String run(String... command) throws IOException, InterruptedException {
+        Process process = new ProcessBuilder(command).redirectErrorStream(true).start();
+        String output = new String(process.getInputStream().readAllBytes(), UTF_8);
+        assertThat(process.waitFor()).as(output).isZero();
+        return output;
+    }
+
+    private static FileDescriptor read(Path set) throws Exception {
+        return ApiPromises.link(FileDescriptorSet.parseFrom(Files.readAllBytes(set)));
     }
 }

@@ -16,6 +16,7 @@ import io.muster.rpc.proto.AdminServiceGrpc;
 import io.muster.rpc.proto.AdminWire;
 import io.muster.rpc.proto.AdminWire.GroupRequest;
 import io.muster.rpc.proto.AdminWire.ListGroupsRequest;
+import io.muster.rpc.proto.Wire;
 import io.muster.rpc.transport.ErrorDetails;
 import java.io.IOException;
 import java.time.Duration;
@@ -155,6 +156,25 @@ class AdminServiceTest {
 
         assertThatThrownBy(() -> a.stub().describeGroup(GROUP))
                 .hasMessageContainingAll("node old leads", "finish the upgrade");
+    }
+
+    @Test
+    @SuppressWarnings("deprecation")
+    void inspectGroup_isAnsweredByTheLeader_andPassedOnOnlyOnce() {
+        b.change("g", 7);
+        AdminWire.InspectGroupRequest.Builder request =
+                AdminWire.InspectGroupRequest.newBuilder().setGroupId("g");
+
+        Wire.Inspection group = a.stub().inspectGroup(request.build());
+
+        assertThat(group.getConsumer().getGroupEpoch()).isEqualTo(7);
+        assertThat(group.getClaim()).isEqualTo("none");
+        assertThatThrownBy(
+                        () -> a.stub().inspectGroup(request.setForwarded(true).build()))
+                .hasMessageContaining("has no leader");
+        assertThatThrownBy(
+                        () -> b.stub().inspectGroup(request.setGroupId("other").build()))
+                .hasMessageContaining("NOT_FOUND");
     }
 
     private static void assertInvalid(String field, Throwable refusal) {

@@ -1,70 +1,135 @@
 package io.muster.rpc;
 
 import com.google.protobuf.DescriptorProtos.DescriptorProto;
-import com.google.protobuf.DescriptorProtos.EnumDescriptorProto;
 import com.google.protobuf.DescriptorProtos.FieldDescriptorProto;
 import com.google.protobuf.DescriptorProtos.FileDescriptorProto;
+import com.google.protobuf.DescriptorProtos.FileDescriptorSet;
 import com.google.protobuf.DescriptorProtos.MethodDescriptorProto;
-import com.google.protobuf.DescriptorProtos.ServiceDescriptorProto;
+import com.google.protobuf.Descriptors.Descriptor;
+import com.google.protobuf.Descriptors.DescriptorValidationException;
+import com.google.protobuf.Descriptors.EnumDescriptor;
+import com.google.protobuf.Descriptors.FieldDescriptor;
+import com.google.protobuf.Descriptors.FileDescriptor;
+import com.google.protobuf.Descriptors.GenericDescriptor;
+import com.google.protobuf.Descriptors.MethodDescriptor;
+import java.util.HashMap;
+import java.util.HashSet;
+import java.util.LinkedHashSet;
+import java.util.Map;
 import java.util.Set;
 import java.util.TreeSet;
 
-/** What a client may rely on, on the wire and in generated code, one line each. A compatible change only adds lines. */
+/**
+ * What a client may rely on, on the wire and in generated code, one line each. A compatible change only adds lines. Of imported files, only
+ * the types that the API uses count.
+ */
 final class ApiPromises {
     private final Set<String> lines = new TreeSet<>();
 
-    private ApiPromises(FileDescriptorProto file) {
+    private ApiPromises(FileDescriptor file) {
         add("package %s", file.getPackage());
-        add(
-                "java class %s.%s",
-                file.getOptions().getJavaPackage(), file.getOptions().getJavaOuterClassname());
-        add("java_multiple_files %s", file.getOptions().getJavaMultipleFiles());
-        file.getServiceList().forEach(this::addService);
-        file.getMessageTypeList().forEach(message -> addMessage("", message));
-        file.getEnumTypeList().forEach(type -> addEnum("", type));
+        file.getServices().forEach(service -> service.getMethods().forEach(this::addMethod));
+        file.getMessageTypes().forEach(this::addMessage);
+        file.getEnumTypes().forEach(this::addEnum);
     }
 
     /** The promises of the released file that the current one does not keep. */
-    static Set<String> broken(FileDescriptorProto released, FileDescriptorProto current) {
+    static Set<String> broken(FileDescriptor released, FileDescriptor current) {
         Set<String> broken = new ApiPromises(released).lines;
         broken.removeAll(new ApiPromises(current).lines);
         return broken;
     }
 
-    private void addService(ServiceDescriptorProto service) {
-        for (MethodDescriptorProto method : service.getMethodList()) {
-            String name = service.getName() + "." + method.getName();
-            add("rpc %s takes %s%s", name, method.getClientStreaming() ? "stream " : "", method.getInputType());
-            add("rpc %s returns %s%s", name, method.getServerStreaming() ? "stream " : "", method.getOutputType());
-            if (method.getOptions().hasIdempotencyLevel()) {
-                add("rpc %s is %s", name, method.getOptions().getIdempotencyLevel());
+    /** The last file of a set as protoc writes it with {@code --include_imports}. */
+    static FileDescriptor link(FileDescriptorSet set) throws DescriptorValidationException {
+        Map<String, FileDescriptor> files = new HashMap<>();
+        for (FileDescriptorProto file : set.getFileList()) {
+            FileDescriptor[] imports =
+                    file.getDependencyList().stream().map(files::get).toArray(FileDescriptor[]::new);
+            files.put(file.getName(), FileDescriptor.buildFrom(file, imports));
+        }
+        return files.get(set.getFile(set.getFileCount() - 1).getName());
+    }
+
+    /** The inverse of {@link #link}. */
+    static FileDescriptorSet withImports(FileDescriptor file) {
+        Set<FileDescriptorProto> files = new LinkedHashSet<>();
+        file.getDependencies().forEach(each -> files.addAll(withImports(each).getFileList()));
+        files.add(file.toProto());
+        return FileDescriptorSet.newBuilder().addAllFile(files).build();
+    }
+
+    private void addMethod(MethodDescriptor method) {
+        String name = method.getService().getName() + "." + method.getName();
+        MethodDescriptorProto proto = method.toProto();
+        add("rpc %s takes %s%s", name, proto.getClientStreaming() ? "stream " : "", proto.getInputType());
+        add("rpc %s returns %s%s", name, proto.getServerStreaming() ? "stream " : "", proto.getOutputType());
+        if (proto.getOptions().hasIdempotencyLevel()) {
+            add("rpc %s is %s", name, proto.getOptions().getIdempotencyLevel());
+        }
+        addMessage(method.getInputType());
+        addMessage(method.getOutputType());
+        addWireForm(name + " request", method.getInputType(), new HashSet<>());
+        addWireForm(name + " response", method.getOutputType(), new HashSet<>());
+    }
+
+    /** Has no names of types, so it holds even where a type was replaced. */
+    private void addWireForm(String path, Descriptor message, Set<Descriptor> enclosing) {
+        if (!enclosing.add(message)) {
+            return;
+        }
+        for (FieldDescriptor field : message.getFields()) {
+            String at = path + "/" + field.getName() + "=" + field.getNumber();
+            add("wire %s is %s %s", at, field.toProto().getLabel(), field.getType());
+            if (field.getType() == FieldDescriptor.Type.MESSAGE) {
+                addWireForm(at, field.getMessageType(), new HashSet<>(enclosing));
+            } else if (field.getType() == FieldDescriptor.Type.ENUM) {
+                field.getEnumType()
+                        .getValues()
+                        .forEach(value -> add("wire %s has %s = %d", at, value.getName(), value.getNumber()));
             }
         }
     }
 
-    private void addMessage(String scope, DescriptorProto message) {
-        String name = scope + message.getName();
-        add("message %s", name);
-        for (FieldDescriptorProto field : message.getFieldList()) {
-            // An optional field has a oneof of its own.
-            String oneof = field.hasOneofIndex()
-                    ? " in " + message.getOneofDecl(field.getOneofIndex()).getName()
-                    : "";
-            String type = field.getLabel() + " " + field.getType() + field.getTypeName();
-            add("field %s.%s = %d is %s%s", name, field.getName(), field.getNumber(), type, oneof);
+    private void addMessage(Descriptor message) {
+        String name = javaName(message);
+        if (!lines.add("message " + name + " is " + message.getFullName())) {
+            return;
         }
-        for (DescriptorProto.ReservedRange range : message.getReservedRangeList()) {
+        for (FieldDescriptor field : message.getFields()) {
+            // An optional field has a oneof of its own.
+            String oneof = field.getContainingOneof() == null
+                    ? ""
+                    : " in " + field.getContainingOneof().getName();
+            FieldDescriptorProto proto = field.toProto();
+            String type = proto.getLabel() + " " + proto.getType() + proto.getTypeName();
+            add("field %s.%s = %d is %s%s", name, field.getName(), field.getNumber(), type, oneof);
+            if (field.getType() == FieldDescriptor.Type.MESSAGE) {
+                addMessage(field.getMessageType());
+            } else if (field.getType() == FieldDescriptor.Type.ENUM) {
+                addEnum(field.getEnumType());
+            }
+        }
+        for (DescriptorProto.ReservedRange range : message.toProto().getReservedRangeList()) {
             for (int number = range.getStart(); number < range.getEnd(); number++) {
                 add("reserved %s %d", name, number);
             }
         }
-        message.getNestedTypeList().forEach(nested -> addMessage(name + ".", nested));
-        message.getEnumTypeList().forEach(type -> addEnum(name + ".", type));
+        message.getNestedTypes().forEach(this::addMessage);
+        message.getEnumTypes().forEach(this::addEnum);
     }
 
-    private void addEnum(String scope, EnumDescriptorProto type) {
-        type.getValueList()
-                .forEach(value -> add("value %s%s.%s = %d", scope, type.getName(), value.getName(), value.getNumber()));
+    private void addEnum(EnumDescriptor type) {
+        type.getValues().forEach(value -> add("value %s.%s = %d", javaName(type), value.getName(), value.getNumber()));
+    }
+
+    /** The name of the generated class within its package, which is a promise of its own. */
+    private String javaName(GenericDescriptor type) {
+        FileDescriptor file = type.getFile();
+        String outer = file.getOptions().getJavaOuterClassname();
+        add("java class %s.%s", file.getOptions().getJavaPackage(), outer);
+        add("java_multiple_files of %s %s", outer, file.getOptions().getJavaMultipleFiles());
+        return outer + type.getFullName().substring(file.getPackage().length());
     }
 
     private void add(String format, Object... values) {

@@ -4,12 +4,15 @@ import static org.assertj.core.api.Assertions.assertThat;
 import static org.assertj.core.api.Assertions.assertThatThrownBy;
 
 import com.google.protobuf.InvalidProtocolBufferException;
+import io.muster.codec.ValueCodec;
 import io.muster.core.ClaimOperation;
 import io.muster.core.ClaimOutcome;
 import io.muster.core.Command;
 import io.muster.core.CommitCommand;
 import io.muster.core.ConsumerCommand;
 import io.muster.core.GroupCommand;
+import io.muster.core.GroupInspection;
+import io.muster.core.HistoryEntry;
 import io.muster.core.InternalCommand;
 import io.muster.core.Response;
 import io.muster.core.StreamsCommand;
@@ -46,6 +49,29 @@ class CodecTest {
             assertThat(ResponseCodec.decode(Wire.Response.parseFrom(bytes)))
                     .as("seed %s", seed)
                     .isEqualTo(response);
+        }
+    }
+
+    @Test
+    void inspection_hasAllOfTheGroup_butOnlyHistoryThatItsCallersKnow() {
+        for (int seed = 0; seed < 200; seed++) {
+            GroupInspection group = new RandomValues(seed).next(GroupInspection.class);
+            Wire.InspectedGroup.Builder expected =
+                    DescriptionCodec.encode(group).toBuilder().clearHistory();
+            if (expected.hasConsumer()) {
+                expected.getConsumerBuilder().getMembersBuilderList().forEach(member -> member.clearClassic());
+            }
+            group.history().stream()
+                    .filter(entry -> entry.reason().compareTo(HistoryEntry.Reason.DELETED) <= 0)
+                    .forEach(entry -> expected.addHistory(ValueCodec.encode(entry).toBuilder()
+                            .clearEnding()
+                            .clearEndedAtMillis()
+                            .clearStart()));
+
+            // The text has the names of the fields, so it also shows one that has got another's number.
+            assertThat(InspectionCodec.encode(group))
+                    .as("seed %s", seed)
+                    .hasToString(expected.build().toString());
         }
     }
 

@@ -102,6 +102,7 @@ class MutualTlsTest {
                             "NodeFacts",
                             "ListGroups",
                             "DescribeGroup",
+                            "InspectGroup",
                             "GroupLag",
                             "ExplainGroup",
                             "ListRefusals",
