@@ -46,7 +46,11 @@ topologySpreadConstraints: []
 podAnnotations: {}
 podLabels: {}
 
-# For files that config names, such as those of gateway.tls.
+# For ${env:NAME} in config, which keeps a password out of these values. For example:
+#   - {name: KAFKA_PASSWORD, valueFrom: {secretKeyRef: {name: muster-user, key: password}}}
+extraEnv: []
+
+# For files that config names, such as those of gateway.tls, ${file:PATH} or a client.properties.
 extraVolumes: []
 extraVolumeMounts: []
 

@@ -84,6 +84,9 @@ spec:
               value: "$(POD_NAME).{{ include "muster.domain" . }}:7070"
             - name: MUSTER_TLS_DIRECTORY
               value: /etc/muster/tls
+            {{- with .Values.extraEnv }}
+            {{- toYaml . | nindent 12 }}
+            {{- end }}
           ports:
             - {name: rpc, containerPort: 7070}
             - {name: raft, containerPort: 7071}

@@ -24,6 +24,7 @@ topologySpreadConstraints:
   - {maxSkew: 1, topologyKey: topology.kubernetes.io/zone, whenUnsatisfiable: DoNotSchedule, labelSelector: {matchLabels: {tier: data}}}
 podAnnotations: {team: streams}
 podLabels: {tier: data}
+extraEnv: [{name: KAFKA_PASSWORD, valueFrom: {secretKeyRef: {name: muster-user, key: password}}}]
 extraVolumes: [{name: listener, secret: {secretName: listener}}]
 extraVolumeMounts: [{name: listener, mountPath: /etc/muster/listener}]
 serviceMonitor: {enabled: true, interval: 30s, labels: {release: prometheus}}

@@ -88,6 +88,9 @@ class DebianPackageIT {
             echo MUSTER_HEAP=200m >>/etc/default/muster
             echo MUSTER_JVM_OPTIONS=-XX:TieredStopAtLevel=1 >>/etc/default/muster
             echo MUSTER_CACHE= >>/etc/default/muster
+            echo NODE_ID=node1 >>/etc/default/muster
+            sed -i 's/^  id: node1/  id: ${env:NODE_ID}/' /etc/muster/muster.yaml
+            grep -q NODE_ID /etc/muster/muster.yaml
             muster certs --out /tmp/certs --node node1=muster1 --operator alice
             install -o muster -g muster -m 0600 /tmp/certs/node1/* /etc/muster/tls
             setpriv --reuid muster --regid muster --init-groups muster check-config --offline /etc/muster/muster.yaml
