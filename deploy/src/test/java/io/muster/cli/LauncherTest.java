@@ -48,6 +48,13 @@ final class LauncherTest {
     }
 
     @Test
+    void heap_takesTheUnitsOfTheConfiguration() throws Exception {
+        for (String heap : List.of("512MB", "512Mi", "512 MiB")) {
+            assertThat(launch("server", Map.of("MUSTER_HEAP", heap))).contains("-Xms512M ", "-Xmx512M ");
+        }
+    }
+
+    @Test
     void directMemory_followsTheUsersOptions() throws Exception {
         assertThat(launch("server", Map.of("MUSTER_JVM_OPTIONS", "-Xmx8g"))).contains("-XX:MaxDirectMemorySize=16g");
         assertThat(launch("server", Map.of("JAVA_TOOL_OPTIONS", "-XX:MaxDirectMemorySize=5g")))

@@ -72,7 +72,7 @@ class MainTest {
     }
 
     @ParameterizedTest
-    @CsvSource({"5, 1", "5s, 1", "2m, 1", "1500ms, 2", "-1, 2", "soon, 2"})
+    @CsvSource({"5, 1", "5s, 1", "2m, 1", "1m30s, 1", "PT45S, 1", "1500ms, 2", "-1, 2", "soon, 2"})
     void timeout_isWholeSeconds_withOrWithoutAUnit(String timeout, int exit) {
         assertThat(Main.execute("groups", "list", "--admin", "127.0.0.1:1", "--timeout=" + timeout))
                 .isEqualTo(exit);

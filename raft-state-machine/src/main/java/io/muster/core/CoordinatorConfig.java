@@ -60,18 +60,19 @@ public record CoordinatorConfig(
      *
      * @param claimSessionTimeoutMillis session timeout of claims upstream
      * @param emptyGroupReleaseMillis how long a group is empty before its claim leaves
-     * @param emptyGroupLookMillis how often upstream is asked whether it has anything left of an empty group whose claim has left
+     * @param emptyGroupCheckIntervalMillis how often upstream is asked whether it has anything left of an empty group whose claim has left
      * @param historyMillis how long the history of a deleted group is kept
      */
     public record Retention(
             int claimSessionTimeoutMillis,
             long emptyGroupReleaseMillis,
-            long emptyGroupLookMillis,
+            long emptyGroupCheckIntervalMillis,
             long historyMillis) {
         public static final Retention DEFAULT = new Retention(1_800_000, 600_000, 600_000, 7L * 24 * 3_600_000);
 
         public Retention withHistoryMillis(long next) {
-            return new Retention(claimSessionTimeoutMillis, emptyGroupReleaseMillis, emptyGroupLookMillis, next);
+            return new Retention(
+                    claimSessionTimeoutMillis, emptyGroupReleaseMillis, emptyGroupCheckIntervalMillis, next);
         }
     }
 

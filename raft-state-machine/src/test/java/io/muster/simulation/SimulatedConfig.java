@@ -27,7 +27,7 @@ final class SimulatedConfig {
                 new CoordinatorConfig.Retention(
                         CLAIM_SESSION_MILLIS,
                         RELEASE_MILLIS.get(time.pick(RELEASE_MILLIS.size())),
-                        time.pick(3) == 0 ? 5_000 : defaults.retention().emptyGroupLookMillis(),
+                        time.pick(3) == 0 ? 5_000 : defaults.retention().emptyGroupCheckIntervalMillis(),
                         10_000),
                 defaults.onlyConsumer(),
                 defaults.patienceMillis(),

@@ -39,7 +39,7 @@ class OffsetRetentionTest {
     private static final String SHORT_CLAIMS = """
             coordinator:
               emptyGroupRelease: 2s
-              emptyGroupLook: 1s
+              emptyGroupCheckInterval: 1s
             """;
     private static final String UNCLAIMED = "unclaimed";
     private static final List<String> LIVE = List.of("idle", "taken-over", "exactly-once");

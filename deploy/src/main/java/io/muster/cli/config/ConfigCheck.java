@@ -52,7 +52,6 @@ public record ConfigCheck(
             if (tooLittle.isPresent()) {
                 throw new ConfigException(tooLittle.get());
             }
-            warnings.addAll(warningsOf(config));
             checkDataFormat(config, warnings);
             memory.flatMap(NodeMemory::warning).ifPresent(warnings::add);
             return online && config.node().has(Role.GATEWAY)
@@ -72,17 +71,6 @@ public record ConfigCheck(
         } catch (StartException e) {
             throw new ConfigException("node.dataDirectory: " + e.getMessage());
         }
-    }
-
-    private static List<String> warningsOf(MusterConfig config) {
-        List<String> warnings = new ArrayList<>();
-        String host = config.gateway().advertisedHost();
-        if (config.node().has(Role.GATEWAY)
-                && Loopback.is(host)
-                && Loopback.firstOther(config.cluster().nodes(), "").isPresent()) {
-            warnings.add("gateway.advertisedHost is " + host + ": only clients on this machine can use the gateway");
-        }
-        return warnings;
     }
 
     private static ConfigCheck withUpstream(MusterConfig config, List<String> warnings) throws ConfigException {

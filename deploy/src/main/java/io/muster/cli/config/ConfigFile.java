@@ -1,6 +1,5 @@
 package io.muster.cli.config;
 
-import io.muster.cli.config.MusterConfig.Address;
 import io.muster.cli.config.MusterConfig.ConfiguredCluster;
 import io.muster.cli.config.MusterConfig.ConfiguredGateway;
 import io.muster.cli.config.MusterConfig.ConfiguredNode;
@@ -12,8 +11,6 @@ import io.muster.gateway.netty.ConnectionLimits;
 import io.muster.gateway.netty.GatewayConfig.Advertise;
 import io.muster.gateway.upstream.UpstreamConfig.SharedRight;
 import io.muster.raft.RaftConfig;
-import java.net.URI;
-import java.net.URISyntaxException;
 import java.nio.file.Files;
 import java.nio.file.Path;
 import java.time.Duration;
@@ -24,7 +21,6 @@ import java.util.List;
 import java.util.Map;
 import java.util.Set;
 import java.util.function.Consumer;
-import java.util.regex.Pattern;
 
 /** Reads the configuration file and checks all of it. */
 public final class ConfigFile {
@@ -33,7 +29,6 @@ public final class ConfigFile {
     private static final int MAX_MEGABYTES = 1024 * 1024;
     private static final int MAX_REQUEST_BYTES = Integer.MAX_VALUE / 2;
     private static final String NAME_RULE = "may hold letters, digits, '.', '_' and '-' only, at most 64 of them";
-    private static final Pattern BOOTSTRAP_SERVER = Pattern.compile("(\\w+://)?\\[?[\\w.:%-]+]?:\\d+");
 
     private ConfigFile() {}
 
@@ -76,7 +71,7 @@ public final class ConfigFile {
         MusterConfig config = new MusterConfig(
                 cluster.sharing(root.valuesUnder("cluster", "coordinator", "raft")),
                 node,
-                gateway(root.section("gateway"), cluster),
+                gateway(root.section("gateway"), cluster, node.has(Role.GATEWAY)),
                 upstream(root.section("upstream"), node.roles()),
                 coordinator,
                 raft,
@@ -115,8 +110,13 @@ public final class ConfigFile {
     }
 
     private static OwnNode node(ConfigSection section) throws ConfigException {
-        OwnNode node =
-                new OwnNode(name(section, "id"), roles(section), directory(section), section.string("listenHost", ""));
+        String id = name(section, "id");
+        Set<Role> roles = roles(section);
+        OwnNode node = new OwnNode(
+                id,
+                roles,
+                directory(section),
+                ConfigHosts.host(section, "listenHost", "", roles.contains(Role.COORDINATOR), "nodes"));
         section.requireNothingElse();
         return node;
     }
@@ -127,7 +127,7 @@ public final class ConfigFile {
         }
         Set<Role> roles = EnumSet.noneOf(Role.class);
         for (String name : node.strings("roles")) {
-            switch (name) {
+            switch (ConfigScalars.plain(name)) {
                 case "coordinator" -> roles.add(Role.COORDINATOR);
                 case "gateway" -> roles.add(Role.GATEWAY);
                 default -> node.refuse("roles", "may hold coordinator and gateway, not '" + name + "'");
@@ -150,7 +150,8 @@ public final class ConfigFile {
         List<ConfiguredNode> nodes = new ArrayList<>();
         Map<String, String> users = new HashMap<>();
         for (ConfigSection each : root.sections("nodes")) {
-            ConfiguredNode node = new ConfiguredNode(name(each, "id"), address(each, "raft"), address(each, "rpc"));
+            ConfiguredNode node = new ConfiguredNode(
+                    name(each, "id"), ConfigHosts.address(each, "raft"), ConfigHosts.address(each, "rpc"));
             each.requireNothingElse();
             requireUnique(each, "id", node.id(), users);
             requireUnique(each, "raft", node.raft().toString(), users);
@@ -168,16 +169,22 @@ public final class ConfigFile {
         }
     }
 
-    private static ConfiguredGateway gateway(ConfigSection section, ConfiguredCluster cluster) throws ConfigException {
-        String listenHost = section.string("listenHost", "0.0.0.0");
-        String advertisedHost = section.optionalString("advertisedHost")
-                .orElse(listenHost.equals("0.0.0.0") ? "localhost" : listenHost);
+    /** @param used whether this process is a gateway */
+    private static ConfiguredGateway gateway(ConfigSection section, ConfiguredCluster cluster, boolean used)
+            throws ConfigException {
+        section.renamed("requestPatience", "retryTimeout");
+        String listenHost = ConfigHosts.host(section, "listenHost", "0.0.0.0", used, "gateway.basePort");
+        String given = ConfigHosts.host(section, "advertisedHost", "", used, "gateway.basePort");
+        String advertisedHost = !given.isEmpty() ? given : listenHost.equals("0.0.0.0") ? "localhost" : listenHost;
+        if (used) {
+            warnOfLocalHost(section, advertisedHost, cluster);
+        }
         ConfiguredGateway gateway = new ConfiguredGateway(
                 listenHost,
                 section.integer("basePort", 19_092, 1, MAX_PORT),
                 advertisedHost,
                 advertise(section, advertisedHost, cluster),
-                section.millis("requestPatience", "25s", "1s", "29s"),
+                section.millis("retryTimeout", "25s", "1s", "29s"),
                 section.millis("permissionRefresh", "1m", "1s", "1h"),
                 limits(section),
                 GatewayTlsSection.read(section));
@@ -185,11 +192,27 @@ public final class ConfigFile {
         return gateway;
     }
 
+    private static void warnOfLocalHost(ConfigSection section, String advertisedHost, ConfiguredCluster cluster) {
+        String message =
+                "gateway.advertisedHost is " + advertisedHost + ": only clients on this machine can use the gateway";
+        if (ConfigHosts.isWildcard(advertisedHost)) {
+            section.warn(
+                    "advertisedHost",
+                    message + ". That address is for listenHost; give the name by which clients reach this machine");
+        } else if (isLocalOnly(advertisedHost, cluster)) {
+            section.warn("advertisedHost", message);
+        }
+    }
+
+    private static boolean isLocalOnly(String advertisedHost, ConfiguredCluster cluster) {
+        return Loopback.is(advertisedHost)
+                && Loopback.firstOther(cluster.nodes(), "").isPresent();
+    }
+
     /** By default, a loopback address is not offered to the clients of other machines. */
     private static Advertise advertise(ConfigSection section, String advertisedHost, ConfiguredCluster cluster)
             throws ConfigException {
-        boolean localOnly = Loopback.is(advertisedHost)
-                && Loopback.firstOther(cluster.nodes(), "").isPresent();
+        boolean localOnly = isLocalOnly(advertisedHost, cluster);
         String value = section.choice("advertise", "", List.of("all", "self")).orElse(localOnly ? "self" : "all");
         return value.equals("all") ? Advertise.ALL : Advertise.SELF;
     }
@@ -242,19 +265,13 @@ public final class ConfigFile {
                     : properties.bootstrapServers();
         }
         Upstream upstream = new Upstream(
-                servers,
+                ConfigHosts.brokers(section, "bootstrapServers", servers, properties.values()),
                 properties.values(),
                 sharedRights(section),
                 section.millis("topicPollInterval", "2s", "100ms", "10m"),
                 section.millis("brokerRetention", "15m", "10s", "7d"),
                 section.integer("claimConnections", 500, 1, 10_000));
         section.requireNothingElse();
-        for (String server : upstream.bootstrapServers()) {
-            if (!BOOTSTRAP_SERVER.matcher(server).matches()) {
-                section.refuse("bootstrapServers", "must hold one host:port per entry, but holds '" + server + "'");
-            }
-            var unused = section.attempt("bootstrapServers", () -> Address.parse("upstream.bootstrapServers", server));
-        }
         return upstream;
     }
 
@@ -289,27 +306,11 @@ public final class ConfigFile {
     }
 
     private static String name(ConfigSection section, String key) {
-        String name = section.string(key);
+        String name = section.string(key).strip();
         if (!name.matches("[A-Za-z0-9._-]{1,64}")) {
             section.refuse(key, NAME_RULE);
             return "unnamed";
         }
         return name;
-    }
-
-    /** gRPC and Ratis take only host names that a URI may have. */
-    private static Address address(ConfigSection section, String key) {
-        String text = section.string(key);
-        Address standIn = new Address("localhost", 1);
-        Address address =
-                section.attempt(key, () -> Address.parse(section.at(key), text)).orElse(standIn);
-        try {
-            var unused = new URI(null, null, address.host(), address.port(), null, null, null);
-        } catch (URISyntaxException e) {
-            section.refuse(
-                    key,
-                    "must have an IP address, or a host name of letters, digits, '.' and '-', but is '" + text + "'");
-        }
-        return section.isValid(key) ? address : standIn;
     }
 }

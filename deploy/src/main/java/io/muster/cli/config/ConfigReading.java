@@ -12,6 +12,7 @@ import java.util.Set;
 import java.util.SortedMap;
 import java.util.TreeMap;
 import java.util.TreeSet;
+import java.util.stream.Stream;
 
 /** What one pass over a configuration file has found: its faults and warnings, the keys that were read, and their values. */
 final class ConfigReading {
@@ -22,8 +23,15 @@ final class ConfigReading {
     private final Map<String, ConfigKey> keys = new LinkedHashMap<>();
     private final Set<String> asked = new TreeSet<>();
     private final SortedMap<String, String> values = new TreeMap<>();
+    private final List<UnknownKey> unknown = new ArrayList<>();
 
     private record Finding(String path, int line, String message) {}
+
+    private record UnknownKey(String section, String name) {
+        String path() {
+            return section.isEmpty() ? name : section + "." + name;
+        }
+    }
 
     ConfigReading(YamlDocument document) {
         this(document, System.getenv());
@@ -50,6 +58,20 @@ final class ConfigReading {
         }
     }
 
+    /** Notes a key that the parser does not know. Its hint waits until all keys are known. */
+    void unknown(String section, String name) {
+        UnknownKey key = new UnknownKey(section, name);
+        // A dotted key has the path of the key that it was meant to be, and explains why that is missing.
+        faults.removeIf(fault -> fault.path().equals(key.path()));
+        unknown.add(key);
+    }
+
+    /** Turns the fault at a key into a warning. */
+    void onlyWarn(String path) {
+        faults.stream().filter(fault -> fault.path().equals(path)).forEach(warnings::add);
+        faults.removeAll(warnings);
+    }
+
     /** Notes what lets the node start, but is probably not meant. */
     void warn(String path, String message) {
         warnings.add(new Finding(path, document.lineOf(path), shown(path, message)));
@@ -62,7 +84,9 @@ final class ConfigReading {
 
     /** Whether the key, the sections around it and the keys within it have no fault so far. */
     boolean isValid(String path) {
-        return faults.stream().noneMatch(fault -> isWithin(path, fault.path()) || isWithin(fault.path(), path));
+        return Stream.concat(
+                        faults.stream().map(Finding::path), unknown.stream().map(UnknownKey::path))
+                .noneMatch(faulty -> isWithin(path, faulty) || isWithin(faulty, path));
     }
 
     void asked(String path) {
@@ -96,9 +120,20 @@ final class ConfigReading {
 
     /** @throws ConfigException with all faults, each after the file's name and its line */
     void requireNoFault() throws ConfigException {
-        if (!faults.isEmpty()) {
-            throw new ConfigException(lines(faults));
+        List<Finding> all = new ArrayList<>(faults);
+        KeyHints hints = new KeyHints(asked);
+        unknown.forEach(key -> all.add(finding(key, hints)));
+        if (!all.isEmpty()) {
+            throw new ConfigException(lines(all));
         }
+    }
+
+    private Finding finding(UnknownKey key, KeyHints hints) {
+        UnknownKey shown = new UnknownKey(key.section(), YamlDocument.withoutValue(key.name()));
+        String hint =
+                hints.of(shown.section(), shown.name()).map(text -> "; " + text).orElse("");
+        return new Finding(
+                key.path(), document.lineOf(key.path()), Printable.line("unknown key " + shown.path() + hint));
     }
 
     private List<String> lines(List<Finding> findings) {

@@ -2,12 +2,12 @@ package io.muster.cli.config;
 
 import com.fasterxml.jackson.databind.JsonNode;
 import com.fasterxml.jackson.databind.node.JsonNodeFactory;
+import io.muster.disk.ByteSizes;
+import java.math.BigInteger;
 import java.nio.file.InvalidPathException;
 import java.nio.file.Path;
 import java.time.Duration;
 import java.util.ArrayList;
-import java.util.Arrays;
-import java.util.Comparator;
 import java.util.List;
 import java.util.Locale;
 import java.util.Map;
@@ -15,6 +15,8 @@ import java.util.Optional;
 import java.util.Set;
 import java.util.TreeMap;
 import java.util.TreeSet;
+import java.util.function.Predicate;
+import java.util.regex.Pattern;
 import java.util.stream.Stream;
 import org.jspecify.annotations.Nullable;
 
@@ -24,16 +26,41 @@ import org.jspecify.annotations.Nullable;
  */
 final class ConfigSection {
     private static final int QUOTED_CHARACTERS = 60;
-    private static final int SIMILAR_PREFIX = 4;
+    private static final Pattern WORD = Pattern.compile("[^,\\h\\v]+");
 
     private final String path;
     private final JsonNode node;
     private final ConfigReading reading;
     private final Set<String> asked = new TreeSet<>();
+    private final Map<String, String> formerNames = new TreeMap<>();
 
     /** A step that may refuse a value, such as reading the file that it names. */
     interface Attempt<T> {
         T run() throws ConfigException;
+    }
+
+    /** The unit of a size is the last word of its key. */
+    private enum SizeUnit {
+        BYTES("Bytes", 1, "1MB"),
+        MEGABYTES("Megabytes", ByteSizes.MEGABYTE, "1GB");
+
+        private final String suffix;
+        private final long bytes;
+        private final String example;
+
+        SizeUnit(String suffix, long bytes, String example) {
+            this.suffix = suffix;
+            this.bytes = bytes;
+            this.example = example;
+        }
+
+        static Optional<SizeUnit> of(String key) {
+            return Stream.of(values()).filter(unit -> key.endsWith(unit.suffix)).findFirst();
+        }
+
+        String word() {
+            return suffix.toLowerCase(Locale.ROOT);
+        }
     }
 
     ConfigSection(String path, JsonNode node, ConfigReading reading) {
@@ -52,23 +79,48 @@ final class ConfigSection {
         return find(key) != null;
     }
 
+    /** Lets a key be set under the name that it had in a release. Call it before the key is read. */
+    void renamed(String formerName, String key) {
+        asked.add(formerName);
+        if (node.hasNonNull(formerName) && node.hasNonNull(key)) {
+            fault(formerName, at(formerName) + " is the former name of " + at(key) + "; set only one of them");
+        } else if (node.hasNonNull(formerName)) {
+            formerNames.put(key, formerName);
+        }
+    }
+
     /** The list of mappings under a key; it must not be empty. */
     List<ConfigSection> sections(String key) {
+        declare(key, "list of mappings", "");
+        JsonNode list = find(key);
+        if (list == null || !list.isArray() || list.isEmpty()) {
+            refuse(key, "must be a list with at least one entry; begin each entry with '- '");
+            return List.of();
+        }
         List<ConfigSection> sections = new ArrayList<>();
-        for (JsonNode each : list(key, "list of mappings")) {
+        for (JsonNode each : list) {
             sections.add(mapping(key + "[" + sections.size() + "]", each));
         }
         return sections;
     }
 
+    /** A list of words, which must not be empty. Commas and spaces separate them too, so {@code a,b} is {@code [a, b]}. */
     List<String> strings(String key) {
+        declare(key, "list", "");
+        JsonNode value = find(key);
         List<String> strings = new ArrayList<>();
-        for (JsonNode each : list(key, "list of texts")) {
-            if (each.isTextual() && !each.asText().isBlank()) {
-                strings.add(each.asText());
+        for (JsonNode each : value == null ? List.<JsonNode>of() : value.isArray() ? value : List.of(value)) {
+            if (each.isTextual()) {
+                WORD.matcher(each.asText()).results().forEach(word -> strings.add(word.group()));
             } else {
-                refuse(key, "must be a list of texts");
+                refuse(
+                        key,
+                        "must be a list of texts, as in [a, b]"
+                                + (each.isObject() ? ", with no space after a colon" : ""));
             }
+        }
+        if (strings.isEmpty()) {
+            refuse(key, value == null ? "is missing" : "must have at least one entry");
         }
         return strings;
     }
@@ -79,10 +131,15 @@ final class ConfigSection {
         Map<String, String> texts = new TreeMap<>();
         ConfigSection section = section(key);
         for (Map.Entry<String, JsonNode> field : section.node.properties()) {
-            if (field.getValue().isValueNode()) {
-                texts.put(field.getKey(), field.getValue().asText());
+            JsonNode value = field.getValue();
+            if (value.isValueNode()) {
+                texts.put(
+                        field.getKey(),
+                        value.isNull() ? "" : PropertySpelling.forKafka(field.getKey(), value.asText()));
             } else {
-                section.refuse(YamlDocument.withoutValue(field.getKey()), "must be a single value");
+                section.refuse(
+                        YamlDocument.withoutValue(field.getKey()),
+                        "must be a single value; write Kafka's names with their dots, and its lists with commas");
             }
         }
         return texts;
@@ -105,18 +162,17 @@ final class ConfigSection {
         declare(key, "text", "");
         JsonNode value = find(key);
         if (value != null && (!value.isTextual() || value.asText().isBlank())) {
-            boolean quotable = value.isNumber() || value.isBoolean();
-            refuse(key, "must be a text, but is " + quoted(value) + (quotable ? "; put it in quotes" : ""));
+            refuse(key, "must be a text, but is " + quoted(value));
             return Optional.empty();
         }
         return Optional.ofNullable(value).map(JsonNode::asText);
     }
 
-    /** One of some words, if the key is there. */
+    /** One of some lower-case words, in any case, if the key is there. */
     Optional<String> choice(String key, String byDefault, List<String> words) {
         String values = String.join(" or ", words);
         declare(key, values, byDefault);
-        Optional<String> word = optionalString(key);
+        Optional<String> word = optionalString(key).map(ConfigScalars::plain);
         if (word.isPresent() && !words.contains(word.get())) {
             refuse(key, "must be " + values + ", but is " + quoted(node.get(key)));
         }
@@ -142,49 +198,80 @@ final class ConfigSection {
         return path(key);
     }
 
-    /** @param byDefault below the range if there is no fixed default */
+    /**
+     * A whole number. If the key ends in {@code Bytes} or {@code Megabytes}, the value may have a unit of its own, as in {@code 1GB}.
+     *
+     * @param byDefault below the range if there is no fixed default
+     */
     int integer(String key, int byDefault, int lowest, int highest) {
         declare(key, lowest + " to " + highest, byDefault < lowest ? "" : Integer.toString(byDefault));
         JsonNode value = find(key);
-        if (value != null && !value.isIntegralNumber()) {
-            refuse(key, "must be a whole number" + unitOf(key, " of ") + ", but is " + quoted(value));
-        } else if (value != null && (!value.canConvertToInt() || value.asInt() < lowest || value.asInt() > highest)) {
-            refuse(
-                    key,
-                    "must be between " + lowest + " and " + highest + unitOf(key, " ") + ", but is " + quoted(value));
-        } else if (value != null) {
-            return inForce(key, value.asInt());
+        if (value == null) {
+            return inForce(key, byDefault);
         }
-        return inForce(key, byDefault);
+        Optional<SizeUnit> unit = SizeUnit.of(key);
+        Optional<BigInteger> given = ConfigScalars.number(value.asText())
+                .or(() -> unit.flatMap(each -> ConfigScalars.size(value.asText(), each.bytes)));
+        if (given.isEmpty()) {
+            String size = unit.map(each -> " of " + each.word() + ", or a size such as " + each.example)
+                    .orElse("");
+            refuse(key, "must be a whole number" + size + ", but is " + quoted(value));
+            return inForce(key, byDefault);
+        }
+        BigInteger number = given.get();
+        if (number.compareTo(BigInteger.valueOf(lowest)) < 0 || number.compareTo(BigInteger.valueOf(highest)) > 0) {
+            String word = unit.map(each -> " " + each.word()).orElse("");
+            refuse(key, "must be between " + lowest + " and " + highest + word + ", but is " + quoted(value));
+            return inForce(key, byDefault);
+        }
+        if (ConfigScalars.isMisleadingOctal(value.asText())) {
+            warn(key, at(key) + " is " + number + ", because YAML reads a number that begins with 0 as octal");
+        }
+        return inForce(key, number.intValueExact());
     }
 
     boolean flag(String key, boolean byDefault) {
         declare(key, "true or false", Boolean.toString(byDefault));
         JsonNode value = find(key);
-        if (value != null && !value.isBoolean()) {
+        Optional<Boolean> given = value == null ? Optional.empty() : ConfigScalars.flag(value.asText());
+        if (value != null && given.isEmpty()) {
             refuse(key, "must be true or false, but is " + quoted(value));
         }
-        return inForce(key, (value != null && value.isBoolean()) ? value.asBoolean() : byDefault);
+        return inForce(key, given.orElse(byDefault));
     }
 
-    /** Milliseconds of a duration such as {@code 500ms}, {@code 3s}, {@code 10m}, {@code 2h} or {@code 7d}. */
+    /** Milliseconds of a duration, in any form of {@link ConfigDurations}. */
     int millis(String key, String byDefault, String lowest, String highest) {
         declare(key, lowest + " to " + highest, byDefault);
         JsonNode value = find(key);
-        Duration given = value == null ? required(byDefault) : parse(value.asText());
         Duration duration = required(byDefault);
-        if (given == null) {
-            refuse(
-                    key,
-                    "must be a duration with a unit (ms, s, m, h or d), such as " + byDefault + ", but is "
-                            + quoted(node.get(key)));
-        } else if (value != null && (given.compareTo(required(lowest)) < 0 || given.compareTo(required(highest)) > 0)) {
-            refuse(key, "must be between " + lowest + " and " + highest + ", but is " + value.asText());
-        } else {
-            duration = given;
+        if (value != null) {
+            String text = value.asText().strip();
+            Predicate<Duration> inRange =
+                    each -> each.compareTo(required(lowest)) >= 0 && each.compareTo(required(highest)) <= 0;
+            Optional<Duration> given = ConfigDurations.parse(text);
+            if (given.isEmpty()) {
+                refuse(
+                        key,
+                        "must be a duration with a unit (ms, s, m, h or d), such as "
+                                + withUnit(text, inRange).orElse(byDefault) + ", but is " + quoted(value));
+            } else if (!inRange.test(given.get())) {
+                refuse(key, "must be between " + lowest + " and " + highest + ", but is " + text);
+            } else {
+                duration = given.get();
+            }
         }
         reading.value(at(key), written(duration.toMillis()));
         return Math.toIntExact(duration.toMillis());
+    }
+
+    /** A bare number with the smallest unit that puts it in the range. Kafka counts in milliseconds. */
+    private static Optional<String> withUnit(String text, Predicate<Duration> inRange) {
+        return Stream.of("ms", "s", "m", "h", "d")
+                .filter(unit -> text.matches("[\\d.]+"))
+                .map(unit -> text + unit)
+                .filter(each -> ConfigDurations.parse(each).filter(inRange).isPresent())
+                .findFirst();
     }
 
     /** A duration as it is written in the file, in the largest unit that needs no fraction. */
@@ -201,27 +288,30 @@ final class ConfigSection {
         for (Map.Entry<String, JsonNode> field : node.properties()) {
             String name = field.getKey();
             if (!asked.contains(name)) {
-                String hint = similarTo(name)
-                        .map(key -> "; did you mean " + key + "?")
-                        .orElse("");
-                fault(name, "unknown key " + at(YamlDocument.withoutValue(name)) + hint);
+                reading.unknown(path, name);
             }
         }
     }
 
     /** Notes a fault. The complaint continues a sentence that begins with the key's path. */
     void refuse(String key, String complaint) {
-        fault(key, at(key) + " " + complaint);
+        String former = formerNames.containsKey(key) ? " (here " + formerNames.get(key) + ")" : "";
+        fault(key, at(key) + former + " " + complaint);
     }
 
     /** Notes a fault at a key, in a sentence of its own. */
     void fault(String key, String message) {
-        reading.fault(at(key), message);
+        reading.fault(at(typed(key)), message);
     }
 
     /** Notes a warning at a key, in a sentence of its own. {@code check-config} and the node's log show it. */
     void warn(String key, String message) {
-        reading.warn(at(key), message);
+        reading.warn(at(typed(key)), message);
+    }
+
+    /** Turns the fault at a key into a warning. */
+    void onlyWarn(String key) {
+        reading.onlyWarn(at(typed(key)));
     }
 
     /** The result of the attempt; empty if it throws, which is then noted as a fault at the key. */
@@ -236,7 +326,7 @@ final class ConfigSection {
 
     /** Whether these keys, which were read before, hold what the file says rather than stand-ins. */
     boolean isValid(String... keys) {
-        return Stream.of(keys).map(this::at).allMatch(reading::isValid);
+        return Stream.of(keys).map(this::typed).map(this::at).allMatch(reading::isValid);
     }
 
     /** The numbers, flags and durations in force in these sections, which were read before; by path. */
@@ -252,29 +342,28 @@ final class ConfigSection {
 
     private ConfigSection mapping(String key, JsonNode value) {
         if (!value.isObject()) {
-            refuse(key, "must be a mapping of keys to values");
+            boolean equalsSign = value.asText().contains("=");
+            refuse(
+                    key,
+                    "must be a mapping of keys to values" + (equalsSign ? "; write key: value, not key=value" : ""));
         }
         return new ConfigSection(at(key), value.isObject() ? value : JsonNodeFactory.instance.objectNode(), reading);
     }
 
-    private Iterable<JsonNode> list(String key, String values) {
-        declare(key, values, "");
-        JsonNode value = find(key);
-        if (value == null || !value.isArray() || value.isEmpty()) {
-            refuse(key, "must be a list with at least one entry, as in [a, b]");
-            return List.of();
-        }
-        return value;
+    /** The name under which the file has a key. */
+    private String typed(String key) {
+        return formerNames.getOrDefault(key, key);
     }
 
     private @Nullable JsonNode find(String key) {
         asked.add(key);
         reading.asked(at(key));
-        JsonNode value = node.get(key);
+        JsonNode value = node.get(typed(key));
         return value == null || value.isNull() ? null : value;
     }
 
-    private void declare(String key, String values, String byDefault) {
+    /** Tells the reference what a key takes. The first word on a key counts. */
+    void declare(String key, String values, String byDefault) {
         reading.read(new ConfigKey(at(key), values, byDefault));
     }
 
@@ -283,46 +372,16 @@ final class ConfigSection {
         return value;
     }
 
-    /** The known key with the longest common beginning, apart from case and punctuation. */
-    private Optional<String> similarTo(String name) {
-        return asked.stream()
-                .filter(key -> commonPrefix(key, name) >= SIMILAR_PREFIX)
-                .max(Comparator.comparingInt(key -> commonPrefix(key, name)));
-    }
-
-    private static int commonPrefix(String key, String name) {
-        String letters = name.toLowerCase(Locale.ROOT).replaceAll("[^a-z]", "");
-        int mismatch = Arrays.mismatch(key.toLowerCase(Locale.ROOT).toCharArray(), letters.toCharArray());
-        return mismatch < 0 ? letters.length() : mismatch;
-    }
-
-    /** The unit of a number is the last word of its key. */
-    private static String unitOf(String key, String prefix) {
-        return Stream.of("Bytes", "Megabytes", "Percent")
-                .filter(key::endsWith)
-                .map(unit -> prefix + unit.toLowerCase(Locale.ROOT))
-                .findFirst()
-                .orElse("");
-    }
-
     private static String quoted(JsonNode value) {
         if (value.isContainerNode()) {
             return value.isArray() ? "a list" : "a mapping";
         }
         String text = value.asText();
         String shown = text.length() > QUOTED_CHARACTERS ? text.substring(0, QUOTED_CHARACTERS) + "..." : text;
-        return value.isNumber() ? shown : "'" + shown + "'";
+        return text.matches("-?[\\d.]+") ? shown : "'" + shown + "'";
     }
 
     private static Duration required(String text) {
-        Duration duration = parse(text);
-        if (duration == null) {
-            throw new IllegalArgumentException("no duration: " + text);
-        }
-        return duration;
-    }
-
-    private static @Nullable Duration parse(String text) {
-        return ConfigDurations.parse(text).orElse(null);
+        return ConfigDurations.parse(text).orElseThrow(() -> new IllegalArgumentException("no duration: " + text));
     }
 }

@@ -21,10 +21,16 @@ public record ConsoleConfig(String listenHost, int port, List<String> hostNames)
 
     static ConsoleConfig read(ConfigSection root, OwnNode node, ConfiguredCluster cluster) {
         ConfigSection section = root.section("console");
+        int port = section.integer("port", 0, 1, MAX_PORT);
         ConsoleConfig config = new ConsoleConfig(
-                section.string("listenHost", "127.0.0.1"),
-                section.integer("port", 0, 1, MAX_PORT),
+                ConfigHosts.host(section, "listenHost", "127.0.0.1", port != 0, "console.port"),
+                port,
                 section.has("hostNames") ? section.strings("hostNames") : List.of());
+        config.hostNames()
+                .forEach(name -> ConfigHosts.causeAgainst(name, "console.port")
+                        .ifPresent(cause -> section.warn(
+                                "hostNames",
+                                "console.hostNames: no request will match '" + name + "', which " + cause)));
         boolean allowPlaintext = section.flag("allowPlaintext", false);
         section.requireNothingElse();
         if (config.isOn() && !node.has(Role.COORDINATOR) && root.isValid("node.roles")) {

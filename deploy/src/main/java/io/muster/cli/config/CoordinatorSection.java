@@ -11,6 +11,8 @@ final class CoordinatorSection {
     private CoordinatorSection() {}
 
     static CoordinatorConfig read(ConfigSection section, String clusterName) throws ConfigException {
+        section.renamed("emptyGroupLook", "emptyGroupCheckInterval");
+        section.renamed("patience", "brokerWaitTimeout");
         ConfigSection streams = section.section("streams");
         StreamsDefaults onlyStreams = new StreamsDefaults(
                 streams.millis("initialRebalanceDelay", "3s", "0ms", "10m"),
@@ -37,10 +39,10 @@ final class CoordinatorSection {
                 new Retention(
                         section.millis("claimSessionTimeout", "30m", "30s", "30m"),
                         section.millis("emptyGroupRelease", "10m", "1s", "20d"),
-                        section.millis("emptyGroupLook", "10m", "1s", "20d"),
+                        section.millis("emptyGroupCheckInterval", "10m", "1s", "20d"),
                         section.millis("historyRetention", "7d", "1m", "20d")),
                 new CoordinatorConfig.ConsumerDefaults(section.millis("patternRefresh", "10s", "10s", "1h"), policy),
-                section.millis("patience", "3s", "100ms", "30s"),
+                section.millis("brokerWaitTimeout", "3s", "100ms", "30s"),
                 section.integer("largeTargetSize", CoordinatorConfig.DEFAULT_LARGE_TARGET_SIZE, 0, Integer.MAX_VALUE));
         section.requireNothingElse();
         return config;

@@ -17,9 +17,10 @@ public record MonitoringConfig(String listenHost, int port, boolean jsonLogs, Co
     static MonitoringConfig read(ConfigSection section, ConsoleConfig console) throws ConfigException {
         String format =
                 section.choice("logFormat", "text", List.of("text", "json")).orElseThrow();
+        int port = section.integer("port", 0, 1, MAX_PORT);
         MonitoringConfig config = new MonitoringConfig(
-                section.string("listenHost", "127.0.0.1"),
-                section.integer("port", 0, 1, MAX_PORT),
+                ConfigHosts.host(section, "listenHost", "127.0.0.1", port != 0, "monitoring.port"),
+                port,
                 format.equals("json"),
                 console);
         section.requireNothingElse();

@@ -24,7 +24,7 @@ import java.util.Optional;
 import java.util.Set;
 import org.jspecify.annotations.Nullable;
 
-/** The configuration of one node, checked. The example file documents every key with its unit, default and range. */
+/** The configuration of one node, checked. docs/configuration.md documents every key with its unit, default and range. */
 public record MusterConfig(
         ConfiguredCluster cluster,
         OwnNode node,
@@ -120,7 +120,7 @@ public record MusterConfig(
      * @param basePort the port of broker 0; that of broker n is {@code basePort + n}
      * @param advertisedHost the host that clients are told
      * @param advertise which gateways clients are sent to
-     * @param requestPatienceMillis how long commits are tried again, and requests wait for earlier ones
+     * @param retryTimeoutMillis how long commits are tried again, and requests wait for earlier ones
      * @param permissionRefreshMillis how long a granted permission is cached before the broker is asked again
      * @param limits resource limits for clients
      * @param tls empty if clients connect in clear
@@ -130,7 +130,7 @@ public record MusterConfig(
             int basePort,
             String advertisedHost,
             Advertise advertise,
-            int requestPatienceMillis,
+            int retryTimeoutMillis,
             int permissionRefreshMillis,
             ConnectionLimits limits,
             Optional<TlsConfig> tls) {}

@@ -75,7 +75,7 @@ final class GatewayNode implements AutoCloseable {
                         .with(config.gateway().advertise())
                         .with(config.gateway().limits())
                         .withTls(config.gateway().tls())
-                        .withRequestPatience(Duration.ofMillis(config.gateway().requestPatienceMillis()))
+                        .withRequestPatience(Duration.ofMillis(config.gateway().retryTimeoutMillis()))
                         .withPermissionRefresh(
                                 Duration.ofMillis(config.gateway().permissionRefreshMillis())),
                 upstream,
@@ -146,7 +146,7 @@ final class GatewayNode implements AutoCloseable {
     /** An error would only make the client ask a busy leader again. A dead or hung one is noticed by its stream, or by its successor. */
     private static Duration answerPatience(MusterConfig config) {
         return Duration.ofMillis(
-                Math.max(LEAST_ANSWER_PATIENCE_MILLIS, config.gateway().requestPatienceMillis()));
+                Math.max(LEAST_ANSWER_PATIENCE_MILLIS, config.gateway().retryTimeoutMillis()));
     }
 
     private void measure(Meters meters) {

@@ -41,6 +41,20 @@ class CheckConfigCommandTest {
     }
 
     @Test
+    void warning_hasItsLine_inTextAndInJson() throws IOException {
+        Path file = file("{bootstrapServers: '127.0.0.1:1'}\ngateway: {advertisedHost: 0.0.0.0}");
+        String warning = file + ":5: gateway.advertisedHost is 0.0.0.0";
+
+        CommandRun text = CommandRun.of("check-config --offline %s", file);
+        CommandRun json = CommandRun.of("check-config --offline -o json %s", file);
+
+        text.assertSucceeded();
+        assertThat(text.output()).startsWith("Warning: " + warning);
+        assertThat(new JsonMapper().readTree(json.output()).at("/warnings/0").asText())
+                .startsWith(warning);
+    }
+
+    @Test
     void faults_exitWithOne_andAreAListInJson() throws IOException {
         CommandRun run = CommandRun.of("check-config -o json %s", file("{topicPollInterval: 2}"));
 

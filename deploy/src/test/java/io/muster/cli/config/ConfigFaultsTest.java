@@ -41,21 +41,21 @@ class ConfigFaultsTest {
 
     @Test
     void severalFaults_areAllNamed_inTheOrderOfTheFile() throws IOException {
-        assertThat(faultsOf(VALID.replace("name: test", "name: 7") + """
+        assertThat(faultsOf(VALID.replace("name: test", "name: [7]") + """
                 raft:
                   electionTimeoutMin: 500
                   snapshot_threshold: 100
                 gateway:
-                  maxRequestBytes: 10MB
+                  maxRequestBytes: 10 megs
                 coordinator:
                   consumer: {sessionTimeout: 10s}
                   streams: {sessionTimeout: 10s, minSessionTimeout: low}
                 """))
                 .containsExactly(
-                        ":2: cluster.name must be a text, but is 7; put it in quotes",
-                        ":11: raft.electionTimeoutMin must be a duration with a unit (ms, s, m, h or d), such as 1s, but is 500",
+                        ":2: cluster.name must be a text, but is a list",
+                        ":11: raft.electionTimeoutMin must be a duration with a unit (ms, s, m, h or d), such as 500ms, but is 500",
                         ":12: unknown key raft.snapshot_threshold; did you mean snapshotThreshold?",
-                        ":14: gateway.maxRequestBytes must be a whole number of bytes, but is '10MB'",
+                        ":14: gateway.maxRequestBytes must be a whole number of bytes, or a size such as 1MB, but is '10 megs'",
                         ":16: coordinator.consumer.sessionTimeout must be between minSessionTimeout (45s) and maxSessionTimeout (1m), but is 10s",
                         ":17: coordinator.streams.minSessionTimeout must be a duration with a unit (ms, s, m, h or d), such as 45s, but is 'low'");
     }
@@ -117,7 +117,7 @@ class ConfigFaultsTest {
         return Stream.of(
                 arguments("", "is empty"),
                 arguments("# nothing\n", "is empty"),
-                arguments("cluster.name=test\n", "must be a mapping of keys to values"),
+                arguments("cluster\n", "must be a mapping of keys to values"),
                 arguments("\0\1\2", "is not text in UTF-8"),
                 arguments("#".repeat(2_000_000), "is larger than 1 MB"),
                 arguments("a: " + "[".repeat(5_000), "is not valid YAML"),
@@ -135,18 +135,19 @@ class ConfigFaultsTest {
                 arguments(
                         VALID.replace("localhost:7070", "localhost:7071"),
                         "nodes[0].rpc is 'localhost:7071', and so is nodes[0].raft"),
+                arguments(VALID.replace("localhost:7070", "a b:7070"), "nodes[0].rpc must be host:port"),
                 arguments(
-                        VALID.replace("localhost:7070", "a b:7070"),
+                        VALID.replace("localhost:7070", "a_b:7070"),
                         "nodes[0].rpc must have an IP address, or a host name"),
-                arguments(VALID.replace("kafka:9092", "a:1,b:2"), "must hold one host:port per entry"),
+                arguments(VALID.replace("kafka:9092", "a:1,b"), "must hold host:port of brokers"),
                 arguments(
                         VALID + "  properties: {security.protocol: TLS}\n",
                         "Invalid value TLS for configuration security.protocol"));
     }
 
     @Test
-    void utf16AndDirectories_getOneLine() throws IOException {
-        assertThat(faultsOf(VALID.getBytes(StandardCharsets.UTF_16))).containsExactly(" is not text in UTF-8");
+    void utf16WithoutAMarkAndDirectories_getOneLine() throws IOException {
+        assertThat(faultsOf(VALID.getBytes(StandardCharsets.UTF_16LE))).containsExactly(" is not text in UTF-8");
         assertThat(ConfigCheck.of(directory, false).faults())
                 .containsExactly(directory + " is a directory, not a file");
     }

@@ -13,6 +13,7 @@ import java.nio.file.Files;
 import java.nio.file.Path;
 import java.nio.file.attribute.PosixFilePermissions;
 import java.util.List;
+import org.junit.jupiter.api.Assertions;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
 import org.junit.jupiter.params.ParameterizedTest;
@@ -49,13 +50,13 @@ class ConfigFileTest {
     }
 
     @Test
-    void read_ofTheExample_saysWhatTheDefaultsSay() throws Exception {
+    void read_ofTheExample_givesThreeNodesWithTheDefaults() throws Exception {
         CommandRun.of("certs --out %s --node tls=muster1", directory).assertSucceeded();
         String example = Files.readString(Path.of("src/main/config/muster.yaml"))
                 .replace("/var/lib/muster", directory.toString())
                 .replace("/etc/muster", directory.toString());
 
-        MusterConfig config = ConfigFile.read(file(example));
+        MusterConfig config = ConfigFile.read(file(example), Assertions::fail);
 
         assertThat(config.coordinator()).isEqualTo(CoordinatorConfig.defaults("muster"));
         assertThat(config.raft()).isEqualTo(ConfigFile.read(file(minimal())).raft());

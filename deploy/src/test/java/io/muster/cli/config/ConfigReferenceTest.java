@@ -2,98 +2,83 @@ package io.muster.cli.config;
 
 import static org.assertj.core.api.Assertions.assertThat;
 
-import io.muster.cli.config.ExampleComments.Paragraph;
 import java.io.IOException;
 import java.nio.file.Files;
 import java.nio.file.Path;
-import java.util.LinkedHashMap;
+import java.util.ArrayList;
 import java.util.List;
 import java.util.Map;
 import java.util.function.Function;
+import java.util.regex.Matcher;
 import java.util.regex.Pattern;
 import java.util.stream.Collectors;
+import java.util.stream.Stream;
 import org.junit.jupiter.api.BeforeEach;
 import org.junit.jupiter.api.Test;
 
-/** The reference takes keys, ranges and defaults from the parser, and their meaning from the example file's comments. */
+/** The reference is the source of what the keys mean. Their names, ranges and defaults must be the parser's. */
 class ConfigReferenceTest {
     private static final Path REFERENCE = Path.of("../docs/configuration.md");
-    private static final String GENERATED =
-            "<!-- ConfigReferenceTest writes the rest of this page, with -Dgolden.update=true. Do not edit it. -->\n";
-    private static final String TABLE = "\n| key | values | default | meaning |\n|---|---|---|---|\n";
+    private static final Pattern SECTION = Pattern.compile("## ([a-z][\\w.]*)");
+    private static final Pattern ROW = Pattern.compile("\\| (`[^|]+`) \\|[^|]*\\|[^|]*\\| (\\S.*) \\|");
 
     private final Map<String, ConfigKey> keys = ParsedKeys.all();
-    private List<Paragraph> paragraphs;
+    private final List<String> documented = new ArrayList<>();
+    private final StringBuilder current = new StringBuilder();
 
     @BeforeEach
-    void readExample() throws IOException {
-        paragraphs = ExampleComments.of(Files.readString(Path.of("src/main/config/muster.yaml")), keys.keySet());
-    }
-
-    @Test
-    void everyKeyThatTheParserReads_hasACommentInTheExample() {
-        assertThat(keys).containsKeys("node.roles", "gateway.tls.keyFile", "nodes[0].rpc");
-        assertThat(paragraphs.stream()
-                        .filter(paragraph -> !paragraph.comment().isEmpty())
-                        .flatMap(paragraph -> paragraph.paths().stream()))
-                .as("keys that are documented in deploy/src/main/config/muster.yaml")
-                .containsAll(keys.keySet());
-    }
-
-    @Test
-    void reference_isCurrent() throws IOException {
-        String kept = Files.readString(REFERENCE);
-        String page = kept.substring(0, kept.indexOf(GENERATED)) + GENERATED + tables();
-
-        if (Boolean.getBoolean("golden.update")) {
-            Files.writeString(REFERENCE, page);
-        }
-
-        assertThat(REFERENCE).as("-Dgolden.update=true writes the page again").hasContent(page);
-    }
-
-    /** One table per section, in the order of the example. A section's own keys come before the sections within it. */
-    private String tables() {
-        Map<String, StringBuilder> sections = new LinkedHashMap<>();
-        for (Paragraph paragraph : paragraphs) {
-            String path = paragraph.paths().get(0);
-            if (keys.containsKey(path) && path.contains(".")) {
-                sections.get(path.replaceFirst("(\\[0])?\\.\\w+$", "")).append(row(paragraph));
-            } else {
-                String comment = paragraph.comment().isEmpty() ? "" : "\n" + linked(paragraph.comment()) + "\n";
-                sections.put(path, new StringBuilder("\n## " + path + "\n" + comment + TABLE));
+    void readReference() throws IOException {
+        String section = "";
+        for (String line : Files.readAllLines(REFERENCE)) {
+            if (line.startsWith("## ")) {
+                Matcher heading = SECTION.matcher(line);
+                section = heading.matches() ? heading.group(1) : "";
             }
+            Matcher row = ROW.matcher(line);
+            current.append(!section.isEmpty() && row.matches() ? row(section, row) : line)
+                    .append('\n');
         }
-        return String.join("", sections.values());
     }
 
-    private String row(Paragraph paragraph) {
-        List<ConfigKey> described = paragraph.paths().stream().map(keys::get).toList();
-        return "| %s | %s | %s | %s |\n"
+    @Test
+    void everyKeyThatTheParserReads_hasOneRow_andNoOtherKeyHas() {
+        assertThat(keys).containsKeys("node.roles", "gateway.tls.keyFile", "nodes[0].rpc");
+        assertThat(documented)
+                .containsExactlyInAnyOrderElementsOf(keys.keySet().stream()
+                        .filter(path -> !path.equals("nodes"))
+                        .toList());
+    }
+
+    @Test
+    void rangesAndDefaults_areTheParsers() throws IOException {
+        if (Boolean.getBoolean("golden.update")) {
+            Files.writeString(REFERENCE, current);
+        }
+
+        assertThat(REFERENCE)
+                .as("-Dgolden.update=true writes these columns again")
+                .hasContent(current.toString());
+    }
+
+    /** The row with the parser's values and defaults. It may describe several keys. */
+    private String row(String section, Matcher row) {
+        String prefix = section.equals("nodes") ? "nodes[0]." : section + ".";
+        List<String> paths = Stream.of(row.group(1).replace("`", "").split("<br>"))
+                .map(name -> prefix + name)
+                .toList();
+        documented.addAll(paths);
+        List<ConfigKey> described = paths.stream()
+                .map(path -> keys.getOrDefault(path, new ConfigKey(path, "unknown key", "")))
+                .toList();
+        return "| %s | %s | %s | %s |"
                 .formatted(
-                        cell(
-                                described,
-                                key -> "`" + key.path().substring(key.path().lastIndexOf('.') + 1) + "`"),
+                        row.group(1),
                         cell(described, ConfigKey::values),
                         cell(described, key -> key.byDefault().isEmpty() ? "-" : "`" + key.byDefault() + "`"),
-                        linked(withoutRepetition(paragraph.comment(), described)));
+                        row.group(2));
     }
 
     private static String cell(List<ConfigKey> described, Function<ConfigKey, String> text) {
         return described.stream().map(text).collect(Collectors.joining("<br>"));
-    }
-
-    /** Drops sentences that say exactly what the columns say. One that contradicts the parser stays, and shows in the diff. */
-    private static String withoutRepetition(String comment, List<ConfigKey> described) {
-        String values = Pattern.quote(described.get(0).values());
-        String defaults = "efaults? "
-                + described.stream()
-                        .map(key -> Pattern.quote(key.byDefault()))
-                        .collect(Collectors.joining("(?:,| and) "));
-        return comment.replaceAll(" (?<=\\. )(?:%s(?:, d%s)?|D%s)\\.(?= |$)".formatted(values, defaults, defaults), "");
-    }
-
-    private static String linked(String comment) {
-        return comment.replace("*", "\\*").replace("|", "\\|").replaceAll("docs/([\\w-]+\\.md)", "[$1]($1)");
     }
 }

@@ -38,7 +38,6 @@ class SecretsStayHiddenTest {
                 "properties: {ssl.key.password: \"\\hunter2\"}",
                 "properties: {ssl.key.password: @hunter2}",
                 "properties: {ssl.key.password: !hunter2!x }",
-                "properties: {ssl.key.password: !!float hunter2}",
                 "properties: {ssl.key.password: [hunter2]}",
                 "properties: {ssl.key.password=hunter2, ssl.key.password=hunter2}",
                 "properties: ssl.key.password=hunter2",

@@ -125,7 +125,7 @@ final class Progress {
                     TimerKey.RELEASE,
                     held
                             ? config.retention().emptyGroupReleaseMillis()
-                            : config.retention().emptyGroupLookMillis(),
+                            : config.retention().emptyGroupCheckIntervalMillis(),
                     0);
         } else {
             draft.cancel(TimerKey.RELEASE);
