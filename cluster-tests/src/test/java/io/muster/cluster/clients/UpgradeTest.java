@@ -75,13 +75,17 @@ class UpgradeTest {
     }
 
     private void upgradeFrom(PreviousRelease previous, Path stateDir) throws Exception {
-        try (MusterCluster muster = MusterCluster.startSharded(brokers, SHARDS, previous);
+        try (MusterCluster muster = MusterCluster.startSharded(brokers, SHARDS, node -> node.install(previous));
                 Workload workload = Workload.start(brokers, muster, NAMES, stateDir)) {
             // Given
             Future<?> writing = writer.scheduleWithFixedDelay(() -> workload.write(5), 0, 500, TimeUnit.MILLISECONDS);
             List<Integer> epochs = awaitStableEpochs(muster);
             MusterNode first = muster.nodes().get(0);
             int oldLevel = levelsOf(first).get(0);
+            KeptGroups.configure(muster.bootstrap(), NAMES);
+            String asOperator = " " + String.join(" ", first.adminOptions());
+            KeptGroups before = KeptGroups.read(muster.bootstrap(), words -> previous.muster(words + asOperator));
+            assertThat(before.groups()).containsOnlyKeys(NAMES.consumers(), NAMES.streams());
             settle(muster, "before");
 
             // When
@@ -106,6 +110,8 @@ class UpgradeTest {
             workload.awaitProcessed();
             workload.assertNobodyNoticed(workload.groups());
             assertThat(awaitStableEpochs(muster)).isEqualTo(epochs);
+            before.assertAllAreIn(KeptGroups.read(
+                    muster.bootstrap(), words -> first.run(words).output()));
             assertThat(muster.nodes()).flatMap(UpgradeTest::levelsOf).containsOnly(FeatureLevel.SUPPORTED);
             await().atMost(LIMIT)
                     .untilAsserted(

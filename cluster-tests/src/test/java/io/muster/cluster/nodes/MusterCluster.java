@@ -79,12 +79,12 @@ public final class MusterCluster implements AutoCloseable {
                 upstream);
     }
 
-    /** Starts three nodes of an older release, with several shards. */
-    public static MusterCluster startSharded(KafkaBrokers upstream, int shards, PreviousRelease release) {
+    /** Starts three nodes with several shards, each after it has been prepared. */
+    public static MusterCluster startSharded(KafkaBrokers upstream, int shards, Consumer<MusterNode> prepare) {
         MusterLayout layout = MusterLayout.of(NODES, upstream, "", IntUnaryOperator.identity())
                 .withShards(shards);
         MusterCluster cluster = new MusterCluster(layout, upstream.count());
-        cluster.nodes.forEach(node -> node.install(release));
+        cluster.nodes.forEach(prepare);
         return start(cluster);
     }
 
@@ -118,10 +118,7 @@ public final class MusterCluster implements AutoCloseable {
 
     /** Starts three nodes, each after it has been prepared. */
     public static MusterCluster startPrepared(KafkaBrokers upstream, Consumer<MusterNode> prepare) {
-        MusterLayout layout = MusterLayout.of(NODES, upstream, "", IntUnaryOperator.identity());
-        MusterCluster cluster = new MusterCluster(layout, upstream.count());
-        cluster.nodes.forEach(prepare);
-        return start(cluster);
+        return startSharded(upstream, 1, prepare);
     }
 
     static MusterCluster start(MusterLayout layout, KafkaBrokers upstream) {

@@ -32,7 +32,9 @@ public final class MusterNode implements AutoCloseable {
 
     private final MusterLayout layout;
     private final MusterLayout.Place place;
+    private final ClusterCredentials credentials;
     private final ManagedChannel channel;
+    private volatile boolean hasSecret = true;
     private @Nullable ChildProcess process;
     private @Nullable EmbeddedNode embedded;
     private UnaryOperator<String> configEdit = UnaryOperator.identity();
@@ -41,9 +43,8 @@ public final class MusterNode implements AutoCloseable {
     MusterNode(MusterLayout layout, MusterLayout.Place place) {
         this.layout = layout;
         this.place = place;
-        ClusterCredentials credentials = layout.operatorCredentials();
+        this.credentials = layout.operatorCredentials();
         this.channel = Grpc.newChannelBuilder("dns:///" + place.rpc(), RpcCredentials.ofClient(credentials))
-                .intercept(new SecretProved(credentials))
                 .build();
     }
 
@@ -76,9 +77,10 @@ public final class MusterNode implements AutoCloseable {
         return place.gatewayPort();
     }
 
-    /** The admin service of this node, with ten seconds to answer. */
+    /** The admin service of this node, with ten seconds to answer. It must prove the secret, if its file has one. */
     public AdminServiceBlockingStub admin() {
         return AdminServiceGrpc.newBlockingStub(channel)
+                .withInterceptors(new SecretProved(hasSecret ? credentials : null))
                 .withWaitForReady()
                 .withDeadlineAfter(ANSWER_SECONDS, TimeUnit.SECONDS);
     }
@@ -146,7 +148,9 @@ public final class MusterNode implements AutoCloseable {
         try {
             Files.createDirectories(place.data());
             layout.writeSecret();
-            Files.writeString(place.config(), configEdit.apply(layout.config(place)));
+            String config = configEdit.apply(layout.config(place));
+            hasSecret = config.contains("secretFile:");
+            Files.writeString(place.config(), config);
         } catch (IOException e) {
             throw new UncheckedIOException(e);
         }
