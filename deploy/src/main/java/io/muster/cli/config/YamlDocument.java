@@ -92,14 +92,14 @@ record YamlDocument(String name, JsonNode tree, Map<String, Integer> lines) {
     }
 
     /**
-     * Drops a byte order mark, and turns into spaces what looks like them but stops the parser: no-break spaces in the indentation, as on
-     * web pages, and tabs after a key, before a comment or at the end of a line. Tabs that indent a key stay, since their width is unknown.
+     * Drops a byte order mark, and turns into spaces what looks like them but stops the parser: the no-break spaces of web pages before and
+     * after a key, and tabs after a key, before a comment or at the end of a line. Tabs that indent a key stay, since their width is unknown.
      */
     private static String withPlainSpaces(String text) {
         return INDENTATION
                 .matcher(text.replaceFirst("\\A\uFEFF", ""))
                 .replaceAll(found -> found.group().replace('\u00A0', ' '))
-                .replaceAll("(?m)^([ -]*+[\\w.-]++:) *+\\t\\h*+", "$1 ")
+                .replaceAll("(?m)((?:^[ -]*+|[{,] *+)[\\w.-]++:) *+[\\t\u00A0]\\h*+", "$1 ")
                 .replaceAll("(?m)^\\t\\h*+(?=#)|(?<!\\t)\\t\\h*+(?=# |$)", " ");
     }
 
@@ -174,12 +174,12 @@ record YamlDocument(String name, JsonNode tree, Map<String, Integer> lines) {
     private static String whereAndWhy(IOException failure, String text) {
         if (failure.getCause() instanceof MarkedYAMLException marked && marked.getProblemMark() != null) {
             int line = marked.getProblemMark().getLine();
-            boolean tab = text.lines().skip(line).limit(1).anyMatch(each -> each.matches(" *\t.*"));
+            String typed = text.lines().skip(line).findFirst().orElse("");
             return " (line %d, column %d): %s"
                     .formatted(
                             line + 1,
                             marked.getProblemMark().getColumn() + 1,
-                            tab ? "indent with spaces, not with tabs" : adviceFor(String.valueOf(marked.getProblem())));
+                            adviceFor(String.valueOf(marked.getProblem()), typed));
         }
         return failure instanceof JsonProcessingException json && json.getLocation() != null
                 ? " (line " + json.getLocation().getLineNr() + ")"
@@ -187,7 +187,13 @@ record YamlDocument(String name, JsonNode tree, Map<String, Integer> lines) {
     }
 
     /** The parser's own words quote the file. */
-    private static String adviceFor(String problem) {
+    private static String adviceFor(String problem, String line) {
+        if (line.matches(" *\t.*")) {
+            return "indent with spaces, not with tabs";
+        }
+        if (line.startsWith("```")) {
+            return "remove the lines with ```, which belong to Markdown";
+        }
         if (problem.matches("(?s)(expected <block end>|mapping values|could not find expected ':').*")) {
             return "check the indentation, and that each key is followed by a colon and a space";
         }

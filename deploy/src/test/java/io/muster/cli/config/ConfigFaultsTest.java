@@ -118,6 +118,7 @@ class ConfigFaultsTest {
                 arguments("", "is empty"),
                 arguments("# nothing\n", "is empty"),
                 arguments("cluster\n", "must be a mapping of keys to values"),
+                arguments("```yaml\n" + VALID + "```\n", "remove the lines with ```"),
                 arguments("\0\1\2", "is not text in UTF-8"),
                 arguments("#".repeat(2_000_000), "is larger than 1 MB"),
                 arguments("a: " + "[".repeat(5_000), "is not valid YAML"),

@@ -276,7 +276,8 @@ class ConfigSpellingTest {
         }
         assertThat(read(("# café\n" + CLEAN).getBytes(StandardCharsets.ISO_8859_1)))
                 .isEqualTo(clean);
-        assertThat(read(CLEAN.replace("  ", "\u00A0\u00A0"))).isEqualTo(clean);
+        assertThat(read(CLEAN.replace("  ", "\u00A0\u00A0").replace(": ", ":\u00A0")))
+                .isEqualTo(clean);
         assertThat(read(CLEAN.replace("raft:\n", "\t\n\t# Raft\nraft:\n"))).isEqualTo(clean);
         assertThat(read(CLEAN.replace(": ", ":\t")
                         .replace("}\n", "}\t# a node\n")
