@@ -81,7 +81,13 @@ class HelmChartIT {
         List<JsonNode> chart = render("muster", "--values", MOST);
 
         assertThat(read(chart, StatefulSet.class).getSpec().getReplicas()).isEqualTo(5);
-        assertThat(read(chart, StatefulSet.class).getSpec().getTemplate().getSpec().getContainers().get(0).getEnv())
+        assertThat(read(chart, StatefulSet.class)
+                        .getSpec()
+                        .getTemplate()
+                        .getSpec()
+                        .getContainers()
+                        .get(0)
+                        .getEnv())
                 .anyMatch(variable -> variable.getName().equals("KAFKA_PASSWORD"));
         assertThat(read(chart, Service.class).getMetadata().getLabels())
                 .containsAllEntriesOf(read(chart, ServiceMonitor.class)

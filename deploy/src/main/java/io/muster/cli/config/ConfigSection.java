@@ -125,24 +125,14 @@ final class ConfigSection {
         return strings;
     }
 
-    /** A mapping of keys to scalars, all taken as texts; empty if the key is not there. */
-    Map<String, String> texts(String key) {
-        declare(key, "mapping", "");
-        Map<String, String> texts = new TreeMap<>();
-        ConfigSection section = section(key);
-        for (Map.Entry<String, JsonNode> field : section.node.properties()) {
-            JsonNode value = field.getValue();
-            if (value.isValueNode()) {
-                texts.put(
-                        field.getKey(),
-                        value.isNull() ? "" : PropertySpelling.forKafka(field.getKey(), value.asText()));
-            } else {
-                section.refuse(
-                        YamlDocument.withoutValue(field.getKey()),
-                        "must be a single value; write Kafka's names with their dots, and its lists with commas");
-            }
-        }
-        return texts;
+    /** A value of any shape, for a key with a reader of its own; empty if the key is not there. */
+    Optional<JsonNode> unparsed(String key, String values) {
+        declare(key, values, "");
+        return Optional.ofNullable(find(key));
+    }
+
+    ConfigVariables variables() {
+        return reading.variables();
     }
 
     /** A required text; empty after a fault. */

@@ -17,6 +17,7 @@ import java.nio.file.NoSuchFileException;
 import java.nio.file.Path;
 import java.util.Map;
 import java.util.function.BiConsumer;
+import java.util.stream.Stream;
 
 /** Resolves {@code ${env:NAME}} and {@code ${file:PATH}}, before a value gets its type. */
 final class ConfigVariables {
@@ -76,6 +77,8 @@ final class ConfigVariables {
                 text,
                 variable -> variable.isBuiltIn() || (variable.isNamed() && !new File(text).exists()),
                 variable -> hidden.add(path, variable.written(), valueOf(variable)));
+        // Spaces separate the entries of a list too.
+        Stream.of(resolved.split("[\\s,]+", -1)).forEach(entry -> hidden.add(path, text, entry));
         return hidden.add(path, text, resolved);
     }
 

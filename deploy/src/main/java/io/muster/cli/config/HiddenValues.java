@@ -19,8 +19,8 @@ final class HiddenValues {
     /** Notes that what is written at a key stands for the value, and returns the value. */
     String add(String path, String written, String value) {
         if (!written.equals(value)) {
-            // A message may quote a single entry of a list.
-            Stream.concat(Stream.of(value), Stream.of(value.split(",", -1)))
+            // A message may quote a single entry of a list, or the value as a path, which has no doubled slashes.
+            Stream.concat(Stream.of(value, value.replaceAll("/+(?=/|\\z)", "")), Stream.of(value.split(",", -1)))
                     .map(String::strip)
                     .filter(part -> !part.isEmpty() && !written.contains(part))
                     .forEach(part -> values.add(new Hidden(path, written, part)));
@@ -57,7 +57,9 @@ final class HiddenValues {
     /** Where the value ends that the message quotes from this index on, whole or cut short; the same index if it does not. */
     private static int endOf(String value, String message, int start, Predicate<Integer> insideWord) {
         if (message.regionMatches(true, start, value, 0, value.length())) {
-            return insideWord.test(start + value.length()) ? start : start + value.length();
+            // A hint may add a unit to a number.
+            boolean ends = value.matches("\\d{4,}") || !insideWord.test(start + value.length());
+            return ends ? start + value.length() : start;
         }
         for (int cut = message.lastIndexOf(CUT); cut > start; cut = message.lastIndexOf(CUT, cut - 1)) {
             if (message.regionMatches(true, start, value, 0, cut - start)) {

@@ -3,26 +3,52 @@ package io.muster.cli.config;
 import io.muster.gateway.upstream.JaasSyntax;
 import java.util.List;
 import java.util.Map;
+import java.util.stream.Stream;
 
 /**
  * What {@code upstream.properties} gives.
  *
- * @param values for Kafka's client
- * @param bootstrapServers those of a properties file; empty if there are none
+ * @param values for Kafka's client, with all variables resolved
+ * @param bootstrapServers those of a properties file; empty if it has none, or the section has its own
  */
 record UpstreamProperties(Map<String, String> values, List<String> bootstrapServers) {
-    /** @param needed whether the process connects to the brokers in any case */
+    private static final String SERVERS = "bootstrap.servers";
+
+    /** @param needed whether the process connects to the brokers even if no properties file names any */
     static UpstreamProperties read(ConfigSection upstream, boolean needed) {
-        Map<String, String> values = upstream.texts("properties");
-        if (values.containsKey("bootstrap.servers")) {
+        Map<String, ClientProperty> written = PropertySources.read(upstream);
+        ClientProperty servers = written.get(SERVERS);
+        if (servers != null && !servers.isFromFile()) {
             upstream.refuse("properties", "must not set bootstrap.servers: use upstream.bootstrapServers");
         }
-        if (!JaasSyntax.isValid(values)) {
-            upstream.fault(
-                    "properties.sasl.jaas.config",
-                    "upstream.properties: sasl.jaas.config must be one allowed login module,"
-                            + " written as: CLASS required key=\"value\";");
+        if (!needed && servers == null) {
+            // A coordinator may share the file of the gateways without having their secrets.
+            return new UpstreamProperties(Map.of(), List.of());
         }
-        return new UpstreamProperties(values, List.of());
+        if (upstream.has("bootstrapServers")) {
+            written.remove(SERVERS);
+        }
+        Map<String, String> values = PropertyVariables.resolve(upstream, written.values());
+        if (upstream.isValid("properties")) {
+            new PropertyWarnings(upstream, values).check(written.values());
+        }
+        ClientProperty jaas = written.get(JaasSyntax.KEY);
+        if (jaas != null && !JaasSyntax.isValid(values)) {
+            upstream.fault(
+                    jaas.path(),
+                    jaas.subject() + " must be one allowed login module, written as: CLASS required key=\"value\";");
+        }
+        List<String> listed = Stream.of(values.getOrDefault(SERVERS, "").split(",", -1))
+                .map(String::strip)
+                .filter(server -> !server.isEmpty())
+                .toList();
+        values.remove(SERVERS);
+        return new UpstreamProperties(values, listed);
+    }
+
+    /** Leaves out the values, which hold passwords. */
+    @Override
+    public String toString() {
+        return "UpstreamProperties" + bootstrapServers;
     }
 }

@@ -1,6 +1,8 @@
 package io.muster.cli.config;
 
+import java.util.List;
 import java.util.function.Predicate;
+import java.util.regex.MatchResult;
 import java.util.regex.Matcher;
 import java.util.regex.Pattern;
 
@@ -32,8 +34,7 @@ record Variable(String body, String before, String after) {
         StringBuilder result = new StringBuilder();
         int copied = 0;
         for (Matcher found = SYNTAX.matcher(text); found.find(); ) {
-            Variable variable =
-                    new Variable(found.group(2), text.substring(0, found.start()), text.substring(found.end()));
+            Variable variable = of(found, text);
             if (meant.test(variable)) {
                 result.append(text, copied, found.start());
                 result.append(found.group(1).isEmpty() ? lookup.valueOf(variable) : variable.written());
@@ -41,6 +42,14 @@ record Variable(String body, String before, String after) {
             }
         }
         return result.append(text, copied, text.length()).toString();
+    }
+
+    static List<Variable> allIn(String text) {
+        return SYNTAX.matcher(text).results().map(found -> of(found, text)).toList();
+    }
+
+    private static Variable of(MatchResult found, String text) {
+        return new Variable(found.group(2), text.substring(0, found.start()), text.substring(found.end()));
     }
 
     String written() {
@@ -67,12 +76,16 @@ record Variable(String body, String before, String after) {
         return NAMED.matcher(body).matches();
     }
 
+    /** Whether it has the form of a config provider's variable, rather than a shell's {@code ${NAME:-default}}. */
+    boolean isOfProvider() {
+        return body.matches("[^:]*:[^-=?+].*") && !source().equalsIgnoreCase(ENVIRONMENT);
+    }
+
     /** What to write instead of one that Muster does not resolve. A default, as in a shell's {@code :-}, may be a password. */
     String advice() {
         String name = body.matches("(?i)env[.:]\\w+") ? body.substring("env.".length()) : body.split(":", -1)[0];
-        String shown = body.matches("[^:]*(:\\w+)?") ? written() : "${" + source() + ":...}";
-        boolean provided = body.matches("[^:]*:[^-=?+].*") && !source().equalsIgnoreCase(ENVIRONMENT);
-        return "Muster does not replace " + shown + "; write ${env:" + (provided ? "NAME" : name)
+        String shown = source().isEmpty() ? written() : "${" + source() + ":...}";
+        return "Muster does not replace " + shown + "; write ${env:" + (isOfProvider() ? "NAME" : name)
                 + "} for an environment variable, or ${file:PATH} for the content of a file";
     }
 }

@@ -194,6 +194,9 @@ record YamlDocument(String name, JsonNode tree, Map<String, Integer> lines) {
         if (line.startsWith("```")) {
             return "remove the lines with ```, which belong to Markdown";
         }
+        if (problem.matches("(?s)expected ','.*got \\{") && line.contains("${")) {
+            return "inside [ ] or { }, put a value with ${...} in quotes";
+        }
         if (problem.matches("(?s)(expected <block end>|mapping values|could not find expected ':').*")) {
             return "check the indentation, and that each key is followed by a colon and a space";
         }
