@@ -287,9 +287,11 @@ public final class ConfigFile {
     }
 
     private static RaftConfig.Pace raft(ConfigSection section) throws ConfigException {
+        int minMillis = section.millis("electionTimeoutMin", "1s", "100ms", "30s");
+        int maxMillis = section.millis("electionTimeoutMax", "2s", "200ms", "60s");
         RaftConfig.Pace raft = new RaftConfig.Pace(
-                section.millis("electionTimeoutMin", "1s", "100ms", "30s"),
-                section.millis("electionTimeoutMax", "2s", "200ms", "60s"),
+                maxMillis <= minMillis && !section.has("electionTimeoutMin") ? maxMillis / 2 : minMillis,
+                maxMillis,
                 section.flag("fastFailover", true),
                 section.flag("spreadLeaders", true),
                 section.flag("warmUp", true),
