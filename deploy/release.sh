@@ -41,13 +41,18 @@ edit pom.xml "s|(<project.build.outputTimestamp>)[^<]*|\1${today}T00:00:00Z|"
 edit CHANGELOG.md "s|^## Unreleased$|&\\
 \\
 ## $version - $today|"
-mvn -B -Pfull clean verify
+mvn -B -Pfull -Dsurface.record=this clean verify
 
 packages=deploy/target/packages
 cp "deploy/target/muster-$version.tar.gz" "$packages"
 (cd "$packages" && shasum -a 256 muster* >SHA256SUMS)
-# The build has compared the admin API with the last release. From now on it compares it with this one.
-cp raft-state-machine/target/admin-api.binpb raft-state-machine/src/test/resources/admin-api/released.binpb
+# Later builds must offer programs all that this one does.
+descriptor=raft-state-machine/src/test/resources/admin-api/$version.binpb
+surface=cluster-tests/src/test/resources/surfaces/$version
+cp raft-state-machine/target/admin-api.binpb "$descriptor"
+cp cluster-tests/target/surface/this.txt "$surface.txt"
+cp cluster-tests/target/surface/this.yaml "$surface.yaml"
+git add "$descriptor" "$surface.txt" "$surface.yaml"
 git commit -qam "Release $version"
 trap - EXIT
 git tag -a "v$version" -m "Muster $version"

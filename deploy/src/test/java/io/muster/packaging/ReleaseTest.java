@@ -16,13 +16,19 @@ import org.junit.jupiter.api.io.TempDir;
 /** {@code deploy/release.sh} in a repository with the real poms and changelog. A script stands in for the long build. */
 @Tag("full")
 class ReleaseTest {
-    private static final String DESCRIPTOR = "raft-state-machine/src/test/resources/admin-api/released.binpb";
+    private static final String DESCRIPTORS = "raft-state-machine/src/test/resources/admin-api";
+    private static final String SURFACES = "cluster-tests/src/test/resources/surfaces";
     private static final String MVN = """
         #!/bin/sh
         [ -z "$FAIL" ] || exit 1
         mkdir -p deploy/target/packages raft-state-machine/target
         touch "deploy/target/muster-$(awk -F '[<>]' '/<version>/ { print $3; exit }' pom.xml).tar.gz"
         echo renewed >raft-state-machine/target/admin-api.binpb
+        case $* in *-Dsurface.record=this*)
+          mkdir -p cluster-tests/target/surface
+          echo facts >cluster-tests/target/surface/this.txt
+          echo example >cluster-tests/target/surface/this.yaml
+        esac
         """;
 
     @TempDir
@@ -54,7 +60,9 @@ class ReleaseTest {
                 .hasSize(6)
                 .containsOnly("90.1.0");
         assertVersionFollowsChangelog(repository);
-        assertThat(repository.resolve(DESCRIPTOR)).hasContent("renewed");
+        assertThat(repository.resolve(DESCRIPTORS + "/90.1.0.binpb")).hasContent("renewed");
+        assertThat(repository.resolve(SURFACES + "/90.1.0.txt")).hasContent("facts");
+        assertThat(repository.resolve(SURFACES + "/90.1.0.yaml")).hasContent("example");
     }
 
     @Test
@@ -99,7 +107,7 @@ class ReleaseTest {
                 git config user.email tester@example.com
                 git add -A
                 git commit -qm Begin
-                """.formatted(DESCRIPTOR)).assertSucceeded();
+                """.formatted(DESCRIPTORS + " " + SURFACES)).assertSucceeded();
     }
 
     /** The developer's own settings of git stay out, and so does the repository of a hook that runs the build. */

@@ -22,11 +22,13 @@ public record PreviousRelease(Path home) {
 
     /** Finds or builds it. A build needs git, tar and mvn, and takes minutes. */
     public static PreviousRelease find() throws IOException {
+        return find(System.getProperty("upgrade.from", newestTag()));
+    }
+
+    /** Builds this commit, unless an unpacked distribution is named. */
+    public static PreviousRelease find(String ref) throws IOException {
         String kept = System.getProperty("upgrade.distribution");
-        if (kept != null) {
-            return new PreviousRelease(Path.of(kept).toAbsolutePath());
-        }
-        return of(System.getProperty("upgrade.from", newestTag()));
+        return kept == null ? of(ref) : new PreviousRelease(Path.of(kept).toAbsolutePath());
     }
 
     /** Builds a commit of this repository, unless that was done before. */
