@@ -33,10 +33,10 @@ public final class EmbeddedNode implements AutoCloseable {
         }
     }
 
-    /** Fails the test if a process would have exited. */
+    /** It is alone, or the other nodes stop too. Fails the test if a process would have exited. */
     @Override
     public void close() {
-        server.stop();
+        server.stopWithoutHandOver();
         assertThat(fatal).as("reasons why the node could not go on").isEmpty();
     }
 }

@@ -11,7 +11,7 @@ import java.util.TreeMap;
 import org.jspecify.annotations.Nullable;
 
 /** Groups as maps and lists, for programs. */
-final class GroupJson {
+public final class GroupJson {
     private GroupJson() {}
 
     static Map<String, Object> listing(AdminWire.GroupListing group) {
@@ -24,7 +24,8 @@ final class GroupJson {
         return json;
     }
 
-    static Map<String, Object> describe(GroupDetails group) {
+    /** What {@code muster groups describe} prints. */
+    public static Map<String, Object> describe(GroupDetails group) {
         Map<String, Object> json = new LinkedHashMap<>();
         json.put("groupId", group.getGroupId());
         json.put("type", GroupText.type(group.getType()));
@@ -47,7 +48,7 @@ final class GroupJson {
     }
 
     /** Oldest first. */
-    static List<Map<String, Object>> history(List<GroupHistoryEntry> entries) {
+    public static List<Map<String, Object>> history(List<GroupHistoryEntry> entries) {
         return entries.stream().map(GroupJson::json).toList();
     }
 

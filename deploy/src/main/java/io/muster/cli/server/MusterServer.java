@@ -24,6 +24,7 @@ import java.util.Set;
 import java.util.concurrent.CompletableFuture;
 import java.util.concurrent.CountDownLatch;
 import java.util.concurrent.atomic.AtomicBoolean;
+import java.util.function.Consumer;
 import org.jspecify.annotations.Nullable;
 import org.slf4j.Logger;
 import org.slf4j.LoggerFactory;
@@ -205,7 +206,16 @@ public final class MusterServer {
     }
 
     /** Hands leaderships over, lets the clients go to other gateways, then closes what is left. */
-    public synchronized void stop() {
+    public void stop() {
+        stop(CoordinatorNode::handOver);
+    }
+
+    /** For nodes that all stop together. A hand-over would wait in vain for a successor. */
+    public void stopWithoutHandOver() {
+        stop(node -> {});
+    }
+
+    private synchronized void stop(Consumer<CoordinatorNode> handOver) {
         running = false;
         if (dying.get() || stopped.getCount() == 0) {
             return;
@@ -217,7 +227,7 @@ public final class MusterServer {
             gateway.withdraw();
         }
         if (coordinator != null) {
-            coordinator.handOver();
+            handOver.accept(coordinator);
         }
         if (gateway != null) {
             gateway.close();
@@ -232,7 +242,7 @@ public final class MusterServer {
             monitoring = null;
         }
         if (coordinator != null) {
-            coordinator.handOver(); // a shard may have returned while the gateway was closing
+            handOver.accept(coordinator); // a shard may have returned while the gateway was closing
             coordinator.close();
             coordinator = null;
         }
