@@ -1,0 +1,226 @@
+package io.muster.codec;
+
+import io.muster.core.Bytes;
+import io.muster.core.Claim;
+import io.muster.core.ClaimIdentity;
+import io.muster.core.ClassicMembers;
+import io.muster.core.ClassicProfile;
+import io.muster.core.ClientInfo;
+import io.muster.core.CommonRecord;
+import io.muster.core.ConnectionUse;
+import io.muster.core.ConsumerGroupRecord;
+import io.muster.core.Endpoint;
+import io.muster.core.FreezeState;
+import io.muster.core.GroupRecord;
+import io.muster.core.HistoryEntry;
+import io.muster.core.MemberOrigin;
+import io.muster.core.MemberProfile;
+import io.muster.core.Migration;
+import io.muster.core.PartitionRacks;
+import io.muster.core.Partitions;
+import io.muster.core.RecordedConnection;
+import io.muster.core.RecordedConnections;
+import io.muster.core.ShardTime;
+import io.muster.core.StreamsGroupRecord;
+import io.muster.core.TaskAssignment;
+import io.muster.core.TaskOffset;
+import io.muster.core.TopicInfo;
+import io.muster.core.Topology;
+import io.muster.core.Topology.CopartitionGroup;
+import io.muster.core.Topology.InternalTopic;
+import io.muster.core.Topology.Subtopology;
+import io.muster.runtime.ClusterIdentity;
+import io.muster.runtime.LogEntry;
+import io.muster.runtime.NodeDirectory;
+import io.muster.runtime.RecordBatch;
+import io.muster.runtime.ShardChange;
+import io.muster.runtime.Token;
+import java.util.ArrayList;
+import java.util.Arrays;
+import java.util.List;
+import java.util.Map;
+import java.util.Optional;
+import java.util.Set;
+import java.util.TreeMap;
+import java.util.TreeSet;
+import java.util.UUID;
+
+/**
+ * Something of every kind that one feature level adds to the stored format. {@link StoredFormatTest} pins their bytes, so the samples of a
+ * released level stay as they are. A new level gets a method here, and a place in {@link #ALL}.
+ *
+ * @param entries log entries; each is also applied to a store, backed up, and written to the files that repeat it
+ */
+record StoredSamples(int level, List<GroupRecord> records, List<LogEntry> entries) {
+    private static final UUID TOPIC = new UUID(0x0102030405060708L, 0x090a0b0c0d0e0f10L);
+    private static final Partitions<UUID> PARTITIONS = Partitions.copyOf(Map.of(TOPIC, List.of(0, 300)));
+    private static final ClientInfo CLIENT = new ClientInfo("client", "/10.0.0.1");
+    private static final ClusterIdentity IDENTITY =
+            new ClusterIdentity("cluster", "incarnation", 3, List.of("n1", "n2"));
+    private static final String GROUP = "group";
+    private static final long TIME = 1_700_000_000_000L;
+
+    static final List<StoredSamples> ALL = List.of(level1(), level2(), level3(), level4(), level5());
+
+    @Override
+    public String toString() {
+        return "level " + level;
+    }
+
+    private static StoredSamples level1() {
+        List<GroupRecord> records = new ArrayList<>(List.of(
+                new CommonRecord.GroupDeleted(),
+                new CommonRecord.ClaimSet(new Claim.None()),
+                new CommonRecord.ClaimSet(new Claim.Lost("detail", true)),
+                new CommonRecord.ClaimSet(new Claim.Held(new ClaimIdentity("claim", 5), 1_800_000)),
+                new CommonRecord.HistoryAppended(
+                        new HistoryEntry(101, TIME, 9, HistoryEntry.Reason.JOINED, "m", "detail")),
+                new CommonRecord.HistoryForgotten(),
+                new CommonRecord.ConfigsSet(new TreeMap<>(Map.of("a", "1", "b", "2"))),
+                new CommonRecord.TopicBasisSet(new TreeMap<>(Map.of("orders", new TopicInfo("orders", TOPIC, 2))))));
+        records.addAll(consumerGroup());
+        records.addAll(streamsGroup());
+        records.addAll(
+                history(
+                        HistoryEntry.Ending.NOT_RECORDED,
+                        "LEFT SESSION_EXPIRED REVOCATION_TIMED_OUT REMOVED_BY_OPERATOR FENCED SUBSCRIPTION_CHANGED MEMBER_CHANGED"
+                                + " TOPICS_CHANGED TOPOLOGY_CHANGED TASKS_ORPHANED CONFIGURATION_CHANGED TASKS_CAUGHT_UP DELETED"));
+        List<RecordBatch> batches = List.of(
+                new RecordBatch(
+                        GROUP,
+                        Token.NONE,
+                        List.of(
+                                new ConsumerGroupRecord.GroupSet(1, 1, 0),
+                                new ConsumerGroupRecord.PatternForgotten("x.*"))),
+                new RecordBatch("deleted", Token.NONE, List.of(new CommonRecord.GroupDeleted())));
+        return new StoredSamples(
+                1, records, List.of(new LogEntry(7, 300, batches, new ShardChange(1, "mark", IDENTITY))));
+    }
+
+    private static StoredSamples level2() {
+        PartitionRacks racks = PartitionRacks.of(List.of(List.of("r1"), List.of("r1", "r2")));
+        return new StoredSamples(
+                2,
+                List.of(
+                        new CommonRecord.TopicBasisSet(
+                                new TreeMap<>(Map.of("orders", new TopicInfo("orders", TOPIC, 2, racks)))),
+                        new StreamsGroupRecord.GroupSet(9, 8, TIME, 4, 3, 1, new TreeMap<>(Map.of("k", "v")), "m")),
+                List.of());
+    }
+
+    private static StoredSamples level3() {
+        List<RecordBatch> batches = List.of(
+                new RecordBatch(GROUP, Token.NONE, List.of(new ConsumerGroupRecord.GroupSet(1, 1, 0))),
+                new RecordBatch(GROUP, new Token(7, 300), List.of(connection(ConnectionUse.COMMITS, "c", 0))));
+        return new StoredSamples(
+                3,
+                List.of(connection(ConnectionUse.COMMITS, "connection", 2), connection("heartbeats", "connection", 2)),
+                List.of(new LogEntry(7, 300, batches, new ShardChange(2, "mark", IDENTITY))));
+    }
+
+    private static StoredSamples level4() {
+        return new StoredSamples(4, List.of(new CommonRecord.SessionRemainderSet("m", 30_000)), List.of());
+    }
+
+    private static StoredSamples level5() {
+        HistoryEntry.Ending stable = new HistoryEntry.Ending(HistoryEntry.Ending.Kind.STABLE, TIME + 3_000);
+        HistoryEntry.Start start = new HistoryEntry.Start(5, TIME - 1_000, HistoryEntry.Reason.JOINED, "m");
+        TaskAssignment share = new TaskAssignment(Partitions.of("0", 1), Partitions.of("0", 2), Partitions.none());
+        List<GroupRecord> records = new ArrayList<>(List.of(
+                new CommonRecord.HistoryAppended(
+                        new HistoryEntry(7, TIME, 9, HistoryEntry.Reason.THAWED, "", "", stable, Optional.of(start))),
+                new CommonRecord.FreezeSet(new FreezeState.Terms(TIME, 600_000, true, "note")),
+                new CommonRecord.FreezeEnded(),
+                new CommonRecord.VacancySet(
+                        new FreezeState.Vacancy(new MemberOrigin("m", "instance", "process", CLIENT), TIME, share)),
+                new CommonRecord.VacancyClosed("m"),
+                new CommonRecord.NewcomerSet("m", true),
+                new CommonRecord.NewcomerSet("m", false),
+                migration(Migration.Stage.NONE),
+                migration(Migration.Stage.INTERCEPTING),
+                migration(Migration.Stage.TAKING_OVER),
+                migration(Migration.Stage.HANDING_BACK),
+                new ConsumerGroupRecord.MemberSet(
+                        new MemberProfile.Details("c", null, null, CLIENT, 300_000),
+                        List.of("t"),
+                        "",
+                        null,
+                        new ClassicProfile(45_000, List.of("range", "cooperative-sticky"), 3))));
+        records.addAll(history(HistoryEntry.Ending.OPEN, "FROZEN RETURNED UPGRADING UPGRADED"));
+        records.addAll(history(new HistoryEntry.Ending(HistoryEntry.Ending.Kind.EMPTY, TIME), "DOWNGRADING"));
+        NodeDirectory nodes = new NodeDirectory(
+                4,
+                List.of("former", "incarnation"),
+                List.of(
+                        new NodeDirectory.Node("n1", 0, "a:1", "a:2", NodeDirectory.State.VOTING),
+                        new NodeDirectory.Node("n2", 0, "b:1", "b:2", NodeDirectory.State.LEAVING),
+                        new NodeDirectory.Node("n3", 4, "c:1", "c:2", NodeDirectory.State.JOINING)));
+        return new StoredSamples(
+                5, records, List.of(new LogEntry(7, 300, List.of(), new ShardChange(5, "", null, nodes))));
+    }
+
+    private static List<GroupRecord> consumerGroup() {
+        return List.of(
+                new ConsumerGroupRecord.GroupSet(9, 8, TIME),
+                new ConsumerGroupRecord.MemberSet(
+                        new MemberProfile.Details("m", "instance", "rack", CLIENT, 300_000),
+                        List.of("b", "a"),
+                        "x.*",
+                        "uniform"),
+                new ConsumerGroupRecord.MemberRemoved("m"),
+                new ConsumerGroupRecord.PatternResolved("x.*", new TreeSet<>(Set.of("x1", "x2"))),
+                new ConsumerGroupRecord.PatternForgotten("x.*"),
+                new ConsumerGroupRecord.TargetSet("m", PARTITIONS),
+                new ConsumerGroupRecord.CurrentSet(
+                        "m", 9, 8, PARTITIONS, PARTITIONS, new TreeMap<>(Map.of(7, PARTITIONS))));
+    }
+
+    private static List<GroupRecord> streamsGroup() {
+        Partitions<String> tasks = Partitions.copyOf(Map.of("0", List.of(0, 300)));
+        TaskAssignment assignment = new TaskAssignment(tasks, tasks, tasks);
+        InternalTopic internal = new InternalTopic("i", 2, 3, new TreeMap<>(Map.of("k", "v")));
+        return List.of(
+                new StreamsGroupRecord.GroupSet(9, 8, TIME, 4, 3, 1, new TreeMap<>(), "m"),
+                new StreamsGroupRecord.TopologySet(new Topology(
+                        4,
+                        List.of(new Subtopology(
+                                "0",
+                                List.of("in"),
+                                List.of("x.*"),
+                                List.of(internal),
+                                List.of("sink"),
+                                List.of(internal),
+                                List.of(new CopartitionGroup(List.of(0), List.of(1), List.of(2))))))),
+                new StreamsGroupRecord.TopologyForgotten(4),
+                new StreamsGroupRecord.TopologyDescriptionSet(4, Bytes.copyOf(new byte[] {1, 2, 3})),
+                new StreamsGroupRecord.MemberSet(
+                        new MemberProfile.Details("m", "instance", "rack", CLIENT, 300_000),
+                        4,
+                        "process",
+                        new Endpoint("host", 8080),
+                        new TreeMap<>(Map.of("zone", "z1"))),
+                new StreamsGroupRecord.TaskOffsetsSet(
+                        "m", List.of(new TaskOffset("0", 1, 1L << 40)), List.of(new TaskOffset("0", 1, 1L << 41))),
+                new StreamsGroupRecord.MemberRemoved("m"),
+                new StreamsGroupRecord.TargetSet("m", assignment),
+                new StreamsGroupRecord.CurrentSet("m", 9, 8, assignment, assignment));
+    }
+
+    /** @param reasons their stored names, separated by blanks */
+    private static List<GroupRecord> history(HistoryEntry.Ending ending, String reasons) {
+        return Arrays.stream(reasons.split(" "))
+                .<GroupRecord>map(reason -> new CommonRecord.HistoryAppended(new HistoryEntry(
+                        1, TIME, 9, HistoryEntry.Reason.valueOf(reason), "", "", ending, Optional.empty())))
+                .toList();
+    }
+
+    private static GroupRecord connection(String purpose, String id, int shard) {
+        return new CommonRecord.CommitConnectionSet(
+                "m", RecordedConnections.NONE.with(purpose, new RecordedConnection(id, new ShardTime(shard, 7, 3))));
+    }
+
+    private static GroupRecord migration(Migration.Stage stage) {
+        return new ConsumerGroupRecord.MigrationSet(
+                new Migration(stage, 1_000, 7, List.of("t"), new ClassicMembers(3, List.of("range"))));
+    }
+}
