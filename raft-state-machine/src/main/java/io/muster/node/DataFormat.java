@@ -32,7 +32,9 @@ public final class DataFormat {
 
     private static final String FILE = "format";
     private static final int MAX_FILE_BYTES = 16;
-    private static final Duration GREETING_TIMEOUT = Duration.ofSeconds(2);
+
+    /** The first call of a process is slow. A stopped node refuses the connection at once. */
+    private static final Duration GREETING_TIMEOUT = Duration.ofSeconds(4);
 
     /** Every log directory of a Kafka broker has this file. */
     private static final String KAFKA_FILE = "meta.properties";

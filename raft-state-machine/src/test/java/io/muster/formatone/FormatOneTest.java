@@ -5,6 +5,8 @@ import static org.assertj.core.api.Assertions.assertThat;
 import static org.assertj.core.api.Assertions.assertThatThrownBy;
 import static org.awaitility.Awaitility.await;
 
+import io.grpc.Server;
+import io.grpc.netty.NettyServerBuilder;
 import io.muster.codec.LogEntryCodec;
 import io.muster.codec.StoredRecords;
 import io.muster.codec.UnknownRecordException;
@@ -32,6 +34,8 @@ import io.muster.storage.RocksShardStore;
 import io.muster.storage.ShardStore;
 import io.muster.testing.TestPorts;
 import java.io.IOException;
+import java.net.InetAddress;
+import java.net.InetSocketAddress;
 import java.nio.file.Files;
 import java.nio.file.Path;
 import java.time.Duration;
@@ -186,6 +190,39 @@ final class FormatOneTest {
         assertRefused(
                 new DataFormat(new MembershipConfig("n1", dir.resolve("wrong"), CLUSTER, ONE)),
                 "an entry of format 2 was applied to a store of format 1");
+    }
+
+    @Test
+    void snapshotOfAMigratedLeader_isKept() throws Exception {
+        shard().log(1).store(1);
+        Files.delete(shard().segment());
+        try (ShardStore snapshot = RocksShardStore.open(shard().snapshotOf(9))) {
+            byte[] entry = new Translation().entry(OldDirectory.entry(9), false);
+            var unused = new EntryApplier(snapshot).apply(new AppliedIndex(1, 9), LogEntryCodec.decode(entry));
+        }
+
+        assertThat(format().needsMigration()).isTrue();
+        format().migrate(null);
+
+        assertThat(groupsIn(dir, CLUSTER, 0)).containsExactly("g9");
+    }
+
+    @Test
+    @Tag("full")
+    void migration_whileAnotherNodeHasNoGreeting_isRefused() throws Exception {
+        int port = TestPorts.findOne();
+        List<RaftMember> two = List.of(ONE.get(0), new RaftMember("n2", "127.0.0.1:3", "127.0.0.1:" + port));
+        new OldDirectory(dir, two, 0).log(1);
+        DataFormat format = new DataFormat(new MembershipConfig("n1", dir, OldDirectory.cluster(two, 1), two));
+
+        Server old = NettyServerBuilder.forAddress(new InetSocketAddress(InetAddress.getLoopbackAddress(), port))
+                .build()
+                .start();
+        try {
+            assertRefused(format, "node n2 still runs a release of format 1");
+        } finally {
+            old.shutdownNow();
+        }
     }
 
     @Test

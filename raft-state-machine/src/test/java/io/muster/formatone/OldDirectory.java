@@ -130,8 +130,12 @@ final class OldDirectory {
     }
 
     OldDirectory snapshot(int applied) {
-        fill(directory.resolve("raft").resolve(group).resolve("sm/snapshot.1_" + applied), applied);
+        fill(snapshotOf(applied), applied);
         return this;
+    }
+
+    Path snapshotOf(int applied) {
+        return directory.resolve("raft").resolve(group).resolve("sm/snapshot.1_" + applied);
     }
 
     private static void fill(Path path, int applied) {
