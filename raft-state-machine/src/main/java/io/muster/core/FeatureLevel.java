@@ -4,8 +4,8 @@ package io.muster.core;
  * The record format that a cluster has agreed to write. Each shard's log stores it, and it never falls. An operator raises it once
  * every node can read the next level, so no node meets a record that it cannot read.
  *
- * <p>A new kind of record, or a new value in one, raises {@link #SUPPORTED}, gets its level in {@link #of}, and decisions that would
- * write it ask {@link DecisionContext#featureLevel} first.
+ * <p>A new kind of record, or a new value in one, gets its level in {@link #of}, and decisions that would write it ask
+ * {@link DecisionContext#featureLevel} first. It joins {@link #SUPPORTED} if no release has that level yet, and raises it otherwise.
  */
 public final class FeatureLevel {
     /** The level of a shard that was never raised; a shard that is new starts at that of its first leader. */
@@ -35,8 +35,11 @@ public final class FeatureLevel {
     /** The level from which a consumer group can have classic members, and live groups can change their protocol. */
     public static final int CLASSIC_MEMBERS = 5;
 
+    /** The level from which a Streams member keeps the epoch since which it has held each active task. */
+    public static final int TASK_EPOCHS = 6;
+
     /** The highest level that this version reads. */
-    public static final int SUPPORTED = 5;
+    public static final int SUPPORTED = 6;
 
     private FeatureLevel() {}
 

@@ -60,7 +60,7 @@ record StoredSamples(int level, List<GroupRecord> records, List<LogEntry> entrie
     private static final String GROUP = "group";
     private static final long TIME = 1_700_000_000_000L;
 
-    static final List<StoredSamples> ALL = List.of(level1(), level2(), level3(), level4(), level5());
+    static final List<StoredSamples> ALL = List.of(level1(), level2(), level3(), level4(), level5(), level6());
 
     @Override
     public String toString() {
@@ -157,6 +157,11 @@ record StoredSamples(int level, List<GroupRecord> records, List<LogEntry> entrie
                         new NodeDirectory.Node("n3", 4, "c:1", "c:2", NodeDirectory.State.JOINING)));
         return new StoredSamples(
                 5, records, List.of(new LogEntry(7, 300, List.of(), new ShardChange(5, "", null, nodes))));
+    }
+
+    private static StoredSamples level6() {
+        List<GroupRecord> records = new ArrayList<>();
+        return new StoredSamples(6, records, List.of());
     }
 
     private static List<GroupRecord> consumerGroup() {
