@@ -1,0 +1,161 @@
+package io.muster.cluster.clients;
+
+import static org.assertj.core.api.Assertions.assertThat;
+
+import io.muster.testing.Prerequisites;
+import java.io.IOException;
+import java.io.UncheckedIOException;
+import java.nio.charset.StandardCharsets;
+import java.nio.file.Files;
+import java.nio.file.Path;
+import java.time.Duration;
+import java.util.ArrayList;
+import java.util.List;
+import java.util.Queue;
+import java.util.concurrent.CompletableFuture;
+import java.util.concurrent.ConcurrentLinkedQueue;
+import java.util.function.Predicate;
+import org.awaitility.Awaitility;
+
+/**
+ * A real librdkafka client in a process of its own, and what happens to it. Its log goes to {@code target/librdkafka/NAME.log}; a setting such
+ * as {@code debug=cgrp,eos,broker} adds to it.
+ */
+public final class Librdkafka implements AutoCloseable {
+    private static final String PYTHON_VARIABLE = "CONFLUENT_KAFKA_PYTHON";
+    private static final String SCRIPT = "src/test/resources/clients/librdkafka.py";
+    private static final Path LOGS = Path.of("target", "librdkafka");
+
+    /** The detail of the first four is a partition, and that of the last three begins with the error's name. */
+    public enum Kind {
+        ASSIGNED,
+        REVOKED,
+        LOST,
+        READ,
+        /** A consumer's offsets, or a producer's transaction. */
+        COMMITTED,
+        ABORTED,
+        ERROR,
+        FATAL
+    }
+
+    /** @param nanoTime when this JVM saw it */
+    public record Event(Kind kind, String detail, long nanoTime) {}
+
+    private final String name;
+    private final Process process;
+    private final Queue<Event> events = new ConcurrentLinkedQueue<>();
+    private final CompletableFuture<Void> output;
+
+    private Librdkafka(String name, List<String> arguments, String... settings) {
+        List<String> command = new ArrayList<>(List.of(require(), SCRIPT));
+        command.addAll(arguments);
+        command.addAll(List.of(settings));
+        this.name = name;
+        try {
+            Path log = Files.createDirectories(LOGS).resolve(name + ".log");
+            this.process = new ProcessBuilder(command)
+                    .redirectError(ProcessBuilder.Redirect.appendTo(log.toFile()))
+                    .start();
+        } catch (IOException e) {
+            throw new UncheckedIOException(e);
+        }
+        this.output = CompletableFuture.runAsync(this::readEvents, task -> new Thread(task, name).start());
+    }
+
+    /** Returns the Python that has confluent-kafka, or else skips the test; in CI, fails it. Call it before starting a cluster. */
+    public static String require() {
+        String python = System.getProperty("soak.python", System.getenv(PYTHON_VARIABLE));
+        Prerequisites.require(
+                python != null && Files.isExecutable(Path.of(python)),
+                PYTHON_VARIABLE + " names no Python with confluent-kafka");
+        return python;
+    }
+
+    /**
+     * Reads a topic from its beginning, and commits what it has read five times a second.
+     *
+     * @param protocol {@code consumer} or {@code classic}
+     * @param settings more of librdkafka's, each as {@code name=value}
+     */
+    public static Librdkafka consumer(
+            String bootstrap, String group, String protocol, String topic, String... settings) {
+        return new Librdkafka(
+                group,
+                List.of(
+                        "consume",
+                        topic,
+                        "bootstrap.servers=" + bootstrap,
+                        "group.id=" + group,
+                        "group.protocol=" + protocol),
+                settings);
+    }
+
+    /** Commits up to ten transactions a second, each with a record for every partition. Retries and aborts as librdkafka's errors demand. */
+    public static Librdkafka transactionalProducer(
+            String bootstrap, String transactionalId, String topic, String... settings) {
+        return new Librdkafka(
+                transactionalId,
+                List.of("transact", topic, "bootstrap.servers=" + bootstrap, "transactional.id=" + transactionalId),
+                settings);
+    }
+
+    public String name() {
+        return name;
+    }
+
+    /** Those of these kinds so far, in their order. */
+    public List<Event> events(Kind... kinds) {
+        List<Kind> wanted = List.of(kinds);
+        return events.stream().filter(event -> wanted.contains(event.kind())).toList();
+    }
+
+    /** Returns the first such event after this {@link System#nanoTime}. Fails at once if the client has failed for good. */
+    public Event await(Kind kind, long sinceNanos, Duration limit) {
+        return await(kind.name(), event -> event.kind() == kind, sinceNanos, limit);
+    }
+
+    /** Returns the first read from this partition after this {@link System#nanoTime}. */
+    public Event awaitRead(int partition, long sinceNanos, Duration limit) {
+        String detail = Integer.toString(partition);
+        return await(
+                "READ " + detail,
+                event -> event.kind() == Kind.READ && event.detail().equals(detail),
+                sinceNanos,
+                limit);
+    }
+
+    private Event await(String description, Predicate<Event> wanted, long sinceNanos, Duration limit) {
+        return Awaitility.await(name + " reports " + description)
+                .atMost(limit)
+                .pollDelay(Duration.ZERO)
+                .pollInterval(Duration.ofMillis(50))
+                .failFast(this::assertRunning)
+                .until(
+                        () -> events.stream()
+                                .filter(event -> event.nanoTime() - sinceNanos > 0)
+                                .filter(wanted)
+                                .findFirst(),
+                        found -> found.isPresent())
+                .orElseThrow();
+    }
+
+    private void assertRunning() {
+        output.getNow(null);
+        assertThat(events(Kind.FATAL)).as("fatal errors of %s", name).isEmpty();
+        assertThat(output).as("%s runs, see its log in %s", name, LOGS).isNotDone();
+    }
+
+    private void readEvents() {
+        process.inputReader(StandardCharsets.UTF_8).lines().forEach(line -> {
+            String[] words = line.split(" ", 2);
+            events.add(new Event(Kind.valueOf(words[0]), words.length > 1 ? words[1] : "", System.nanoTime()));
+        });
+    }
+
+    /** Kills it, so a consumer does not leave its group. */
+    @Override
+    public void close() {
+        process.destroyForcibly().onExit().join();
+    }
+}

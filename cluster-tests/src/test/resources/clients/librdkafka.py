@@ -1,0 +1,80 @@
+# Usage: librdkafka.py consume|transact TOPIC SETTING=VALUE...
+# Prints one event per line, as Librdkafka.Event names them. Ends when its input does.
+import os
+import sys
+import threading
+import time
+from confluent_kafka import Consumer, KafkaException, Producer
+
+PERIOD = 0.1
+CALL_TIMEOUT = 120
+
+
+def report(*words):
+    print(*words, flush=True)
+
+
+def report_error(error):
+    report("FATAL" if error.fatal() else "ERROR", error.name(), error.str().replace("\n", " "))
+
+
+def report_each(event):
+    return lambda _, partitions: [report(event, each.partition) for each in partitions]
+
+
+def report_commit(error, partitions):
+    if error is None and not any(each.error for each in partitions):
+        report("COMMITTED")
+
+
+def consume(topic, settings):
+    consumer = Consumer({"auto.offset.reset": "earliest", "auto.commit.interval.ms": 200, "on_commit": report_commit} | settings)
+    consumer.subscribe([topic], on_assign=report_each("ASSIGNED"), on_revoke=report_each("REVOKED"), on_lost=report_each("LOST"))
+    while True:
+        record = consumer.poll(PERIOD)
+        if record is not None and record.error():
+            report_error(record.error())
+        elif record is not None:
+            report("READ", record.partition())
+
+
+def retrying(call):
+    while True:
+        try:
+            return call(CALL_TIMEOUT)
+        except KafkaException as e:
+            if not e.args[0].retriable():
+                raise
+
+
+def transact(topic, settings):
+    producer = Producer(settings)
+    retrying(producer.init_transactions)
+    partitions = producer.list_topics(topic, CALL_TIMEOUT).topics[topic].partitions
+    while True:
+        try:
+            producer.begin_transaction()
+            for partition in partitions:
+                producer.produce(topic, b"", partition=partition)
+            retrying(producer.commit_transaction)
+            report("COMMITTED")
+        except KafkaException as e:
+            if not e.args[0].txn_requires_abort():
+                raise
+            retrying(producer.abort_transaction)
+            report("ABORTED", e.args[0].name())
+        time.sleep(PERIOD)
+
+
+def end_with_input():
+    sys.stdin.read()
+    os._exit(0)
+
+
+role, topic, *pairs = sys.argv[1:]
+threading.Thread(target=end_with_input, daemon=True).start()
+try:
+    {"consume": consume, "transact": transact}[role](topic, dict(pair.split("=", 1) for pair in pairs))
+except KafkaException as e:
+    report("FATAL", e.args[0].name(), e.args[0].str())
+    os._exit(1)
