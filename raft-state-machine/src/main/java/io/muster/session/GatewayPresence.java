@@ -2,17 +2,24 @@ package io.muster.session;
 
 import io.muster.core.Copies;
 import java.time.Duration;
+import java.util.HashMap;
+import java.util.HashSet;
+import java.util.Map;
+import java.util.Objects;
+import java.util.Optional;
 import java.util.Set;
 
 /**
  * Where a gateway takes clients, as it tells the other gateways through the nodes (ADR 11).
  *
  * @param host the gateway as clients reach it
- * @param basePort the port of broker 0; broker n has this plus n
+ * @param basePort the port of broker 0; broker n has this plus n, unless it has a spare port
  * @param brokerIds the brokers whose ports are open; none once the gateway drains
  * @param cutOff whether the gateway has not reached the leader of some shard for a while
+ * @param details empty if the gateway, or a node that passed this on, is too old to know them
  */
-public record GatewayPresence(String host, int basePort, Set<Integer> brokerIds, boolean cutOff) {
+public record GatewayPresence(
+        String host, int basePort, Set<Integer> brokerIds, boolean cutOff, Optional<Details> details) {
     /** How often a gateway repeats its presence. */
     public static final Duration INTERVAL = Duration.ofMillis(500);
 
@@ -21,6 +28,66 @@ public record GatewayPresence(String host, int basePort, Set<Integer> brokerIds,
 
     public GatewayPresence {
         brokerIds = Copies.setOf(brokerIds);
+    }
+
+    /** A presence without details. */
+    public GatewayPresence(String host, int basePort, Set<Integer> brokerIds, boolean cutOff) {
+        this(host, basePort, brokerIds, cutOff, Optional.empty());
+    }
+
+    /**
+     * What not every release announces.
+     *
+     * @param bootstrapPort leads to any live broker; 0 if there is none
+     * @param sparePorts the open ports that do not follow from the broker's id, by that id
+     * @param rack empty if the gateway has none
+     * @param rackBrokerIds the brokers in that rack
+     */
+    public record Details(
+            int bootstrapPort, Map<Integer, Integer> sparePorts, String rack, Set<Integer> rackBrokerIds) {
+        public static final Details NONE = new Details(0, Map.of(), "", Set.of());
+
+        public Details {
+            sparePorts = Copies.mapOf(sparePorts);
+            rackBrokerIds = Copies.setOf(rackBrokerIds);
+        }
+    }
+
+    public Details detailsOrNone() {
+        return details.orElse(Details.NONE);
+    }
+
+    /** This presence as a release that knows no details sees it. */
+    public GatewayPresence withoutDetails() {
+        Set<Integer> derived = new HashSet<>(brokerIds);
+        derived.removeAll(detailsOrNone().sparePorts().keySet());
+        return new GatewayPresence(host, basePort, derived, cutOff);
+    }
+
+    /** Merges two reports of one address. One may be outdated, so a port or a rack counts only if both name it. */
+    public GatewayPresence agreedWith(GatewayPresence other) {
+        Map<Integer, Integer> spare = detailsOrNone().sparePorts();
+        Map<Integer, Integer> otherSpare = other.detailsOrNone().sparePorts();
+        Set<Integer> open = new HashSet<>(brokerIds);
+        open.removeIf(id -> !other.brokerIds.contains(id) || !Objects.equals(spare.get(id), otherSpare.get(id)));
+        return new GatewayPresence(
+                host,
+                basePort,
+                open,
+                cutOff || other.cutOff,
+                details.flatMap(one -> other.details.map(another -> agreed(one, another))));
+    }
+
+    private static Details agreed(Details one, Details other) {
+        Map<Integer, Integer> spare = new HashMap<>(one.sparePorts);
+        spare.entrySet().retainAll(other.sparePorts.entrySet());
+        Set<Integer> inRack = new HashSet<>(one.rackBrokerIds);
+        inRack.retainAll(other.rackBrokerIds);
+        return new Details(
+                one.bootstrapPort == other.bootstrapPort ? one.bootstrapPort : 0,
+                spare,
+                one.rack.equals(other.rack) ? one.rack : "",
+                inRack);
     }
 
     /** {@code host:basePort}, which identifies the gateway across restarts. */

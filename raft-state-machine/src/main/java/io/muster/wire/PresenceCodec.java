@@ -4,6 +4,8 @@ import io.muster.core.Copies;
 import io.muster.rpc.proto.Wire;
 import io.muster.session.GatewayPresence;
 import java.util.List;
+import java.util.Optional;
+import java.util.Set;
 import java.util.TreeSet;
 
 /** Translates what gateways learn of each other. */
@@ -12,11 +14,21 @@ public final class PresenceCodec {
 
     /** One gateway's announcement. */
     public static Wire.GatewayPresence encode(GatewayPresence presence) {
-        return Wire.GatewayPresence.newBuilder()
-                .setHost(presence.host())
+        Wire.GatewayPresence.Builder message = Wire.GatewayPresence.newBuilder();
+        presence.details().map(PresenceCodec::encode).ifPresent(message::setDetails);
+        return message.setHost(presence.host())
                 .setBasePort(presence.basePort())
-                .addAllBrokerIds(new TreeSet<>(presence.brokerIds()))
+                .addAllBrokerIds(new TreeSet<>(presence.withoutDetails().brokerIds()))
                 .setCutOff(presence.cutOff())
+                .build();
+    }
+
+    private static Wire.GatewayPresence.Details encode(GatewayPresence.Details details) {
+        return Wire.GatewayPresence.Details.newBuilder()
+                .setBootstrapPort(details.bootstrapPort())
+                .putAllSparePorts(details.sparePorts())
+                .setRack(details.rack())
+                .addAllRackBrokerIds(new TreeSet<>(details.rackBrokerIds()))
                 .build();
     }
 
@@ -29,11 +41,22 @@ public final class PresenceCodec {
 
     /** One gateway's announcement. */
     public static GatewayPresence decode(Wire.GatewayPresence message) {
+        Set<Integer> brokerIds = new TreeSet<>(message.getBrokerIdsList());
+        brokerIds.addAll(message.getDetails().getSparePortsMap().keySet());
         return new GatewayPresence(
                 message.getHost(),
                 message.getBasePort(),
-                Copies.setOf(message.getBrokerIdsList()),
-                message.getCutOff());
+                brokerIds,
+                message.getCutOff(),
+                message.hasDetails() ? Optional.of(decode(message.getDetails())) : Optional.empty());
+    }
+
+    private static GatewayPresence.Details decode(Wire.GatewayPresence.Details message) {
+        return new GatewayPresence.Details(
+                message.getBootstrapPort(),
+                message.getSparePortsMap(),
+                message.getRack(),
+                Copies.setOf(message.getRackBrokerIdsList()));
     }
 
     /** A node's answer. */

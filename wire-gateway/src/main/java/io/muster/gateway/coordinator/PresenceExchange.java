@@ -3,10 +3,8 @@ package io.muster.gateway.coordinator;
 import io.muster.session.GatewayPresence;
 import java.time.Duration;
 import java.util.HashMap;
-import java.util.HashSet;
 import java.util.List;
 import java.util.Map;
-import java.util.Set;
 import java.util.TreeMap;
 import java.util.function.BooleanSupplier;
 import java.util.function.LongSupplier;
@@ -75,18 +73,11 @@ final class PresenceExchange {
         answers.values().stream()
                 .filter(answer -> nowNanos - answer.atNanos() <= GatewayPresence.LIFETIME.toNanos())
                 .flatMap(answer -> answer.gateways().stream())
-                .forEach(gateway -> byAddress.merge(gateway.address(), gateway, PresenceExchange::agreed));
+                .forEach(gateway -> byAddress.merge(gateway.address(), gateway, GatewayPresence::agreedWith));
         List<GatewayPresence> live = List.copyOf(byAddress.values());
         if (own != null && !live.equals(published)) {
             published = live;
             own.liveGateways(live);
         }
-    }
-
-    /** One of two reports of an address may be outdated, so a port counts only if both name it. */
-    private static GatewayPresence agreed(GatewayPresence one, GatewayPresence other) {
-        Set<Integer> brokerIds = new HashSet<>(one.brokerIds());
-        brokerIds.retainAll(other.brokerIds());
-        return new GatewayPresence(one.host(), one.basePort(), brokerIds, one.cutOff() || other.cutOff());
     }
 }

@@ -35,6 +35,7 @@ public final class VirtualBrokers {
     private final Listeners listeners;
     private final Consumer<SortedMap<Integer, String>> troubled;
     private final Map<Integer, BrokerAddress> upstream = new ConcurrentHashMap<>();
+    private final Map<Integer, String> racks = new ConcurrentHashMap<>();
     private final ConcurrentSkipListMap<Integer, BrokerPort> ports = new ConcurrentSkipListMap<>();
     private SortedMap<Integer, String> reported = Collections.emptySortedMap();
     private volatile Map<Integer, BrokerAddress> spread = Map.of();
@@ -89,6 +90,16 @@ public final class VirtualBrokers {
         }
     }
 
+    /** Records a broker's rack; empty if it has none. */
+    public void learnRack(int brokerId, String rack) {
+        racks.put(brokerId, rack);
+    }
+
+    /** Whether the broker was last seen in this rack. None is in the empty one. */
+    public boolean isInRack(int brokerId, String rack) {
+        return !rack.isEmpty() && rack.equals(racks.get(brokerId));
+    }
+
     /** Records which brokers exist now. Problems with other brokers are not reported until they return. */
     public void present(Set<Integer> brokerIds) {
         listed = Copies.setOf(brokerIds);
@@ -117,6 +128,7 @@ public final class VirtualBrokers {
         if (!(port instanceof BrokerPort.Opening)) {
             listeners.close(brokerId);
             upstream.remove(brokerId);
+            racks.remove(brokerId);
             ports.remove(brokerId);
             report();
         }

@@ -175,6 +175,7 @@ public final class BrokerWatch implements AutoCloseable {
             if (versions.of(id).isEmpty()) {
                 versions.learn(id, view.versions());
             }
+            brokers.learnRack(id, view.racks().getOrDefault(id, ""));
             brokers.learn(id, address.host(), address.port());
         });
         brokers.present(view.brokers().keySet());

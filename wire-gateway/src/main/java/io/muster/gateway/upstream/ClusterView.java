@@ -20,13 +20,24 @@ import org.jspecify.annotations.Nullable;
  *
  * @param clusterId null if upstream has none
  * @param brokers the live brokers, by id
+ * @param racks of those brokers that have one, by id
  * @param versions of the broker that answered
  */
-record ClusterView(@Nullable String clusterId, Map<Integer, BrokerAddress> brokers, ApiVersionsResponseData versions) {
+record ClusterView(
+        @Nullable String clusterId,
+        Map<Integer, BrokerAddress> brokers,
+        Map<Integer, String> racks,
+        ApiVersionsResponseData versions) {
     static final int TIMEOUT_MILLIS = 5_000;
 
     ClusterView {
         brokers = Collections.unmodifiableMap(new TreeMap<>(brokers));
+        racks = Collections.unmodifiableMap(new TreeMap<>(racks));
+    }
+
+    /** A view without racks. */
+    ClusterView(@Nullable String clusterId, Map<Integer, BrokerAddress> brokers, ApiVersionsResponseData versions) {
+        this(clusterId, brokers, Map.of(), versions);
     }
 
     /** Asks the broker, which needs no permission. */
@@ -44,6 +55,7 @@ record ClusterView(@Nullable String clusterId, Map<Integer, BrokerAddress> broke
                 metadata.clusterId(),
                 metadata.brokers().stream()
                         .collect(Collectors.toMap(Node::id, one -> new BrokerAddress(one.host(), one.port()))),
+                metadata.brokers().stream().filter(Node::hasRack).collect(Collectors.toMap(Node::id, Node::rack)),
                 supported.data());
     }
 }
