@@ -91,7 +91,9 @@ final class ClassicTraffic {
         Function<ApiMessage, Optional<ApiMessage>> answered = answer -> {
             Optional<Errors> instead = joined(asked, (JoinGroupResponseData) answer);
             coordinator.observedGroups().joinAnswered(asked.groupId());
-            return instead.map(error -> joinRefusal(error, version).setMemberId(asked.memberId()));
+            return instead.map(error -> joinRefusal(error, version)
+                    .setMemberId(asked.memberId())
+                    .setThrottleTimeMs(((JoinGroupResponseData) answer).throttleTimeMs()));
         };
         return new Passage(
                 ApiKeys.JOIN_GROUP,
@@ -124,7 +126,9 @@ final class ClassicTraffic {
                 asked,
                 answer -> synced(asked, (SyncGroupResponseData) answer)
                         ? Optional.empty()
-                        : Optional.of(new SyncGroupResponseData().setErrorCode(Errors.REBALANCE_IN_PROGRESS.code())));
+                        : Optional.of(new SyncGroupResponseData()
+                                .setThrottleTimeMs(((SyncGroupResponseData) answer).throttleTimeMs())
+                                .setErrorCode(Errors.REBALANCE_IN_PROGRESS.code())));
     }
 
     Passage heartbeat(HeartbeatRequestData asked, short version) {
@@ -136,7 +140,7 @@ final class ClassicTraffic {
                         new ObservedGroup.Member(asked.memberId(), asked.generationId(), null, null, false));
             }
             return error == Errors.UNKNOWN_MEMBER_ID && coordinator.owns(asked.groupId())
-                    ? Optional.of(new HeartbeatResponseData().setErrorCode(Errors.REBALANCE_IN_PROGRESS.code()))
+                    ? Optional.of(((HeartbeatResponseData) answer).setErrorCode(Errors.REBALANCE_IN_PROGRESS.code()))
                     : Optional.empty();
         });
     }

@@ -212,7 +212,7 @@ final class Commit {
         }
         return send(withTopics(unnamed), NOBODY, upstream).thenApply(response -> {
             answer.topics().addAll(instead(Errors.UNKNOWN_TOPIC_ID, response).topics());
-            return answer;
+            return answer.setThrottleTimeMs(Math.max(answer.throttleTimeMs(), response.throttleTimeMs()));
         });
     }
 

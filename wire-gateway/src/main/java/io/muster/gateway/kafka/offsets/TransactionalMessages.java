@@ -120,8 +120,10 @@ record TransactionalMessages(TxnOffsetCommitRequestData original, short version,
 
     @Override
     public OffsetCommitResponseData fromUpstream(ApiMessage response) {
-        OffsetCommitResponseData plain = new OffsetCommitResponseData();
-        for (TxnOffsetCommitResponseTopic topic : ((TxnOffsetCommitResponseData) response).topics()) {
+        TxnOffsetCommitResponseData transactional = (TxnOffsetCommitResponseData) response;
+        OffsetCommitResponseData plain =
+                new OffsetCommitResponseData().setThrottleTimeMs(transactional.throttleTimeMs());
+        for (TxnOffsetCommitResponseTopic topic : transactional.topics()) {
             OffsetCommitResponseTopic same =
                     new OffsetCommitResponseTopic().setName(topic.name()).setTopicId(topic.topicId());
             topic.partitions()
@@ -136,7 +138,8 @@ record TransactionalMessages(TxnOffsetCommitRequestData original, short version,
 
     @Override
     public ApiMessage toClient(OffsetCommitResponseData answer) {
-        TxnOffsetCommitResponseData transactional = new TxnOffsetCommitResponseData();
+        TxnOffsetCommitResponseData transactional =
+                new TxnOffsetCommitResponseData().setThrottleTimeMs(answer.throttleTimeMs());
         for (OffsetCommitResponseTopic topic : answer.topics()) {
             TxnOffsetCommitResponseTopic same =
                     new TxnOffsetCommitResponseTopic().setName(topic.name()).setTopicId(topic.topicId());

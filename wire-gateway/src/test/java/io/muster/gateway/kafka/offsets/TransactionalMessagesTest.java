@@ -67,6 +67,7 @@ class TransactionalMessagesTest {
     void answer_isUpstreams() {
         // Given
         TxnOffsetCommitResponseData response = new TxnOffsetCommitResponseData()
+                .setThrottleTimeMs(250)
                 .setTopics(List.of(new TxnOffsetCommitResponseTopic()
                         .setName("t")
                         .setTopicId(ID)
