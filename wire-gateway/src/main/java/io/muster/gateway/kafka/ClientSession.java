@@ -18,6 +18,14 @@ public interface ClientSession {
     /** Who sent the request. */
     ClientInfo client(KafkaRequest request);
 
+    /** The library that the client has named, if any. */
+    default ClientSoftware software() {
+        return ClientSoftware.OTHER;
+    }
+
+    /** Notes the library that the client names in ApiVersions. */
+    default void introduced(ClientSoftware software) {}
+
     /** Whether the brokers require no authentication. */
     boolean isAnonymous();
 

@@ -7,6 +7,8 @@ import org.apache.kafka.common.message.DeleteGroupsRequestData;
 import org.apache.kafka.common.message.DeleteGroupsResponseData.DeletableGroupResult;
 import org.apache.kafka.common.message.MetadataRequestData;
 import org.apache.kafka.common.message.MetadataResponseData.MetadataResponseTopic;
+import org.apache.kafka.common.message.OffsetFetchRequestData;
+import org.apache.kafka.common.message.OffsetFetchResponseData;
 import org.apache.kafka.common.protocol.ApiMessage;
 import org.apache.kafka.common.protocol.Errors;
 import org.apache.kafka.common.protocol.MessageUtil;
@@ -34,10 +36,13 @@ public final class ErrorResponses {
 
     /** Like {@link #of(KafkaRequest, ApiMessage, Errors)}, with the exception's message where Kafka gives one. */
     public static ApiMessage of(KafkaRequest request, ApiMessage body, ApiException error) {
-        return AbstractRequest.parseRequest(
+        ApiMessage response = AbstractRequest.parseRequest(
                         request.api(), request.version(), MessageUtil.toByteBufferAccessor(body, request.version()))
                 .request
                 .getErrorResponse(0, error)
                 .data();
+        return body instanceof OffsetFetchRequestData fetch
+                ? RetriableOffsetFetch.of(fetch, request.version(), (OffsetFetchResponseData) response)
+                : response;
     }
 }

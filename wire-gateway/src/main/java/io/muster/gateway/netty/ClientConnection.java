@@ -4,6 +4,7 @@ import io.muster.core.ClientInfo;
 import io.muster.gateway.kafka.ApiDispatcher;
 import io.muster.gateway.kafka.CachedCoordinators;
 import io.muster.gateway.kafka.ClientSession;
+import io.muster.gateway.kafka.ClientSoftware;
 import io.muster.gateway.kafka.KafkaRequest;
 import io.muster.gateway.kafka.MalformedRequestException;
 import io.muster.gateway.kafka.Route;
@@ -68,6 +69,7 @@ final class ClientConnection extends ChannelInboundHandlerAdapter implements Cli
     private final ConnectionRefusals refusals;
     private final DecodedMemory.Account decoded;
     private final CompletableFuture<Void> finished = new CompletableFuture<>();
+    private ClientSoftware software = ClientSoftware.OTHER;
     private boolean gone;
     private boolean draining;
     private long arrivals;
@@ -109,7 +111,7 @@ final class ClientConnection extends ChannelInboundHandlerAdapter implements Cli
                 () -> end.close(CloseReason.UPSTREAM_SILENT));
         this.refusals = new ConnectionRefusals(services.offsets().coordinator(), end.host());
         this.passed = new PassedRequests(upstream, authentication, silence, end, refusals);
-        this.answered = new AnsweredRequests(thread, end, refusals, this::finishIfDone);
+        this.answered = new AnsweredRequests(thread, end, refusals, this::software, this::finishIfDone);
         this.decoded = services.frames().decoded().of(new MemoryEvents());
         freshness.watch(new HeldRequests());
     }
@@ -143,6 +145,16 @@ final class ClientConnection extends ChannelInboundHandlerAdapter implements Cli
     public ClientInfo client(KafkaRequest request) {
         String clientId = request.clientId();
         return new ClientInfo(clientId == null ? "" : clientId, end.host());
+    }
+
+    @Override
+    public ClientSoftware software() {
+        return software;
+    }
+
+    @Override
+    public void introduced(ClientSoftware named) {
+        software = named;
     }
 
     @Override
@@ -276,10 +288,9 @@ final class ClientConnection extends ChannelInboundHandlerAdapter implements Cli
             if (concern.kind() == Concern.Kind.NONE) {
                 route(frame.retain(), request, () -> receiptOf(request));
             } else {
-                order.enter(
-                        concern,
-                        request.deadlineNanos(),
-                        new Ordered(frame.retain(), request, concern, receiptOf(request)));
+                Receipt receipt = receiptOf(request);
+                answered.allowEarlyRefusal(request, receipt.slot());
+                order.enter(concern, request.deadlineNanos(), new Ordered(frame.retain(), request, concern, receipt));
             }
         } catch (MalformedRequestException e) {
             end.malformed(e);

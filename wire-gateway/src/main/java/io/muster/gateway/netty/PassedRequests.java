@@ -167,6 +167,7 @@ final class PassedRequests {
             Optional<Consumer<ByteBuffer>> edit =
                     pass.rewrite().isPresent() ? pass.rewrite().get().inPlace() : Optional.of(piece -> {});
             partlySent = edit.isPresent();
+            slot.earlyRefusal(null);
             return edit.map(each -> new StreamedResponse(end.channel(), request.correlationId(), each, this::received));
         }
 

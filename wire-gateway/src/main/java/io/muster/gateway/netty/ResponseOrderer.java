@@ -3,6 +3,8 @@ package io.muster.gateway.netty;
 import io.netty.buffer.ByteBuf;
 import java.util.ArrayDeque;
 import java.util.Deque;
+import java.util.List;
+import java.util.Objects;
 import java.util.Optional;
 import java.util.function.Consumer;
 import java.util.function.LongSupplier;
@@ -43,7 +45,7 @@ final class ResponseOrderer {
         return next(() -> {});
     }
 
-    /** @param whenSent runs after the response is sent, but not if it is dropped */
+    /** @param whenSent runs once the request is both completed and answered, but not if its response is dropped */
     Slot next(Runnable whenSent) {
         Slot slot = new Slot(whenSent);
         slots.add(slot);
@@ -66,7 +68,9 @@ final class ResponseOrderer {
         for (Slot first = slots.peek(); first != null && first.frame != null; first = slots.peek()) {
             slots.remove();
             first.letOut();
-            first.whenSent.run();
+            if (!first.refusedEarly) {
+                first.whenSent.run();
+            }
         }
     }
 
@@ -75,8 +79,12 @@ final class ResponseOrderer {
         private final Runnable whenSent;
         private @Nullable ByteBuf frame;
         private Optional<Supplier<ByteBuf>> whenLate = Optional.empty();
+        private @Nullable Supplier<ByteBuf> earlyRefusal;
+        private final long arrivedNanos = nanoClock.getAsLong();
         private long readyNanos;
         private boolean waited;
+        /** The client has its answer, but the request is still running. */
+        private boolean refusedEarly;
 
         private Slot(Runnable whenSent) {
             this.whenSent = whenSent;
@@ -87,12 +95,57 @@ final class ResponseOrderer {
             return slots.peek() == this;
         }
 
+        /** How long ago the request arrived. */
+        long ageNanos() {
+            return nanoClock.getAsLong() - arrivedNanos;
+        }
+
+        /** Whether the response is ready and waits for earlier ones. */
+        boolean isWaiting() {
+            return frame != null;
+        }
+
+        /** Lets {@link #refuseEarlier} of a later slot send this instead of the response; null forbids that. */
+        void earlyRefusal(@Nullable Supplier<ByteBuf> refusal) {
+            earlyRefusal = refusal;
+        }
+
+        /** Sends this waiting response now, if all unanswered requests before it can be refused early. Their real responses are dropped. */
+        void refuseEarlier() {
+            if (!isWaiting()) {
+                return;
+            }
+            List<Slot> unanswered = slots.stream()
+                    .takeWhile(slot -> slot != this)
+                    .filter(slot -> !slot.isWaiting())
+                    .toList();
+            if (unanswered.stream().allMatch(slot -> slot.earlyRefusal != null)) {
+                unanswered.forEach(Slot::refuse);
+            }
+        }
+
+        private void refuse() {
+            ByteBuf refusal = Objects.requireNonNull(earlyRefusal).get();
+            refusedEarly = true;
+            accept(refusal, Optional.empty());
+        }
+
         /**
          * Takes ownership of the response frame, and sends or releases it.
          *
          * @param replacement sent instead if the response waits too long
          */
         void complete(ByteBuf response, Optional<Supplier<ByteBuf>> replacement) {
+            earlyRefusal = null;
+            if (refusedEarly) {
+                response.release();
+                whenSent.run();
+            } else {
+                accept(response, replacement);
+            }
+        }
+
+        private void accept(ByteBuf response, Optional<Supplier<ByteBuf>> replacement) {
             if (closed) {
                 response.release();
                 return;

@@ -13,7 +13,7 @@ final class SessionPatience {
     /** Allows for the last retry, and for the permission check on the client's new connection. */
     private static final Duration COMING_BACK = Duration.ofSeconds(8);
 
-    private static final Duration MOST_FOR_REQUESTS = Duration.ofSeconds(5);
+    private static final Duration MOST_FOR_REQUESTS = Duration.ofSeconds(4);
 
     private SessionPatience() {}
 
@@ -23,7 +23,7 @@ final class SessionPatience {
         return third.compareTo(LEAST_FOR_BROKERS) < 0 ? LEAST_FOR_BROKERS : third;
     }
 
-    /** How long a heartbeat waits for earlier requests of its connection; 5 s at most. */
+    /** How long a heartbeat waits for earlier requests of its connection; 4 s at most, because librdkafka gives it up after 5 s. */
     static Duration ofHeartbeats(CoordinatorConfig config) {
         Duration third = thirdOfSession(config);
         return third.compareTo(MOST_FOR_REQUESTS) > 0 ? MOST_FOR_REQUESTS : third;

@@ -8,6 +8,7 @@ import io.netty.buffer.Unpooled;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.Optional;
+import java.util.concurrent.atomic.AtomicInteger;
 import org.junit.jupiter.api.Test;
 
 class ResponseOrdererTest {
@@ -105,6 +106,44 @@ class ResponseOrdererTest {
         assertThat(ready.refCnt()).isZero();
         assertThat(late.refCnt()).isZero();
         assertThat(orderer.inFlight()).isZero();
+    }
+
+    @Test
+    void earlierRequests_areRefusedForAWaitingResponse_andKeepTheirMemoryUntilTheyEnd() {
+        // Given
+        AtomicInteger finished = new AtomicInteger();
+        ResponseOrderer.Slot commit = orderer.next(finished::incrementAndGet);
+        commit.earlyRefusal(() -> frame(9));
+        ResponseOrderer.Slot heartbeat = orderer.next();
+        heartbeat.complete(frame(2), Optional.empty());
+
+        // When
+        heartbeat.refuseEarlier();
+
+        // Then
+        assertThat(out).containsExactly((byte) 9, (byte) 2);
+        assertThat(finished).hasValue(0);
+        ByteBuf real = frame(1);
+        commit.complete(real, Optional.empty());
+        assertThat(real.refCnt()).isZero();
+        assertThat(finished).hasValue(1);
+        assertThat(out).hasSize(2);
+    }
+
+    @Test
+    void noRequest_isRefused_ifThatWouldNotFreeTheWaitingResponse() {
+        // Given
+        orderer.next().earlyRefusal(() -> frame(9));
+        ResponseOrderer.Slot longPoll = orderer.next();
+        ResponseOrderer.Slot heartbeat = orderer.next();
+        heartbeat.complete(frame(3), Optional.empty());
+
+        // When
+        heartbeat.refuseEarlier();
+        longPoll.complete(frame(2), Optional.empty());
+
+        // Then
+        assertThat(out).isEmpty();
     }
 
     /** Counts the bytes of responses that wait for those before them. */

@@ -17,7 +17,7 @@ class SessionPatienceTest {
         CoordinatorConfig defaults = CoordinatorConfig.defaults("test");
 
         assertThat(SessionPatience.withSilentBrokers(defaults)).isEqualTo(Duration.ofSeconds(15));
-        assertThat(SessionPatience.ofHeartbeats(defaults)).isEqualTo(Duration.ofSeconds(5));
+        assertThat(SessionPatience.ofHeartbeats(defaults)).isEqualTo(Duration.ofSeconds(4));
         assertThat(SessionPatience.ofRequests(defaults, CLIENTS)).isEqualTo(CLIENTS);
     }
 

@@ -97,11 +97,13 @@ final class AddressRewrites {
         });
     }
 
-    static Api fetch(VirtualBrokers brokers) {
-        return SilentAnswers.fetch(new EndpointRewriting(
-                ApiKeys.FETCH,
-                FIRST_FETCH_WITH_ENDPOINTS,
-                response -> FETCH.move(brokers, ((FetchResponseData) response).nodeEndpoints())));
+    static Api fetch(LiveBrokers live) {
+        return SilentAnswers.fetch(
+                new EndpointRewriting(
+                        ApiKeys.FETCH,
+                        FIRST_FETCH_WITH_ENDPOINTS,
+                        response -> FETCH.move(live.brokers(), ((FetchResponseData) response).nodeEndpoints())),
+                live);
     }
 
     /** ListOffsets. */

@@ -76,7 +76,7 @@ public final class ApiRegistry {
                 new SaslAuthenticateApi(),
                 AddressRewrites.metadata(live),
                 AddressRewrites.describeCluster(brokers),
-                AddressRewrites.fetch(brokers),
+                AddressRewrites.fetch(live),
                 AddressRewrites.listOffsets(),
                 AddressRewrites.leaderEpochs(),
                 AddressRewrites.shareFetch(brokers),
@@ -86,7 +86,7 @@ public final class ApiRegistry {
                 TopicChanges.creations(coordinator),
                 TopicChanges.deletions(coordinator),
                 TopicChanges.growth(coordinator),
-                new ConsumerGroupHeartbeatApi(coordinator, remembered),
+                new MovedCoordinators(new ConsumerGroupHeartbeatApi(coordinator, remembered), live),
                 new ConsumerGroupDescribeApi(coordinator),
                 new StreamsGroupHeartbeatApi(
                         coordinator,

@@ -2,6 +2,7 @@ package io.muster.gateway.kafka.api;
 
 import io.muster.gateway.kafka.Api;
 import io.muster.gateway.kafka.ClientSession;
+import io.muster.gateway.kafka.ClientSoftware;
 import io.muster.gateway.kafka.KafkaFrames;
 import io.muster.gateway.kafka.KafkaRequest;
 import io.muster.gateway.kafka.MalformedRequestException;
@@ -65,6 +66,7 @@ final class ApiVersionsApi implements Api {
         }
         ApiVersionsRequestData asked = request.body(ApiVersionsRequestData.class);
         session.cachedCoordinators().introduced(asked.clientSoftwareName(), asked.clientSoftwareVersion());
+        session.introduced(ClientSoftware.of(asked.clientSoftwareName(), asked.clientSoftwareVersion()));
         Route.Pass pass = Route.Pass.rewritten(
                 body -> rewrite(body, request.version(), session.brokerId()).map(ApiVersionsResponseData.class::cast));
         return versions.isEmpty()

@@ -11,6 +11,7 @@ import java.util.Objects;
 import java.util.Optional;
 import java.util.Set;
 import java.util.function.Consumer;
+import java.util.function.UnaryOperator;
 import org.apache.kafka.common.config.ConfigResource;
 import org.apache.kafka.common.message.AlterConfigsResponseData;
 import org.apache.kafka.common.message.ConsumerGroupDescribeResponseData;
@@ -96,10 +97,17 @@ public final class GroupErrors {
 
     /** Passes a request to the broker, and has a refusal in its answer noted. */
     static Route passNotingRefusals(KafkaRequest request, ApiMessage asked) {
+        return passNotingRefusals(request, asked, UnaryOperator.identity());
+    }
+
+    /** @param change applied to an answer that has a refusal */
+    static Route passNotingRefusals(KafkaRequest request, ApiMessage asked, UnaryOperator<ApiMessage> change) {
         ApiKeys api = request.api();
         short version = request.version();
         return Route.Pass.rewritten(Rewriting.unlessLarge(
-                MAX_SEARCHED_BYTES, body -> ifRefusal(asked, KafkaFrames.readResponse(body, api, version))));
+                MAX_SEARCHED_BYTES,
+                body -> ifRefusal(asked, KafkaFrames.readResponse(body, api, version))
+                        .map(change)));
     }
 
     private static boolean isRefusal(short code) {
@@ -222,13 +230,16 @@ public final class GroupErrors {
         private final String groupId;
         private final @Nullable String memberId;
         private final List<Short> seen = new ArrayList<>(0);
+        private boolean groupRefused;
 
         PartitionErrors(String groupId, @Nullable String memberId) {
             this.groupId = groupId;
             this.memberId = memberId;
         }
 
+        /** An error of the group hides those of its partitions. */
         PartitionErrors ofGroup(short code) {
+            groupRefused = code != 0;
             if (isNew(code)) {
                 GroupErrors.this.add(groupId, memberId, code, "");
             }
@@ -237,7 +248,7 @@ public final class GroupErrors {
 
         /** @param topic empty in versions that name topics by id */
         void add(@Nullable String topic, int partition, short code) {
-            if (isNew(code)) {
+            if (!groupRefused && isNew(code)) {
                 GroupErrors.this.add(
                         groupId,
                         memberId,

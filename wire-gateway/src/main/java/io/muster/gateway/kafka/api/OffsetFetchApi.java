@@ -6,8 +6,10 @@ import io.muster.gateway.coordinator.Coordinator;
 import io.muster.gateway.kafka.Api;
 import io.muster.gateway.kafka.ClientSession;
 import io.muster.gateway.kafka.ErrorMapper;
+import io.muster.gateway.kafka.ErrorResponses;
 import io.muster.gateway.kafka.KafkaRequest;
 import io.muster.gateway.kafka.MalformedRequestException;
+import io.muster.gateway.kafka.RetriableOffsetFetch;
 import io.muster.gateway.kafka.Route;
 import io.muster.gateway.kafka.offsets.OffsetRequests;
 import io.muster.gateway.kafka.order.Concern;
@@ -21,11 +23,8 @@ import java.util.TreeMap;
 import java.util.concurrent.CompletableFuture;
 import org.apache.kafka.common.message.OffsetFetchRequestData;
 import org.apache.kafka.common.message.OffsetFetchRequestData.OffsetFetchRequestGroup;
-import org.apache.kafka.common.message.OffsetFetchRequestData.OffsetFetchRequestTopic;
 import org.apache.kafka.common.message.OffsetFetchResponseData;
 import org.apache.kafka.common.message.OffsetFetchResponseData.OffsetFetchResponseGroup;
-import org.apache.kafka.common.message.OffsetFetchResponseData.OffsetFetchResponsePartition;
-import org.apache.kafka.common.message.OffsetFetchResponseData.OffsetFetchResponseTopic;
 import org.apache.kafka.common.protocol.ApiKeys;
 import org.apache.kafka.common.protocol.ApiMessage;
 import org.apache.kafka.common.protocol.Errors;
@@ -36,7 +35,6 @@ import org.apache.kafka.common.protocol.Errors;
  */
 final class OffsetFetchApi implements Api {
     private static final short FIRST_WITH_GROUPS = 8;
-    private static final short FIRST_WITH_ERROR = 2;
 
     private static final CompletableFuture<OffsetFetchResponseData> NOTHING_ASKED =
             CompletableFuture.completedFuture(new OffsetFetchResponseData());
@@ -65,9 +63,18 @@ final class OffsetFetchApi implements Api {
         boolean passable = request.version() <= session.upstream().maxVersion(key());
         if (concerned || !passable) {
             return GroupListLimits.refusal(request, fetch, groupIds(request))
-                    .orElseGet(() -> Route.Answer.of(answer(session, fetch, request)));
+                    .orElseGet(() -> Route.Answer.of(answer(session, fetch, request)
+                            .thenApply(answer -> retriable(fetch, request.version(), answer))));
         }
-        return asksForAllTopics(fetch) ? Route.Pass.UNREAD : GroupErrors.passNotingRefusals(request, fetch);
+        return asksForAllTopics(fetch)
+                ? Route.Pass.UNREAD
+                : GroupErrors.passNotingRefusals(
+                        request, fetch, refusal -> retriable(fetch, request.version(), refusal));
+    }
+
+    /** Also for the brokers' groups, whose clients FindCoordinator may have sent to a substitute. */
+    private static ApiMessage retriable(OffsetFetchRequestData fetch, short version, ApiMessage answer) {
+        return RetriableOffsetFetch.of(fetch, version, (OffsetFetchResponseData) answer);
     }
 
     /** Only tools ask that, and the answer may be very large. */
@@ -79,16 +86,7 @@ final class OffsetFetchApi implements Api {
     @Override
     public Optional<ApiMessage> late(KafkaRequest request) throws MalformedRequestException {
         OffsetFetchRequestData fetch = request.body(OffsetFetchRequestData.class);
-        short error = Errors.COORDINATOR_NOT_AVAILABLE.code();
-        OffsetFetchResponseData refused = new OffsetFetchResponseData();
-        if (request.version() >= FIRST_WITH_GROUPS) {
-            fetch.groups().forEach(group -> refused.groups().add(refused(group.groupId(), error)));
-        } else if (request.version() >= FIRST_WITH_ERROR) {
-            refused.setErrorCode(error);
-        } else {
-            fetch.topics().forEach(topic -> refused.topics().add(refused(topic, error)));
-        }
-        return Optional.of(refused);
+        return Optional.of(ErrorResponses.of(request, fetch, Errors.COORDINATOR_NOT_AVAILABLE));
     }
 
     private static List<String> groupIds(KafkaRequest request) throws MalformedRequestException {
@@ -227,17 +225,5 @@ final class OffsetFetchApi implements Api {
 
     private static OffsetFetchResponseGroup refused(String groupId, short error) {
         return new OffsetFetchResponseGroup().setGroupId(groupId).setErrorCode(error);
-    }
-
-    private static OffsetFetchResponseTopic refused(OffsetFetchRequestTopic topic, short error) {
-        return new OffsetFetchResponseTopic()
-                .setName(topic.name())
-                .setPartitions(topic.partitionIndexes().stream()
-                        .map(index -> new OffsetFetchResponsePartition()
-                                .setPartitionIndex(index)
-                                .setCommittedOffset(-1)
-                                .setMetadata("")
-                                .setErrorCode(error))
-                        .toList());
     }
 }

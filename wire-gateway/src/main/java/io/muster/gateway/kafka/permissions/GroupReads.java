@@ -6,6 +6,7 @@ import org.apache.kafka.common.message.HeartbeatRequestData;
 import org.apache.kafka.common.message.HeartbeatResponseData;
 import org.apache.kafka.common.protocol.ApiKeys;
 import org.apache.kafka.common.protocol.Errors;
+import org.jspecify.annotations.Nullable;
 
 /**
  * Checks READ on groups for one connection by sending a classic heartbeat for a nonexistent member. Any broker authorizes it first, and
@@ -16,6 +17,8 @@ final class GroupReads {
 
     private final ClientUpstream upstream;
     private final AllowedNames allowed;
+    /** The last group that the broker answered with NOT_COORDINATOR. A consumer has only one. */
+    private volatile @Nullable String notCoordinatedHere;
 
     GroupReads(ClientUpstream upstream, AllowedNames allowed) {
         this.upstream = upstream;
@@ -31,7 +34,11 @@ final class GroupReads {
         short version = (short) Math.min(LAST_KNOWN_VERSION, upstream.maxVersion(ApiKeys.HEARTBEAT));
         long askedIn = allowed.authentication();
         return upstream.call(ApiKeys.HEARTBEAT, version, request).thenApply(answer -> {
-            boolean may = isAllowed(Errors.forCode(((HeartbeatResponseData) answer).errorCode()));
+            Errors error = Errors.forCode(((HeartbeatResponseData) answer).errorCode());
+            if (error == Errors.NOT_COORDINATOR) {
+                notCoordinatedHere = groupId;
+            }
+            boolean may = isAllowed(error);
             allowed.remember(groupId, may, askedIn);
             return may;
         });
@@ -57,6 +64,15 @@ final class GroupReads {
     /** Like {@link #wereAllowed}, but an answer older than the refresh interval does not count. */
     boolean wereAllowedLately(String groupId) {
         return allowed.isFresh(groupId) && wereAllowed(groupId);
+    }
+
+    /** See {@link Permissions#takeNotCoordinator}. */
+    boolean takeNotCoordinator(String groupId) {
+        boolean refused = groupId.equals(notCoordinatedHere);
+        if (refused) {
+            notCoordinatedHere = null;
+        }
+        return refused;
     }
 
     /** Clears the cache because the client is re-authenticating. */

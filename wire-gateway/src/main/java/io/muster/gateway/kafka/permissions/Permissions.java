@@ -76,6 +76,11 @@ public final class Permissions {
         return ordered.allowed(groupId);
     }
 
+    /** Whether the broker has answered a check of READ on this group with NOT_COORDINATOR since the last call. */
+    public boolean takeNotCoordinator(String groupId) {
+        return reads.takeNotCoordinator(groupId);
+    }
+
     /** Clears the cache because the client is re-authenticating or gone. */
     public void forget() {
         reads.forget();

@@ -4,17 +4,23 @@ import io.muster.core.ClientInfo;
 import io.muster.gateway.coordinator.Coordinator;
 import io.muster.gateway.kafka.CachedCoordinators;
 import io.muster.gateway.kafka.ClientSession;
+import io.muster.gateway.kafka.KafkaFrames;
 import io.muster.gateway.kafka.KafkaRequest;
+import io.muster.gateway.kafka.MalformedRequestException;
+import io.muster.gateway.kafka.VirtualBrokers;
 import io.muster.gateway.kafka.offsets.ClientUpstream;
 import io.muster.gateway.kafka.offsets.OffsetRequests;
 import io.muster.gateway.kafka.offsets.TopicNames;
 import io.muster.gateway.kafka.order.VirtualThread;
 import io.muster.gateway.kafka.permissions.PermissionRefresh;
 import io.muster.gateway.kafka.permissions.Permissions;
+import java.nio.ByteBuffer;
 import java.time.Duration;
+import java.util.concurrent.CompletableFuture;
 import java.util.concurrent.Executor;
 import org.apache.kafka.common.message.SaslAuthenticateResponseData;
 import org.apache.kafka.common.protocol.ApiKeys;
+import org.apache.kafka.common.protocol.ApiMessage;
 
 /** A client's connection, and the broker behind it, which knows all versions. */
 public abstract class OpenSession implements ClientSession, ClientUpstream {
@@ -26,6 +32,22 @@ public abstract class OpenSession implements ClientSession, ClientUpstream {
 
     protected OpenSession(Coordinator coordinator) {
         this.offsets = new OffsetRequests(coordinator::submit, this, new TopicNames(), thread);
+    }
+
+    /** A request as it arrives. */
+    static KafkaRequest request(ApiKeys api, int version, ApiMessage body) throws MalformedRequestException {
+        ByteBuffer frame = KafkaFrames.request(api, (short) version, "client", 1, body);
+        return KafkaRequest.parse(frame.position(frame.position() + KafkaFrames.LENGTH_BYTES));
+    }
+
+    /** Brokers with ids from 0, shown from {@code gateway:9000} on. */
+    static VirtualBrokers brokers(int count) {
+        VirtualBrokers brokers =
+                new VirtualBrokers("gateway", 9000, id -> CompletableFuture.completedFuture(null), troubles -> {});
+        for (int id = 0; id < count; id++) {
+            brokers.learn(id, "kafka" + id, 9092);
+        }
+        return brokers;
     }
 
     @Override

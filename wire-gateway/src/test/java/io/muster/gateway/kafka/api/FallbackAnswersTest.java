@@ -1,0 +1,365 @@
+package io.muster.gateway.kafka.api;
+
+import static org.assertj.core.api.Assertions.assertThat;
+import static org.assertj.core.api.Assertions.tuple;
+
+import io.muster.core.Command;
+import io.muster.core.Response;
+import io.muster.gateway.kafka.Api;
+import io.muster.gateway.kafka.ClientSoftware;
+import io.muster.gateway.kafka.ErrorResponses;
+import io.muster.gateway.kafka.KafkaFrames;
+import io.muster.gateway.kafka.KafkaRequest;
+import io.muster.gateway.kafka.LiveBrokers;
+import io.muster.gateway.kafka.MalformedRequestException;
+import io.muster.gateway.kafka.Route;
+import java.io.IOException;
+import java.nio.ByteBuffer;
+import java.time.Duration;
+import java.util.HashSet;
+import java.util.List;
+import java.util.Map;
+import java.util.Optional;
+import java.util.Set;
+import java.util.concurrent.CompletableFuture;
+import org.apache.kafka.common.Uuid;
+import org.apache.kafka.common.message.FetchRequestData;
+import org.apache.kafka.common.message.FetchResponseData;
+import org.apache.kafka.common.message.ListOffsetsRequestData;
+import org.apache.kafka.common.message.ListOffsetsResponseData;
+import org.apache.kafka.common.message.MetadataRequestData;
+import org.apache.kafka.common.message.MetadataResponseData;
+import org.apache.kafka.common.message.OffsetCommitRequestData;
+import org.apache.kafka.common.message.OffsetFetchRequestData;
+import org.apache.kafka.common.message.OffsetFetchResponseData;
+import org.apache.kafka.common.message.OffsetForLeaderEpochRequestData;
+import org.apache.kafka.common.message.OffsetForLeaderEpochResponseData;
+import org.apache.kafka.common.message.TxnOffsetCommitRequestData;
+import org.apache.kafka.common.protocol.ApiKeys;
+import org.apache.kafka.common.protocol.ApiMessage;
+import org.apache.kafka.common.protocol.Errors;
+import org.apache.kafka.common.protocol.MessageUtil;
+import org.apache.kafka.common.requests.AbstractResponse;
+import org.apache.kafka.common.requests.OffsetFetchResponse;
+import org.junit.jupiter.api.Test;
+
+/** The shape of each answer that a gateway makes up for a consumer, in every version, as the client decodes it. */
+class FallbackAnswersTest {
+    private static final Uuid TOPIC_ID = new Uuid(1, 2);
+
+    private final Session session = new Session();
+    private final Set<Integer> silent = new HashSet<>(Set.of(0));
+    private final LiveBrokers oneBroker = new LiveBrokers(OpenSession.brokers(1), silent::contains);
+    private final LiveBrokers twoBrokers = new LiveBrokers(OpenSession.brokers(2), silent::contains);
+
+    @Test
+    void fetch_withoutASession_hasAnErrorAndEmptyRecordsInEveryPartition() throws MalformedRequestException {
+        for (short version : ApiKeys.FETCH.allVersions()) {
+            // When
+            FetchResponseData answer =
+                    (FetchResponseData) whenSilent(AddressRewrites.fetch(twoBrokers), version, fetch(-1))
+                            .orElseThrow();
+
+            // Then
+            assertThat(answer.errorCode()).isZero();
+            FetchResponseData.FetchableTopicResponse topic = answer.responses().get(0);
+            assertThat(version < 13 ? topic.topic() : topic.topicId()).isEqualTo(version < 13 ? "t" : TOPIC_ID);
+            assertThat(topic.partitions()).singleElement().satisfies(partition -> {
+                assertThat(partition.partitionIndex()).isEqualTo(7);
+                assertThat(partition.errorCode()).isEqualTo(Errors.NOT_LEADER_OR_FOLLOWER.code());
+                assertThat(partition.records().sizeInBytes()).isZero();
+                assertThat(partition.preferredReadReplica()).isEqualTo(-1);
+            });
+        }
+    }
+
+    @Test
+    void fetch_inASession_orAtTheOnlyBroker_hasOnlyATopLevelError() throws MalformedRequestException {
+        FetchResponseData refusal = new FetchResponseData().setErrorCode(Errors.FETCH_SESSION_TOPIC_ID_ERROR.code());
+        for (short version = 7; version <= ApiKeys.FETCH.latestVersion(); version++) {
+            Optional<ApiMessage> expected = version < 13 ? Optional.empty() : Optional.of(refusal);
+
+            assertThat(whenSilent(AddressRewrites.fetch(twoBrokers), version, fetch(0)))
+                    .isEqualTo(expected);
+            assertThat(whenSilent(AddressRewrites.fetch(twoBrokers), version, fetch(5)))
+                    .isEqualTo(expected);
+            assertThat(whenSilent(AddressRewrites.fetch(oneBroker), version, fetch(-1)))
+                    .isEqualTo(expected);
+        }
+    }
+
+    @Test
+    void fetch_atALiveBroker_isNotDecoded() throws MalformedRequestException {
+        // Given
+        silent.clear();
+        KafkaRequest request = OpenSession.request(ApiKeys.FETCH, 13, fetch(-1));
+
+        // When
+        var unused = AddressRewrites.fetch(twoBrokers).route(request, session);
+
+        // Then
+        assertThat(request.readBody()).isEmpty();
+    }
+
+    @Test
+    void metadata_ofTheOnlyBroker_isWhatEachClientIgnores() throws MalformedRequestException {
+        for (short version : ApiKeys.METADATA.allVersions()) {
+            MetadataResponseData forJava = metadata(version, "apache-kafka-java");
+            assertThat(forJava.brokers()).isEmpty();
+            assertThat(forJava.topics().find("t").errorCode()).isEqualTo(Errors.LEADER_NOT_AVAILABLE.code());
+
+            MetadataResponseData forLibrdkafka = metadata(version, "confluent-kafka-python");
+            assertThat(forLibrdkafka.brokers()).isEmpty();
+            assertThat(forLibrdkafka.topics()).isEmpty();
+
+            MetadataResponseData forFranzGo = metadata(version, "kgo");
+            assertThat(forFranzGo.brokers())
+                    .extracting(each -> each.host() + ":" + each.port())
+                    .containsExactly("gateway:9000");
+            assertThat(forFranzGo.topics()).isEqualTo(forJava.topics());
+        }
+    }
+
+    @Test
+    void metadata_thatIsTranslatedForAnOldBroker_hasTheSameFallback() throws MalformedRequestException {
+        // Given
+        session.metadataVersion = 9;
+        session.software = ClientSoftware.LIBRDKAFKA;
+
+        // When
+        Route alone = AddressRewrites.metadata(oneBroker)
+                .route(OpenSession.request(ApiKeys.METADATA, 12, metadata()), session);
+        Route withAnother = AddressRewrites.metadata(twoBrokers)
+                .route(OpenSession.request(ApiKeys.METADATA, 12, metadata()), session);
+
+        // Then
+        assertThat(((Route.Answer) alone).message()).isCompletedWithValue(new MetadataResponseData());
+        assertThat(((Route.Answer) withAnother).message())
+                .failsWithin(Duration.ZERO)
+                .withThrowableThat()
+                .withMessageContaining("is silent");
+    }
+
+    @Test
+    void requestsToLeaders_haveAnErrorInEveryPartition() throws MalformedRequestException {
+        ListOffsetsRequestData offsets = new ListOffsetsRequestData()
+                .setTopics(List.of(new ListOffsetsRequestData.ListOffsetsTopic()
+                        .setName("t")
+                        .setPartitions(
+                                List.of(new ListOffsetsRequestData.ListOffsetsPartition().setPartitionIndex(7)))));
+        OffsetForLeaderEpochRequestData epochs = new OffsetForLeaderEpochRequestData();
+        epochs.topics()
+                .add(new OffsetForLeaderEpochRequestData.OffsetForLeaderTopic()
+                        .setTopic("t")
+                        .setPartitions(List.of(
+                                new OffsetForLeaderEpochRequestData.OffsetForLeaderPartition().setPartition(7))));
+
+        for (short version : ApiKeys.LIST_OFFSETS.allVersions()) {
+            var answer = (ListOffsetsResponseData)
+                    whenSilent(AddressRewrites.listOffsets(), version, offsets).orElseThrow();
+            assertThat(answer.topics().get(0).partitions())
+                    .extracting(each -> each.partitionIndex(), each -> each.errorCode())
+                    .containsExactly(tuple(7, Errors.LEADER_NOT_AVAILABLE.code()));
+        }
+        for (short version : ApiKeys.OFFSET_FOR_LEADER_EPOCH.allVersions()) {
+            var answer = (OffsetForLeaderEpochResponseData)
+                    whenSilent(AddressRewrites.leaderEpochs(), version, epochs).orElseThrow();
+            assertThat(answer.topics().find("t").partitions())
+                    .extracting(each -> each.partition(), each -> each.errorCode())
+                    .containsExactly(tuple(7, Errors.LEADER_NOT_AVAILABLE.code()));
+        }
+    }
+
+    @Test
+    void offsetFetch_withoutACoordinator_hasUnstablePartitionsForClientsThatExpectThem()
+            throws MalformedRequestException {
+        for (short version = 2; version <= ApiKeys.OFFSET_FETCH.latestVersion(); version++) {
+            for (boolean stable : version < 7 ? List.of(false) : List.of(false, true)) {
+                // When
+                OffsetFetchResponseData.OffsetFetchResponseGroup group =
+                        refusedFetch(version, stable, Errors.COORDINATOR_NOT_AVAILABLE);
+
+                // Then
+                assertThat(group.errorCode()).isEqualTo(Errors.COORDINATOR_NOT_AVAILABLE.code());
+                assertThat(group.topics())
+                        .flatExtracting(topic -> topic.partitions())
+                        .extracting(
+                                each -> each.partitionIndex(), each -> each.errorCode(), each -> each.committedOffset())
+                        .isEqualTo(
+                                stable || version >= 9
+                                        ? List.of(tuple(7, Errors.UNSTABLE_OFFSET_COMMIT.code(), -1000L))
+                                        : List.of());
+            }
+        }
+        assertThat(refusedFetch((short) 9, true, Errors.GROUP_AUTHORIZATION_FAILED)
+                        .topics())
+                .isEmpty();
+    }
+
+    @Test
+    void offsetFetch_thatTheBrokerRefuses_hasUnstablePartitions_whoeverOwnsTheGroup() throws MalformedRequestException {
+        // Given
+        OffsetFetchApi api = new OffsetFetchApi(new Owner());
+        session.answer = refusedByBroker("g");
+        short version = 9;
+
+        // When
+        Route own = api.route(OpenSession.request(ApiKeys.OFFSET_FETCH, version, offsetFetch("g", version)), session);
+        Route passed =
+                api.route(OpenSession.request(ApiKeys.OFFSET_FETCH, version, offsetFetch("other", version)), session);
+        ByteBuffer fromBroker = MessageUtil.toByteBufferAccessor(refusedByBroker("other"), version)
+                .buffer();
+
+        // Then
+        for (ApiMessage answer : List.of(
+                ((Route.Answer) own).message().join(),
+                ((Route.Pass) passed)
+                        .rewrite()
+                        .orElseThrow()
+                        .rewrite(fromBroker)
+                        .orElseThrow())) {
+            var group = ((OffsetFetchResponseData) answer).groups().get(0);
+            assertThat(group.errorCode()).isEqualTo(Errors.NOT_COORDINATOR.code());
+            assertThat(group.topics().get(0).partitions().get(0).errorCode())
+                    .isEqualTo(Errors.UNSTABLE_OFFSET_COMMIT.code());
+        }
+    }
+
+    @Test
+    void commits_haveAnErrorInEveryPartition() throws MalformedRequestException {
+        OffsetCommitRequestData plain = new OffsetCommitRequestData()
+                .setTopics(List.of(new OffsetCommitRequestData.OffsetCommitRequestTopic()
+                        .setName("t")
+                        .setTopicId(TOPIC_ID)
+                        .setPartitions(List.of(new OffsetCommitRequestData.OffsetCommitRequestPartition()))));
+        TxnOffsetCommitRequestData transactional = new TxnOffsetCommitRequestData()
+                .setTopics(List.of(new TxnOffsetCommitRequestData.TxnOffsetCommitRequestTopic()
+                        .setName("t")
+                        .setTopicId(TOPIC_ID)
+                        .setPartitions(List.of(new TxnOffsetCommitRequestData.TxnOffsetCommitRequestPartition()))));
+
+        for (ApiMessage commit : List.of(plain, transactional)) {
+            ApiKeys api = ApiKeys.forId(commit.apiKey());
+            for (short version : api.allVersions()) {
+                ApiMessage answer = refusal(api, version, commit, Errors.COORDINATOR_NOT_AVAILABLE);
+                assertThat(AbstractResponse.parseResponse(
+                                        api, MessageUtil.toByteBufferAccessor(answer, version), version)
+                                .errorCounts())
+                        .isEqualTo(Map.of(Errors.COORDINATOR_NOT_AVAILABLE, 1));
+            }
+        }
+    }
+
+    private MetadataResponseData metadata(short version, String softwareName) throws MalformedRequestException {
+        session.software = ClientSoftware.of(softwareName, "1");
+        return (MetadataResponseData) whenSilent(AddressRewrites.metadata(oneBroker), version, metadata())
+                .orElseThrow();
+    }
+
+    private static MetadataRequestData metadata() {
+        return new MetadataRequestData()
+                .setTopics(List.of(new MetadataRequestData.MetadataRequestTopic().setName("t")));
+    }
+
+    private Optional<ApiMessage> whenSilent(Api api, short version, ApiMessage body) throws MalformedRequestException {
+        Route.Pass pass = (Route.Pass) api.route(OpenSession.request(api.key(), version, body), session);
+        return pass.whenSilent().flatMap(Route.WhenSilent::answer).map(answer -> decoded(answer, version));
+    }
+
+    private static ApiMessage refusal(ApiKeys api, short version, ApiMessage body, Errors error)
+            throws MalformedRequestException {
+        KafkaRequest request = OpenSession.request(api, version, body);
+        return decoded(ErrorResponses.of(request, request.body(ApiMessage.class), error), version);
+    }
+
+    private static ApiMessage decoded(ApiMessage answer, short version) {
+        return KafkaFrames.readResponse(
+                MessageUtil.toByteBufferAccessor(answer, version).buffer(), ApiKeys.forId(answer.apiKey()), version);
+    }
+
+    private static OffsetFetchResponseData.OffsetFetchResponseGroup refusedFetch(
+            short version, boolean stable, Errors error) throws MalformedRequestException {
+        ApiMessage answer =
+                refusal(ApiKeys.OFFSET_FETCH, version, offsetFetch("g", version).setRequireStable(stable), error);
+        OffsetFetchResponseData data = (OffsetFetchResponseData) answer;
+        if (version >= 8) {
+            return data.groups().get(0);
+        }
+        // Kafka's conversion drops the partitions of a response with an error.
+        return new OffsetFetchResponse(data.duplicate().setErrorCode((short) 0), version)
+                .group("g")
+                .setErrorCode(data.errorCode());
+    }
+
+    private static OffsetFetchResponseData refusedByBroker(String groupId) {
+        return new OffsetFetchResponseData()
+                .setGroups(List.of(new OffsetFetchResponseData.OffsetFetchResponseGroup()
+                        .setGroupId(groupId)
+                        .setErrorCode(Errors.NOT_COORDINATOR.code())));
+    }
+
+    private static OffsetFetchRequestData offsetFetch(String groupId, short version) {
+        return version < 8
+                ? new OffsetFetchRequestData()
+                        .setGroupId(groupId)
+                        .setTopics(List.of(new OffsetFetchRequestData.OffsetFetchRequestTopic()
+                                .setName("t")
+                                .setPartitionIndexes(List.of(7))))
+                : new OffsetFetchRequestData()
+                        .setGroups(List.of(new OffsetFetchRequestData.OffsetFetchRequestGroup()
+                                .setGroupId(groupId)
+                                .setTopics(List.of(new OffsetFetchRequestData.OffsetFetchRequestTopics()
+                                        .setName("t")
+                                        .setTopicId(TOPIC_ID)
+                                        .setPartitionIndexes(List.of(7))))));
+    }
+
+    private static FetchRequestData fetch(int sessionEpoch) {
+        return new FetchRequestData()
+                .setSessionEpoch(sessionEpoch)
+                .setTopics(List.of(new FetchRequestData.FetchTopic()
+                        .setTopic("t")
+                        .setTopicId(TOPIC_ID)
+                        .setPartitions(List.of(new FetchRequestData.FetchPartition().setPartition(7)))));
+    }
+
+    private static final class Owner extends GroupOwner {
+        @Override
+        public CompletableFuture<Response> submit(Command command) {
+            return CompletableFuture.completedFuture(new Response.Done());
+        }
+    }
+
+    /** Its broker has been abandoned, unless it is given an answer. */
+    private static final class Session extends OpenSession {
+        private ClientSoftware software = ClientSoftware.OTHER;
+        private short metadataVersion = ApiKeys.METADATA.latestVersion();
+        private ApiMessage answer;
+
+        Session() {
+            super(new Owner());
+        }
+
+        @Override
+        public ClientSoftware software() {
+            return software;
+        }
+
+        @Override
+        public boolean isBrokerSilent() {
+            return answer == null;
+        }
+
+        @Override
+        public short maxVersion(ApiKeys api) {
+            return api == ApiKeys.METADATA ? metadataVersion : api.latestVersion();
+        }
+
+        @Override
+        public CompletableFuture<ApiMessage> call(ApiKeys api, short version, ApiMessage request) {
+            return answer == null
+                    ? CompletableFuture.failedFuture(new IOException("abandoned"))
+                    : CompletableFuture.completedFuture(answer);
+        }
+    }
+}
