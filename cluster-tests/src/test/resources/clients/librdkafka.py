@@ -1,10 +1,11 @@
 # Usage: librdkafka.py consume|transact TOPIC SETTING=VALUE...
+#        librdkafka.py copy FROM,TO SETTING=VALUE...
 # Prints one event per line, as Librdkafka.Event names them. Ends when its input does.
 import os
 import sys
 import threading
 import time
-from confluent_kafka import Consumer, KafkaException, Producer
+from confluent_kafka import Consumer, KafkaException, Producer, TopicPartition
 
 PERIOD = 0.1
 CALL_TIMEOUT = 120
@@ -66,6 +67,26 @@ def transact(topic, settings):
         time.sleep(PERIOD)
 
 
+def copy(topics, settings):
+    source, target = topics.split(",")
+    consumer = Consumer({"group.protocol": "consumer", "auto.offset.reset": "earliest", "enable.auto.commit": False} | settings)
+    consumer.subscribe([source], on_assign=report_each("ASSIGNED"), on_revoke=report_each("REVOKED"), on_lost=report_each("LOST"))
+    producer = Producer({"transactional.id": settings.pop("group.id")} | settings)
+    retrying(producer.init_transactions)
+    while True:
+        record = consumer.poll(PERIOD)
+        if record is not None and record.error():
+            report_error(record.error())
+        elif record is not None:
+            report("READ", record.partition())
+            offsets = [TopicPartition(source, record.partition(), record.offset() + 1)]
+            producer.begin_transaction()
+            producer.produce(target, record.value())
+            retrying(lambda timeout: producer.send_offsets_to_transaction(offsets, consumer.consumer_group_metadata(), timeout))
+            retrying(producer.commit_transaction)
+            report("COMMITTED")
+
+
 def end_with_input():
     sys.stdin.read()
     os._exit(0)
@@ -74,7 +95,7 @@ def end_with_input():
 role, topic, *pairs = sys.argv[1:]
 threading.Thread(target=end_with_input, daemon=True).start()
 try:
-    {"consume": consume, "transact": transact}[role](topic, dict(pair.split("=", 1) for pair in pairs))
+    {"consume": consume, "transact": transact, "copy": copy}[role](topic, dict(pair.split("=", 1) for pair in pairs))
 except KafkaException as e:
     report("FATAL", e.args[0].name(), e.args[0].str())
     os._exit(1)

@@ -100,6 +100,14 @@ public final class Librdkafka implements AutoCloseable {
                 settings);
     }
 
+    /** Copies each record in a transaction that includes its offset. The group has the consumer protocol, and its name is the transactional id. */
+    public static Librdkafka copier(String bootstrap, String group, String from, String to, String... settings) {
+        return new Librdkafka(
+                group,
+                List.of("copy", from + "," + to, "bootstrap.servers=" + bootstrap, "group.id=" + group),
+                settings);
+    }
+
     public String name() {
         return name;
     }
