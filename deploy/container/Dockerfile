@@ -16,7 +16,7 @@ COPY lib-quickstart/bc*.jar /opt/muster/lib-quickstart/
 ENV PATH=/opt/muster/bin:$PATH MUSTER_CACHE=""
 USER 10001:10001
 VOLUME /var/lib/muster
-# rpc, raft and monitoring. The gateway listens on gateway.basePort plus each broker's id.
-EXPOSE 7070 7071 9190
+# rpc, raft, monitoring and the clients' bootstrap port. The gateway also has a port for each broker (docs/install.md).
+EXPOSE 7070 7071 9190 18091
 ENTRYPOINT ["muster"]
 CMD ["server", "--config", "/etc/muster/muster.yaml"]

@@ -23,6 +23,11 @@ config:
   monitoring:
     logFormat: json
 
+# gateway.rack of pod 0, pod 1 and so on: the zones that their volumes keep them in. If your cluster gives pods the label
+# topology.kubernetes.io/zone, you can instead set config.gateway.rack to ${env:ZONE}, and add this to extraEnv:
+#   - {name: ZONE, valueFrom: {fieldRef: {fieldPath: "metadata.labels['topology.kubernetes.io/zone']"}}}
+racks: []
+
 # Keep the memory limit well above the heap: RocksDB and the network buffers are outside it (docs/install.md).
 heap: 1g
 jvmOptions: ""

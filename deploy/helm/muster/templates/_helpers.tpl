@@ -12,6 +12,14 @@
 {{ include "muster.name" . }}.{{ .Release.Namespace }}.svc.{{ .Values.clusterDomain }}
 {{- end }}
 
+{{/* The gateways' bootstrap port; empty if they have none. With {id} in the advertised host, a name takes its place. */}}
+{{- define "muster.bootstrapPort" -}}
+{{- $shared := contains "{id}" (dig "gateway" "advertisedHost" "" .Values.config) -}}
+{{- $byDefault := ternary 0 (sub (dig "gateway" "basePort" 19092 .Values.config | int) 1001) $shared -}}
+{{- $port := dig "gateway" "bootstrapPort" $byDefault .Values.config | int -}}
+{{- if gt $port 0 }}{{ $port }}{{ end -}}
+{{- end }}
+
 {{- define "muster.image" -}}
 {{ .Values.image.repository }}:{{ .Values.image.tag | default .Chart.AppVersion }}
 {{- end }}

@@ -3,6 +3,9 @@
 {{- if not (dig "upstream" "bootstrapServers" list .Values.config) }}
 {{- fail "set config.upstream.bootstrapServers to host:port of some brokers" }}
 {{- end }}
+{{- if and .Values.racks (ne (len .Values.racks) (int .Values.replicas)) }}
+{{- fail "racks needs one entry for each of the replicas" }}
+{{- end }}
 {{- $nodes := list }}
 {{- range until (int .Values.replicas) }}
 {{- $pod := printf "%s-%d" $name . }}
@@ -16,7 +19,7 @@ metadata:
   namespace: {{ .Release.Namespace | quote }}
   labels: {{- include "muster.labels" . | nindent 4 }}
 stringData:
-  {{- range $nodes }}
+  {{- range $index, $node := $nodes }}
   {{- $host := dig "gateway" "advertisedHost" (printf "{pod}.%s" $domain) $.Values.config | replace "{pod}" .id }}
   {{- $fixed := dict
         "cluster" (dict "name" (dig "cluster" "name" $.Release.Name $.Values.config) "tlsDirectory" "/etc/muster/tls")
@@ -24,5 +27,8 @@ stringData:
         "nodes" $nodes
         "gateway" (dict "advertisedHost" $host)
         "monitoring" (dict "port" 9190 "listenHost" "0.0.0.0") }}
+  {{- with $.Values.racks }}
+  {{- $_ := set $fixed.gateway "rack" (index . $index | toString) }}
+  {{- end }}
   {{ .id }}.yaml: | {{- mergeOverwrite (deepCopy $.Values.config) $fixed | toYaml | nindent 4 }}
   {{- end }}

@@ -14,3 +14,6 @@ spec:
     - {name: rpc, port: 7070, targetPort: rpc}
     - {name: raft, port: 7071, targetPort: raft}
     - {name: monitoring, port: 9190, targetPort: monitoring}
+    {{- with include "muster.bootstrapPort" . }}
+    - {name: bootstrap, port: {{ . }}, targetPort: {{ . }}}
+    {{- end }}

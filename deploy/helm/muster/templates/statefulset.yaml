@@ -17,7 +17,7 @@ spec:
   template:
     metadata:
       labels: {{- merge (include "muster.labels" . | fromYaml) .Values.podLabels | toYaml | nindent 8 }}
-      {{- $checksum := dict "checksum/config" (toYaml .Values.config | sha256sum) }}
+      {{- $checksum := dict "checksum/config" (print (toYaml .Values.config) (join "," .Values.racks) | sha256sum) }}
       annotations: {{- merge $checksum .Values.podAnnotations | toYaml | nindent 8 }}
     spec:
       automountServiceAccountToken: false

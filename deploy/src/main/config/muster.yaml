@@ -11,7 +11,7 @@ nodes:
   - {id: node2, raft: "muster2:7071", rpc: "muster2:7070"}
   - {id: node3, raft: "muster3:7071", rpc: "muster3:7070"}
 gateway:
-  advertisedHost: muster1 # clients reach broker n at this host, on port 19092 + n
+  advertisedHost: muster1 # clients bootstrap from muster1:18091, and reach broker n on port 19092 + n
 upstream:
   bootstrapServers: kafka1:9092,kafka2:9092
 monitoring: {port: 9190, listenHost: 0.0.0.0} # /metrics, /livez and /readyz

@@ -92,6 +92,9 @@ class DistributionIT {
                     .anyMatch(node -> node.id().equals(id) && node.raft().host().equals(host));
             assertThat(services.at("/certs/command/0").asText()).contains("--node " + id + "=" + host);
             assertThat(services.get(host).at("/ports/0").asText()).endsWith(port + ":" + port);
+            int bootstrap =
+                    config.gateway().location().bootstrap().orElseThrow().port();
+            assertThat(services.get(host).at("/ports/1").asText()).endsWith(bootstrap + ":" + bootstrap);
         }
     }
 

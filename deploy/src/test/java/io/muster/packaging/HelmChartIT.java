@@ -20,6 +20,7 @@ import io.fabric8.openshift.api.model.monitoring.v1.PrometheusRule;
 import io.fabric8.openshift.api.model.monitoring.v1.ServiceMonitor;
 import io.muster.cli.CommandRun;
 import io.muster.cli.config.MusterConfig;
+import io.muster.gateway.netty.GatewayLocation;
 import java.io.IOException;
 import java.nio.file.Path;
 import java.util.List;
@@ -101,6 +102,21 @@ class HelmChartIT {
         assertThat(config.cluster().nodes()).hasSize(5);
         assertThat(config.gateway().advertisedHost()).isEqualTo("muster-4.example.com");
         assertThat(config.gateway().limits().requestBytes()).isEqualTo(10_485_760);
+    }
+
+    @Test
+    void bootstrapPortAndRacks_reachTheServiceAndThePods() throws Exception {
+        List<JsonNode> chart = render("muster", "--set", LEAST + ",racks={a,b,3},config.gateway.basePort=29092");
+
+        GatewayLocation location = NodeFiles.parse(
+                        read(chart, Secret.class).getStringData().get("muster-2.yaml"), scratch)
+                .gateway()
+                .location();
+        assertThat(location.rack()).isEqualTo("3");
+        assertThat(read(chart, Service.class).getSpec().getPorts())
+                .anyMatch(port ->
+                        port.getPort() == location.bootstrap().orElseThrow().port());
+        helm("muster", "--set", LEAST + ",racks={a}").assertFailed(1, "one entry for each");
     }
 
     @Test

@@ -20,6 +20,7 @@ import io.muster.session.ConnectedGateways;
 import io.muster.session.LocalShards;
 import io.muster.session.NodeIdentity;
 import io.muster.wire.AdminGroupCodec;
+import io.muster.wire.ListenersCodec;
 import java.io.IOException;
 import java.util.List;
 import java.util.Optional;
@@ -114,7 +115,7 @@ public final class AdminService implements BindableService, AutoCloseable {
 
     private CompletableFuture<AdminWire.ClusterStatusResponse> clusterStatus(AdminWire.ClusterStatusRequest request) {
         return (request.getDigests() ? states.ofAll(true) : states.ofAllPromptly())
-                .thenApply(all -> AdminWire.ClusterStatusResponse.newBuilder()
+                .thenApply(all -> ListenersCodec.merge(all)
                         .setClusterName(self.clusterName())
                         .setShards(shards.count())
                         .addAllNodes(all)

@@ -14,6 +14,7 @@ import io.muster.runtime.ClaimCounts;
 import io.muster.session.ConnectedGateways;
 import io.muster.session.NodeIdentity;
 import io.muster.wire.DiskCodec;
+import io.muster.wire.ListenersCodec;
 import io.muster.wire.ShardHealthCodec;
 import java.io.IOException;
 import java.util.List;
@@ -169,6 +170,7 @@ final class NodeStates implements AutoCloseable {
                 .setReachable(true)
                 .setGateways(gateways.count())
                 .addAllGatewayTroubles(gateways.troubles())
+                .addAllGatewayListeners(ListenersCodec.encode(gateways.presences()))
                 .putAllGatewayFeatureLevels(gateways.featureLevels())
                 .setSupportedFeatureLevel(FeatureLevel.SUPPORTED)
                 .addAllShards(node.shardStates().stream().map(this::encode).toList())

@@ -142,6 +142,11 @@ public final class ConnectedGateways implements ShardAnnouncements {
         return refusals;
     }
 
+    /** Where the live gateways take clients. Those that name only themselves are missing. */
+    public List<GatewayPresence> presences() {
+        return directory.current();
+    }
+
     /** How many gateways are connected now. */
     public int count() {
         return connected.size();

@@ -35,6 +35,15 @@ final class GatewayDirectory {
         }
     }
 
+    /** The gateways that have announced themselves lately. */
+    synchronized List<GatewayPresence> current() {
+        long nowNanos = nanoClock.getAsLong();
+        return live.values().stream()
+                .filter(last -> nowNanos - last.atNanos() <= GatewayPresence.LIFETIME.toNanos())
+                .map(Announced::presence)
+                .toList();
+    }
+
     private void expire() {
         long nowNanos = nanoClock.getAsLong();
         live.values().removeIf(last -> nowNanos - last.atNanos() > GatewayPresence.LIFETIME.toNanos());

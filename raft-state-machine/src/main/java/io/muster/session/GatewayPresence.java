@@ -8,6 +8,8 @@ import java.util.Map;
 import java.util.Objects;
 import java.util.Optional;
 import java.util.Set;
+import java.util.SortedMap;
+import java.util.TreeMap;
 
 /**
  * Where a gateway takes clients, as it tells the other gateways through the nodes (ADR 11).
@@ -55,6 +57,18 @@ public record GatewayPresence(
 
     public Details detailsOrNone() {
         return details.orElse(Details.NONE);
+    }
+
+    public AddressScheme addresses() {
+        return new AddressScheme(host, basePort, detailsOrNone().sparePorts());
+    }
+
+    /** The open ports, by broker id. */
+    public SortedMap<Integer, Integer> brokerPorts() {
+        AddressScheme addresses = addresses();
+        SortedMap<Integer, Integer> ports = new TreeMap<>();
+        brokerIds.forEach(id -> ports.put(id, addresses.portOf(id)));
+        return ports;
     }
 
     /** This presence as a release that knows no details sees it. */

@@ -11,11 +11,12 @@ import java.util.stream.IntStream;
 /**
  * Loopback ports that nobody listens on, below those that the system gives to outgoing connections. A JVM reserves a block of them by
  * listening on its first port, and gives each out once. So no test gets the port of a process that another has killed for the moment.
+ * Every other block stays unused: a gateway's default bootstrap port, 1,001 below its base port, falls into one of those.
  */
 public final class TestPorts {
     private static final int LOWEST = 20_000;
     private static final int BLOCK_SIZE = 200;
-    private static final int BLOCKS = 60;
+    private static final int BLOCKS = 32;
 
     private static final List<ServerSocket> RESERVATIONS = new ArrayList<>();
     private static int next;
@@ -51,7 +52,7 @@ public final class TestPorts {
         int start = ThreadLocalRandom.current().nextInt(BLOCKS);
         IOException refusal = null;
         for (int i = 0; i < BLOCKS; i++) {
-            int first = LOWEST + (start + i) % BLOCKS * BLOCK_SIZE;
+            int first = LOWEST + (start + i) % BLOCKS * 2 * BLOCK_SIZE;
             try {
                 RESERVATIONS.add(listen(first));
                 next = first + 1;

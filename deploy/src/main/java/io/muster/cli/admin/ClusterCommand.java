@@ -164,12 +164,15 @@ public final class ClusterCommand {
         }
         ClusterHealth health = ClusterHealth.of(status);
         String text = "Cluster " + status.getClusterName() + ", " + status.getShards() + " shard(s)"
-                + System.lineSeparator() + table + DiskText.table(status) + System.lineSeparator() + claims(status)
+                + System.lineSeparator() + table + DiskText.table(status) + System.lineSeparator()
+                + GatewayText.text(status) + claims(status)
                 + troubles(status) + health.text();
         Map<String, Object> json = new LinkedHashMap<>();
         json.put("clusterName", status.getClusterName());
         json.put("shards", status.getShards());
         json.put("nodes", nodes);
+        json.put("bootstrapServers", status.getBootstrapServers());
+        json.put("gatewayListeners", GatewayText.json(status));
         json.putAll(health.json());
         return new Shown(text, Json.write(json), health.exitCode());
     }

@@ -1,7 +1,7 @@
 package io.muster.cli.config;
 
 import io.muster.cli.config.MusterConfig.Role;
-import io.muster.gateway.kafka.AddressScheme;
+import io.muster.gateway.netty.GatewayLocation;
 import io.muster.gateway.upstream.UpstreamProbe;
 import io.muster.gateway.upstream.UpstreamProbe.BrokerAnswer;
 import io.muster.node.StartException;
@@ -27,8 +27,6 @@ import java.util.concurrent.Executor;
  */
 public record ConfigCheck(
         List<String> faults, List<String> warnings, UpstreamState upstream, String clusterId, List<Integer> brokerIds) {
-    private static final int MAX_PORT = 65_535;
-
     /** Upstream is not asked if the file has faults, or the node has no gateway. */
     public enum UpstreamState {
         NOT_ASKED,
@@ -91,7 +89,7 @@ public record ConfigCheck(
         askAll(config, first.brokers().values()).stream()
                 .filter(answer -> !answer.answered())
                 .forEach(answer -> warnings.add("a broker advertises " + answer.address() + ": " + answer.trouble()));
-        first.brokers().keySet().forEach(id -> portTrouble(config, id).ifPresent(warnings::add));
+        warnings.addAll(portWarnings(config, first.brokers().keySet()));
         return new ConfigCheck(
                 List.of(),
                 warnings,
@@ -100,13 +98,22 @@ public record ConfigCheck(
                 List.copyOf(first.brokers().keySet()));
     }
 
-    private static Optional<String> portTrouble(MusterConfig config, int brokerId) {
-        boolean shared = new AddressScheme(config.gateway().advertisedHost(), 0).sharesPort();
-        long port = (long) config.gateway().basePort() + (shared ? 0 : brokerId);
-        String needs = "gateway.basePort: broker " + brokerId + " needs port " + port;
-        return port > MAX_PORT
-                ? Optional.of(needs + ", and the highest is " + MAX_PORT)
-                : Optional.ofNullable(ownPorts(config).get((int) port)).map(key -> needs + ", which is " + key);
+    static List<String> portWarnings(MusterConfig config, Collection<Integer> brokerIds) {
+        GatewayLocation location = config.gateway().location();
+        boolean shared = location.addresses().sharesPort();
+        List<String> warnings = new ArrayList<>();
+        if (!shared && brokerIds.size() > location.capacity()) {
+            warnings.add("gateway.maxPort: the range from gateway.basePort has " + location.capacity() + " port(s) for "
+                    + brokerIds.size() + " brokers");
+        }
+        for (int brokerId : brokerIds) {
+            int port = location.addresses().portOf(brokerId);
+            String key = ownPorts(config).get(port);
+            if (key != null && (shared || location.fits(brokerId))) {
+                warnings.add("gateway.basePort: broker " + brokerId + " needs port " + port + ", which is " + key);
+            }
+        }
+        return warnings;
     }
 
     private static Map<Integer, String> ownPorts(MusterConfig config) {

@@ -17,6 +17,7 @@ import java.time.Duration;
 import java.util.ArrayList;
 import java.util.EnumSet;
 import java.util.HashMap;
+import java.util.HashSet;
 import java.util.List;
 import java.util.Map;
 import java.util.Set;
@@ -24,7 +25,6 @@ import java.util.function.Consumer;
 
 /** Reads the configuration file and checks all of it. */
 public final class ConfigFile {
-    private static final int MAX_PORT = 65_535;
     private static final long MEGABYTE = 1024 * 1024;
     private static final int MAX_MEGABYTES = 1024 * 1024;
     private static final int MAX_REQUEST_BYTES = Integer.MAX_VALUE / 2;
@@ -68,14 +68,17 @@ public final class ConfigFile {
         ConfiguredCluster cluster = cluster(root, node);
         CoordinatorConfig coordinator = CoordinatorSection.read(root.section("coordinator"), cluster.name());
         RaftConfig.Pace raft = raft(root.section("raft"));
+        Upstream upstream = upstream(root.section("upstream"), node.roles());
+        MonitoringConfig monitoring =
+                MonitoringConfig.read(root.section("monitoring"), ConsoleConfig.read(root, node, cluster));
         MusterConfig config = new MusterConfig(
                 cluster.sharing(root.valuesUnder("cluster", "coordinator", "raft")),
                 node,
-                gateway(root.section("gateway"), cluster, node.has(Role.GATEWAY)),
-                upstream(root.section("upstream"), node.roles()),
+                gateway(root.section("gateway"), cluster, node, namedPorts(cluster, upstream, monitoring)),
+                upstream,
                 coordinator,
                 raft,
-                MonitoringConfig.read(root.section("monitoring"), ConsoleConfig.read(root, node, cluster)),
+                monitoring,
                 DiskSection.read(root.section("disk"), node.dataDirectory(), cluster.shards()));
         root.requireNothingElse();
         if (node.has(Role.GATEWAY)
@@ -169,9 +172,24 @@ public final class ConfigFile {
         }
     }
 
-    /** @param used whether this process is a gateway */
-    private static ConfiguredGateway gateway(ConfigSection section, ConfiguredCluster cluster, boolean used)
+    /** The ports of the nodes, the brokers and this process's HTTP servers. Any of them may be on this machine. */
+    private static Set<Integer> namedPorts(ConfiguredCluster cluster, Upstream upstream, MonitoringConfig monitoring) {
+        Set<Integer> ports =
+                new HashSet<>(List.of(monitoring.port(), monitoring.console().port()));
+        cluster.nodes()
+                .forEach(node ->
+                        ports.addAll(List.of(node.raft().port(), node.rpc().port())));
+        upstream.bootstrapServers().stream()
+                .map(server -> server.substring(server.lastIndexOf(':') + 1))
+                .filter(digits -> digits.matches("\\d{1,5}"))
+                .forEach(digits -> ports.add(Integer.valueOf(digits)));
+        return ports;
+    }
+
+    private static ConfiguredGateway gateway(
+            ConfigSection section, ConfiguredCluster cluster, OwnNode node, Set<Integer> namedPorts)
             throws ConfigException {
+        boolean used = node.has(Role.GATEWAY);
         section.renamed("requestPatience", "retryTimeout");
         String listenHost = ConfigHosts.host(section, "listenHost", "0.0.0.0", used, "gateway.basePort");
         String given = ConfigHosts.host(section, "advertisedHost", "", used, "gateway.basePort");
@@ -181,8 +199,7 @@ public final class ConfigFile {
         }
         ConfiguredGateway gateway = new ConfiguredGateway(
                 listenHost,
-                section.integer("basePort", 19_092, 1, MAX_PORT),
-                advertisedHost,
+                GatewayLocationSection.read(section, advertisedHost, node.dataDirectory(), namedPorts),
                 advertise(section, advertisedHost, cluster),
                 section.millis("retryTimeout", "25s", "1s", "29s"),
                 section.millis("permissionRefresh", "1m", "1s", "1h"),

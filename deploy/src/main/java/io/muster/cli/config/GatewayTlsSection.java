@@ -1,10 +1,10 @@
 package io.muster.cli.config;
 
-import io.muster.gateway.kafka.AddressScheme;
 import io.muster.gateway.netty.IdentityRules;
 import io.muster.gateway.netty.TlsConfig;
 import io.muster.gateway.upstream.UpstreamProbe;
 import io.muster.gateway.upstream.UpstreamTls;
+import io.muster.session.AddressScheme;
 import java.nio.file.Files;
 import java.nio.file.Path;
 import java.time.Duration;

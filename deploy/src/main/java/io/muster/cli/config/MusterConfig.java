@@ -4,6 +4,7 @@ import io.muster.core.CoordinatorConfig;
 import io.muster.disk.DiskLimits;
 import io.muster.gateway.netty.ConnectionLimits;
 import io.muster.gateway.netty.GatewayConfig.Advertise;
+import io.muster.gateway.netty.GatewayLocation;
 import io.muster.gateway.netty.TlsConfig;
 import io.muster.gateway.upstream.BrokerWatchConfig;
 import io.muster.gateway.upstream.UpstreamConfig;
@@ -117,8 +118,7 @@ public record MusterConfig(
     }
 
     /**
-     * @param basePort the port of broker 0; that of broker n is {@code basePort + n}
-     * @param advertisedHost the host that clients are told
+     * @param location the host that clients are told, the ports and the rack
      * @param advertise which gateways clients are sent to
      * @param retryTimeoutMillis how long commits are tried again, and requests wait for earlier ones
      * @param permissionRefreshMillis how long a granted permission is cached before the broker is asked again
@@ -127,13 +127,20 @@ public record MusterConfig(
      */
     public record ConfiguredGateway(
             String listenHost,
-            int basePort,
-            String advertisedHost,
+            GatewayLocation location,
             Advertise advertise,
             int retryTimeoutMillis,
             int permissionRefreshMillis,
             ConnectionLimits limits,
-            Optional<TlsConfig> tls) {}
+            Optional<TlsConfig> tls) {
+        public String advertisedHost() {
+            return location.host();
+        }
+
+        public int basePort() {
+            return location.basePort();
+        }
+    }
 
     /**
      * @param bootstrapServers {@code host:port} of some brokers

@@ -33,7 +33,8 @@ public final class QuickstartCommand implements Callable<Integer> {
     @Option(
             names = "--port",
             defaultValue = "9092",
-            description = "Port of the first gateway; the other two follow in steps of ten. Default: ${DEFAULT-VALUE}")
+            description =
+                    "Bootstrap port of the first gateway, which also uses the next port. The other two follow in steps of ten. Default: ${DEFAULT-VALUE}")
     private int port;
 
     @Option(

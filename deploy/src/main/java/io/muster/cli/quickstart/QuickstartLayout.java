@@ -30,12 +30,17 @@ record QuickstartLayout(
      * One node.
      *
      * @param id from 1
-     * @param gatewayPort where clients connect
+     * @param gatewayPort where clients bootstrap
      * @param rpcPort where gateways and operators connect
      */
     record NodeLayout(int id, Path directory, int gatewayPort, int raftPort, int rpcPort, int consolePort) {
         String name() {
             return "node-" + id;
+        }
+
+        /** The gateway's port for the quickstart's broker. */
+        int brokerPort() {
+            return gatewayPort + 1;
         }
 
         String gateway() {
@@ -59,6 +64,7 @@ record QuickstartLayout(
     static QuickstartLayout of(Path directory, int port, boolean secure) throws IOException, QuickstartException {
         for (int id = 1; id <= NODES; id++) {
             FreePorts.requireFree(gatewayPort(port, id));
+            FreePorts.requireFree(gatewayPort(port, id) + 1);
         }
         List<Integer> kept = KeptPorts.of(directory, 2 + 2 * NODES);
         List<NodeLayout> nodes = new ArrayList<>();

@@ -28,6 +28,7 @@ final class QuickstartNodeConfig {
                 nodes:
                 %sgateway:
                   listenHost: 127.0.0.1
+                  bootstrapPort: %d
                   basePort: %d
                   advertisedHost: 127.0.0.1
                   %s
@@ -42,7 +43,8 @@ final class QuickstartNodeConfig {
                         node.name(),
                         node.directory(),
                         members,
-                        node.gatewayPort() - QuickstartKafka.BROKER_ID,
+                        node.gatewayPort(),
+                        node.brokerPort() - QuickstartKafka.BROKER_ID,
                         layout.security().gatewayKey(node.name()),
                         upstream,
                         node.consolePort(),

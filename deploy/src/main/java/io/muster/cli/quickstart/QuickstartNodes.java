@@ -67,7 +67,7 @@ final class QuickstartNodes implements AutoCloseable {
         for (NodeLayout node : layout.nodes()) {
             waiter.until(node.name() + " to start; see " + node.directory().resolve("muster.log"), () -> {
                 ensureAlive();
-                return FreePorts.accepts(node.gatewayPort());
+                return FreePorts.accepts(node.brokerPort());
             });
         }
     }

@@ -5,7 +5,6 @@ import io.muster.cli.monitoring.Readiness;
 import io.muster.gateway.coordinator.ClusterCoordinator;
 import io.muster.gateway.coordinator.CoordinatorClientConfig;
 import io.muster.gateway.coordinator.CoordinatorClientConfig.NodeAddress;
-import io.muster.gateway.kafka.AddressScheme;
 import io.muster.gateway.metrics.Meters;
 import io.muster.gateway.netty.Gateway;
 import io.muster.gateway.netty.GatewayConfig;
@@ -26,7 +25,7 @@ import java.util.LinkedHashMap;
 import java.util.List;
 import java.util.Map;
 import java.util.Optional;
-import java.util.SortedSet;
+import java.util.SortedMap;
 import java.util.concurrent.ExecutionException;
 import java.util.concurrent.TimeUnit;
 import java.util.concurrent.TimeoutException;
@@ -72,6 +71,7 @@ final class GatewayNode implements AutoCloseable {
                                 config.gateway().listenHost(),
                                 config.gateway().advertisedHost(),
                                 config.gateway().basePort())
+                        .with(config.gateway().location())
                         .with(config.gateway().advertise())
                         .with(config.gateway().limits())
                         .withTls(config.gateway().tls())
@@ -171,16 +171,15 @@ final class GatewayNode implements AutoCloseable {
 
     /** The gateway's part of the summary line. */
     Map<String, String> summary(MusterConfig.ConfiguredGateway configured) {
-        SortedSet<Integer> brokers = gateway.brokerIds();
-        AddressScheme scheme = new AddressScheme(configured.advertisedHost(), configured.basePort());
-        String ports = brokers.stream()
-                .map(id -> Integer.toString(configured.basePort() + (scheme.sharesPort() ? 0 : id)))
-                .distinct()
-                .collect(Collectors.joining(","));
+        SortedMap<Integer, Integer> brokers = gateway.brokerPorts();
+        String ports = brokers.values().stream().map(String::valueOf).distinct().collect(Collectors.joining(","));
         Map<String, String> summary = new LinkedHashMap<>();
         summary.put("quorum", coordinator.hasAllLeaders() ? "every shard has a leader" : "a leader is missing");
         summary.put("upstream", gateway.isUpstreamReachable() ? brokers.size() + " broker(s)" : "not reached");
         summary.put("gateway", ports.isEmpty() ? "no port yet" : configured.advertisedHost() + ":" + ports);
+        if (!ports.isEmpty()) {
+            summary.put("bootstrap.servers", gateway.bootstrapServers());
+        }
         return summary;
     }
 

@@ -92,6 +92,26 @@ class ClusterCommandTest {
         assertUnhealthy(status, "1 gateway(s) cannot reach upstream");
     }
 
+    @Test
+    void status_namesTheGatewaysPorts_andTheClientsBootstrapServers() {
+        var status = healthy().setBootstrapServers("muster1:18091");
+        status.addGatewayListenersBuilder()
+                .setHost("muster1")
+                .setBootstrapPort(18_091)
+                .setRack("east")
+                .addRackBrokerIds(1)
+                .putBrokerPorts(100_000, 28_092)
+                .putBrokerPorts(1, 19_093);
+
+        var shown = ClusterCommand.show(status.build());
+
+        assertThat(shown.text())
+                .containsPattern("muster1 +east \\(1 broker\\(s\\)\\) +18091 +1:19093 100000:28092")
+                .contains("Clients: bootstrap.servers=muster1:18091");
+        assertThat(shown.json().replaceAll("\\s", ""))
+                .contains("\"bootstrapServers\":\"muster1:18091\"", "{\"id\":100000,\"port\":28092,\"inRack\":false}");
+    }
+
     private static void assertUnhealthy(AdminWire.ClusterStatusResponse.Builder status, String problem) {
         var shown = ClusterCommand.show(status.build());
         assertThat(shown.exitCode()).isEqualTo(ClusterHealth.UNHEALTHY_EXIT);

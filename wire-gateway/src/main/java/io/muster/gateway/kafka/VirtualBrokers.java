@@ -1,6 +1,7 @@
 package io.muster.gateway.kafka;
 
 import io.muster.core.Copies;
+import io.muster.session.AddressScheme;
 import java.util.Collections;
 import java.util.Comparator;
 import java.util.List;
@@ -17,6 +18,7 @@ import java.util.concurrent.CompletionException;
 import java.util.concurrent.ConcurrentHashMap;
 import java.util.concurrent.ConcurrentSkipListMap;
 import java.util.function.Consumer;
+import java.util.function.IntFunction;
 import org.jspecify.annotations.Nullable;
 import org.slf4j.Logger;
 import org.slf4j.LoggerFactory;
@@ -29,9 +31,8 @@ import org.slf4j.LoggerFactory;
  */
 public final class VirtualBrokers {
     private static final Logger LOG = LoggerFactory.getLogger(VirtualBrokers.class);
-    private static final int HIGHEST_PORT = 65_535;
 
-    private final AddressScheme scheme;
+    private final IntFunction<BrokerAddress> ownAddresses;
     private final Listeners listeners;
     private final Consumer<SortedMap<Integer, String>> troubled;
     private final Map<Integer, BrokerAddress> upstream = new ConcurrentHashMap<>();
@@ -43,14 +44,22 @@ public final class VirtualBrokers {
     private volatile @Nullable String clusterId;
     private volatile OptionalLong movedAtNanos = OptionalLong.empty();
 
+    /** For a gateway on which each broker has {@code basePort} plus its id. */
+    public VirtualBrokers(
+            String host, int basePort, Listeners listeners, Consumer<SortedMap<Integer, String>> troubled) {
+        this(id -> BrokerAddress.in(new AddressScheme(host, basePort), id), listeners, troubled);
+    }
+
     /**
-     * @param host the gateway as clients reach it
+     * @param ownAddresses where clients reach a broker at this gateway, once its port is open
      * @param troubled receives the reasons why brokers are hidden, by id, whenever they change
      */
     public VirtualBrokers(
-            String host, int basePort, Listeners listeners, Consumer<SortedMap<Integer, String>> troubled) {
+            IntFunction<BrokerAddress> ownAddresses,
+            Listeners listeners,
+            Consumer<SortedMap<Integer, String>> troubled) {
         this.troubled = troubled;
-        this.scheme = new AddressScheme(host, basePort);
+        this.ownAddresses = ownAddresses;
         this.listeners = listeners;
     }
 
@@ -174,7 +183,7 @@ public final class VirtualBrokers {
                 ? ports.replace(brokerId, tried.get(), opening)
                 : ports.putIfAbsent(brokerId, opening) == null;
         if (mine) {
-            var unused = start(brokerId).whenComplete((done, failure) -> {
+            var unused = listeners.open(brokerId).whenComplete((done, failure) -> {
                 ports.put(brokerId, failure == null ? new BrokerPort.Bound() : failed(brokerId, failure, before));
                 report();
                 opening.opened().complete(null);
@@ -199,13 +208,6 @@ public final class VirtualBrokers {
             return Optional.of(blocked.reason());
         }
         return port instanceof BrokerPort.Opening opening ? opening.trouble() : Optional.empty();
-    }
-
-    private CompletableFuture<Void> start(int brokerId) {
-        return scheme.portOf(brokerId) > HIGHEST_PORT
-                ? CompletableFuture.failedFuture(
-                        new IllegalStateException("there is no port " + scheme.portOf(brokerId)))
-                : listeners.open(brokerId);
     }
 
     /** Logs a failure once, not on each retry. */
@@ -256,7 +258,7 @@ public final class VirtualBrokers {
 
     private Optional<BrokerAddress> ownPort(int brokerId) {
         return ports.get(brokerId) instanceof BrokerPort.Bound
-                ? Optional.of(scheme.addressOf(brokerId))
+                ? Optional.of(ownAddresses.apply(brokerId))
                 : Optional.empty();
     }
 

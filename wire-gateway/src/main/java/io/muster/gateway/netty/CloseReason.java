@@ -30,7 +30,7 @@ public enum CloseReason {
     /** The broker closed or refused the client's upstream connection. */
     UPSTREAM_CLOSED(Level.INFO),
     UPSTREAM_SILENT(Level.INFO),
-    /** The port's broker was removed, or another one answers at its address. */
+    /** The port's broker was removed, another one answers at its address, or there is none to bootstrap from. */
     BROKER_GONE(Level.INFO),
     /** A request that Muster answers failed for an external reason. */
     REQUEST_FAILED(Level.INFO),

@@ -24,6 +24,7 @@ final class Freshness extends ChannelInboundHandlerAdapter {
     private final Backlog backlog = new Backlog();
     private final Runnable pauseListener = this::onPause;
     private final boolean acceptedLate;
+    private final long acceptedAtNanos;
     private final long firstPoll;
     private @Nullable Holder holder;
 
@@ -66,6 +67,7 @@ final class Freshness extends ChannelInboundHandlerAdapter {
         this.clock = clock;
         this.gate = ReadGate.of(channel);
         this.acceptedLate = accepted.late() || clock.wasPausedSince(accepted.atNanos());
+        this.acceptedAtNanos = accepted.atNanos();
         this.firstPoll = clock.poll();
         this.readingPoll = firstPoll;
         this.unreadSinceNanos = accepted.sinceNanos();
@@ -93,7 +95,16 @@ final class Freshness extends ChannelInboundHandlerAdapter {
         return checkBacklog();
     }
 
-    /** The same by the time of the loop's latest check. */
+    /** The same for a connection that has been kept waiting since it was accepted. */
+    boolean checkSinceAccept() {
+        clock.check();
+        if (clock.wasPausedSince(acceptedAtNanos)) {
+            resetAfterPause();
+        }
+        return !reset;
+    }
+
+    /** {@link #check} by the time of the loop's latest check. */
     boolean checkBacklog() {
         OptionalLong since = clientGone && !reset ? backlog.sinceNanos() : OptionalLong.empty();
         if (since.isPresent() && clock.isStale(since.getAsLong())) {

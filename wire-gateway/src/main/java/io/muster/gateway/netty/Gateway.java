@@ -3,7 +3,6 @@ package io.muster.gateway.netty;
 import io.muster.core.CoordinatorConfig;
 import io.muster.gateway.coordinator.Coordinator;
 import io.muster.gateway.kafka.ApiDispatcher;
-import io.muster.gateway.kafka.LiveBrokers;
 import io.muster.gateway.kafka.UpstreamVersions;
 import io.muster.gateway.kafka.VirtualBrokers;
 import io.muster.gateway.kafka.api.ApiRegistry;
@@ -33,20 +32,20 @@ import java.time.Duration;
 import java.time.Instant;
 import java.util.List;
 import java.util.Optional;
-import java.util.OptionalInt;
 import java.util.Set;
+import java.util.SortedMap;
 import java.util.SortedSet;
 import java.util.concurrent.CompletableFuture;
+import java.util.concurrent.CompletionException;
 import java.util.concurrent.ConcurrentHashMap;
 import java.util.concurrent.TimeUnit;
 import java.util.concurrent.atomic.LongAdder;
 import java.util.function.Consumer;
-import java.util.function.Function;
 import java.util.function.LongSupplier;
 import org.slf4j.Logger;
 import org.slf4j.LoggerFactory;
 
-/** A gateway: it listens on a port for each broker of the upstream cluster, or on one for all. */
+/** A gateway: it listens on a bootstrap port and a port for each broker of the upstream cluster, or on one for all. */
 public final class Gateway implements AutoCloseable {
     private static final Logger LOG = LoggerFactory.getLogger(Gateway.class);
     /** Replies to requests that arrived together are sent together, this many at a time. */
@@ -61,6 +60,7 @@ public final class Gateway implements AutoCloseable {
     private final Services services;
     private final ConnectionQuota quota;
     private final SharedPort sharedPort;
+    private final BootstrapBrokers bootstrap;
     private final BrokerWatch watch;
     private final GatewayTroubles troubles;
     private final Advertisement advertisement;
@@ -95,13 +95,14 @@ public final class Gateway implements AutoCloseable {
         Transport transport = Transport.best();
         this.ports = new GatewayPorts(config, transport, loopClock, this::accept);
         this.troubles = new GatewayTroubles(coordinator::troubles);
-        VirtualBrokers brokers = new VirtualBrokers(
-                config.advertisedHost(), config.basePort(), new BrokerListeners(), troubles::brokersLeftOut);
+        VirtualBrokers brokers =
+                new VirtualBrokers(ports.table()::addressOf, new BrokerListeners(), troubles::brokersLeftOut);
         UpstreamVersions versions = new UpstreamVersions();
         ReplyMemory replies = new ReplyMemory(config.limits().replyMemoryBytes(), System::nanoTime);
         UpstreamWiring wiring = new UpstreamWiring(transport, names, UpstreamTls.of(upstream), replies);
         BrokerPulse pulse = new BrokerPulse(() -> wiring.on(ports.nextLoop()), brokers::upstreamOf, System::nanoTime);
-        this.sharedPort = new SharedPort(config.addresses(), new LiveBrokers(brokers, pulse::isSilent));
+        this.bootstrap = new BootstrapBrokers(brokers, pulse::probe);
+        this.sharedPort = new SharedPort(config.location().addresses(), brokers, bootstrap);
         this.quota = new ConnectionQuota(config.limits().connections());
         this.endOffsets = new EndOffsetReader(upstream);
         this.controller = new ControllerClient(upstream, brokers);
@@ -120,14 +121,21 @@ public final class Gateway implements AutoCloseable {
                 PermissionRefresh.every(config.permissionRefresh()),
                 new LongAdder());
         this.watch = new BrokerWatch(upstream, brokers, versions);
-        this.advertisement = new Advertisement(config, brokers, coordinator);
+        this.advertisement = new Advertisement(config, ports, brokers, coordinator);
     }
 
-    /** Starts; completes when the ports of the first brokers are open, exceptionally if none can be. */
+    /** Starts; completes when the ports of the first brokers are open, exceptionally if none or a required one cannot be. */
     public CompletableFuture<Void> start() {
         if (!ports.hasAddress()) {
             return CompletableFuture.failedFuture(
                     new IllegalStateException("there is no address " + config.bindHost()));
+        }
+        try {
+            config.location()
+                    .bootstrap()
+                    .ifPresent(port -> ports.openBootstrapPort(port, bootstrap).join());
+        } catch (CompletionException e) {
+            return CompletableFuture.failedFuture(e);
         }
         advertisement.announce();
         return watch.start(troubles::upstreamAnswered);
@@ -159,9 +167,14 @@ public final class Gateway implements AutoCloseable {
         return troubles.isUpstreamReachable();
     }
 
-    /** The brokers whose ports are open. */
-    public SortedSet<Integer> brokerIds() {
-        return services.upstream().addresses().ids();
+    /** The open ports, by broker id. */
+    public SortedMap<Integer, Integer> brokerPorts() {
+        return advertisement.brokerPorts();
+    }
+
+    /** The clients' {@code bootstrap.servers}: this gateway, and the live ones that it knows by now. */
+    public String bootstrapServers() {
+        return advertisement.bootstrapServers();
     }
 
     /** When the certificate that clients are shown now expires; empty without TLS. */
@@ -252,7 +265,7 @@ public final class Gateway implements AutoCloseable {
         ports.close();
     }
 
-    private void accept(SocketChannel channel, Function<Channel, OptionalInt> brokerOf) {
+    private void accept(SocketChannel channel, BrokerChoice choice) {
         connectionLog.watch(channel);
         meters.ifPresent(measuring -> measuring.watch(channel));
         if (!quota.admit(channel)) {
@@ -260,8 +273,8 @@ public final class Gateway implements AutoCloseable {
         }
         Transport.sizeBuffers(channel.config());
         Freshness freshness = ports.freshnessOf(channel);
-        Consumer<Optional<ScramLogin>> serve =
-                login -> brokerOf.apply(channel).ifPresent(brokerId -> serve(channel, brokerId, login, freshness));
+        Consumer<Optional<ScramLogin>> serve = login -> AwaitedBroker.serve(
+                channel, choice.of(channel), freshness, brokerId -> serve(channel, brokerId, login, freshness));
         channels.add(channel);
         if (tls.isPresent()) {
             tls.get().accept(channel, serve);

@@ -1,6 +1,5 @@
 package io.muster.gateway.netty;
 
-import io.muster.gateway.kafka.AddressScheme;
 import java.time.Duration;
 import java.util.Optional;
 
@@ -8,8 +7,7 @@ import java.util.Optional;
  * How a gateway appears to clients.
  *
  * @param bindHost the address to listen on, for example {@code 0.0.0.0}
- * @param advertisedHost the name or address by which clients reach this gateway; see {@link AddressScheme} for a name per broker
- * @param basePort the port of broker 0; broker n has this plus n; 1 to 65535
+ * @param location its advertised host, its ports and its rack
  * @param advertise which gateways clients are sent to
  * @param limits resource limits for clients
  * @param permissionRefresh how long a granted permission is cached before the broker is asked again
@@ -17,19 +15,12 @@ import java.util.Optional;
  */
 public record GatewayConfig(
         String bindHost,
-        String advertisedHost,
-        int basePort,
+        GatewayLocation location,
         Advertise advertise,
         ConnectionLimits limits,
         Patience patience,
         Duration permissionRefresh,
         Optional<TlsConfig> tls) {
-    public GatewayConfig {
-        if (basePort < 1 || basePort > 65_535) {
-            throw new IllegalArgumentException("the base port must be between 1 and 65535, but is " + basePort);
-        }
-    }
-
     /** Which gateways stand for the brokers in the answers to clients (ADR 11). */
     public enum Advertise {
         /** The brokers are spread over all live gateways that have this setting. */
@@ -54,8 +45,7 @@ public record GatewayConfig(
         Duration asClientsWait = Duration.ofSeconds(25);
         return new GatewayConfig(
                 bindHost,
-                advertisedHost,
-                basePort,
+                GatewayLocation.of(advertisedHost, basePort),
                 Advertise.ALL,
                 ConnectionLimits.defaults(),
                 new Patience(asClientsWait, asClientsWait, Duration.ofSeconds(10), Optional.empty()),
@@ -69,18 +59,17 @@ public record GatewayConfig(
 
     /** A copy that names other gateways. */
     public GatewayConfig with(Advertise other) {
-        return new GatewayConfig(bindHost, advertisedHost, basePort, other, limits, patience, permissionRefresh, tls);
+        return new GatewayConfig(bindHost, location, other, limits, patience, permissionRefresh, tls);
     }
 
     /** A copy with different limits. */
     public GatewayConfig with(ConnectionLimits others) {
-        return new GatewayConfig(
-                bindHost, advertisedHost, basePort, advertise, others, patience, permissionRefresh, tls);
+        return new GatewayConfig(bindHost, location, advertise, others, patience, permissionRefresh, tls);
     }
 
     /** A copy with different timeouts. */
     public GatewayConfig with(Patience other) {
-        return new GatewayConfig(bindHost, advertisedHost, basePort, advertise, limits, other, permissionRefresh, tls);
+        return new GatewayConfig(bindHost, location, advertise, limits, other, permissionRefresh, tls);
     }
 
     /** A copy with a different timeout for queueing and retrying requests. */
@@ -95,16 +84,16 @@ public record GatewayConfig(
 
     /** A copy with a different refresh interval for permissions. */
     public GatewayConfig withPermissionRefresh(Duration next) {
-        return new GatewayConfig(bindHost, advertisedHost, basePort, advertise, limits, patience, next, tls);
+        return new GatewayConfig(bindHost, location, advertise, limits, patience, next, tls);
     }
 
     /** A copy with other TLS settings, or with none. */
     public GatewayConfig withTls(Optional<TlsConfig> next) {
-        return new GatewayConfig(
-                bindHost, advertisedHost, basePort, advertise, limits, patience, permissionRefresh, next);
+        return new GatewayConfig(bindHost, location, advertise, limits, patience, permissionRefresh, next);
     }
 
-    AddressScheme addresses() {
-        return new AddressScheme(advertisedHost, basePort);
+    /** A copy with another host, other ports or another rack. */
+    public GatewayConfig with(GatewayLocation other) {
+        return new GatewayConfig(bindHost, other, advertise, limits, patience, permissionRefresh, tls);
     }
 }

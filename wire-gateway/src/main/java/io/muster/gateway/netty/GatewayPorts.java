@@ -1,6 +1,7 @@
 package io.muster.gateway.netty;
 
 import io.muster.gateway.kafka.BrokerAddress;
+import io.muster.gateway.netty.GatewayLocation.BootstrapPort;
 import io.netty.bootstrap.ServerBootstrap;
 import io.netty.channel.Channel;
 import io.netty.channel.ChannelFuture;
@@ -22,14 +23,16 @@ import java.io.IOException;
 import java.net.InetAddress;
 import java.net.InetSocketAddress;
 import java.util.ArrayList;
+import java.util.HashSet;
 import java.util.List;
 import java.util.Map;
+import java.util.Objects;
 import java.util.OptionalInt;
+import java.util.Set;
 import java.util.concurrent.CompletableFuture;
 import java.util.concurrent.ConcurrentHashMap;
 import java.util.concurrent.TimeUnit;
 import java.util.function.BiConsumer;
-import java.util.function.Function;
 import java.util.function.LongSupplier;
 import java.util.function.Supplier;
 import org.slf4j.Logger;
@@ -41,6 +44,9 @@ final class GatewayPorts implements AutoCloseable {
     private static final int BACKLOG = 1024;
     private static final long CLOSE_SECONDS = 5;
 
+    /** So many ports in a row fail only for a reason that the next one would share. */
+    private static final int MAX_SPARE_ATTEMPTS = 50;
+
     /** Netty accepts only a few connections for each event, so only a poll without events shows that none waits. */
     private static final int FULL_ACCEPT_POLL = 1;
 
@@ -48,23 +54,26 @@ final class GatewayPorts implements AutoCloseable {
             AttributeKey.valueOf(GatewayPorts.class, "accepted");
 
     private final GatewayConfig config;
+    private final PortTable table;
     private final InetSocketAddress bindAddress;
     private final Transport transport;
-    private final BiConsumer<SocketChannel, Function<Channel, OptionalInt>> accept;
+    private final BiConsumer<SocketChannel, BrokerChoice> accept;
     private final ClockedLoops acceptorClocks;
     private final ClockedLoops workerClocks;
     private final EventLoopGroup acceptors;
     private final EventLoopGroup workers;
     private final Map<Integer, Channel> byBroker = new ConcurrentHashMap<>();
     private final ChannelGroup channels = new DefaultChannelGroup(GlobalEventExecutor.INSTANCE, true);
+    private volatile int bootstrapPort;
 
     /** @param accept takes a new connection, and the way to find its broker */
     GatewayPorts(
             GatewayConfig config,
             Transport transport,
             LongSupplier nanoClock,
-            BiConsumer<SocketChannel, Function<Channel, OptionalInt>> accept) {
+            BiConsumer<SocketChannel, BrokerChoice> accept) {
         this.config = config;
+        this.table = new PortTable(config.location());
         this.bindAddress = new InetSocketAddress(config.bindHost(), 0);
         this.transport = transport;
         this.accept = accept;
@@ -79,6 +88,16 @@ final class GatewayPorts implements AutoCloseable {
 
     boolean hasAddress() {
         return !bindAddress.isUnresolved();
+    }
+
+    /** The brokers' ports, whether they are open or not. */
+    PortTable table() {
+        return table;
+    }
+
+    /** 0 unless one is open. */
+    int bootstrapPort() {
+        return bootstrapPort;
     }
 
     EventLoop nextLoop() {
@@ -106,20 +125,65 @@ final class GatewayPorts implements AutoCloseable {
         InetAddress host = bindAddress.getAddress().isAnyLocalAddress()
                 ? InetAddress.getLoopbackAddress()
                 : bindAddress.getAddress();
-        BrokerAddress shown = config.addresses().addressOf(brokerId);
+        BrokerAddress shown = table.addressOf(brokerId);
         return new InetSocketAddress(
-                config.addresses().sharesPort() ? InetAddress.getByAddress(shown.host(), host.getAddress()) : host,
+                table.addresses().sharesPort() ? InetAddress.getByAddress(shown.host(), host.getAddress()) : host,
                 shown.port());
     }
 
     /** @param shared is used if all brokers have one port */
     CompletableFuture<Void> openPort(int brokerId, SharedPort shared) {
-        int port = config.addresses().addressOf(brokerId).port();
-        if (config.addresses().sharesPort()) {
-            return shared.open(() -> listen(port, "*", shared::brokerOf));
+        GatewayLocation location = config.location();
+        if (location.addresses().sharesPort()) {
+            return shared.open(() -> listen(location.basePort(), "*", shared::brokerOf));
         }
-        return listen(port, Integer.toString(brokerId), client -> OptionalInt.of(brokerId))
-                .thenAccept(listener -> byBroker.put(brokerId, listener));
+        OptionalInt port = table.reserve(brokerId);
+        if (port.isEmpty()) {
+            return CompletableFuture.failedFuture(new IllegalStateException("the ports " + location.basePort() + " to "
+                    + location.maxPort() + " belong to other brokers; raise gateway.maxPort"));
+        }
+        return openOwnPort(brokerId, port.getAsInt(), new HashSet<>());
+    }
+
+    /** @param refused the spare ports that could not be opened before this one */
+    private CompletableFuture<Void> openOwnPort(int brokerId, int port, Set<Integer> refused) {
+        return listen(
+                        port,
+                        Integer.toString(brokerId),
+                        client -> CompletableFuture.completedFuture(OptionalInt.of(brokerId)))
+                .thenAccept(listener -> {
+                    table.confirm(brokerId);
+                    byBroker.put(brokerId, listener);
+                })
+                .exceptionallyCompose(failure -> {
+                    refused.add(port);
+                    OptionalInt next = table.exchange(brokerId, refused);
+                    return next.isPresent() && refused.size() < MAX_SPARE_ATTEMPTS
+                            ? openOwnPort(brokerId, next.getAsInt(), refused)
+                            : CompletableFuture.failedFuture(failure);
+                });
+    }
+
+    /** Fails only if the port is required. The default one is not tried again: its owner might only be restarting. */
+    CompletableFuture<Void> openBootstrapPort(BootstrapPort bootstrap, BrokerChoice choice) {
+        return listen(bootstrap.port(), "any", choice)
+                .thenRun(() -> bootstrapPort = bootstrap.port())
+                .exceptionally(failure -> {
+                    Throwable cause = Objects.requireNonNullElse(failure.getCause(), failure);
+                    Throwable reason = Objects.requireNonNullElse(cause.getCause(), cause);
+                    if (bootstrap.required()) {
+                        throw new IllegalStateException(
+                                "cannot listen on " + config.bindHost() + ":" + bootstrap.port()
+                                        + " as the bootstrap port: " + reason.getMessage(),
+                                reason);
+                    }
+                    LOG.atWarn()
+                            .addKeyValue("port", bootstrap.port())
+                            .addKeyValue("reason", reason.getMessage())
+                            .log(
+                                    "the gateway goes on without a bootstrap port; choose another with gateway.bootstrapPort");
+                    return null;
+                });
     }
 
     void closePort(int brokerId) {
@@ -141,11 +205,8 @@ final class GatewayPorts implements AutoCloseable {
                 .awaitUninterruptibly(CLOSE_SECONDS, TimeUnit.SECONDS);
     }
 
-    /**
-     * @param broker whose port it is, for people
-     * @param brokerOf finds a client's broker after any TLS handshake, or closes the connection
-     */
-    private CompletableFuture<Channel> listen(int port, String broker, Function<Channel, OptionalInt> brokerOf) {
+    /** @param broker whose port it is, for people */
+    private CompletableFuture<Channel> listen(int port, String broker, BrokerChoice brokerOf) {
         CompletableFuture<Channel> opened = new CompletableFuture<>();
         ChannelFuture bound = new ServerBootstrap()
                 .group(acceptors, workers)

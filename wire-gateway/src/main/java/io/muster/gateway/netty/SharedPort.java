@@ -1,14 +1,12 @@
 package io.muster.gateway.netty;
 
-import io.muster.gateway.kafka.AddressScheme;
-import io.muster.gateway.kafka.LiveBrokers;
+import io.muster.gateway.kafka.VirtualBrokers;
+import io.muster.session.AddressScheme;
 import io.netty.channel.Channel;
 import io.netty.handler.ssl.SslHandler;
 import java.net.UnknownHostException;
-import java.util.List;
 import java.util.OptionalInt;
 import java.util.concurrent.CompletableFuture;
-import java.util.concurrent.ThreadLocalRandom;
 import java.util.function.Supplier;
 import javax.net.ssl.ExtendedSSLSession;
 import javax.net.ssl.SNIHostName;
@@ -17,12 +15,14 @@ import org.jspecify.annotations.Nullable;
 /** One port for all brokers: the host name in a client's TLS handshake (SNI) chooses the broker. Thread-safe. */
 final class SharedPort {
     private final AddressScheme scheme;
-    private final LiveBrokers live;
+    private final VirtualBrokers brokers;
+    private final BrokerChoice bootstrap;
     private @Nullable CompletableFuture<Channel> bound;
 
-    SharedPort(AddressScheme scheme, LiveBrokers live) {
+    SharedPort(AddressScheme scheme, VirtualBrokers brokers, BrokerChoice bootstrap) {
         this.scheme = scheme;
-        this.live = live;
+        this.brokers = brokers;
+        this.bootstrap = bootstrap;
     }
 
     /** Binds the port for the first broker, and again after a failure. */
@@ -34,29 +34,23 @@ final class SharedPort {
     }
 
     /** The broker that a client named in its handshake; empty if there is none, and then the channel is closed. */
-    OptionalInt brokerOf(Channel client) {
+    CompletableFuture<OptionalInt> brokerOf(Channel client) {
         String name = requestedName(client);
-        OptionalInt brokerId = name.equalsIgnoreCase(scheme.bootstrapHost()) ? any() : named(name);
+        if (name.equalsIgnoreCase(scheme.bootstrapHost())) {
+            return bootstrap.of(client);
+        }
+        OptionalInt brokerId = named(name);
         if (brokerId.isEmpty()) {
             CloseReason.UNKNOWN_HOST_NAME.close(client, new UnknownHostException("no broker is named '" + name + "'"));
         }
-        return brokerId;
+        return CompletableFuture.completedFuture(brokerId);
     }
 
     private OptionalInt named(String name) {
-        return live.brokers().ids().stream()
+        return brokers.ids().stream()
                 .mapToInt(id -> id)
-                .filter(id -> scheme.addressOf(id).host().equalsIgnoreCase(name))
+                .filter(id -> scheme.hostOf(id).equalsIgnoreCase(name))
                 .findFirst();
-    }
-
-    /** Chooses at random, so that a client which meets a dead broker gets past it by trying again. */
-    private OptionalInt any() {
-        List<Integer> ids = live.brokers().listedIds();
-        return ids.isEmpty()
-                ? OptionalInt.empty()
-                : OptionalInt.of(
-                        live.orAnother(ids.get(ThreadLocalRandom.current().nextInt(ids.size()))));
     }
 
     private static String requestedName(Channel client) {

@@ -8,6 +8,7 @@ import java.io.IOException;
 import java.time.Duration;
 import java.util.Map;
 import java.util.Optional;
+import java.util.concurrent.CompletableFuture;
 import java.util.concurrent.ConcurrentHashMap;
 import java.util.concurrent.TimeUnit;
 import java.util.function.IntFunction;
@@ -52,6 +53,14 @@ public final class BrokerPulse {
      */
     public void ask(int brokerId, Duration unlessHeardWithin) {
         of(brokerId).ask(unlessHeardWithin.toNanos());
+    }
+
+    /** Whether the broker answers on a new connection within five seconds. A failure does not count as silence. */
+    public CompletableFuture<Boolean> probe(int brokerId) {
+        CompletableFuture<Boolean> answered = new CompletableFuture<>();
+        BrokerConnector wiring = wirings.get();
+        wiring.loop().execute(() -> of(brokerId).ask(wiring, answered));
+        return answered.completeOnTimeout(false, RETRY_NANOS, TimeUnit.NANOSECONDS);
     }
 
     /** For how long the broker has not answered although it was asked; 0 if it is not known to be silent. */
@@ -123,22 +132,24 @@ public final class BrokerPulse {
                 askedNanos = unanswered ? askedNanos : now;
             }
             BrokerConnector wiring = wirings.get();
-            wiring.loop().execute(() -> ask(wiring));
+            wiring.loop().execute(() -> ask(wiring, new CompletableFuture<>()));
         }
 
-        private void ask(BrokerConnector wiring) {
+        private void ask(BrokerConnector wiring, CompletableFuture<Boolean> answered) {
             ClientUpstreamConnection connection =
                     new ClientUpstreamConnection(wiring, () -> addresses.apply(brokerId), new Unheeding());
             var unused = wiring.loop().schedule(connection::close, RETRY_NANOS, TimeUnit.NANOSECONDS);
             ByteBuf frame = Unpooled.wrappedBuffer(
                     KafkaFrames.request(ApiKeys.API_VERSIONS, VERSION, CLIENT_ID, 0, new ApiVersionsRequestData()));
-            connection.send(frame, Optional.of(new VersionsAnswer(connection)));
+            connection.send(frame, Optional.of(new VersionsAnswer(connection, answered)));
         }
 
         private final class VersionsAnswer implements ClientUpstreamConnection.Reply {
             private final ClientUpstreamConnection connection;
+            private final CompletableFuture<Boolean> answered;
 
-            VersionsAnswer(ClientUpstreamConnection connection) {
+            VersionsAnswer(ClientUpstreamConnection connection, CompletableFuture<Boolean> answered) {
+                this.answered = answered;
                 this.connection = connection;
             }
 
@@ -146,12 +157,14 @@ public final class BrokerPulse {
             public void received(ByteBuf frame) {
                 frame.release();
                 heard();
+                answered.complete(true);
                 connection.close();
             }
 
             /** A refused or closed connection is not silence: connected clients notice it themselves. */
             @Override
             public void lost(IOException reason) {
+                answered.complete(false);
                 if (!(reason instanceof BrokerSilentException) && !connection.isClosed()) {
                     heard();
                 }

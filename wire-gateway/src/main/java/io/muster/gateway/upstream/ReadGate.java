@@ -17,6 +17,8 @@ public final class ReadGate {
 
     /** Why a channel is not read. */
     public enum PauseReason {
+        /** The client bootstraps, and no broker is chosen for it yet. */
+        NO_BROKER_YET,
         /** Upstream is not writable. */
         UPSTREAM_FULL,
         /** Too many requests have no answer yet. */

@@ -120,19 +120,6 @@ class VirtualBrokersTest {
     }
 
     @Test
-    void broker_withoutAPossiblePort_isLeftOut() {
-        for (int id : new int[] {65_536 - BASE_PORT, Integer.MAX_VALUE}) {
-            // When
-            brokers.learn(id, "kafka", 9092);
-
-            // Then
-            assertThat(brokers.shown(id)).isEmpty();
-            assertThat(brokers.troubles()).containsKey(id);
-        }
-        assertThat(asked).isEmpty();
-    }
-
-    @Test
     void nobody_isIgnored() {
         // When
         brokers.learn(-1, "kafka", 9092);

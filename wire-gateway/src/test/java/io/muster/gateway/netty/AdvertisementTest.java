@@ -4,10 +4,14 @@ import static org.assertj.core.api.Assertions.assertThat;
 
 import io.muster.gateway.coordinator.AdvertisedGateway;
 import io.muster.gateway.netty.GatewayConfig.Advertise;
+import io.muster.gateway.netty.GatewayLocation.BootstrapPort;
 import io.muster.session.GatewayPresence;
+import io.muster.session.GatewayPresence.Details;
 import java.time.Duration;
 import java.util.ArrayList;
 import java.util.List;
+import java.util.Map;
+import java.util.Optional;
 import java.util.Set;
 import java.util.function.UnaryOperator;
 import org.apache.kafka.common.message.MetadataRequestData;
@@ -41,9 +45,22 @@ class AdvertisementTest {
     void gateway_offersItsOpenPorts_untilItDrains() throws Exception {
         try (StandInBroker broker = new StandInBroker()) {
             broker.names(70_000, broker.port());
-            try (OpenGateway gateway = OpenGateway.before(broker, cluster, UnaryOperator.identity())) {
+            MetadataResponseData racks = broker.metadata();
+            racks.brokers().forEach(one -> one.setRack(one.nodeId() == 0 ? "west" : "east"));
+            broker.answers(ApiKeys.METADATA, request -> Optional.of(racks));
+            int port = OpenGateway.freePorts();
+            GatewayLocation east = new GatewayLocation(
+                    "127.0.0.1",
+                    port,
+                    port + 1,
+                    Optional.of(new BootstrapPort(port + 2, true)),
+                    "east",
+                    Optional.empty());
+            try (OpenGateway gateway = OpenGateway.at(port, broker, cluster, config -> config.with(east))) {
+                Details details = new Details(port + 2, Map.of(70_000, port + 1), "east", Set.of(70_000));
                 assertThat(announced.remove(0).presence(false))
-                        .isEqualTo(new GatewayPresence("127.0.0.1", gateway.port(0), Set.of(0), false));
+                        .isEqualTo(
+                                new GatewayPresence("127.0.0.1", port, Set.of(0, 70_000), false, Optional.of(details)));
 
                 gateway.gateway().drain(Duration.ofSeconds(10));
 

@@ -15,7 +15,6 @@ import java.util.List;
 import java.util.Map;
 import java.util.Optional;
 import java.util.concurrent.ConcurrentHashMap;
-import java.util.concurrent.ThreadLocalRandom;
 import java.util.concurrent.TimeUnit;
 import org.apache.kafka.common.message.ApiVersionsRequestData;
 import org.apache.kafka.common.message.DescribeClusterRequestData;
@@ -52,7 +51,7 @@ class ChangingBrokersTest {
             belongs(i, "blue");
         }
         listed.putAll(Map.of(0, servers.get(0), 1, servers.get(1)));
-        basePort = portsOutsideTheEphemeralRange();
+        basePort = OpenGateway.freePorts();
     }
 
     @AfterEach
@@ -136,9 +135,10 @@ class ChangingBrokersTest {
         try (Gateway gateway = gateway(LONG);
                 RawClient client = connect(gateway, 0)) {
             // Given
+            int portTaken = servers.get(2).port() - basePort;
             DescribeClusterResponseData all =
-                    new DescribeClusterResponseData().setClusterId("blue").setControllerId(70_000);
-            for (int id : List.of(2, 70_000, 0)) {
+                    new DescribeClusterResponseData().setClusterId("blue").setControllerId(portTaken);
+            for (int id : List.of(2, portTaken, 0)) {
                 all.brokers()
                         .add(new DescribeClusterBroker()
                                 .setBrokerId(id)
@@ -278,15 +278,6 @@ class ChangingBrokersTest {
     private static MetadataResponseData metadata(RawClient client) throws IOException {
         client.send(ApiKeys.METADATA, 12, 1, new MetadataRequestData());
         return (MetadataResponseData) client.receive(ApiKeys.METADATA, 12);
-    }
-
-    /** The gateway's many outgoing connections must not take a port while it is closed. */
-    private static int portsOutsideTheEphemeralRange() throws IOException {
-        int port = ThreadLocalRandom.current().nextInt(10_000, 19_000);
-        while (accepts(port) || accepts(port + 1) || accepts(port + 2)) {
-            port += 3;
-        }
-        return port;
     }
 
     private static boolean accepts(int port) throws IOException {

@@ -2,8 +2,10 @@ package io.muster.gateway.netty;
 
 import static org.assertj.core.api.Assertions.assertThat;
 
+import io.muster.testing.TestPorts;
 import java.net.ServerSocket;
 import java.nio.ByteBuffer;
+import java.util.Optional;
 import java.util.function.UnaryOperator;
 import org.apache.kafka.common.message.ApiVersionsRequestData;
 import org.apache.kafka.common.message.ApiVersionsResponseData;
@@ -69,7 +71,6 @@ class GatewayTest {
         // Given
         int basePort = OpenGateway.freePorts();
         broker.names(1, broker.port());
-        broker.names(50_000, broker.port());
         try (ServerSocket taken = OpenGateway.listening(basePort + 1);
                 OpenGateway gateway = OpenGateway.at(basePort, broker, new NoGroups(), UnaryOperator.identity());
                 RawClient client = new RawClient(gateway.port(0))) {
@@ -81,6 +82,32 @@ class GatewayTest {
             // Then
             MetadataResponseData answer = (MetadataResponseData) client.receive(ApiKeys.METADATA, 12);
             assertThat(answer.brokers()).extracting("nodeId").containsExactly(0);
+        }
+    }
+
+    @Test
+    void highIds_getFreePortsInTheRange_untilItIsFull() throws Exception {
+        // Given
+        int basePort = TestPorts.findRange(4);
+        for (int id : new int[] {1_001, 100_000, Integer.MAX_VALUE}) {
+            broker.names(id, broker.port());
+        }
+        GatewayLocation four =
+                new GatewayLocation("127.0.0.1", basePort, basePort + 3, Optional.empty(), "", Optional.empty());
+        try (ServerSocket taken = OpenGateway.listening(basePort + 2);
+                OpenGateway gateway = OpenGateway.at(basePort, broker, new NoGroups(), config -> config.with(four));
+                RawClient client = new RawClient(gateway.port(1))) {
+            // When
+            client.send(ApiKeys.METADATA, 12, 7, new MetadataRequestData().setTopics(null));
+
+            // Then
+            MetadataResponseData answer = (MetadataResponseData) client.receive(ApiKeys.METADATA, 12);
+            assertThat(answer.brokers())
+                    .extracting("port")
+                    .containsExactlyInAnyOrder(basePort, basePort + 1, taken.getLocalPort() + 1);
+            answer.brokers()
+                    .forEach(named ->
+                            assertThat(gateway.gateway().brokerPorts()).containsEntry(named.nodeId(), named.port()));
         }
     }
 

@@ -51,7 +51,8 @@ final class SharedPortTest {
         gateway = OpenGateway.before(
                 low,
                 new NoGroups(),
-                plain -> GatewayConfig.of(plain.bindHost(), HOST, plain.basePort())
+                plain -> GatewayConfig.of(
+                                plain.bindHost(), HOST, plain.location().basePort())
                         .withTls(Optional.of(tls.config())));
         port = gateway.port(0);
     }
@@ -72,6 +73,19 @@ final class SharedPortTest {
                             .brokers().stream().map(broker -> broker.host() + ":" + broker.port()))
                     .containsExactlyInAnyOrder("b-0.muster.test:" + port, "b-100000.muster.test:" + port);
         }
+    }
+
+    @Test
+    void bootstrapName_avoidsAHungBroker() throws Exception {
+        low.silence();
+
+        for (int i = 0; i < 8; i++) {
+            try (RawClient client = connect(tls.clientContext(), "TLSv1.3", "b-bootstrap.muster.test")) {
+                assertThat(brokerBehind(client)).isEqualTo(HIGH_ID);
+            }
+        }
+        assertThat(gateway.gateway().bootstrapServers()).isEqualTo("b-bootstrap.muster.test:" + port);
+        low.speak();
     }
 
     @ParameterizedTest
