@@ -51,6 +51,37 @@
   </build>
 
   <profiles>
+    <!-- The jars of older releases of Kafka Streams, for StreamsRelease. -->
+    <profile>
+      <id>full</id>
+      <build>
+        <plugins>
+          <plugin>
+            <groupId>org.apache.maven.plugins</groupId>
+            <artifactId>maven-dependency-plugin</artifactId>
+            <executions>
+              <execution>
+                <id>older-streams</id>
+                <phase>generate-test-resources</phase>
+                <goals><goal>copy</goal></goals>
+                <configuration>
+                  <artifactItems>
+                    <artifactItem><groupId>org.apache.kafka</groupId><artifactId>kafka-streams</artifactId><version>4.1.1</version><outputDirectory>${project.build.directory}/streams-4.1</outputDirectory></artifactItem>
+                    <artifactItem><groupId>org.apache.kafka</groupId><artifactId>kafka-clients</artifactId><version>4.1.1</version><outputDirectory>${project.build.directory}/streams-4.1</outputDirectory></artifactItem>
+                    <!-- The later releases use the same RocksDB as Muster. -->
+                    <artifactItem><groupId>org.rocksdb</groupId><artifactId>rocksdbjni</artifactId><version>9.7.3</version><outputDirectory>${project.build.directory}/streams-4.1</outputDirectory></artifactItem>
+                    <artifactItem><groupId>org.apache.kafka</groupId><artifactId>kafka-streams</artifactId><version>4.2.0</version><outputDirectory>${project.build.directory}/streams-4.2</outputDirectory></artifactItem>
+                    <artifactItem><groupId>org.apache.kafka</groupId><artifactId>kafka-clients</artifactId><version>4.2.0</version><outputDirectory>${project.build.directory}/streams-4.2</outputDirectory></artifactItem>
+                    <artifactItem><groupId>org.apache.kafka</groupId><artifactId>kafka-streams</artifactId><version>4.3.0</version><outputDirectory>${project.build.directory}/streams-4.3</outputDirectory></artifactItem>
+                    <artifactItem><groupId>org.apache.kafka</groupId><artifactId>kafka-clients</artifactId><version>4.3.0</version><outputDirectory>${project.build.directory}/streams-4.3</outputDirectory></artifactItem>
+                  </artifactItems>
+                </configuration>
+              </execution>
+            </executions>
+          </plugin>
+        </plugins>
+      </build>
+    </profile>
     <!-- Long runs need the whole machine, so their classes run one after the other. -->
     <profile>
       <id>soak</id>

@@ -1,0 +1,41 @@
+package io.muster.cluster.clients;
+
+import java.io.File;
+import java.io.IOException;
+import java.nio.file.Files;
+import java.nio.file.Path;
+import java.util.stream.Collectors;
+import java.util.stream.Stream;
+
+/** The older releases of Kafka Streams that have the streams protocol. The profile {@code full} copies their jars to {@code target}. */
+enum StreamsRelease {
+    /** Has the protocol as early access. */
+    V4_1("4.1"),
+    V4_2("4.2"),
+    V4_3("4.3");
+
+    private final String number;
+
+    StreamsRelease(String number) {
+        this.number = number;
+    }
+
+    /** For example {@code 4.1}. */
+    String number() {
+        return number;
+    }
+
+    /** The tests' class path, with this release in place of all of Kafka's jars. */
+    String classPath() throws IOException {
+        Path directory = Path.of("target", "streams-" + number).toAbsolutePath();
+        if (!Files.isDirectory(directory)) {
+            throw new IOException(directory + " is missing: build with -Pfull");
+        }
+        Stream<String> others = Stream.of(System.getProperty("java.class.path").split(File.pathSeparator))
+                .filter(entry -> !new File(entry).getName().matches("kafka[-_].*\\.jar"));
+        try (Stream<Path> jars = Files.list(directory)) {
+            return Stream.concat(jars.sorted().map(Path::toString), others)
+                    .collect(Collectors.joining(File.pathSeparator));
+        }
+    }
+}
