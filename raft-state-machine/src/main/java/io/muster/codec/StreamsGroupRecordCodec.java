@@ -2,8 +2,10 @@ package io.muster.codec;
 
 import io.muster.codec.proto.Records;
 import io.muster.core.MemberProfile;
+import io.muster.core.Partitions;
 import io.muster.core.StreamsGroupRecord;
 import io.muster.storage.StoreBatch;
+import java.util.TreeMap;
 
 /** Translates the records of Streams groups. */
 final class StreamsGroupRecordCodec implements StreamsGroupRecord.Handler<StoreBatch> {
@@ -116,12 +118,15 @@ final class StreamsGroupRecordCodec implements StreamsGroupRecord.Handler<StoreB
     }
 
     private static Records.StreamsCurrentSet encode(StreamsGroupRecord.CurrentSet set) {
-        return Records.StreamsCurrentSet.newBuilder()
+        Records.StreamsCurrentSet.Builder message = Records.StreamsCurrentSet.newBuilder()
                 .setMemberEpoch(set.memberEpoch())
                 .setPreviousMemberEpoch(set.previousMemberEpoch())
                 .setAssigned(ValueCodec.encode(set.assigned()))
-                .setPendingRevocation(ValueCodec.encode(set.pendingRevocation()))
-                .build();
+                .setPendingRevocation(ValueCodec.encode(set.pendingRevocation()));
+        set.heldSince()
+                .forEach((epoch, tasks) -> message.addHeldSince(
+                        Records.EpochTasks.newBuilder().setEpoch(epoch).setTasks(ValueCodec.encodeNames(tasks))));
+        return message.build();
     }
 
     static StreamsGroupRecord decode(Records.StreamsGroupSet message) {
@@ -167,11 +172,15 @@ final class StreamsGroupRecordCodec implements StreamsGroupRecord.Handler<StoreB
     }
 
     static StreamsGroupRecord decode(String memberId, Records.StreamsCurrentSet message) {
+        TreeMap<Integer, Partitions<String>> heldSince = new TreeMap<>();
+        message.getHeldSinceList()
+                .forEach(held -> heldSince.put(held.getEpoch(), ValueCodec.decodeNames(held.getTasks())));
         return new StreamsGroupRecord.CurrentSet(
                 memberId,
                 message.getMemberEpoch(),
                 message.getPreviousMemberEpoch(),
                 ValueCodec.decode(message.getAssigned()),
-                ValueCodec.decode(message.getPendingRevocation()));
+                ValueCodec.decode(message.getPendingRevocation()),
+                heldSince);
     }
 }

@@ -61,6 +61,9 @@ public final class FeatureLevel {
                 || (record instanceof ConsumerGroupRecord.MemberSet member && member.classic() != null)) {
             return CLASSIC_MEMBERS;
         }
+        if (record instanceof StreamsGroupRecord.CurrentSet current) {
+            return current.heldSince().isEmpty() ? FIRST : TASK_EPOCHS;
+        }
         boolean hasRacks = record instanceof CommonRecord.TopicBasisSet basis
                 && basis.topics().values().stream()
                         .anyMatch(topic -> topic.racks().isKnown());

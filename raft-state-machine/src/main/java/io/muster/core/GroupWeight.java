@@ -141,7 +141,10 @@ public record GroupWeight(long members, long shared) {
         } else if (record instanceof StreamsGroupRecord.CurrentSet set) {
             long copies = (long) set.assigned().standby().size()
                     + set.assigned().warmup().size();
-            return HeapBytes.of(set.assigned()) + HeapBytes.of(set.pendingRevocation()) + copies * TASK_COPY;
+            return HeapBytes.of(set.assigned())
+                    + HeapBytes.of(set.pendingRevocation())
+                    + set.heldSince().values().stream().mapToLong(HeapBytes::of).sum()
+                    + copies * TASK_COPY;
         } else if (record instanceof StreamsGroupRecord.TargetSet set) {
             return HeapBytes.of(set.tasks());
         } else if (record instanceof StreamsGroupRecord.TaskOffsetsSet set) {

@@ -189,14 +189,36 @@ public sealed interface StreamsGroupRecord extends GroupRecord {
         }
     }
 
-    /** The member's epoch and current assignment. */
+    /**
+     * The member's epoch and current assignment.
+     *
+     * @param heldSince all its assigned and revoking active tasks, by the member epoch at which it received them (KIP-1251); empty if
+     *     that is not known, as below {@link FeatureLevel#TASK_EPOCHS}
+     */
     record CurrentSet(
             String memberId,
             int memberEpoch,
             int previousMemberEpoch,
             TaskAssignment assigned,
-            TaskAssignment pendingRevocation)
+            TaskAssignment pendingRevocation,
+            SortedMap<Integer, Partitions<String>> heldSince)
             implements StreamsGroupRecord, CurrentAssignment {
+        public CurrentSet {
+            heldSince = heldSince.isEmpty()
+                    ? Collections.emptySortedMap()
+                    : Collections.unmodifiableSortedMap(new TreeMap<>(heldSince));
+        }
+
+        /** Without the epochs of its tasks. */
+        public CurrentSet(
+                String memberId,
+                int memberEpoch,
+                int previousMemberEpoch,
+                TaskAssignment assigned,
+                TaskAssignment pendingRevocation) {
+            this(memberId, memberEpoch, previousMemberEpoch, assigned, pendingRevocation, Collections.emptySortedMap());
+        }
+
         /** The empty assignment of a joining member. */
         public static CurrentSet atJoin(String memberId) {
             return new CurrentSet(memberId, 0, 0, TaskAssignment.EMPTY, TaskAssignment.EMPTY);
@@ -214,7 +236,20 @@ public sealed interface StreamsGroupRecord extends GroupRecord {
                     MemberHeartbeat.TEMPORARY_LEAVE_EPOCH,
                     previousMemberEpoch,
                     assigned,
-                    TaskAssignment.EMPTY);
+                    TaskAssignment.EMPTY,
+                    heldSinceOf(assigned.active()));
+        }
+
+        public CurrentSet withHeldSince(SortedMap<Integer, Partitions<String>> since) {
+            return new CurrentSet(memberId, memberEpoch, previousMemberEpoch, assigned, pendingRevocation, since);
+        }
+
+        /** A new map with the part of {@link #heldSince} that is about these tasks. */
+        public SortedMap<Integer, Partitions<String>> heldSinceOf(Partitions<String> tasks) {
+            TreeMap<Integer, Partitions<String>> since = new TreeMap<>();
+            heldSince.forEach((epoch, held) -> since.put(epoch, held.intersect(tasks)));
+            since.values().removeIf(Partitions::isEmpty);
+            return since;
         }
 
         @Override

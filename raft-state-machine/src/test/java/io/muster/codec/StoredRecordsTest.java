@@ -305,7 +305,12 @@ final class StoredRecordsTest {
             case 2 -> {
                 StreamsGroupRecord.CurrentSet set = values.next(StreamsGroupRecord.CurrentSet.class);
                 yield new StreamsGroupRecord.CurrentSet(
-                        id, set.memberEpoch(), set.previousMemberEpoch(), set.assigned(), set.pendingRevocation());
+                        id,
+                        set.memberEpoch(),
+                        set.previousMemberEpoch(),
+                        set.assigned(),
+                        set.pendingRevocation(),
+                        set.heldSince());
             }
             default -> streamsMember(values, id);
         };

@@ -161,6 +161,14 @@ record StoredSamples(int level, List<GroupRecord> records, List<LogEntry> entrie
 
     private static StoredSamples level6() {
         List<GroupRecord> records = new ArrayList<>();
+        TaskAssignment tasks = new TaskAssignment(Partitions.of("0", 0, 300), Partitions.none(), Partitions.none());
+        records.add(new StreamsGroupRecord.CurrentSet(
+                "m",
+                9,
+                8,
+                tasks,
+                TaskAssignment.EMPTY,
+                new TreeMap<>(Map.of(2, Partitions.of("0", 300), 7, Partitions.of("0", 0)))));
         return new StoredSamples(6, records, List.of());
     }
 

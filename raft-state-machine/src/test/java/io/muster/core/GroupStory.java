@@ -56,6 +56,7 @@ public final class GroupStory {
     private final Map<String, Opened> connections = new HashMap<>();
     private ShardTime time = new ShardTime(0, 1, 0);
     private ShardTime announced = time;
+    private int featureLevel = FeatureLevel.SUPPORTED;
     private int identities;
     private Upstream upstream = Upstream.THERE;
     private boolean open = true;
@@ -212,6 +213,10 @@ public final class GroupStory {
         return scenes;
     }
 
+    public void featureLevel(int level) {
+        featureLevel = level;
+    }
+
     /** A gateway sees topics being created. */
     public void topicsAreCreated() {
         topicsCreatedAtMillis = nowMillis;
@@ -276,7 +281,7 @@ public final class GroupStory {
                 catalogue,
                 config,
                 remembered,
-                FeatureLevel.SUPPORTED,
+                featureLevel,
                 time);
     }
 

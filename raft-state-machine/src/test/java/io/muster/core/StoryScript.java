@@ -70,6 +70,7 @@ public abstract class StoryScript {
         return switch (words.get(0)) {
             case "time" -> story.pass(Long.parseLong(words.get(1)));
             case "connect" -> done(() -> story.connect(words.get(1)));
+            case "level" -> done(() -> story.featureLevel(Integer.parseInt(words.get(1))));
             case "new-leader" -> story.newLeader();
             case "topics-created" -> done(story::topicsAreCreated);
             case "wall-clock" -> done(() -> story.wallClockJumps(Long.parseLong(words.get(1))));

@@ -35,6 +35,9 @@ final class StreamsClient {
     private final HeartbeatConnection connection;
     private final OffsetPositions offsets;
     private int epoch;
+    /** The epoch at which it last got a task. */
+    private int gainedAt;
+
     private TaskAssignment running = TaskAssignment.EMPTY;
     private boolean tellAll = true;
     private boolean gone;
@@ -52,8 +55,13 @@ final class StreamsClient {
 
     private void commitIfMember() {
         if (epoch > 0 && !gone) {
-            offsets.commit(epoch);
+            commit();
         }
+    }
+
+    /** A stream thread learns of a new epoch later than the heartbeat does, unless it comes with a task. */
+    private void commit() {
+        offsets.commit(time.chance(25) ? gainedAt : epoch);
     }
 
     private void live() {
@@ -71,7 +79,7 @@ final class StreamsClient {
         }
         send(heartbeat(epoch), epoch);
         if (epoch > 0 && !running.active().isEmpty() && time.chance(60)) {
-            offsets.commit(epoch);
+            commit();
         }
         time.after(400 + time.pick(2_000), this::live);
     }
@@ -150,6 +158,7 @@ final class StreamsClient {
             TaskAssignment next = answer.assignment();
             if (next != null) {
                 tellAll = !next.equals(running);
+                gainedAt = running.active().containsAll(next.active()) ? gainedAt : epoch;
                 running = next;
                 offsets.hold(SimulatedTopics.sources(running.active()));
             }

@@ -46,6 +46,7 @@ final class RandomStreams extends RandomMembers<RandomInstance> {
     private final RandomTarget target;
     private final RandomTopology topology;
     private final RandomStreamsOthers others;
+    private final KeptTasks keptTasks;
     private int sentEndpointEpoch;
 
     RandomStreams(RandomTarget target, RandomTopology topology) throws IOException {
@@ -57,6 +58,7 @@ final class RandomStreams extends RandomMembers<RandomInstance> {
         this.target = target;
         this.topology = topology;
         this.others = others;
+        this.keptTasks = new KeptTasks(target, topology);
         ObjectNode configs = RandomTarget.NODES.objectNode().put("streams.assignment.interval.ms", "0");
         target.setGroupConfigs("g", configs.put("streams.initial.rebalance.delay.ms", "0"));
         for (int i = 0; i < MEMBERS; i++) {
@@ -177,7 +179,9 @@ final class RandomStreams extends RandomMembers<RandomInstance> {
 
     @Override
     GroupPicture picture() throws IOException {
-        return StreamsPictures.of(describe(), target);
+        JsonNode group = describe();
+        keptTasks.commitUnderOldEpochs(group);
+        return StreamsPictures.of(group, target);
     }
 
     @Override

@@ -2,6 +2,7 @@ package io.muster.cluster.conformance;
 
 import com.fasterxml.jackson.databind.node.ArrayNode;
 import com.fasterxml.jackson.databind.node.ObjectNode;
+import java.util.Optional;
 
 /** The topologies that random Streams groups have. A group keeps its own: Kafka 4.4 has no updates. */
 enum RandomTopology {
@@ -17,6 +18,14 @@ enum RandomTopology {
 
     boolean hasInternalTopics() {
         return this == STATEFUL || this == REPARTITIONED;
+    }
+
+    /** The topic that a subtopology reads; empty if that one comes and goes. */
+    Optional<String> lastingSource(String subtopologyId) {
+        if (subtopologyId.equals("0")) {
+            return Optional.of("foo");
+        }
+        return this == WAITING ? Optional.empty() : Optional.of(this == REPARTITIONED ? "rep" : "bar");
     }
 
     ObjectNode asJson(RandomTarget target) {

@@ -41,25 +41,25 @@ final class StreamsCommitJudgement {
         }
         IndexedTopology topology = group.indexedTopologyOf(member.profile());
         return commit.partitions().stream()
-                .allMatch(holds(topology, member)
+                .allMatch(isReadBy(topology, member.held().active())
                         .or(partition -> topology.readers(partition.topic()).isEmpty()));
     }
 
-    /** The previous epoch is valid for partitions that the member still holds (KIP-1251). */
+    /** An earlier epoch is fine for the partitions of tasks that the member has held since then (KIP-1251). */
     private static boolean isLateButFine(StreamsGroup group, StreamsMember member, Admit commit) {
-        int previous = member.current().previousMemberEpoch();
-        return previous > 0
-                && commit.memberEpoch() == previous
-                && commit.partitions().stream().allMatch(holds(group.indexedTopologyOf(member.profile()), member));
+        return commit.memberEpoch() < member.epoch()
+                && commit.partitions().stream()
+                        .allMatch(isReadBy(
+                                group.indexedTopologyOf(member.profile()),
+                                TaskEpochs.heldSince(member, commit.memberEpoch())));
     }
 
-    /** Tests whether one of the member's active tasks reads a partition. Visits each topic's readers once. */
-    private static Predicate<TopicPartition> holds(IndexedTopology topology, StreamsMember member) {
-        Partitions<String> active = member.held().active();
+    /** Tests whether one of the tasks reads a partition. Visits each topic's readers once. */
+    private static Predicate<TopicPartition> isReadBy(IndexedTopology topology, Partitions<String> tasks) {
         Map<String, Set<Integer>> byTopic = new HashMap<>();
         Function<String, Set<Integer>> held = topic -> {
             List<SortedSet<Integer>> some = topology.readers(topic).stream()
-                    .flatMap(id -> Stream.ofNullable(active.byKey().get(id)))
+                    .flatMap(id -> Stream.ofNullable(tasks.byKey().get(id)))
                     .toList();
             return some.size() == 1
                     ? some.get(0)

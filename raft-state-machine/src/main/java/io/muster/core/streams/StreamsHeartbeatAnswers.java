@@ -47,7 +47,8 @@ final class StreamsHeartbeatAnswers {
         StreamsMember before = found.get();
         TaskReconciliation.Step step = step(draft, before, heartbeat);
         boolean waits = step.withheld() && arrival.mayWait() && isUntouched(draft, before, heartbeat);
-        if (MemberSteps.take(draft, index, before, step.current(), waits)) {
+        CurrentSet after = TaskEpochs.afterStep(draft, before.current(), step.current());
+        if (MemberSteps.take(draft, index, before, after, waits)) {
             draft.reply(index, answer(draft, heartbeat, before, standing, founding));
         }
     }

@@ -170,12 +170,13 @@ final class StreamsMembership {
     private static void comeBack(GroupDraft draft, StreamsHeartbeat heartbeat, StreamsMember member) {
         CurrentSet before = member.current();
         boolean wasAway = member.epoch() == StreamsHeartbeat.TEMPORARY_LEAVE_EPOCH;
-        CurrentSet after = new CurrentSet(
+        CurrentSet resumed = new CurrentSet(
                 member.id(),
                 wasAway ? 0 : before.memberEpoch(),
                 wasAway ? 0 : before.previousMemberEpoch(),
                 inherited(draft, heartbeat, member),
                 TaskAssignment.EMPTY);
+        CurrentSet after = TaskEpochs.afterJoin(draft, heartbeat, member, resumed);
         if (!after.equals(before)) {
             draft.emit(after);
             draft.cancel(new TimerKey(TimerKey.Kind.REBALANCE, member.id()));
@@ -220,12 +221,13 @@ final class StreamsMembership {
         draft.emit(renamed);
         draft.emit(new TargetSet(
                 heartbeat.memberId(), TopologyUpdates.kept(draft, heartbeat, predecessor, predecessor.target())));
-        draft.emit(new CurrentSet(
+        CurrentSet current = new CurrentSet(
                 heartbeat.memberId(),
                 0,
                 0,
                 new TaskAssignment(safe, inherited.standby(), inherited.warmup()),
-                TaskAssignment.EMPTY));
+                TaskAssignment.EMPTY);
+        draft.emit(TaskEpochs.afterJoin(draft, heartbeat, predecessor, current));
         change(draft, heartbeat, renamed, StreamsMemberProfiles.updated(renamed, heartbeat));
         if (updates) {
             TopologyUpdates.note(draft, heartbeat.memberId());

@@ -19,10 +19,14 @@ import io.muster.core.StreamsGroupRecord.GroupSet;
 import io.muster.core.StreamsGroupRecord.MemberSet;
 import io.muster.core.TaskAssignment;
 import io.muster.core.group.CommitJudgement;
+import java.util.Map;
 import java.util.Optional;
 import java.util.Set;
 import java.util.TreeMap;
+import java.util.function.BiPredicate;
 import org.junit.jupiter.api.Test;
+import org.junit.jupiter.params.ParameterizedTest;
+import org.junit.jupiter.params.provider.EnumSource;
 
 class StreamsCommitJudgementTest {
     /** Member m at epoch 5 after 4; it runs task 0 of the subtopology that reads foo. */
@@ -64,9 +68,33 @@ class StreamsCommitJudgementTest {
     }
 
     @Test
-    void judge_withTheEpochBefore_admitsWhatTheMemberHolds() {
+    void judge_withTheEpochBefore_ofARecordWithoutEpochs_admitsWhatTheMemberHolds() {
         assertThat(judge("m", 4, Kind.PLAIN, 9, "foo")).isEmpty();
         assertThat(judge("m", 4, Kind.PLAIN, 9, "bar")).contains(GroupError.STALE_MEMBER_EPOCH);
+    }
+
+    @ParameterizedTest
+    @EnumSource
+    void judge_withAnOlderEpoch_admitsOnlyTasksHeldSinceThen(Kind kind) {
+        TaskAssignment runs = new TaskAssignment(Partitions.of("0", 0), Partitions.of("1", 1), Partitions.none());
+        TaskAssignment givesUp = new TaskAssignment(Partitions.of("1", 0), Partitions.none(), Partitions.none());
+        StreamsGroup group = GROUP.withMembers(GROUP.members()
+                .with(new CurrentSet(
+                        "m", 5, 5, runs, givesUp, new TreeMap<>(Map.of(2, runs.active(), 4, givesUp.active())))));
+        TopicPartition since2 = new TopicPartition("foo", 0);
+        TopicPartition since4 = new TopicPartition("bar", 0);
+        TopicPartition standby = new TopicPartition("bar", 1);
+        BiPredicate<Integer, Set<TopicPartition>> admits =
+                (epoch, partitions) -> StreamsCommitJudgement.judge(group, commit("m", epoch, kind, 9, partitions))
+                        .isEmpty();
+
+        assertThat(admits.test(2, Set.of(since2))).isTrue();
+        assertThat(admits.test(4, Set.of(since2, since4))).isTrue();
+        assertThat(admits.test(1, Set.of(since2))).isFalse();
+        assertThat(admits.test(3, Set.of(since2, since4))).isFalse();
+        assertThat(admits.test(4, Set.of(standby))).isFalse();
+        assertThat(admits.test(-1, Set.of(since2))).isFalse();
+        assertThat(admits.test(6, Set.of(since2))).isFalse();
     }
 
     @Test
@@ -106,6 +134,10 @@ class StreamsCommitJudgementTest {
     }
 
     private static Admit commit(String memberId, int epoch, Kind kind, int version, String topic) {
+        return commit(memberId, epoch, kind, version, Set.of(new TopicPartition(topic, 0)));
+    }
+
+    private static Admit commit(String memberId, int epoch, Kind kind, int version, Set<TopicPartition> partitions) {
         return new Admit(
                 "g",
                 "a",
@@ -113,7 +145,7 @@ class StreamsCommitJudgementTest {
                 new CommitCommand.Committer(memberId, "", epoch),
                 kind,
                 version,
-                Set.of(new TopicPartition(topic, 0)));
+                partitions);
     }
 
     private static Optional<GroupError> fetch(String memberId, int epoch) {

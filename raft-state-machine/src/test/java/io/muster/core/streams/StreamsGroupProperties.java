@@ -22,6 +22,7 @@ class StreamsGroupProperties {
     @Property(tries = 150)
     void anyLife_neverGivesATaskTwice_andEndsSettled(@ForAll long seed) {
         RandomStreamsLife life = new RandomStreamsLife(new Random(seed));
+        PartitionTenures tenures = new PartitionTenures();
         int groupEpoch = 0;
         for (int step = 0; step < 60; step++) {
             life.step();
@@ -31,6 +32,7 @@ class StreamsGroupProperties {
             assertThat(group.assignmentEpoch()).isLessThanOrEqualTo(group.groupEpoch());
             groupEpoch = group.groupEpoch();
             checkOwners(group);
+            tenures.check(group);
         }
         life.settle();
         checkSettled(life);
