@@ -1,46 +1,55 @@
 package io.muster.gateway.kafka;
 
+import java.time.Duration;
+import java.util.Optional;
 import java.util.OptionalLong;
-import java.util.concurrent.TimeUnit;
+import org.jspecify.annotations.Nullable;
 
 /**
- * Decides when one connection's client must forget its coordinator (ADR 11). librdkafka keeps a coordinator's address
- * for as long as FindCoordinator names the same broker id, even if that address is a dead gateway's. It forgets it on
- * COORDINATOR_NOT_AVAILABLE. Confined to the connection's thread.
+ * What one connection shows of its client's knowledge of the coordinators' addresses (ADR 11). Times are {@link System#nanoTime}. Confined
+ * to the connection's thread.
  */
 public final class CachedCoordinators {
-    /** A client whose coordinator is unreachable asks every second. A client that starts within this time is delayed by one retry. */
-    private static final long RECENT_NANOS = TimeUnit.MINUTES.toNanos(2);
+    private static final long LISTED_NANOS = Duration.ofSeconds(30).toNanos();
 
-    private boolean isLibrdkafka;
-    private OptionalLong groupToldOf = OptionalLong.empty();
-    private OptionalLong transactionToldOf = OptionalLong.empty();
+    private final long openedAtNanos;
+    private OptionalLong metadataAtNanos = OptionalLong.empty();
+    private OptionalLong handledLoss = OptionalLong.empty();
+    private @Nullable CoordinatorAlias alias;
+    private long aliasAtNanos;
 
-    /** Notes the software that the client names in ApiVersions (KIP-511). Bindings give their own name, and librdkafka's in the version. */
-    public void introduced(String softwareName, String softwareVersion) {
-        isLibrdkafka = softwareName.contains("rdkafka")
-                || softwareVersion.contains("rdkafka")
-                || softwareName.startsWith("confluent-kafka");
+    public CachedCoordinators(long openedAtNanos) {
+        this.openedAtNanos = openedAtNanos;
     }
 
-    /**
-     * Whether this FindCoordinator must be refused. That happens once for each kind of coordinator after each move.
-     *
-     * @param ofGroup false for a transaction's coordinator
-     * @param movedAtNanos when the brokers were last shown at other gateways, if ever, on the clock of {@code nowNanos}
-     */
-    public boolean mustForget(boolean ofGroup, OptionalLong movedAtNanos, long nowNanos) {
-        if (!isLibrdkafka
-                || movedAtNanos.isEmpty()
-                || nowNanos - movedAtNanos.getAsLong() > RECENT_NANOS
-                || movedAtNanos.equals(ofGroup ? groupToldOf : transactionToldOf)) {
-            return false;
-        }
-        if (ofGroup) {
-            groupToldOf = movedAtNanos;
-        } else {
-            transactionToldOf = movedAtNanos;
-        }
-        return true;
+    public boolean wasOpenAt(long nanos) {
+        return openedAtNanos - nanos < 0;
+    }
+
+    /** Notes that the client gets the brokers' present addresses. */
+    public void onMetadata(long nowNanos) {
+        metadataAtNanos = OptionalLong.of(nowNanos);
+    }
+
+    public boolean hasMetadataSince(long nanos) {
+        return metadataAtNanos.isPresent() && metadataAtNanos.getAsLong() - nanos > 0;
+    }
+
+    /** Returns true once for each loss of a gateway. */
+    public boolean markHandled(long lossNanos) {
+        boolean first = !handledLoss.equals(OptionalLong.of(lossNanos));
+        handledLoss = OptionalLong.of(lossNanos);
+        return first;
+    }
+
+    /** Notes an alias that the client may look for in Metadata. */
+    public void onAlias(CoordinatorAlias given, long nowNanos) {
+        alias = given;
+        aliasAtNanos = nowNanos;
+    }
+
+    /** The alias that this connection's Metadata must list. Java's admin client would wait for it until its call times out. */
+    public Optional<CoordinatorAlias> listedAlias(long nowNanos) {
+        return Optional.ofNullable(alias).filter(given -> nowNanos - aliasAtNanos < LISTED_NANOS);
     }
 }

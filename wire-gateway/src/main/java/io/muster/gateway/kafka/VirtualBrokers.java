@@ -8,7 +8,6 @@ import java.util.List;
 import java.util.Map;
 import java.util.NavigableSet;
 import java.util.Optional;
-import java.util.OptionalLong;
 import java.util.Set;
 import java.util.SortedMap;
 import java.util.TreeMap;
@@ -38,11 +37,11 @@ public final class VirtualBrokers {
     private final Map<Integer, BrokerAddress> upstream = new ConcurrentHashMap<>();
     private final Map<Integer, String> racks = new ConcurrentHashMap<>();
     private final ConcurrentSkipListMap<Integer, BrokerPort> ports = new ConcurrentSkipListMap<>();
+    private final LostGateways lostGateways = new LostGateways();
     private SortedMap<Integer, String> reported = Collections.emptySortedMap();
     private volatile Map<Integer, BrokerAddress> spread = Map.of();
     private volatile Set<Integer> listed = Set.of();
     private volatile @Nullable String clusterId;
-    private volatile OptionalLong movedAtNanos = OptionalLong.empty();
 
     /** For a gateway on which each broker has {@code basePort} plus its id. */
     public VirtualBrokers(
@@ -243,12 +242,11 @@ public final class VirtualBrokers {
     /** Shows these brokers at these gateway addresses from now on, and all others at this gateway. */
     public void showAt(Map<Integer, BrokerAddress> addresses) {
         spread = Copies.mapOf(addresses);
-        movedAtNanos = OptionalLong.of(System.nanoTime());
     }
 
-    /** The {@link System#nanoTime} of the last {@link #showAt}. A gateway may have died even if the addresses have stayed the same. */
-    public OptionalLong movedAtNanos() {
-        return movedAtNanos;
+    /** The gateways at which brokers may have been shown before. */
+    public LostGateways lostGateways() {
+        return lostGateways;
     }
 
     /** The address that clients are told for the broker; empty while no gateway is known to have a port for it. */

@@ -84,6 +84,7 @@ final class Advertisement implements AdvertisedGateway {
     @Override
     public void liveGateways(List<GatewayPresence> gateways) {
         brokers.showAt(BrokerSpread.over(gateways));
+        brokers.lostGateways().onLive(gateways, System.nanoTime());
         live = gateways;
         LOG.atInfo()
                 .addKeyValue("bootstrap.servers", bootstrapServers())

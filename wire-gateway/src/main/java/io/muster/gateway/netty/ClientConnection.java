@@ -53,7 +53,7 @@ final class ClientConnection extends ChannelInboundHandlerAdapter implements Cli
     private final ClientUpstreamConnection upstream;
     private final ClientCalls calls;
     private final OffsetRequests offsets;
-    private final CachedCoordinators cachedCoordinators = new CachedCoordinators();
+    private final CachedCoordinators cachedCoordinators = new CachedCoordinators(System.nanoTime());
     private final Permissions permissions;
     private final BackPressure pressure;
     private final RequestOrder order;

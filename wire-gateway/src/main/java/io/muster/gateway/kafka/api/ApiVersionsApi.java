@@ -3,6 +3,7 @@ package io.muster.gateway.kafka.api;
 import io.muster.gateway.kafka.Api;
 import io.muster.gateway.kafka.ClientSession;
 import io.muster.gateway.kafka.ClientSoftware;
+import io.muster.gateway.kafka.CoordinatorAlias;
 import io.muster.gateway.kafka.KafkaFrames;
 import io.muster.gateway.kafka.KafkaRequest;
 import io.muster.gateway.kafka.MalformedRequestException;
@@ -65,13 +66,23 @@ final class ApiVersionsApi implements Api {
             return Route.Answer.of(unsupported());
         }
         ApiVersionsRequestData asked = request.body(ApiVersionsRequestData.class);
-        session.cachedCoordinators().introduced(asked.clientSoftwareName(), asked.clientSoftwareVersion());
         session.introduced(ClientSoftware.of(asked.clientSoftwareName(), asked.clientSoftwareVersion()));
+        if (CoordinatorAlias.mayBe(asked.nodeId()) && session.upstream().maxVersion(key()) >= request.version()) {
+            return withoutAlias(asked, request.version(), session);
+        }
         Route.Pass pass = Route.Pass.rewritten(
                 body -> rewrite(body, request.version(), session.brokerId()).map(ApiVersionsResponseData.class::cast));
         return versions.isEmpty()
                 ? pass
                 : pass.orWhenAway(() -> shown(versions.of(session.brokerId()).orElseGet(ApiVersionsResponseData::new)));
+    }
+
+    /** A broker that is asked for another id than its own makes the client bootstrap again (KIP-1242). */
+    private Route withoutAlias(ApiVersionsRequestData asked, short version, ClientSession session) {
+        return Route.Answer.of(session.upstream()
+                .call(key(), version, asked.duplicate().setNodeId(session.brokerId()))
+                .thenApply(ApiVersionsResponseData.class::cast)
+                .thenApply(answer -> answer.errorCode() == Errors.NONE.code() ? shown(answer) : answer));
     }
 
     /** Kafka answers any version with an error in version 0 that names this API only. */

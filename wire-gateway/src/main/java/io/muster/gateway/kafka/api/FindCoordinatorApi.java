@@ -3,13 +3,14 @@ package io.muster.gateway.kafka.api;
 import io.muster.gateway.kafka.Api;
 import io.muster.gateway.kafka.BrokerAddress;
 import io.muster.gateway.kafka.ClientSession;
-import io.muster.gateway.kafka.ErrorResponses;
+import io.muster.gateway.kafka.CoordinatorAlias;
 import io.muster.gateway.kafka.KafkaRequest;
 import io.muster.gateway.kafka.LiveBrokers;
 import io.muster.gateway.kafka.MalformedRequestException;
 import io.muster.gateway.kafka.Route;
 import io.muster.gateway.kafka.VirtualBrokers;
 import java.util.Optional;
+import java.util.function.Consumer;
 import org.apache.kafka.common.message.FindCoordinatorRequestData;
 import org.apache.kafka.common.message.FindCoordinatorResponseData;
 import org.apache.kafka.common.message.FindCoordinatorResponseData.Coordinator;
@@ -20,17 +21,21 @@ import org.apache.kafka.common.protocol.Errors;
 /**
  * FindCoordinator: upstream's answer with the gateway's addresses. Every port answers heartbeats, so the client's current port is the
  * fallback when upstream names no coordinator or cannot be asked. A silent coordinator is replaced with a live broker, if there is one.
+ * {@link StuckClients} get an answer that makes them leave a lost gateway.
  */
 final class FindCoordinatorApi implements Api {
     private static final byte GROUP = 0;
+    private static final byte TRANSACTION = 1;
     private static final short FIRST_WITH_KEYS = 4;
 
     private final VirtualBrokers brokers;
     private final LiveBrokers live;
+    private final StuckClients stuck;
 
     FindCoordinatorApi(LiveBrokers live) {
         this.brokers = live.brokers();
         this.live = live;
+        this.stuck = new StuckClients(brokers.lostGateways());
     }
 
     @Override
@@ -42,16 +47,17 @@ final class FindCoordinatorApi implements Api {
     public Route route(KafkaRequest request, ClientSession session) throws MalformedRequestException {
         FindCoordinatorRequestData asked = request.body(FindCoordinatorRequestData.class);
         boolean group = asked.keyType() == GROUP;
-        if (session.cachedCoordinators().mustForget(group, brokers.movedAtNanos(), System.nanoTime())) {
-            return Route.Answer.of(ErrorResponses.of(request, asked, Errors.COORDINATOR_NOT_AVAILABLE));
-        }
+        Consumer<Coordinator> change = one -> {
+            rewrite(one, group, session);
+            freeIfStuck(one, request, asked, session);
+        };
         Route.Pass pass = Route.Pass.rewritten(Rewriting.rewrite(
-                key(), request.version(), answer -> rewrite((FindCoordinatorResponseData) answer, group, session)));
+                key(), request.version(), answer -> changeEach((FindCoordinatorResponseData) answer, change)));
         return group ? pass.orWhenAway(() -> here(asked, request.version(), session)) : pass;
     }
 
-    private boolean rewrite(FindCoordinatorResponseData answer, boolean group, ClientSession session) {
-        answer.coordinators().forEach(one -> rewrite(one, group, session));
+    private static boolean changeEach(FindCoordinatorResponseData answer, Consumer<Coordinator> change) {
+        answer.coordinators().forEach(change);
         if (answer.coordinators().isEmpty()) {
             Coordinator one = new Coordinator()
                     .setErrorCode(answer.errorCode())
@@ -59,7 +65,7 @@ final class FindCoordinatorApi implements Api {
                     .setNodeId(answer.nodeId())
                     .setHost(answer.host())
                     .setPort(answer.port());
-            rewrite(one, group, session);
+            change.accept(one);
             answer.setErrorCode(one.errorCode())
                     .setErrorMessage(one.errorMessage())
                     .setNodeId(one.nodeId())
@@ -88,11 +94,36 @@ final class FindCoordinatorApi implements Api {
         if (here.isPresent()) {
             one.setHost(here.get().host()).setPort(here.get().port());
         } else {
-            one.setErrorCode(Errors.COORDINATOR_NOT_AVAILABLE.code())
-                    .setErrorMessage(Errors.COORDINATOR_NOT_AVAILABLE.message())
-                    .setNodeId(-1)
-                    .setHost("")
-                    .setPort(-1);
+            refuse(one);
+        }
+    }
+
+    private static void refuse(Coordinator one) {
+        one.setErrorCode(Errors.COORDINATOR_NOT_AVAILABLE.code())
+                .setErrorMessage(Errors.COORDINATOR_NOT_AVAILABLE.message())
+                .setNodeId(-1)
+                .setHost("")
+                .setPort(-1);
+    }
+
+    /** Only tools ask for several keys at once. */
+    private void freeIfStuck(
+            Coordinator one, KafkaRequest request, FindCoordinatorRequestData asked, ClientSession session) {
+        boolean group = asked.keyType() == GROUP;
+        if (one.errorCode() != Errors.NONE.code()
+                || asked.coordinatorKeys().size() > 1
+                || !(group || asked.keyType() == TRANSACTION)) {
+            return;
+        }
+        BrokerAddress address = new BrokerAddress(one.host(), one.port());
+        String key = request.version() < FIRST_WITH_KEYS ? asked.key() : one.key();
+        StuckClients.Lookup lookup =
+                new StuckClients.Lookup(session.client(request), request.version(), group, key, address);
+        StuckClients.Remedy remedy = stuck.remedy(lookup, session.cachedCoordinators(), System.nanoTime());
+        if (remedy == StuckClients.Remedy.REFUSAL) {
+            refuse(one);
+        } else if (remedy == StuckClients.Remedy.ALIAS) {
+            one.setNodeId(new CoordinatorAlias(address).id());
         }
     }
 

@@ -42,10 +42,11 @@ record LoweredMetadata(MetadataRewriting passing) implements Api {
 
     @Override
     public Route route(KafkaRequest request, ClientSession session) throws MalformedRequestException {
+        MetadataRewriting rewriting = passing.forClient(request, session.cachedCoordinators());
         short upstreamMax = session.upstream().maxVersion(key());
         short version = (short) Math.min(request.version(), upstreamMax);
         if (upstreamMax >= FIRST_WITH_LOOKUP_BY_ID || (version == request.version() && version < FIRST_WITH_IDS)) {
-            return passing.pass(request.version());
+            return rewriting.pass(request.version());
         }
         MetadataRequestData asked = request.body(MetadataRequestData.class);
         List<Uuid> ids = request.version() < FIRST_WITH_LOOKUP_BY_ID ? List.of() : idsIn(asked);
@@ -58,7 +59,7 @@ record LoweredMetadata(MetadataRewriting passing) implements Api {
         }
         return Route.Answer.of(session.upstream().call(key(), version, lowered).thenApply(response -> {
             MetadataResponseData answer = raised((MetadataResponseData) response, asked, version);
-            passing.change().accept(answer);
+            rewriting.change().accept(answer);
             return ids.isEmpty() ? answer : only(ids, answer);
         }));
     }

@@ -1,5 +1,7 @@
 package io.muster.gateway.kafka.api;
 
+import io.muster.gateway.kafka.CachedCoordinators;
+import io.muster.gateway.kafka.KafkaRequest;
 import io.muster.gateway.kafka.KeyCrowding;
 import io.muster.gateway.kafka.MessageHead;
 import io.muster.gateway.kafka.Route;
@@ -9,6 +11,7 @@ import java.util.function.Consumer;
 import java.util.stream.Stream;
 import org.apache.kafka.common.message.MetadataRequestData;
 import org.apache.kafka.common.message.MetadataResponseData;
+import org.apache.kafka.common.message.MetadataResponseData.MetadataResponseBroker;
 import org.apache.kafka.common.message.MetadataResponseData.MetadataResponseTopic;
 
 /**
@@ -22,6 +25,28 @@ record MetadataRewriting(Consumer<MetadataResponseData> change) {
         return KeyCrowding.refusalIfSized(Stream.ofNullable(asked.topics())
                 .flatMap(List::stream)
                 .map(topic -> new MetadataResponseTopic().setName(topic.name())));
+    }
+
+    /** Also notes what this request's client is told, and lists the alias that it may be looking for. */
+    MetadataRewriting forClient(KafkaRequest request, CachedCoordinators cached) {
+        boolean brokersOnly = request.readBody()
+                .map(body -> ((MetadataRequestData) body).topics())
+                .filter(List::isEmpty)
+                .isPresent();
+        return new MetadataRewriting(change.andThen(answer -> {
+            if (answer.brokers().isEmpty()) {
+                return;
+            }
+            long nowNanos = System.nanoTime();
+            cached.onMetadata(nowNanos);
+            cached.listedAlias(nowNanos)
+                    .filter(alias -> brokersOnly && answer.brokers().find(alias.id()) == null)
+                    .ifPresent(alias -> answer.brokers()
+                            .add(new MetadataResponseBroker()
+                                    .setNodeId(alias.id())
+                                    .setHost(alias.address().host())
+                                    .setPort(alias.address().port())));
+        }));
     }
 
     Route pass(short version) {

@@ -26,7 +26,7 @@ import org.apache.kafka.common.protocol.ApiMessage;
 public abstract class OpenSession implements ClientSession, ClientUpstream {
     protected final VirtualThread thread = new VirtualThread();
     private final OffsetRequests offsets;
-    private final CachedCoordinators cachedCoordinators = new CachedCoordinators();
+    private final CachedCoordinators cachedCoordinators = new CachedCoordinators(System.nanoTime());
     private final Permissions permissions =
             new Permissions(this, new PermissionRefresh(Duration.ofMinutes(1), thread::nanoTime, () -> 0));
 
