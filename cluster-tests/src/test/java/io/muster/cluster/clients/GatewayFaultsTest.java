@@ -137,7 +137,7 @@ class GatewayFaultsTest {
     }
 
     /** Waits until these gateways agree, and name each of them and no other. Returns the ports by broker id. */
-    private static Map<Integer, Integer> awaitSpread(List<MusterNode> live) {
+    static Map<Integer, Integer> awaitSpread(List<MusterNode> live) {
         Set<Integer> basePorts = live.stream().map(MusterNode::gatewayPort).collect(Collectors.toSet());
         return await("the brokers spread over " + basePorts)
                 .atMost(SPREAD_LIMIT)

@@ -11,11 +11,16 @@ import org.apache.kafka.common.message.FindCoordinatorRequestData;
 import org.apache.kafka.common.message.FindCoordinatorResponseData;
 import org.apache.kafka.common.protocol.ApiKeys;
 import org.apache.kafka.common.protocol.Errors;
+import org.apache.kafka.common.requests.FindCoordinatorRequest.CoordinatorType;
 import org.awaitility.Awaitility;
 
-/** Which broker coordinates which group. */
-record GroupsOfBrokers(KafkaBrokers brokers) {
+/** Which broker coordinates which group, or which transactional id. */
+record GroupsOfBrokers(KafkaBrokers brokers, CoordinatorType type) {
     private static final Duration LIMIT = Duration.ofSeconds(30);
+
+    GroupsOfBrokers(KafkaBrokers brokers) {
+        this(brokers, CoordinatorType.GROUP);
+    }
 
     /** A name that begins like this for a group whose coordinator is this broker. */
     String groupOf(int coordinator, String prefix) {
@@ -59,11 +64,11 @@ record GroupsOfBrokers(KafkaBrokers brokers) {
     }
 
     /** The coordinator's id, -1 while there is none. */
-    private static int coordinator(RawKafka broker, String group) {
+    private int coordinator(RawKafka broker, String group) {
         FindCoordinatorResponseData answer = broker.call(
                 ApiKeys.FIND_COORDINATOR,
                 3,
-                new FindCoordinatorRequestData().setKey(group),
+                new FindCoordinatorRequestData().setKey(group).setKeyType(type.id()),
                 FindCoordinatorResponseData.class);
         return Errors.forCode(answer.errorCode()) == Errors.NONE ? answer.nodeId() : -1;
     }
