@@ -17,22 +17,28 @@ final class RocksLibrary {
     /**
      * Loads the library once and deletes its file immediately. RocksDB deletes it only on a clean exit.
      *
+     * @param fallback where to unpack it if the temporary directory allows no execution
      * @throws StoreException if the file cannot be written or loaded
      */
-    static synchronized void load() {
+    static synchronized void load(Path fallback) {
         if (loaded) {
             return;
         }
+        Path parent = NativeLibraries.directory(fallback)
+                .orElseThrow(() -> new StoreException(
+                        "RocksDB's native library needs a writable directory that is not mounted noexec, and none of "
+                                + NativeLibraries.candidates(fallback) + " is one; name one in "
+                                + NativeLibraries.VARIABLE));
         try {
-            Path directory = Files.createTempDirectory("muster-rocksdb-");
+            Path directory = Files.createTempDirectory(parent, "muster-rocksdb-");
             try {
                 NativeLibraryLoader.getInstance().loadLibrary(directory.toString());
             } finally {
                 delete(directory);
             }
-        } catch (IOException e) {
+        } catch (IOException | UnsatisfiedLinkError e) {
             throw new StoreException(
-                    "RocksDB's native library cannot be loaded from " + System.getProperty("java.io.tmpdir"), e);
+                    "RocksDB's native library cannot be loaded from " + parent + ": " + e.getMessage(), e);
         }
         RocksDB.loadLibrary();
         loaded = true;

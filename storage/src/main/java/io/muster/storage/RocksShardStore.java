@@ -102,11 +102,11 @@ public final class RocksShardStore implements ShardStore {
     }
 
     private static RocksShardStore open(Path directory, long bufferBytes, boolean readOnly) {
-        RocksLibrary.load();
         try {
             if (!readOnly) {
                 Files.createDirectories(directory);
             }
+            RocksLibrary.load(directory.toAbsolutePath().resolveSibling(""));
             RocksShardStore store = new RocksShardStore(directory, bufferBytes, readOnly);
             store.readOwnKeys();
             return store;
