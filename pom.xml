@@ -37,6 +37,7 @@
     <rocksdb.version>10.1.3</rocksdb.version>
     <kafka.version>4.4.0</kafka.version>
     <kafka.old.version>3.9.2</kafka.old.version>
+    <jose4j.version>0.9.6</jose4j.version>
     <jackson.version>2.21.7</jackson.version>
     <re2j.version>1.8</re2j.version>
     <micrometer.version>1.17.2</micrometer.version>
@@ -109,6 +110,7 @@
       <dependency><groupId>org.apache.kafka</groupId><artifactId>kafka-streams</artifactId><version>${kafka.version}</version></dependency>
       <dependency><groupId>org.apache.kafka</groupId><artifactId>kafka_2.13</artifactId><version>${kafka.version}</version></dependency>
       <dependency><groupId>org.apache.kafka</groupId><artifactId>kafka-tools</artifactId><version>${kafka.version}</version></dependency>
+      <dependency><groupId>org.bitbucket.b_c</groupId><artifactId>jose4j</artifactId><version>${jose4j.version}</version></dependency>
       <dependency><groupId>com.google.re2j</groupId><artifactId>re2j</artifactId><version>${re2j.version}</version></dependency>
       <dependency><groupId>io.micrometer</groupId><artifactId>micrometer-core</artifactId><version>${micrometer.version}</version></dependency>
       <dependency><groupId>org.bouncycastle</groupId><artifactId>bcpkix-jdk18on</artifactId><version>${bouncycastle.version}</version></dependency>

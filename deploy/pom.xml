@@ -25,6 +25,8 @@
     <dependency><groupId>org.apache.kafka</groupId><artifactId>kafka_2.13</artifactId></dependency>
     <dependency><groupId>org.apache.kafka</groupId><artifactId>kafka-tools</artifactId></dependency>
     <dependency><groupId>org.apache.kafka</groupId><artifactId>kafka-streams</artifactId></dependency>
+    <!-- Kafka's OAuth login handler needs it, and kafka-clients does not bring it. -->
+    <dependency><groupId>org.bitbucket.b_c</groupId><artifactId>jose4j</artifactId><scope>runtime</scope></dependency>
     <dependency><groupId>ch.qos.logback</groupId><artifactId>logback-classic</artifactId></dependency>
     <!-- For the checks of the docs and of the Helm chart. -->
     <dependency><groupId>org.commonmark</groupId><artifactId>commonmark-ext-gfm-tables</artifactId><version>${commonmark.version}</version><scope>test</scope></dependency>
@@ -159,7 +161,7 @@
                       <mapper><type>perm</type><prefix>/usr/share/muster</prefix><filemode>755</filemode></mapper>
                     </data>
                     <data>
-                      <type>directory</type><src>${distribution}</src><includes>lib/*,lib-quickstart/bc*,api/*,monitoring/*</includes>
+                      <type>directory</type><src>${distribution}</src><includes>lib/*,lib-quickstart/bc*,plugins/README.txt,api/*,monitoring/*</includes>
                       <mapper><type>perm</type><prefix>/usr/share/muster</prefix><filemode>644</filemode></mapper>
                     </data>
                     <data>

@@ -9,6 +9,8 @@ RUN groupadd --gid 10001 muster \
 COPY LICENSE /opt/muster/
 COPY bin /opt/muster/bin
 COPY lib /opt/muster/lib
+# With any jars that you have put there, such as a login module.
+COPY plugins /opt/muster/plugins
 # Bouncy Castle, for muster certs. The quickstart's broker stays out.
 COPY lib-quickstart/bc*.jar /opt/muster/lib-quickstart/
 

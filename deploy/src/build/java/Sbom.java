@@ -30,6 +30,7 @@ record Sbom(Path repository, String version) {
     public static void main(String[] args) throws Exception {
         try (Stream<Path> files = Files.walk(Path.of(args[2]), 2)) {
             List<Path> jars = files.filter(file -> file.toString().endsWith(".jar"))
+                    .filter(file -> !file.getParent().endsWith("plugins"))
                     .sorted()
                     .toList();
             ObjectNode bom = new Sbom(Path.of(args[0]).toRealPath(), args[1]).of(jars);

@@ -17,6 +17,10 @@
       <outputDirectory>config</outputDirectory>
     </fileSet>
     <fileSet>
+      <directory>src/main/plugins</directory>
+      <outputDirectory>plugins</outputDirectory>
+    </fileSet>
+    <fileSet>
       <directory>.</directory>
       <outputDirectory>.</outputDirectory>
       <includes>
@@ -58,6 +62,7 @@
         <include>org.apache.ratis:*</include>
         <include>org.rocksdb:*</include>
         <include>org.apache.kafka:kafka-clients</include>
+        <include>org.bitbucket.b_c:jose4j</include>
         <include>com.github.luben:*</include>
         <include>at.yawk.lz4:*</include>
         <include>org.lz4:*</include>
@@ -91,6 +96,7 @@
         <exclude>org.apache.ratis:*</exclude>
         <exclude>org.rocksdb:*</exclude>
         <exclude>org.apache.kafka:kafka-clients</exclude>
+        <exclude>org.bitbucket.b_c:jose4j</exclude>
         <exclude>com.github.luben:*</exclude>
         <exclude>at.yawk.lz4:*</exclude>
         <exclude>org.lz4:*</exclude>

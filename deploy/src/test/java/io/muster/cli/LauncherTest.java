@@ -68,6 +68,35 @@ final class LauncherTest {
         assertThat(launch()).contains("-XX:SharedArchiveFile", "io.muster.cli.Main server");
     }
 
+    @Test
+    void plugins_followTheOwnJars_forTheServerAndCheckConfig(@TempDir Path other) throws Exception {
+        Path plugins = Files.createDirectory(home.resolve("plugins"));
+        assertThat(launch()).contains("/lib/* io.muster");
+
+        Files.createFile(plugins.resolve("login.jar"));
+        Files.createFile(other.resolve("login.jar"));
+
+        assertThat(launch()).contains("/lib/*:" + plugins + "/* io.muster");
+        assertThat(launch("check-config", Map.of("MUSTER_PLUGINS", other.toString())))
+                .contains("/lib/*:" + other + "/* io.muster");
+    }
+
+    @Test
+    void classArchive_isMadeAnew_whenThePluginsChange() throws Exception {
+        // Given
+        Path plugins = Files.createDirectory(home.resolve("plugins"));
+        assertThat(launch() + launch()).contains("-XX:SharedArchiveFile");
+
+        for (String jar : List.of("first.jar", "second.jar")) {
+            // When
+            Files.createFile(plugins.resolve(jar));
+
+            // Then
+            assertThat(launch()).contains("-XX:ArchiveClassesAtExit");
+            assertThat(launch()).contains("-XX:SharedArchiveFile");
+        }
+    }
+
     private String launch() throws IOException, InterruptedException {
         return launch("server", Map.of());
     }
