@@ -87,6 +87,7 @@ public final class NodeShards implements LocalShards, LocalNode, AutoCloseable {
 
     private volatile @Nullable DiskWatch disk;
     private volatile @Nullable RatisNode attached;
+    private volatile @Nullable CatchUpCheck catchUp;
     private volatile List<Leadership> listeners = List.of();
 
     /**
@@ -154,18 +155,34 @@ public final class NodeShards implements LocalShards, LocalNode, AutoCloseable {
     /** Begins to lead what this Raft server gives this node to lead. */
     public void attach(RatisNode raft) {
         attached = raft;
+        catchUp = new CatchUpCheck(
+                count(),
+                shard -> votesUnderALeader(raft.status(shard))
+                        ? raft.catchUp(shard)
+                        : CompletableFuture.completedFuture(false));
         listeners = IntStream.range(0, count()).mapToObj(Leadership::new).toList();
         listeners.forEach(listener -> raft.listen(listener.shard, listener));
     }
 
     /** Ends every leadership, and waits until the shards' threads have let go of the Raft server, which may then be closed. */
     public void detach() {
+        catchUp = null;
         listeners.forEach(Leadership::end);
         leaders.stream()
                 .map(leader -> leader.isDrained().completeOnTimeout(false, DETACH_MILLIS, TimeUnit.MILLISECONDS))
                 .toList()
                 .forEach(CompletableFuture::join);
         attached = null;
+    }
+
+    /** Whether this node has a vote in every shard and has caught up since its start, so that another one may stop. */
+    public boolean isCaughtUp() {
+        CatchUpCheck check = catchUp;
+        return check != null && check.passes();
+    }
+
+    private static boolean votesUnderALeader(ShardStatus status) {
+        return !status.leaderId().isEmpty() && !status.role().equals("LISTENER");
     }
 
     private RatisNode raft() {

@@ -123,6 +123,15 @@ public final class ConnectedGateways implements ShardAnnouncements {
                 .toList();
     }
 
+    /** Whether at least this many gateways are connected, and none of them reaches the brokers. */
+    public boolean allMissUpstream(int atLeast) {
+        List<ConnectedGateway> all = List.copyOf(connected);
+        return all.size() >= atLeast
+                && all.stream()
+                        .allMatch(gateway ->
+                                troubles.getOrDefault(gateway, List.of()).contains(UPSTREAM_AWAY));
+    }
+
     /** From the id of each connected gateway to its {@linkplain ConnectedGateway#version version}. */
     public Map<String, String> versions() {
         Map<String, String> versions = new TreeMap<>();

@@ -62,6 +62,20 @@ class GatewayDirectoryTest {
         assertThat(heardByA()).containsExactly(List.of(A), List.of(A, B));
     }
 
+    @Test
+    void outage_needsEnoughGateways_andAllOfThemWithoutBrokers() {
+        ConnectedGateways gateways = new ConnectedGateways(new OneShard(), timer);
+        gateways.add(a);
+        gateways.troubles(a, List.of(ConnectedGateways.UPSTREAM_AWAY));
+        assertThat(gateways.allMissUpstream(2)).isFalse();
+
+        gateways.add(b);
+        assertThat(gateways.allMissUpstream(2)).isFalse();
+
+        gateways.troubles(b, List.of(ConnectedGateways.UPSTREAM_AWAY));
+        assertThat(gateways.allMissUpstream(2)).isTrue();
+    }
+
     private List<List<GatewayPresence>> heardByA() {
         return toA.frames.stream()
                 .map(frame -> PresenceCodec.decode(frame.getLiveGateways()))

@@ -113,6 +113,11 @@ public final class MonitoringServer implements AutoCloseable {
         results.keySet().removeIf(name -> parameters.contains("exclude=" + name));
         if (parameters.contains("exclude=quorum")) {
             results.remove("disk"); // whoever keeps a gateway without a quorum also keeps it without its coordinator
+            results.remove("caught-up");
+        }
+        if (parameters.contains("exclude=outage") && readiness.isOutage()) {
+            results.remove("upstream");
+            results.remove("listening");
         }
         StringBuilder text = new StringBuilder();
         results.forEach((name, passed) -> text.append(

@@ -12,6 +12,7 @@ import java.util.stream.Collectors;
 /** The named checks behind {@code /readyz}. Thread-safe. */
 public final class Readiness {
     private final List<Check> checks = new CopyOnWriteArrayList<>();
+    private volatile BooleanSupplier outage = () -> false;
 
     private record Check(String name, BooleanSupplier passes, Supplier<String> reason) {}
 
@@ -23,6 +24,15 @@ public final class Readiness {
     /** @param reason why the check fails; it must not name a group, topic or client */
     public void require(String name, BooleanSupplier passes, Supplier<String> reason) {
         checks.add(new Check(name, passes, reason));
+    }
+
+    /** @param outage whether the brokers are away for all gateways, so that this process is not to blame */
+    public void detectOutageBy(BooleanSupplier outage) {
+        this.outage = outage;
+    }
+
+    boolean isOutage() {
+        return outage.getAsBoolean();
     }
 
     /** What follows "failed" for a check of this name; empty if it gives no reason. */

@@ -9,6 +9,7 @@ import java.net.URI;
 import java.net.http.HttpClient;
 import java.net.http.HttpRequest;
 import java.net.http.HttpResponse;
+import java.util.concurrent.atomic.AtomicBoolean;
 import org.junit.jupiter.api.Test;
 
 final class MonitoringServerTest {
@@ -22,11 +23,7 @@ final class MonitoringServerTest {
         MonitoringServer server =
                 MonitoringServer.start(new InetSocketAddress(InetAddress.getLoopbackAddress(), port), readiness);
         try {
-            HttpResponse<String> page = HttpClient.newHttpClient()
-                    .send(
-                            HttpRequest.newBuilder(URI.create("http://127.0.0.1:" + port + "/readyz"))
-                                    .build(),
-                            HttpResponse.BodyHandlers.ofString());
+            HttpResponse<String> page = get(port, "/readyz");
 
             assertThat(page.statusCode()).isEqualTo(503);
             assertThat(page.body().lines())
@@ -35,5 +32,41 @@ final class MonitoringServerTest {
         } finally {
             server.close();
         }
+    }
+
+    @Test
+    void readyz_excusesMissingBrokers_onlyInAnOutageOfAllGateways() throws Exception {
+        AtomicBoolean outage = new AtomicBoolean();
+        AtomicBoolean caughtUp = new AtomicBoolean(true);
+        Readiness readiness = new Readiness();
+        readiness.require("upstream", () -> false);
+        readiness.require("listening", () -> false);
+        readiness.require("caught-up", caughtUp::get);
+        readiness.detectOutageBy(outage::get);
+        int port = TestPorts.findOne();
+        MonitoringServer server =
+                MonitoringServer.start(new InetSocketAddress(InetAddress.getLoopbackAddress(), port), readiness);
+        try {
+            assertThat(get(port, "/readyz?exclude=outage").statusCode()).isEqualTo(503);
+
+            outage.set(true);
+            assertThat(get(port, "/readyz?exclude=outage").statusCode()).isEqualTo(200);
+            assertThat(get(port, "/readyz").statusCode()).isEqualTo(503);
+
+            caughtUp.set(false);
+            assertThat(get(port, "/readyz?exclude=outage").statusCode()).isEqualTo(503);
+            assertThat(get(port, "/readyz?exclude=outage&exclude=quorum").statusCode())
+                    .isEqualTo(200);
+        } finally {
+            server.close();
+        }
+    }
+
+    private static HttpResponse<String> get(int port, String path) throws Exception {
+        return HttpClient.newHttpClient()
+                .send(
+                        HttpRequest.newBuilder(URI.create("http://127.0.0.1:" + port + path))
+                                .build(),
+                        HttpResponse.BodyHandlers.ofString());
     }
 }

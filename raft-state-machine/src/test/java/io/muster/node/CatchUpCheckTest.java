@@ -1,0 +1,31 @@
+package io.muster.node;
+
+import static org.assertj.core.api.Assertions.assertThat;
+
+import java.util.ArrayList;
+import java.util.List;
+import java.util.concurrent.CompletableFuture;
+import org.junit.jupiter.api.Test;
+
+class CatchUpCheckTest {
+    private final List<CompletableFuture<Boolean>> asked = new ArrayList<>();
+    private final CatchUpCheck check = new CatchUpCheck(2, shard -> {
+        asked.add(new CompletableFuture<>());
+        return asked.get(asked.size() - 1);
+    });
+
+    @Test
+    void passes_onceEveryShardHasCaughtUp_andRepeatsOnlyFailedAttempts() {
+        assertThat(check.passes()).isFalse();
+        assertThat(check.passes()).isFalse();
+        assertThat(asked).hasSize(2);
+
+        asked.get(0).complete(true);
+        asked.get(1).complete(false);
+        assertThat(check.passes()).isFalse();
+
+        asked.get(2).complete(true);
+        assertThat(check.passes()).isTrue();
+        assertThat(asked).hasSize(3);
+    }
+}
