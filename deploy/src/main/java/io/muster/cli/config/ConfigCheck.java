@@ -2,6 +2,7 @@ package io.muster.cli.config;
 
 import io.muster.cli.config.MusterConfig.Role;
 import io.muster.gateway.netty.GatewayLocation;
+import io.muster.gateway.upstream.KnownBrokers;
 import io.muster.gateway.upstream.UpstreamProbe;
 import io.muster.gateway.upstream.UpstreamProbe.BrokerAnswer;
 import io.muster.node.StartException;
@@ -79,6 +80,11 @@ public record ConfigCheck(
                         warnings.add("upstream.bootstrapServers: " + answer.address() + ": " + answer.trouble()));
         List<BrokerAnswer> answered =
                 answers.stream().filter(BrokerAnswer::answered).toList();
+        if (answered.isEmpty()) {
+            answered = askAll(config, new KnownBrokers(config.upstreamConfig()).addresses()).stream()
+                    .filter(BrokerAnswer::answered)
+                    .toList();
+        }
         if (answered.isEmpty()) {
             return new ConfigCheck(List.of(), warnings, UpstreamState.UNREACHABLE, "", List.of());
         }

@@ -7,7 +7,9 @@ import io.muster.cli.monitoring.ShardMeters;
 import io.muster.disk.DiskState;
 import io.muster.disk.DiskWatch;
 import io.muster.gateway.metrics.Meters;
+import io.muster.gateway.upstream.BrokerRefresh;
 import io.muster.gateway.upstream.GroupOffsetReader;
+import io.muster.gateway.upstream.KnownBrokers;
 import io.muster.node.ClusterMembership;
 import io.muster.node.NodeConfig;
 import io.muster.node.NodeShards;
@@ -60,17 +62,20 @@ final class CoordinatorNode implements AutoCloseable {
     private final CoordinatorSupervisor supervisor;
     private final CompletableFuture<Optional<Exception>> firstStart;
     private Optional<GroupOffsetReader> offsets = Optional.empty();
+    private Optional<BrokerRefresh> refresh = Optional.empty();
 
     /**
      * What a coordinator gets from its process.
      *
      * @param skippedEntries entries of the Raft logs that are passed over
      * @param meters where to publish metrics, if anywhere
+     * @param brokers empty if the process has no gateway, and no brokers are configured
      * @param stop stops the process in good order, once this node has been removed
      */
     record Host(
             Set<SkippedEntry> skippedEntries,
             Optional<Meters> meters,
+            Optional<KnownBrokers> brokers,
             PidFile pidFile,
             Runnable stop,
             InstantSource wallClock,
@@ -175,7 +180,7 @@ final class CoordinatorNode implements AutoCloseable {
                     ? known
                     : new StartException("the coordinator did not start: " + failure.get(), failure.get());
         }
-        readLag(config);
+        host.brokers().ifPresent(this::readLag);
         host.meters().ifPresent(meters -> ShardMeters.register(shards, meters));
         serveGateways();
         server.add(() ->
@@ -222,19 +227,23 @@ final class CoordinatorNode implements AutoCloseable {
                 skippedEntries);
     }
 
-    /** A coordinator without a gateway may have no brokers configured. */
-    private void readLag(MusterConfig config) {
-        if (!config.upstream().bootstrapServers().isEmpty()) {
-            offsets = Optional.of(new GroupOffsetReader(config.upstreamConfig()));
-            offsets.ifPresent(admin::readLagFrom);
+    private void readLag(KnownBrokers brokers) {
+        offsets = Optional.of(new GroupOffsetReader(config.upstreamConfig(), brokers));
+        offsets.ifPresent(admin::readLagFrom);
+        if (!config.node().has(MusterConfig.Role.GATEWAY)) {
+            refresh = Optional.of(new BrokerRefresh(config.upstreamConfig(), brokers));
         }
     }
 
-    /** A coordinator is ready while it knows a leader of every shard, none is stuck, and its disk is not full. It does not need upstream. */
+    /** A coordinator is ready while it knows a leader of every shard, has caught up, no shard is stuck, and its disk is not full. It does not need upstream. */
     void addChecks(Readiness readiness) {
         readiness.require("quorum", () -> IntStream.range(0, shards.count()).allMatch(shards::hasLeader));
+        readiness.require("caught-up", shards::isCaughtUp);
         readiness.require("disk", () -> disk.reading().state() != DiskState.STOPPING);
         readiness.require("shards", () -> stuck().isEmpty(), () -> "the thread of shard " + stuck() + " is stuck");
+        // A node that has just started may see only its own gateway, which says nothing about the brokers.
+        readiness.detectOutageBy(
+                () -> shards.gateways().allMissUpstream(config.cluster().nodes().size() / 2 + 1));
     }
 
     /** The shards whose threads are stuck, separated by commas. */
@@ -292,6 +301,7 @@ final class CoordinatorNode implements AutoCloseable {
         membership.close();
         refusals.close();
         offsets.ifPresent(GroupOffsetReader::close);
+        refresh.ifPresent(BrokerRefresh::close);
         shards.close();
     }
 

@@ -8,6 +8,7 @@ import io.muster.gateway.coordinator.CoordinatorClientConfig.NodeAddress;
 import io.muster.gateway.metrics.Meters;
 import io.muster.gateway.netty.Gateway;
 import io.muster.gateway.netty.GatewayConfig;
+import io.muster.gateway.upstream.KnownBrokers;
 import io.muster.gateway.upstream.TopicPoller;
 import io.muster.gateway.upstream.UpstreamClaimExecutor;
 import io.muster.gateway.upstream.UpstreamConfig;
@@ -47,11 +48,12 @@ final class GatewayNode implements AutoCloseable {
     private final Gateway gateway;
     private final Duration drainTimeout;
 
-    private GatewayNode(MusterConfig config, Optional<LocalCoordinator> own) {
+    private GatewayNode(MusterConfig config, KnownBrokers brokers, Optional<LocalCoordinator> own) {
         UpstreamConfig upstream = config.upstreamConfig();
-        this.claims = new UpstreamClaimExecutor(upstream, config.upstream().claimConnections());
+        this.claims =
+                new UpstreamClaimExecutor(upstream, brokers, config.upstream().claimConnections());
         this.drainTimeout = config.gateway().limits().timeouts().drain();
-        this.topics = new TopicPoller(upstream, config.upstream().topicPollMillis());
+        this.topics = new TopicPoller(upstream, brokers, config.upstream().topicPollMillis());
         this.coordinator = new ClusterCoordinator(
                 new CoordinatorClientConfig(
                         config.cluster().identity(),
@@ -79,6 +81,7 @@ final class GatewayNode implements AutoCloseable {
                         .withPermissionRefresh(
                                 Duration.ofMillis(config.gateway().permissionRefreshMillis())),
                 upstream,
+                brokers,
                 coordinator,
                 config.coordinator());
     }
@@ -90,11 +93,12 @@ final class GatewayNode implements AutoCloseable {
      * @param meters where to publish metrics, if anywhere
      * @throws StartException if a port is taken, or Kafka's client refuses {@code upstream.properties}
      */
-    static GatewayNode start(MusterConfig config, Optional<LocalCoordinator> own, Optional<Meters> meters)
+    static GatewayNode start(
+            MusterConfig config, KnownBrokers brokers, Optional<LocalCoordinator> own, Optional<Meters> meters)
             throws StartException {
         GatewayNode node;
         try {
-            node = new GatewayNode(config, own);
+            node = new GatewayNode(config, brokers, own);
         } catch (IllegalArgumentException e) {
             throw new StartException(String.valueOf(e.getMessage()), e);
         }

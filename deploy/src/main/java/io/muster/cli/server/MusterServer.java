@@ -8,6 +8,7 @@ import io.muster.cli.monitoring.MonitoringServer;
 import io.muster.cli.monitoring.Readiness;
 import io.muster.codec.NewerLevelException;
 import io.muster.gateway.metrics.Meters;
+import io.muster.gateway.upstream.KnownBrokers;
 import io.muster.node.DataFormat;
 import io.muster.node.StartException;
 import io.muster.node.WarmUp;
@@ -15,9 +16,12 @@ import io.muster.raft.FatalHandler;
 import io.muster.raft.SkippedEntry;
 import io.muster.rpc.transport.DaemonThreads;
 import io.muster.security.ClusterTls;
+import io.muster.storage.NativeLibraries;
 import java.net.InetSocketAddress;
+import java.nio.file.Path;
 import java.time.Duration;
 import java.time.InstantSource;
+import java.util.List;
 import java.util.Map;
 import java.util.Optional;
 import java.util.Set;
@@ -82,6 +86,7 @@ public final class MusterServer {
         boolean oldFormat = config.needsMigration();
         PidFile lock = PidFile.take(config.node().dataDirectory());
         pidFile = lock;
+        NativeLibraries.directory(config.node().dataDirectory()).ifPresent(MusterServer::unpackNettyIn);
         try {
             Optional<Meters> meters = startMonitoring();
             if (oldFormat) {
@@ -106,6 +111,13 @@ public final class MusterServer {
         }
     }
 
+    /** Without its libraries Netty falls back, in silence, to slower sockets and TLS. Ratis has a Netty of its own. */
+    private static void unpackNettyIn(Path directory) {
+        for (String prefix : List.of("", "org.apache.ratis.thirdparty.")) {
+            System.getProperties().putIfAbsent(prefix + "io.netty.native.workdir", directory.toString());
+        }
+    }
+
     private synchronized void logStart() {
         summary = new StartSummary(config, readiness, Optional.ofNullable(coordinator), Optional.ofNullable(gateway));
         summary.start();
@@ -123,21 +135,25 @@ public final class MusterServer {
     }
 
     private void startRoles(Optional<Meters> meters, PidFile lock) throws StartException {
+        Optional<KnownBrokers> brokers = config.upstream().bootstrapServers().isEmpty()
+                ? Optional.empty()
+                : Optional.of(new KnownBrokers(config.upstreamConfig()));
         if (!config.node().has(Role.COORDINATOR)) {
-            startConsoleAndGateway(meters);
+            startConsoleAndGateway(meters, brokers);
             return;
         }
         CoordinatorNode node = CoordinatorNode.open(
                 config,
-                new CoordinatorNode.Host(skippedEntries, meters, lock, this::stopOnceStarted, wallClock, this::fatal));
+                new CoordinatorNode.Host(
+                        skippedEntries, meters, brokers, lock, this::stopOnceStarted, wallClock, this::fatal));
         coordinator = node;
         node.addChecks(readiness);
         if (node.endsStartWithin(GATEWAY_DELAY)) {
             node.awaitStart();
-            startConsoleAndGateway(meters);
+            startConsoleAndGateway(meters, brokers);
         } else {
             node.serveGateways();
-            startConsoleAndGateway(meters);
+            startConsoleAndGateway(meters, brokers);
             node.awaitStart();
         }
     }
@@ -146,7 +162,7 @@ public final class MusterServer {
         var unused = started.thenRun(this::stop);
     }
 
-    private void startConsoleAndGateway(Optional<Meters> meters) throws StartException {
+    private void startConsoleAndGateway(Optional<Meters> meters, Optional<KnownBrokers> brokers) throws StartException {
         if (config.monitoring().console().isOn()) {
             console = ConsoleServer.start(
                     config.monitoring().console(),
@@ -154,7 +170,11 @@ public final class MusterServer {
                     config.cluster().credentials());
         }
         if (config.node().has(Role.GATEWAY)) {
-            gateway = GatewayNode.start(config, Optional.ofNullable(coordinator).map(CoordinatorNode::local), meters);
+            gateway = GatewayNode.start(
+                    config,
+                    brokers.orElseThrow(),
+                    Optional.ofNullable(coordinator).map(CoordinatorNode::local),
+                    meters);
             gateway.addChecks(readiness);
             if (coordinator != null) {
                 coordinator.describeWith(config, gateway);

@@ -5,6 +5,7 @@ import static io.muster.cli.config.TypedConfig.withUpstream;
 import static org.assertj.core.api.Assertions.assertThat;
 
 import java.nio.file.Path;
+import java.util.List;
 import java.util.Map;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
@@ -136,11 +137,26 @@ class UpstreamPropertiesTest {
         Map<String, String> properties = config.properties(
                 "security.protocol: SASL_PLAINTEXT",
                 "sasl.mechanism: EXAMPLE",
-                "sasl.jaas.config: com.example.LoginModule required;",
+                "sasl.jaas.config: com.sun.security.auth.module.Krb5LoginModule required;",
+                "sasl.client.callback.handler.class: org.apache.kafka.common.security.authenticator.SaslClientCallbackHandler",
                 "example.region: north");
 
         assertThat(properties).containsEntry("example.region", "north");
         assertThat(config.warnings()).isEmpty();
+    }
+
+    @Test
+    void missingClass_isNamed_withThePlaceForItsJar() {
+        for (String line : List.of(
+                "sasl.jaas.config: com.example.Login required password=hunter2;",
+                "sasl.client.callback.handler.class: com.example.Login")) {
+            assertThat(config.faults(TypedConfig.withProperties(
+                            "security.protocol: SASL_PLAINTEXT", "sasl.mechanism: EXAMPLE", line)))
+                    .singleElement()
+                    .asString()
+                    .contains(line.split(":")[0], "there is no class com.example.Login; put its jar in", "plugins")
+                    .doesNotContain("hunter2");
+        }
     }
 
     @Test

@@ -71,7 +71,7 @@ class MonitoringTest {
         Future<?> gateway = start("gateway", "gateway");
         Future<?> first = start("a", "coordinator");
         awaitPage("a", "/livez", 200, "ok");
-        awaitPage("a", "/readyz", 503, "[-]running failed");
+        awaitPage("a", "/readyz", 503, "[-]running failed", "[-]caught-up failed");
 
         // When
         for (Future<?> started : List.of(start("b", "coordinator"), first, gateway)) {
@@ -79,8 +79,8 @@ class MonitoringTest {
         }
 
         // Then
-        awaitPage("a", "/readyz", 200, "[+]quorum ok", "[+]shards ok");
-        awaitPage("b", "/readyz", 200, "[+]quorum ok");
+        awaitPage("a", "/readyz", 200, "[+]quorum ok", "[+]shards ok", "[+]caught-up ok");
+        awaitPage("b", "/readyz", 200, "[+]quorum ok", "[+]caught-up ok");
         awaitPage("gateway", "/readyz", 503, "[-]listening failed", "[+]quorum ok", "[-]upstream failed");
         assertThat(Main.execute("cluster", "status", "--admin", "127.0.0.1:" + ports.get("a-rpc")))
                 .isEqualTo(3);

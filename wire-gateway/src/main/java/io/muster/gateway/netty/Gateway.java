@@ -15,6 +15,7 @@ import io.muster.gateway.upstream.BrokerWatch;
 import io.muster.gateway.upstream.ControllerClient;
 import io.muster.gateway.upstream.EndOffsetReader;
 import io.muster.gateway.upstream.HostNames;
+import io.muster.gateway.upstream.KnownBrokers;
 import io.muster.gateway.upstream.ReadGate;
 import io.muster.gateway.upstream.ScramLogin;
 import io.muster.gateway.upstream.UpstreamConfig;
@@ -78,13 +79,24 @@ public final class Gateway implements AutoCloseable {
      * @param defaults the cluster's defaults, which describe answers show
      */
     public Gateway(GatewayConfig config, UpstreamConfig upstream, Coordinator coordinator, CoordinatorConfig defaults) {
-        this(config, upstream, coordinator, defaults, System::nanoTime);
+        this(config, upstream, new KnownBrokers(upstream), coordinator, defaults);
+    }
+
+    /** @param known is kept current, for the other parts of the process */
+    public Gateway(
+            GatewayConfig config,
+            UpstreamConfig upstream,
+            KnownBrokers known,
+            Coordinator coordinator,
+            CoordinatorConfig defaults) {
+        this(config, upstream, known, coordinator, defaults, System::nanoTime);
     }
 
     /** @param loopClock measures pauses and the age of requests, in nanoseconds */
     Gateway(
             GatewayConfig config,
             UpstreamConfig upstream,
+            KnownBrokers known,
             Coordinator coordinator,
             CoordinatorConfig defaults,
             LongSupplier loopClock) {
@@ -104,8 +116,8 @@ public final class Gateway implements AutoCloseable {
         this.bootstrap = new BootstrapBrokers(brokers, pulse::probe);
         this.sharedPort = new SharedPort(config.location().addresses(), brokers, bootstrap);
         this.quota = new ConnectionQuota(config.limits().connections());
-        this.endOffsets = new EndOffsetReader(upstream);
-        this.controller = new ControllerClient(upstream, brokers);
+        this.endOffsets = new EndOffsetReader(upstream, known);
+        this.controller = new ControllerClient(upstream, known);
         this.services = new Services(
                 new ApiDispatcher(ApiRegistry.all(new ApiRegistry.Parts(
                         coordinator, brokers, versions, endOffsets, controller, defaults, pulse::isSilent))),
@@ -120,8 +132,8 @@ public final class Gateway implements AutoCloseable {
                 new Services.Offsets(coordinator, new TopicNames()),
                 PermissionRefresh.every(config.permissionRefresh()),
                 new LongAdder());
-        this.watch = new BrokerWatch(upstream, brokers, versions);
         this.advertisement = new Advertisement(config, ports, brokers, coordinator);
+        this.watch = new BrokerWatch(upstream, known, brokers, versions, troubles);
     }
 
     /** Starts; completes when the ports of the first brokers are open, exceptionally if none or a required one cannot be. */
@@ -138,7 +150,7 @@ public final class Gateway implements AutoCloseable {
             return CompletableFuture.failedFuture(e);
         }
         advertisement.announce();
-        return watch.start(troubles::upstreamAnswered);
+        return watch.start();
     }
 
     /** Publishes the gateway's metrics. Call it once, before {@link #start}; without it nothing is measured. */

@@ -1,5 +1,7 @@
 package io.muster.gateway.netty;
 
+import io.muster.gateway.kafka.BrokerAddress;
+import io.muster.gateway.upstream.BrokerWatch;
 import io.muster.session.ConnectedGateways;
 import java.util.ArrayList;
 import java.util.List;
@@ -7,9 +9,10 @@ import java.util.Map;
 import java.util.function.Consumer;
 
 /** Collects a gateway's problems and reports all of them whenever one changes. Thread-safe. */
-final class GatewayTroubles {
+final class GatewayTroubles implements BrokerWatch.Listener {
     private final Consumer<List<String>> report;
     private List<String> leftOut = List.of();
+    private List<String> unreachable = List.of();
     private volatile boolean upstreamReachable;
 
     /** Upstream counts as away until it has answered. */
@@ -26,8 +29,23 @@ final class GatewayTroubles {
         reportAll();
     }
 
-    /** Takes the result of each look at the brokers. */
-    synchronized void upstreamAnswered(boolean answered) {
+    @Override
+    public synchronized void brokersUnreachable(Map<Integer, BrokerAddress> addresses) {
+        List<String> lines = addresses.entrySet().stream()
+                .map(broker -> "broker %s does not answer at %s:%s, so the groups that it coordinates cannot start"
+                        .formatted(
+                                broker.getKey(),
+                                broker.getValue().host(),
+                                broker.getValue().port()))
+                .toList();
+        if (!lines.equals(unreachable)) {
+            unreachable = lines;
+            reportAll();
+        }
+    }
+
+    @Override
+    public synchronized void upstreamAnswered(boolean answered) {
         if (answered != upstreamReachable) {
             upstreamReachable = answered;
             reportAll();
@@ -40,6 +58,7 @@ final class GatewayTroubles {
 
     private void reportAll() {
         List<String> lines = new ArrayList<>(leftOut);
+        lines.addAll(unreachable);
         if (!upstreamReachable) {
             lines.add(ConnectedGateways.UPSTREAM_AWAY);
         }

@@ -37,6 +37,11 @@ final class BrokerFile {
         this.bootstrap = String.join(",", bootstrapServers);
     }
 
+    /** Empty if the process keeps no brokers. */
+    static Optional<BrokerFile> of(UpstreamConfig config) {
+        return config.watch().file().map(path -> new BrokerFile(path, config.bootstrapServers()));
+    }
+
     Optional<ClusterView> read() {
         if (!Files.exists(file)) {
             return Optional.empty();

@@ -1,8 +1,9 @@
 package io.muster.gateway.upstream;
 
 import java.net.InetAddress;
+import java.net.InetSocketAddress;
 import java.util.ArrayDeque;
-import java.util.HashMap;
+import java.util.Iterator;
 import java.util.List;
 import java.util.Map;
 import java.util.PriorityQueue;
@@ -44,8 +45,7 @@ final class BrokerNetwork implements Executor, AutoCloseable {
             0L);
 
     private final Metrics metrics = new Metrics();
-    private final HostNames names = new HostNames();
-    private final Map<String, InetAddress[]> addresses = new HashMap<>();
+    private final HostNames names;
     private final Queue<Runnable> tasks = new ConcurrentLinkedQueue<>();
     private final Queue<Scheduled> scheduled = new PriorityQueue<>((a, b) -> Long.signum(a.dueNanos() - b.dueNanos()));
     private final Queue<NotReady> notReady = new ArrayDeque<>();
@@ -53,14 +53,22 @@ final class BrokerNetwork implements Executor, AutoCloseable {
     private final NetworkClient client;
     private int lastConnectionId;
 
+    /** What the client is told when it resolves a name. */
+    private InetAddress[] nextAddress = {};
+
     private record Scheduled(long dueNanos, Runnable task) {}
 
     private record NotReady(Node connection, long deadlineNanos, CompletableFuture<Node> ready) {}
 
     /** @throws IllegalArgumentException if the client properties are unusable */
     BrokerNetwork(UpstreamConfig config) {
-        this.client = BrokerSession.newClient(
-                config, NO_BACK_OFF, metrics, host -> addresses.getOrDefault(host, new InetAddress[0]));
+        this(config, new HostNames());
+    }
+
+    /** @param names is closed with the network */
+    BrokerNetwork(UpstreamConfig config, HostNames names) {
+        this.names = names;
+        this.client = BrokerSession.newClient(config, NO_BACK_OFF, metrics, host -> nextAddress);
         thread.execute(this::loop);
     }
 
@@ -80,20 +88,32 @@ final class BrokerNetwork implements Executor, AutoCloseable {
         return new Node(--lastConnectionId, broker.host(), broker.port());
     }
 
-    /** Opens and authenticates a connection. The host is looked up on another thread, because a name server may be silent. */
+    /**
+     * Opens and authenticates a connection. The host is looked up on another thread, because a name server may be silent.
+     *
+     * @param timeoutMillis for each address of the host
+     */
     CompletableFuture<Node> open(Node connection, int timeoutMillis) {
-        return names.find(connection.host())
+        return names.find(connection.host(), connection.port())
                 .exceptionally(unknown -> List.of())
                 .thenComposeAsync(
-                        found -> {
-                            if (found.isEmpty()) {
-                                return CompletableFuture.failedFuture(failure(connection, "has no address"));
-                            }
-                            addresses.put(connection.host(), found.toArray(InetAddress[]::new));
-                            client.ready(connection, Time.SYSTEM.milliseconds());
-                            return ready(connection, timeoutMillis);
-                        },
+                        found -> found.isEmpty()
+                                ? CompletableFuture.failedFuture(failure(connection, "has no address"))
+                                : open(connection, found.iterator(), timeoutMillis),
                         this);
+    }
+
+    /** A refused login ends the search, because its reason must not be lost. */
+    private CompletableFuture<Node> open(Node connection, Iterator<InetSocketAddress> addresses, int timeoutMillis) {
+        InetSocketAddress address = addresses.next();
+        nextAddress = new InetAddress[] {address.getAddress()};
+        client.ready(connection, Time.SYSTEM.milliseconds());
+        return ready(connection, timeoutMillis).exceptionallyCompose(failure -> {
+            names.onFailure(address);
+            return addresses.hasNext() && client.authenticationException(connection) == null
+                    ? open(connection, addresses, timeoutMillis)
+                    : CompletableFuture.failedFuture(failure);
+        });
     }
 
     /** Whether a connection that was opened has not ended since. */

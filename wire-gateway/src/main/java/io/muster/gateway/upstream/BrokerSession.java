@@ -1,15 +1,17 @@
 package io.muster.gateway.upstream;
 
 import java.io.IOException;
-import java.util.ArrayList;
+import java.net.InetAddress;
+import java.net.InetSocketAddress;
 import java.util.HashMap;
+import java.util.Iterator;
 import java.util.List;
 import java.util.Map;
+import java.util.Optional;
 import org.apache.kafka.clients.ApiVersions;
 import org.apache.kafka.clients.ClientRequest;
 import org.apache.kafka.clients.ClientResponse;
 import org.apache.kafka.clients.ClientUtils;
-import org.apache.kafka.clients.DefaultHostResolver;
 import org.apache.kafka.clients.HostResolver;
 import org.apache.kafka.clients.ManualMetadataUpdater;
 import org.apache.kafka.clients.NetworkClient;
@@ -20,9 +22,10 @@ import org.apache.kafka.common.Node;
 import org.apache.kafka.common.metrics.Metrics;
 import org.apache.kafka.common.requests.AbstractRequest;
 import org.apache.kafka.common.requests.AbstractResponse;
+import org.apache.kafka.common.requests.MetadataRequest;
+import org.apache.kafka.common.requests.MetadataResponse;
 import org.apache.kafka.common.utils.Time;
 import org.apache.kafka.common.utils.Timer;
-import org.apache.kafka.common.utils.Utils;
 import org.apache.kafka.common.utils.internals.LogContext;
 
 /**
@@ -33,12 +36,24 @@ final class BrokerSession implements AutoCloseable {
     private static final int CONNECT_TIMEOUT_MILLIS = 10_000;
 
     private final Metrics metrics = new Metrics();
+    private final HostNames.Lookup lookup;
+    private final FailureOrder<InetSocketAddress> failures = new FailureOrder<>();
+
+    /** The latest connection of each node id, which may have ended. */
+    private final Map<Integer, InetSocketAddress> connections = new HashMap<>();
+
     private final NetworkClient client;
-    private final List<Node> bootstrap;
+
+    /** What the client is told when it resolves a name. By itself it tries one address per call, and those of one family only. */
+    private InetAddress[] nextAddress = {};
 
     BrokerSession(UpstreamConfig config) {
-        this.bootstrap = nodes(config.bootstrapServers());
-        this.client = newClient(config, Map.of(), metrics, new DefaultHostResolver());
+        this(config, InetAddress::getAllByName);
+    }
+
+    BrokerSession(UpstreamConfig config, HostNames.Lookup lookup) {
+        this.lookup = lookup;
+        this.client = newClient(config, Map.of(), metrics, host -> nextAddress);
     }
 
     /**
@@ -55,18 +70,21 @@ final class BrokerSession implements AutoCloseable {
         properties.putAll(overrides);
         try {
             return newClient(new AdminClientConfig(properties), config, metrics, resolver);
-        } catch (KafkaException e) {
+        } catch (KafkaException | LinkageError e) {
             throw unusable(e);
         }
     }
 
     /** Kafka wraps the reason several times. */
-    static IllegalArgumentException unusable(KafkaException failure) {
+    static IllegalArgumentException unusable(Throwable failure) {
         Throwable root = failure;
         while (root.getCause() != null) {
             root = root.getCause();
         }
-        return new IllegalArgumentException("upstream.properties: " + root.getMessage(), failure);
+        String reason = root instanceof ClassNotFoundException
+                ? PluginClasses.missing(String.valueOf(root.getMessage()))
+                : root.getMessage();
+        return new IllegalArgumentException("upstream.properties: " + reason, failure);
     }
 
     private static NetworkClient newClient(
@@ -89,25 +107,75 @@ final class BrokerSession implements AutoCloseable {
                 null);
     }
 
-    /** Brokers to ask first, as configured. */
-    List<Node> bootstrap() {
-        return bootstrap;
-    }
-
     /**
      * Sends the request in the newest version that the broker has, and waits for the answer.
      *
-     * @throws UpstreamException if there is none within {@code timeoutMillis}
+     * @param timeoutMillis begins anew for each address of the broker's host that is tried
+     * @throws UpstreamException if there is no answer in time
      */
     AbstractResponse call(Node broker, AbstractRequest.Builder<?> request, int timeoutMillis) throws UpstreamException {
         Timer timer = Time.SYSTEM.timer(timeoutMillis);
         try {
-            awaitConnection(broker, timer);
+            if (isConnected(broker)) {
+                awaitConnection(broker, timer);
+            } else {
+                connect(broker, timer);
+            }
             return answer(broker, request, timer);
         } catch (IOException | KafkaException e) {
-            client.disconnect(broker.idString());
+            disconnect(broker);
             throw new UpstreamException(
                     request.apiKey().name + " to broker " + broker + " failed: " + e.getMessage(), e);
+        }
+    }
+
+    /** As {@link #call}. A broker that has not heard from its controller yet names no broker and denies every topic; that is a failure. */
+    MetadataResponse metadata(Node broker, MetadataRequest.Builder request, int timeoutMillis)
+            throws UpstreamException {
+        MetadataResponse answer = (MetadataResponse) call(broker, request, timeoutMillis);
+        if (answer.data().brokers().isEmpty()) {
+            throw giveUp(broker, "broker " + broker + " has no metadata yet");
+        }
+        return answer;
+    }
+
+    /** Closes the connection to a broker whose answer is useless, so that the next call tries another address of its host. */
+    UpstreamException giveUp(Node broker, String reason) {
+        disconnect(broker);
+        return new UpstreamException(reason);
+    }
+
+    private void disconnect(Node broker) {
+        Optional.ofNullable(connections.remove(broker.id())).ifPresent(failures::onFailure);
+        client.disconnect(broker.idString());
+    }
+
+    /** Polls first, to notice a connection that the broker has closed. */
+    private boolean isConnected(Node broker) {
+        client.poll(0, Time.SYSTEM.milliseconds());
+        return connections.containsKey(broker.id()) && !client.connectionFailed(broker);
+    }
+
+    /** Tries each address of the host. A refused login ends the search, because its reason must not be lost. */
+    private void connect(Node broker, Timer timer) throws IOException {
+        Iterator<InetSocketAddress> addresses = failures.sort(
+                        HostNames.withPort(List.of(lookup.all(broker.host())), broker.port()))
+                .iterator();
+        while (true) {
+            InetSocketAddress address = addresses.next();
+            connections.put(broker.id(), address);
+            nextAddress = new InetAddress[] {address.getAddress()};
+            try {
+                awaitConnection(broker, timer);
+                return;
+            } catch (IOException e) {
+                if (!addresses.hasNext()) {
+                    throw e;
+                }
+                failures.onFailure(address);
+                forget(broker);
+                timer.updateAndReset(timer.timeoutMs());
+            }
         }
     }
 
@@ -154,8 +222,9 @@ final class BrokerSession implements AutoCloseable {
         return response.responseBody();
     }
 
-    /** Closes the connection to the broker, and forgets what its host name resolved to. */
+    /** Closes the connection to the broker. The next call resolves its host name again, and has no back-off. */
     void forget(Node broker) {
+        connections.remove(broker.id());
         client.close(broker.idString());
     }
 
@@ -169,14 +238,5 @@ final class BrokerSession implements AutoCloseable {
     public void close() {
         client.close();
         metrics.close();
-    }
-
-    /** Ids below zero keep these apart from the brokers' own. Names are not resolved yet: a stopped container may have none. */
-    private static List<Node> nodes(List<String> bootstrapServers) {
-        List<Node> nodes = new ArrayList<>();
-        for (String server : bootstrapServers) {
-            nodes.add(new Node(-1 - nodes.size(), Utils.getHost(server), Utils.getPort(server)));
-        }
-        return nodes;
     }
 }

@@ -1,15 +1,18 @@
 package io.muster.gateway.upstream;
 
+import io.muster.gateway.kafka.BrokerAddress;
 import io.muster.gateway.kafka.UpstreamVersions;
 import io.muster.gateway.kafka.VirtualBrokers;
 import java.util.List;
+import java.util.Map;
 import java.util.Optional;
 import java.util.Set;
+import java.util.TreeMap;
+import java.util.TreeSet;
 import java.util.concurrent.CompletableFuture;
 import java.util.concurrent.Executors;
 import java.util.concurrent.ScheduledExecutorService;
 import java.util.concurrent.TimeUnit;
-import java.util.function.Consumer;
 import org.apache.kafka.common.Node;
 import org.slf4j.Logger;
 import org.slf4j.LoggerFactory;
@@ -22,37 +25,57 @@ public final class BrokerWatch implements AutoCloseable {
     private static final int PERIODS_BEFORE_ANOTHER_CLUSTER = 3;
 
     private final VirtualBrokers brokers;
+    private final KnownBrokers known;
     private final UpstreamVersions versions;
     private final BrokerSession session;
     private final IdentityCheck identities;
     private final BrokerAbsences absences;
+
+    /** A broker that has just died is listed for some seconds, so it must miss two looks to be reported. */
+    private final BrokerAbsences silences;
+
     private final Optional<BrokerFile> file;
     private final OutageLog outages;
     private final long periodMillis;
     private final ScheduledExecutorService thread;
     private final CompletableFuture<Void> first = new CompletableFuture<>();
-    private volatile Consumer<Boolean> afterLook = answered -> {};
+    private final Listener listener;
     private long answeredNanos = System.nanoTime();
 
-    public BrokerWatch(UpstreamConfig config, VirtualBrokers brokers, UpstreamVersions versions) {
+    private record Answer(Node from, ClusterView view) {}
+
+    /** Receives the results of each look, on the watch's thread. */
+    public interface Listener {
+        /** Whether a broker answered at the address that the cluster lists for it. */
+        void upstreamAnswered(boolean answered);
+
+        /** The brokers that the cluster lists and that keep failing to answer, by id. */
+        void brokersUnreachable(Map<Integer, BrokerAddress> addresses);
+    }
+
+    /** @param known is kept current */
+    public BrokerWatch(
+            UpstreamConfig config,
+            KnownBrokers known,
+            VirtualBrokers brokers,
+            UpstreamVersions versions,
+            Listener listener) {
+        this.known = known;
+        this.listener = listener;
+        this.silences = new BrokerAbsences(config.watch().period());
         this.brokers = brokers;
         this.versions = versions;
         this.session = new BrokerSession(config);
         this.identities = new IdentityCheck(session, versions);
         this.absences = new BrokerAbsences(config.watch().retention());
-        this.file = config.watch().file().map(path -> new BrokerFile(path, config.bootstrapServers()));
+        this.file = BrokerFile.of(config);
         this.outages = new OutageLog(config.bootstrapServers());
         this.periodMillis = config.watch().period().toMillis();
         this.thread = Executors.newSingleThreadScheduledExecutor(UpstreamClaimExecutor.threads("broker-watch"));
     }
 
-    /**
-     * Starts; completes when the first brokers are known, exceptionally if none of them can be shown to clients.
-     *
-     * @param afterLook hears after each look whether a broker answered
-     */
-    public CompletableFuture<Void> start(Consumer<Boolean> afterLook) {
-        this.afterLook = afterLook;
+    /** Starts; completes when the first brokers are known, exceptionally if none of them can be shown to clients. */
+    public CompletableFuture<Void> start() {
         thread.execute(() -> {
             Optional<ClusterView> stored = file.flatMap(BrokerFile::read);
             stored.ifPresent(view -> brokers.belongTo(view.clusterId()));
@@ -76,13 +99,15 @@ public final class BrokerWatch implements AutoCloseable {
     private void look() {
         Optional<ClusterView> view = Optional.empty();
         try {
-            view = askAny();
+            Optional<Answer> answer = askAny();
+            view = answer.map(Answer::view);
+            boolean answered = answer.filter(this::leadsToABroker).isPresent();
             if (thread.isShutdown()) {
                 return;
             }
-            outages.looked(view.isPresent());
-            afterLook.accept(view.isPresent());
-            view.ifPresentOrElse(this::follow, absences::reset);
+            outages.looked(answered);
+            listener.upstreamAnswered(answered);
+            view.ifPresentOrElse(this::follow, this::onOutage);
             brokers.retry();
         } catch (RuntimeException e) {
             LOG.error("a look at the brokers of the upstream cluster failed", e);
@@ -110,41 +135,50 @@ public final class BrokerWatch implements AutoCloseable {
     }
 
     /** Another cluster counts only at a bootstrap address, and only if no broker of the known one has answered for a while. */
-    private Optional<ClusterView> askAny() {
-        Optional<ClusterView> foreign = Optional.empty();
-        for (Node server : session.bootstrap()) {
-            Optional<ClusterView> view = ask(server);
-            if (isOurs(view)) {
-                return view;
+    private Optional<Answer> askAny() {
+        Optional<Answer> foreign = Optional.empty();
+        for (Node server : known.bootstrap()) {
+            Optional<Answer> answer = ask(server);
+            if (isOurs(answer)) {
+                return answer;
             }
-            foreign = foreign.or(() -> view);
+            foreign = foreign.or(() -> answer);
         }
-        for (Node broker : known()) {
-            Optional<ClusterView> view = ask(broker);
-            if (isOurs(view)) {
-                return view;
+        for (Node broker : brokers.known().isEmpty() ? known.brokers() : served()) {
+            Optional<Answer> answer = ask(broker);
+            if (isOurs(answer)) {
+                return answer;
             }
         }
         if (System.nanoTime() - answeredNanos
                 < TimeUnit.MILLISECONDS.toNanos(PERIODS_BEFORE_ANOTHER_CLUSTER * periodMillis)) {
             return Optional.empty();
         }
-        foreign.ifPresent(view -> LOG.atWarn()
-                .addKeyValue("clusterId", view.clusterId())
+        foreign.ifPresent(answer -> LOG.atWarn()
+                .addKeyValue("clusterId", answer.view().clusterId())
                 .log("the bootstrap servers lead to another cluster now; the gateway follows them"));
         return foreign;
     }
 
-    private boolean isOurs(Optional<ClusterView> view) {
-        return view.isPresent() && !brokers.isForeign(view.get().clusterId());
+    private boolean isOurs(Optional<Answer> answer) {
+        return answer.isPresent() && !brokers.isForeign(answer.get().view().clusterId());
     }
 
-    private Optional<ClusterView> ask(Node broker) {
+    /** A bootstrap server is not enough: claims and clients go to the addresses that the brokers advertise. */
+    private boolean leadsToABroker(Answer answer) {
+        Map<Integer, BrokerAddress> listed = answer.view().brokers();
+        return listed.containsValue(
+                        new BrokerAddress(answer.from().host(), answer.from().port()))
+                || KnownBrokers.nodes(listed).stream()
+                        .anyMatch(broker -> ask(broker).isPresent());
+    }
+
+    private Optional<Answer> ask(Node broker) {
         if (thread.isShutdown()) {
             return Optional.empty();
         }
         try {
-            return Optional.of(ClusterView.of(broker, session));
+            return Optional.of(new Answer(broker, known.ask(broker, one -> ClusterView.of(one, session))));
         } catch (UpstreamException e) {
             LOG.debug("a broker did not answer", e);
             outages.failed(e);
@@ -163,10 +197,34 @@ public final class BrokerWatch implements AutoCloseable {
         String clusterId = view.clusterId();
         file.ifPresent(kept -> kept.write(new ClusterView(clusterId, brokers.known(), view.versions())));
         if (clusterId != null) {
-            known().stream()
-                    .takeWhile(broker -> !thread.isShutdown())
-                    .forEach(broker -> check(broker, clusterId, listed.contains(broker.id())));
+            checkAll(view, clusterId);
         }
+        share(view);
+    }
+
+    private void onOutage() {
+        absences.reset();
+        silences.reset();
+        listener.brokersUnreachable(Map.of());
+    }
+
+    private void checkAll(ClusterView view, String clusterId) {
+        Set<Integer> answering = new TreeSet<>();
+        for (Node broker : served()) {
+            if (!thread.isShutdown() && check(broker, clusterId, view.brokers().containsKey(broker.id()))) {
+                answering.add(broker.id());
+            }
+        }
+        Map<Integer, BrokerAddress> unreachable = new TreeMap<>(view.brokers());
+        unreachable.keySet().retainAll(silences.expired(view.brokers().keySet(), answering, System.nanoTime()));
+        listener.brokersUnreachable(unreachable);
+    }
+
+    /** Muster's own calls avoid an address at which another broker answers, as clients do. */
+    private void share(ClusterView view) {
+        Map<Integer, BrokerAddress> usable = new TreeMap<>(brokers.known());
+        usable.keySet().removeIf(id -> brokers.upstreamOf(id).isEmpty());
+        known.update(view, usable);
     }
 
     private void learn(ClusterView view) {
@@ -179,25 +237,29 @@ public final class BrokerWatch implements AutoCloseable {
             brokers.learn(id, address.host(), address.port());
         });
         brokers.present(view.brokers().keySet());
+        share(view);
         if (!first.isDone()) {
             var unused = brokers.settled().whenComplete((done, failure) -> begin());
         }
     }
 
-    private void check(Node broker, String clusterId, boolean listed) {
+    /** Returns whether anybody answers at the address. */
+    private boolean check(Node broker, String clusterId, boolean listed) {
         try {
-            Optional<String> mismatch = identities.mismatch(broker, clusterId);
+            Optional<String> mismatch = known.ask(broker, one -> identities.mismatch(one, clusterId));
             if (mismatch.isEmpty()) {
                 brokers.unblock(broker.id());
-            } else if (!known().contains(broker)) {
+            } else if (!served().contains(broker)) {
                 LOG.debug("broker {} moved while it was checked", broker.id());
             } else if (listed) {
                 brokers.block(broker.id(), mismatch.get());
             } else {
                 remove(broker.id(), mismatch.get());
             }
+            return true;
         } catch (UpstreamException e) {
             LOG.debug("a broker cannot be checked", e);
+            return false;
         }
     }
 
@@ -209,10 +271,8 @@ public final class BrokerWatch implements AutoCloseable {
         brokers.remove(brokerId);
     }
 
-    private List<Node> known() {
-        return brokers.known().entrySet().stream()
-                .map(one -> new Node(
-                        one.getKey(), one.getValue().host(), one.getValue().port()))
-                .toList();
+    /** The brokers that the gateway stands in for. */
+    private List<Node> served() {
+        return KnownBrokers.nodes(brokers.known());
     }
 }

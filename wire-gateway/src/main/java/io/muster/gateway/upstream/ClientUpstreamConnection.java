@@ -340,9 +340,10 @@ public final class ClientUpstreamConnection {
         }
         State.Connecting connecting = new State.Connecting(new ArrayList<>(List.of(first)));
         state = connecting;
-        ChannelFuture connected = connector.connect(target.get(), new Responses());
-        var unusedReport = connected.addListener(done -> listener.connected(connected));
-        var unused = connected.addListener(done -> connected(connecting, connected));
+        connector.connect(target.get(), Responses::new, attempt -> {
+            listener.connected(attempt);
+            connected(connecting, attempt);
+        });
     }
 
     private void connected(State.Connecting connecting, ChannelFuture connected) {

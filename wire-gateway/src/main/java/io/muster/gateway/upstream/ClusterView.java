@@ -44,13 +44,9 @@ record ClusterView(
     static ClusterView of(Node broker, BrokerSession session) throws UpstreamException {
         MetadataRequestData noTopics =
                 new MetadataRequestData().setTopics(List.of()).setAllowAutoTopicCreation(false);
-        MetadataResponse metadata =
-                (MetadataResponse) session.call(broker, new MetadataRequest.Builder(noTopics), TIMEOUT_MILLIS);
+        MetadataResponse metadata = session.metadata(broker, new MetadataRequest.Builder(noTopics), TIMEOUT_MILLIS);
         ApiVersionsResponse supported =
                 (ApiVersionsResponse) session.call(broker, new ApiVersionsRequest.Builder(), TIMEOUT_MILLIS);
-        if (metadata.brokers().isEmpty()) {
-            throw new UpstreamException("upstream named no broker");
-        }
         return new ClusterView(
                 metadata.clusterId(),
                 metadata.brokers().stream()

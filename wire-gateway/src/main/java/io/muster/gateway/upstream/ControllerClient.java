@@ -1,28 +1,25 @@
 package io.muster.gateway.upstream;
 
 import io.muster.gateway.kafka.TopicCreator;
-import io.muster.gateway.kafka.VirtualBrokers;
 import java.util.List;
+import java.util.Optional;
 import java.util.concurrent.CompletableFuture;
 import java.util.concurrent.RejectedExecutionException;
 import org.apache.kafka.common.Node;
 import org.apache.kafka.common.message.CreateTopicsRequestData;
 import org.apache.kafka.common.protocol.ApiMessage;
 import org.apache.kafka.common.requests.CreateTopicsRequest;
-import org.apache.kafka.common.requests.MetadataRequest;
-import org.apache.kafka.common.requests.MetadataResponse;
 
 /** Sends CreateTopics to the broker that upstream names as its controller, as Muster's own principal. */
 public final class ControllerClient implements TopicCreator, AutoCloseable {
     private static final int CONNECTIONS = 2;
     private static final int TIMEOUT_MILLIS = 5_000;
 
-    private final VirtualBrokers brokers;
+    private final KnownBrokers brokers;
     private final SessionPool sessions;
     private final boolean replacesClients;
 
-    /** @param brokers tells the upstream cluster from another one at a bootstrap address */
-    public ControllerClient(UpstreamConfig config, VirtualBrokers brokers) {
+    public ControllerClient(UpstreamConfig config, KnownBrokers brokers) {
         this.brokers = brokers;
         this.replacesClients = config.shared().contains(UpstreamConfig.SharedRight.INTERNAL_TOPICS);
         this.sessions = new SessionPool(config, "create-topics", CONNECTIONS);
@@ -60,18 +57,8 @@ public final class ControllerClient implements TopicCreator, AutoCloseable {
     }
 
     private Node controller(BrokerSession session) throws UpstreamException {
-        UpstreamException failure = new UpstreamException("upstream has no controller");
-        for (Node broker : session.bootstrap()) {
-            try {
-                MetadataResponse metadata = (MetadataResponse)
-                        session.call(broker, new MetadataRequest.Builder(List.of(), false), TIMEOUT_MILLIS);
-                if (metadata.controller() != null && !brokers.isForeign(metadata.clusterId())) {
-                    return metadata.controller();
-                }
-            } catch (UpstreamException e) {
-                failure = e;
-            }
-        }
-        throw failure;
+        return brokers.askAny(broker -> Optional.ofNullable(brokers.metadata(session, broker, List.of(), TIMEOUT_MILLIS)
+                        .controller())
+                .orElseThrow(() -> new UpstreamException("upstream has no controller")));
     }
 }

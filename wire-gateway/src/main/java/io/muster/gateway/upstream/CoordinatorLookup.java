@@ -1,6 +1,7 @@
 package io.muster.gateway.upstream;
 
 import java.util.HashMap;
+import java.util.Iterator;
 import java.util.List;
 import java.util.Map;
 import java.util.concurrent.CompletableFuture;
@@ -12,7 +13,6 @@ import org.apache.kafka.common.protocol.Errors;
 import org.apache.kafka.common.requests.FindCoordinatorRequest;
 import org.apache.kafka.common.requests.FindCoordinatorRequest.CoordinatorType;
 import org.apache.kafka.common.requests.FindCoordinatorResponse;
-import org.apache.kafka.common.utils.Utils;
 
 /** Finds and remembers which upstream broker coordinates which group. Confined to the network's thread. */
 final class CoordinatorLookup {
@@ -20,17 +20,19 @@ final class CoordinatorLookup {
     private static final int GROUPS_PER_REQUEST = 500;
 
     private final Map<String, Node> known = new HashMap<>();
-    private final List<ConnectionPool> bootstrap;
+    private final Map<Node, ConnectionPool> pools = new HashMap<>();
+    private final BrokerNetwork network;
+    private final KnownBrokers brokers;
     private final BatchedQuery<Coordinator> query;
-    private int answering;
+    private int turn;
 
-    /** @param bootstrapServers {@code host:port} of the brokers to ask */
-    CoordinatorLookup(BrokerNetwork network, List<String> bootstrapServers) {
-        this.bootstrap = bootstrapServers.stream()
-                .map(server -> new Node(-1, Utils.getHost(server), Utils.getPort(server)))
-                .map(broker -> new ConnectionPool(network, broker, 1))
-                .toList();
-        this.query = new BatchedQuery<>(network, GROUPS_PER_REQUEST, groupIds -> ask(groupIds, bootstrap.size()));
+    CoordinatorLookup(BrokerNetwork network, KnownBrokers brokers) {
+        this.network = network;
+        this.brokers = brokers;
+        this.query = new BatchedQuery<>(
+                network,
+                GROUPS_PER_REQUEST,
+                groupIds -> ask(groupIds, brokers.candidates(turn).iterator()));
     }
 
     /** The group's coordinator; fails with {@link UpstreamException} if no broker can be asked or upstream has none. */
@@ -45,19 +47,30 @@ final class CoordinatorLookup {
         known.remove(groupId);
     }
 
-    /** Begins with the broker that answered last: one that is silent costs its time once. */
-    private CompletableFuture<Map<String, Coordinator>> ask(List<String> groupIds, int tries) {
+    private CompletableFuture<Map<String, Coordinator>> ask(List<String> groupIds, Iterator<Node> candidates) {
+        Node broker = candidates.next();
         FindCoordinatorRequestData data = new FindCoordinatorRequestData()
                 .setKeyType(CoordinatorType.GROUP.id())
                 .setCoordinatorKeys(groupIds);
-        return bootstrap
-                .get(answering)
+        return pools.computeIfAbsent(broker, added -> new ConnectionPool(network, added, 1))
                 .call(new FindCoordinatorRequest.Builder(data), TIMEOUT_MILLIS)
-                .thenApply(response -> byGroup((FindCoordinatorResponse) response, groupIds))
+                .thenApply(response -> onAnswer(broker, byGroup((FindCoordinatorResponse) response, groupIds)))
                 .exceptionallyCompose(failure -> {
-                    answering = (answering + 1) % bootstrap.size();
-                    return tries > 1 ? ask(groupIds, tries - 1) : CompletableFuture.failedFuture(failure);
+                    if (!(UpstreamException.unwrap(failure) instanceof UpstreamException)) {
+                        return CompletableFuture.failedFuture(failure);
+                    }
+                    brokers.onFailure(broker);
+                    return candidates.hasNext() ? ask(groupIds, candidates) : CompletableFuture.failedFuture(failure);
                 });
+    }
+
+    /** A broker that is starting or lags knows no coordinator, so the retry goes to another. */
+    private Map<String, Coordinator> onAnswer(Node broker, Map<String, Coordinator> answer) {
+        if (answer.values().stream().allMatch(one -> one.errorCode() == Errors.COORDINATOR_NOT_AVAILABLE.code())) {
+            turn++;
+        }
+        brokers.onAnswer(broker);
+        return answer;
     }
 
     /** Before version 4 the answer is about one group and does not name it. */

@@ -17,7 +17,6 @@ import org.apache.kafka.common.message.ListOffsetsRequestData.ListOffsetsTopic;
 import org.apache.kafka.common.protocol.Errors;
 import org.apache.kafka.common.requests.ListOffsetsRequest;
 import org.apache.kafka.common.requests.ListOffsetsResponse;
-import org.apache.kafka.common.requests.MetadataRequest;
 import org.apache.kafka.common.requests.MetadataResponse;
 import org.slf4j.Logger;
 import org.slf4j.LoggerFactory;
@@ -31,9 +30,11 @@ public final class EndOffsetReader implements PartitionEnds, AutoCloseable {
     /** The limit on queueing and on asking the brokers in turn. After it, the group no longer waits for the answer. */
     private static final long PATIENCE_NANOS = 8_000_000_000L;
 
+    private final KnownBrokers brokers;
     private final SessionPool sessions;
 
-    public EndOffsetReader(UpstreamConfig config) {
+    public EndOffsetReader(UpstreamConfig config, KnownBrokers brokers) {
+        this.brokers = brokers;
         this.sessions = new SessionPool(config, "end-offsets", CONNECTIONS);
     }
 
@@ -43,7 +44,8 @@ public final class EndOffsetReader implements PartitionEnds, AutoCloseable {
         long begin = System.nanoTime();
         try {
             sessions.execute(
-                    session -> answer.complete(ends(session, partitions, begin, EndOffsetReader::warn)), failure -> {
+                    session -> answer.complete(ends(brokers, session, partitions, begin, EndOffsetReader::warn)),
+                    failure -> {
                         LOG.atError().setCause(failure).log("ends of changelogs cannot be read");
                         answer.complete(List.of());
                     });
@@ -65,10 +67,15 @@ public final class EndOffsetReader implements PartitionEnds, AutoCloseable {
      * @param troubles gets the reason of each request that failed
      */
     static List<PartitionEnd> ends(
-            BrokerSession session, Partitions<String> partitions, long begin, Consumer<String> troubles) {
+            KnownBrokers brokers,
+            BrokerSession session,
+            Partitions<String> partitions,
+            long begin,
+            Consumer<String> troubles) {
         MetadataResponse metadata;
         try {
-            metadata = metadata(session, partitions);
+            List<String> topics = new ArrayList<>(partitions.byKey().keySet());
+            metadata = brokers.askAny(broker -> brokers.metadata(session, broker, topics, TIMEOUT_MILLIS));
         } catch (UpstreamException e) {
             troubles.accept(String.valueOf(e.getMessage()));
             return List.of();
@@ -94,21 +101,6 @@ public final class EndOffsetReader implements PartitionEnds, AutoCloseable {
                         false, IsolationLevel.READ_UNCOMMITTED)
                 .setTargetTimes(asked);
         readInto(ends, (ListOffsetsResponse) session.call(leader, request, TIMEOUT_MILLIS));
-    }
-
-    private static MetadataResponse metadata(BrokerSession session, Partitions<String> partitions)
-            throws UpstreamException {
-        UpstreamException last = new UpstreamException("there is no broker to ask");
-        for (Node broker : session.bootstrap()) {
-            try {
-                List<String> topics = new ArrayList<>(partitions.byKey().keySet());
-                return (MetadataResponse)
-                        session.call(broker, new MetadataRequest.Builder(topics, false), TIMEOUT_MILLIS);
-            } catch (UpstreamException e) {
-                last = e;
-            }
-        }
-        throw last;
     }
 
     private static Map<Integer, List<ListOffsetsTopic>> byLeader(

@@ -34,9 +34,11 @@ public final class GroupOffsetReader implements BrokerOffsets, AutoCloseable {
     /** A request that has queued for this long is dropped, so that requests do not pile up while the brokers are silent. */
     private static final long QUEUE_NANOS = TimeUnit.SECONDS.toNanos(5);
 
+    private final KnownBrokers brokers;
     private final SessionPool sessions;
 
-    public GroupOffsetReader(UpstreamConfig config) {
+    public GroupOffsetReader(UpstreamConfig config, KnownBrokers brokers) {
+        this.brokers = brokers;
         this.sessions = new SessionPool(config, "lag", CONNECTIONS);
     }
 
@@ -73,8 +75,7 @@ public final class GroupOffsetReader implements BrokerOffsets, AutoCloseable {
     }
 
     /** The ends are read after the commits, so that no commit is ahead of its end. */
-    private static Reading read(
-            BrokerSession session, Map<TopicPartition, Long> committed, Partitions<String> assigned) {
+    private Reading read(BrokerSession session, Map<TopicPartition, Long> committed, Partitions<String> assigned) {
         Map<String, List<Integer>> byTopic = new HashMap<>();
         committed
                 .keySet()
@@ -84,7 +85,7 @@ public final class GroupOffsetReader implements BrokerOffsets, AutoCloseable {
         List<String> troubles = new ArrayList<>();
         Map<TopicPartition, Long> ends = new HashMap<>();
         if (!all.isEmpty()) {
-            for (PartitionEnd end : EndOffsetReader.ends(session, all, System.nanoTime(), troubles::add)) {
+            for (PartitionEnd end : EndOffsetReader.ends(brokers, session, all, System.nanoTime(), troubles::add)) {
                 ends.put(new TopicPartition(end.topic(), end.partition()), end.offset());
             }
         }
@@ -103,12 +104,12 @@ public final class GroupOffsetReader implements BrokerOffsets, AutoCloseable {
         return offset == null ? OptionalLong.empty() : OptionalLong.of(offset);
     }
 
-    private static Map<TopicPartition, Long> committed(BrokerSession session, String groupId) throws UpstreamException {
+    private Map<TopicPartition, Long> committed(BrokerSession session, String groupId) throws UpstreamException {
         OffsetFetchRequestData allTopics = new OffsetFetchRequestData()
                 .setGroups(List.of(
                         new OffsetFetchRequestGroup().setGroupId(groupId).setTopics(null)));
         OffsetFetchResponseGroup group = ((OffsetFetchResponse) session.call(
-                        coordinator(session, groupId),
+                        brokers.askAny(broker -> coordinator(session, broker, groupId)),
                         OffsetFetchRequest.Builder.forTopicNames(allTopics, false),
                         TIMEOUT_MILLIS))
                 .group(groupId);
@@ -123,24 +124,16 @@ public final class GroupOffsetReader implements BrokerOffsets, AutoCloseable {
         return committed;
     }
 
-    private static Node coordinator(BrokerSession session, String groupId) throws UpstreamException {
-        UpstreamException last = new UpstreamException("there is no broker to ask");
-        for (Node broker : session.bootstrap()) {
-            FindCoordinatorRequestData request = new FindCoordinatorRequestData()
-                    .setKeyType(CoordinatorType.GROUP.id())
-                    .setCoordinatorKeys(List.of(groupId));
-            try {
-                Coordinator found = ((FindCoordinatorResponse)
-                                session.call(broker, new FindCoordinatorRequest.Builder(request), TIMEOUT_MILLIS))
-                        .coordinators()
-                        .get(0);
-                requireNoError(found.errorCode());
-                return new Node(found.nodeId(), found.host(), found.port());
-            } catch (UpstreamException e) {
-                last = e;
-            }
-        }
-        throw last;
+    private static Node coordinator(BrokerSession session, Node broker, String groupId) throws UpstreamException {
+        FindCoordinatorRequestData request = new FindCoordinatorRequestData()
+                .setKeyType(CoordinatorType.GROUP.id())
+                .setCoordinatorKeys(List.of(groupId));
+        Coordinator found = ((FindCoordinatorResponse)
+                        session.call(broker, new FindCoordinatorRequest.Builder(request), TIMEOUT_MILLIS))
+                .coordinators()
+                .get(0);
+        requireNoError(found.errorCode());
+        return new Node(found.nodeId(), found.host(), found.port());
     }
 
     private static void requireNoError(short code) throws UpstreamException {

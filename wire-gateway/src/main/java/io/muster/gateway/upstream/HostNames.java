@@ -1,11 +1,6 @@
 package io.muster.gateway.upstream;
 
-import io.netty.resolver.AddressResolver;
-import io.netty.resolver.AddressResolverGroup;
-import io.netty.resolver.InetNameResolver;
 import io.netty.util.NetUtil;
-import io.netty.util.concurrent.EventExecutor;
-import io.netty.util.concurrent.Promise;
 import java.net.InetAddress;
 import java.net.InetSocketAddress;
 import java.net.UnknownHostException;
@@ -21,12 +16,13 @@ import java.util.concurrent.Executors;
  * Resolves broker host names on dedicated threads, because the JDK blocks for seconds when a name server is silent. Concurrent requests
  * for a name share one look-up. IP addresses resolve immediately. Thread-safe.
  */
-public final class HostNames extends AddressResolverGroup<InetSocketAddress> {
+public final class HostNames implements AutoCloseable {
     private static final int THREADS = 4;
 
     private final ExecutorService threads =
             Executors.newFixedThreadPool(THREADS, UpstreamClaimExecutor.threads("host-names"));
     private final ConcurrentMap<String, CompletableFuture<List<InetAddress>>> asked = new ConcurrentHashMap<>();
+    private final FailureOrder<InetSocketAddress> failures = new FailureOrder<>();
     private final Lookup lookup;
 
     /** A look-up that may block. */
@@ -43,18 +39,27 @@ public final class HostNames extends AddressResolverGroup<InetSocketAddress> {
     }
 
     @Override
-    protected AddressResolver<InetSocketAddress> newResolver(EventExecutor executor) {
-        return new Resolver(executor).asAddressResolver();
-    }
-
-    @Override
     public void close() {
         threads.shutdownNow();
-        super.close();
     }
 
-    /** The addresses of a host; completes on any thread. */
-    CompletableFuture<List<InetAddress>> find(String host) {
+    /** The addresses of a host, in the order in which to try them; never none. Completes on any thread. */
+    CompletableFuture<List<InetSocketAddress>> find(String host, int port) {
+        return find(host).thenApply(addresses -> failures.sort(withPort(addresses, port)));
+    }
+
+    /** Moves an address at which no connection could be made behind the host's others. */
+    void onFailure(InetSocketAddress address) {
+        failures.onFailure(address);
+    }
+
+    static List<InetSocketAddress> withPort(List<InetAddress> addresses, int port) {
+        return addresses.stream()
+                .map(address -> new InetSocketAddress(address, port))
+                .toList();
+    }
+
+    private CompletableFuture<List<InetAddress>> find(String host) {
         if (NetUtil.isValidIpV4Address(host) || NetUtil.isValidIpV6Address(host)) {
             return addressOf(host);
         }
@@ -76,34 +81,6 @@ public final class HostNames extends AddressResolverGroup<InetSocketAddress> {
             return List.of(lookup.all(host));
         } catch (UnknownHostException e) {
             throw new CompletionException(e);
-        }
-    }
-
-    private final class Resolver extends InetNameResolver {
-        Resolver(EventExecutor executor) {
-            super(executor);
-        }
-
-        @Override
-        protected void doResolve(String host, Promise<InetAddress> promise) {
-            var unused = find(host).whenComplete((addresses, failure) -> {
-                if (failure == null) {
-                    promise.trySuccess(addresses.get(0));
-                } else {
-                    promise.tryFailure(failure);
-                }
-            });
-        }
-
-        @Override
-        protected void doResolveAll(String host, Promise<List<InetAddress>> promise) {
-            var unused = find(host).whenComplete((addresses, failure) -> {
-                if (failure == null) {
-                    promise.trySuccess(addresses);
-                } else {
-                    promise.tryFailure(failure);
-                }
-            });
         }
     }
 }

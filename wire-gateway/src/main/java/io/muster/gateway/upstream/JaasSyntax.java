@@ -1,6 +1,7 @@
 package io.muster.gateway.upstream;
 
 import java.util.Map;
+import java.util.Optional;
 import org.apache.kafka.common.KafkaException;
 import org.apache.kafka.common.config.SaslConfigs;
 import org.apache.kafka.common.config.types.Password;
@@ -24,6 +25,16 @@ public final class JaasSyntax {
         } catch (IllegalArgumentException | KafkaException e) {
             return false;
         }
+    }
+
+    /** The class of the login module; empty unless the properties have a well-formed value. */
+    static Optional<String> loginModule(Map<String, String> properties) {
+        return Optional.ofNullable(properties.get(KEY))
+                .filter(text -> isValid(properties))
+                .map(text -> JaasContext.loadClientContext(Map.of(KEY, new Password(text)))
+                        .configurationEntries()
+                        .get(0)
+                        .getLoginModuleName());
     }
 
     /** Whether what follows this beginning of a value is inside quotes. */

@@ -19,9 +19,8 @@ import java.util.concurrent.RejectedExecutionException;
 import java.util.concurrent.ScheduledExecutorService;
 import java.util.concurrent.TimeUnit;
 import java.util.function.Consumer;
+import java.util.stream.Collectors;
 import org.apache.kafka.common.Node;
-import org.apache.kafka.common.requests.MetadataRequest;
-import org.apache.kafka.common.requests.MetadataResponse;
 import org.slf4j.Logger;
 import org.slf4j.LoggerFactory;
 
@@ -54,7 +53,7 @@ public final class TopicPoller implements TopicWatcher, AutoCloseable {
 
     private final BrokerSession session;
     private final BrokerRacks racks = new BrokerRacks();
-    private List<Node> brokers;
+    private final KnownBrokers brokers;
     private int turn;
     private boolean complained;
 
@@ -73,9 +72,9 @@ public final class TopicPoller implements TopicWatcher, AutoCloseable {
     }
 
     /** @param pollIntervalMillis time between two looks at all topics, milliseconds */
-    public TopicPoller(UpstreamConfig config, long pollIntervalMillis) {
+    public TopicPoller(UpstreamConfig config, KnownBrokers brokers, long pollIntervalMillis) {
         this.session = new BrokerSession(config);
-        this.brokers = session.bootstrap();
+        this.brokers = brokers;
         var unused = thread.scheduleWithFixedDelay(
                 guarded(this::pollAll), pollIntervalMillis, pollIntervalMillis, TimeUnit.MILLISECONDS);
     }
@@ -152,7 +151,7 @@ public final class TopicPoller implements TopicWatcher, AutoCloseable {
             run(this::continueRound, 0);
         }
         try {
-            TopicFindings findings = ask(names);
+            TopicFindings findings = ask(names, Set.of());
             watches.values()
                     .forEach(watch ->
                             guarded(() -> watch.reportChanges(names, findings)).run());
@@ -173,7 +172,7 @@ public final class TopicPoller implements TopicWatcher, AutoCloseable {
         }
         watch.reported().forget(names);
         try {
-            watch.report().accept(ask(names).about(names, deleted));
+            watch.report().accept(ask(names, deleted).about(names, deleted));
         } catch (UpstreamException e) {
             complain(e);
             run(() -> poll(lease, names, deleted), RETRY_MILLIS);
@@ -195,34 +194,44 @@ public final class TopicPoller implements TopicWatcher, AutoCloseable {
     }
 
     /** An illegal name is absent without asking: it may not even fit into a request, which would then fail for all names. */
-    private TopicFindings ask(List<String> names) throws UpstreamException {
-        TopicFindings findings = TopicFindings.none();
-        List<String> legal = new ArrayList<>();
-        for (String name : names) {
-            (TopicInfo.isLegalName(name) ? legal : findings.absent()).add(name);
-        }
-        Node broker = brokers.get(Math.floorMod(turn++, brokers.size()));
-        for (int first = 0; first < legal.size(); first += NAMES_PER_REQUEST) {
-            List<String> some = legal.subList(first, Math.min(legal.size(), first + NAMES_PER_REQUEST));
-            findings.add(metadata(broker, some), racks);
-        }
+    private TopicFindings ask(List<String> names, Set<String> deleted) throws UpstreamException {
+        Map<Boolean, List<String>> legal = names.stream().collect(Collectors.partitioningBy(TopicInfo::isLegalName));
+        TopicFindings findings = brokers.askAny(brokers.candidates(turn++), broker -> {
+            TopicFindings first = ask(broker, legal.getOrDefault(true, List.of()));
+            confirmAbsences(first, broker, deleted);
+            return first;
+        });
+        findings.absent().addAll(legal.getOrDefault(false, List.of()));
+        complained = false;
         return findings;
     }
 
-    private MetadataResponse metadata(Node broker, List<String> names) throws UpstreamException {
-        MetadataResponse response;
+    /** A broker that lags denies topics that exist, and groups would lose their partitions. So a second one is asked, if one answers. */
+    private void confirmAbsences(TopicFindings findings, Node asked, Set<String> deleted) {
+        List<String> denied = findings.absent().stream()
+                .filter(name -> !deleted.contains(name))
+                .toList();
+        List<Node> others =
+                brokers.answering().stream().filter(one -> !one.equals(asked)).toList();
+        if (denied.isEmpty() || others.isEmpty()) {
+            return;
+        }
         try {
-            response =
-                    (MetadataResponse) session.call(broker, new MetadataRequest.Builder(names, false), TIMEOUT_MILLIS);
+            TopicFindings second = brokers.askAny(others, broker -> ask(broker, denied));
+            denied.stream().filter(name -> !second.absent().contains(name)).forEach(findings.absent()::remove);
+            findings.present().putAll(second.present());
         } catch (UpstreamException e) {
-            brokers = session.bootstrap();
-            throw e;
+            LOG.debug("no second broker answers", e);
         }
-        if (!response.brokers().isEmpty()) {
-            brokers = List.copyOf(response.brokers());
+    }
+
+    private TopicFindings ask(Node broker, List<String> names) throws UpstreamException {
+        TopicFindings findings = TopicFindings.none();
+        for (int first = 0; first < names.size(); first += NAMES_PER_REQUEST) {
+            List<String> some = names.subList(first, Math.min(names.size(), first + NAMES_PER_REQUEST));
+            findings.add(brokers.metadata(session, broker, some, TIMEOUT_MILLIS), racks);
         }
-        complained = false;
-        return response;
+        return findings;
     }
 
     private void complain(UpstreamException failure) {

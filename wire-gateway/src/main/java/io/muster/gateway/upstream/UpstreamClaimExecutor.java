@@ -40,10 +40,15 @@ public final class UpstreamClaimExecutor implements ClaimExecutor, AutoCloseable
      * @param joinConnections the most connections for first joins, per broker; at least 1
      * @throws IllegalArgumentException if the client properties are unusable
      */
-    public UpstreamClaimExecutor(UpstreamConfig config, int joinConnections) {
+    public UpstreamClaimExecutor(UpstreamConfig config, KnownBrokers known, int joinConnections) {
         this.network = new BrokerNetwork(config);
         this.shared = new BrokerClaims.Shared(network, config.claimName(), new SessionTimeouts(), joinConnections);
-        this.coordinators = new CoordinatorLookup(network, config.bootstrapServers());
+        this.coordinators = new CoordinatorLookup(network, known);
+    }
+
+    /** For a short run, in which nothing follows the brokers. */
+    public UpstreamClaimExecutor(UpstreamConfig config, int joinConnections) {
+        this(config, new KnownBrokers(config), joinConnections);
     }
 
     @Override

@@ -2,6 +2,7 @@ package io.muster.gateway.upstream;
 
 import io.muster.gateway.kafka.BrokerAddress;
 import java.io.IOException;
+import java.net.InetAddress;
 import java.net.InetSocketAddress;
 import java.net.Socket;
 import java.net.UnknownHostException;
@@ -36,11 +37,12 @@ public final class UpstreamProbe {
     }
 
     /**
-     * Checks the types and values of the client properties. Opens no connection.
+     * Checks the types and values of the client properties, and loads the classes that they name. Opens no connection.
      *
      * @throws IllegalArgumentException with one line, if Kafka's client refuses one
      */
     public static void checkProperties(UpstreamConfig config) {
+        PluginClasses.check(config);
         Map<String, Object> properties = new HashMap<>(config.clientProperties());
         properties.put(AdminClientConfig.BOOTSTRAP_SERVERS_CONFIG, config.bootstrapServers());
         try {
@@ -51,7 +53,7 @@ public final class UpstreamProbe {
     }
 
     /**
-     * Asks one address for its cluster, as Muster's own principal. Blocks for up to ten seconds.
+     * Asks one address for its cluster, as Muster's own principal. Blocks for up to ten seconds per IP address.
      *
      * @param address {@code host:port}
      * @throws IllegalArgumentException with one line, if no client can be made with the properties
@@ -60,7 +62,7 @@ public final class UpstreamProbe {
         UpstreamConfig only =
                 new UpstreamConfig(List.of(address), config.clusterName(), config.clientProperties(), config.shared());
         try (BrokerSession session = new BrokerSession(only)) {
-            Node broker = session.bootstrap().get(0);
+            Node broker = new KnownBrokers(only).bootstrap().get(0);
             ClusterView view = ClusterView.of(broker, session);
             Map<Integer, String> brokers = new TreeMap<>();
             view.brokers().forEach((id, each) -> brokers.put(id, addressOf(each)));
@@ -79,14 +81,23 @@ public final class UpstreamProbe {
         if (cause instanceof AuthenticationException) {
             return String.valueOf(cause.getMessage());
         }
-        try (Socket socket = new Socket()) {
-            socket.connect(
-                    new InetSocketAddress(Utils.getHost(address), Utils.getPort(address)), ClusterView.TIMEOUT_MILLIS);
-            return "it accepts connections, but does not answer as a broker; check security.protocol in upstream.properties";
+        try {
+            return troubleOf(InetAddress.getAllByName(Utils.getHost(address)), Utils.getPort(address));
         } catch (UnknownHostException e) {
             return "the host name is unknown";
-        } catch (IOException e) {
-            return String.valueOf(e.getMessage());
         }
+    }
+
+    private static String troubleOf(InetAddress[] addresses, int port) {
+        String trouble = "";
+        for (InetAddress address : addresses) {
+            try (Socket socket = new Socket()) {
+                socket.connect(new InetSocketAddress(address, port), ClusterView.TIMEOUT_MILLIS);
+                return "it accepts connections, but does not answer as a broker; check security.protocol in upstream.properties";
+            } catch (IOException e) {
+                trouble = String.valueOf(e.getMessage());
+            }
+        }
+        return trouble;
     }
 }

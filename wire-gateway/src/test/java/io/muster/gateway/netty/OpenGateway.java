@@ -8,6 +8,7 @@ import io.micrometer.core.instrument.simple.SimpleMeterRegistry;
 import io.muster.core.CoordinatorConfig;
 import io.muster.gateway.coordinator.Coordinator;
 import io.muster.gateway.metrics.Meters;
+import io.muster.gateway.upstream.KnownBrokers;
 import io.muster.gateway.upstream.UpstreamConfig;
 import io.muster.testing.TestPorts;
 import java.io.IOException;
@@ -44,9 +45,11 @@ final class OpenGateway implements AutoCloseable {
     static OpenGateway at(int basePort, StandInBroker broker, Coordinator groups, UnaryOperator<GatewayConfig> changed)
             throws Exception {
         AtomicLong loopNanos = new AtomicLong();
+        UpstreamConfig upstream = new UpstreamConfig(List.of("127.0.0.1:" + broker.port()), "test", Map.of());
         Gateway gateway = new Gateway(
                 changed.apply(GatewayConfig.of("127.0.0.1", "127.0.0.1", basePort)),
-                new UpstreamConfig(List.of("127.0.0.1:" + broker.port()), "test", Map.of()),
+                upstream,
+                new KnownBrokers(upstream),
                 groups,
                 CoordinatorConfig.defaults("test"),
                 loopNanos::get);

@@ -34,7 +34,6 @@ class BrokerSessionTest {
 
             // Then
             assertThat(error).isEqualTo(Errors.REBALANCE_IN_PROGRESS);
-            assertThat(session.bootstrap()).extracting(Node::port).containsExactly(broker.port());
         }
     }
 

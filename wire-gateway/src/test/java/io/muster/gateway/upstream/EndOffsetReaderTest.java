@@ -33,8 +33,7 @@ class EndOffsetReaderTest {
     void leaderThatFails_costsItsOwnPartitionsOnly() throws Exception {
         // Given
         try (StandInBroker broker = new StandInBroker();
-                EndOffsetReader reader = new EndOffsetReader(
-                        new UpstreamConfig(List.of("127.0.0.1:" + broker.port()), "test", Map.of()))) {
+                EndOffsetReader reader = reader(broker)) {
             broker.answers(ApiKeys.METADATA, request -> Optional.of(metadata(broker.port())));
             broker.answers(ApiKeys.LIST_OFFSETS, EndOffsetReaderTest::ends);
 
@@ -45,6 +44,11 @@ class EndOffsetReaderTest {
             // Then
             assertThat(ends).containsExactly(new PartitionEnd("log", 1, 101), new PartitionEnd("log", 2, 102));
         }
+    }
+
+    private static EndOffsetReader reader(StandInBroker broker) {
+        UpstreamConfig config = new UpstreamConfig(List.of("127.0.0.1:" + broker.port()), "test", Map.of());
+        return new EndOffsetReader(config, new KnownBrokers(config));
     }
 
     /** The broker with the lower id, which is asked first, leads partition 0 and refuses connections. */

@@ -2,22 +2,19 @@ package io.muster.gateway.upstream;
 
 import static org.assertj.core.api.Assertions.assertThat;
 
-import io.netty.util.concurrent.DefaultEventExecutor;
-import io.netty.util.concurrent.EventExecutor;
-import io.netty.util.concurrent.Future;
 import java.net.InetAddress;
 import java.net.InetSocketAddress;
 import java.net.UnknownHostException;
 import java.util.Queue;
 import java.util.concurrent.ConcurrentLinkedQueue;
 import java.util.concurrent.CountDownLatch;
+import java.util.concurrent.Future;
 import java.util.concurrent.TimeUnit;
 import org.junit.jupiter.api.AfterEach;
 import org.junit.jupiter.api.Test;
 
 /** Names of brokers while the name server does not answer. */
 class HostNamesTest {
-    private final EventExecutor loop = new DefaultEventExecutor();
     private final CountDownLatch nameServer = new CountDownLatch(1);
     private final Queue<String> asked = new ConcurrentLinkedQueue<>();
     private final HostNames names = new HostNames(this::ask);
@@ -26,7 +23,6 @@ class HostNamesTest {
     void stop() {
         nameServer.countDown();
         names.close();
-        var unused = loop.shutdownGracefully(0, 0, TimeUnit.SECONDS);
     }
 
     @Test
@@ -56,7 +52,7 @@ class HostNamesTest {
     }
 
     private Future<InetSocketAddress> resolve(String host) {
-        return names.getResolver(loop).resolve(InetSocketAddress.createUnresolved(host, 9092));
+        return names.find(host, 9092).thenApply(addresses -> addresses.get(0));
     }
 
     private InetAddress[] ask(String host) throws UnknownHostException {

@@ -184,8 +184,8 @@ class TopicPollerTest {
     }
 
     private TopicPoller poller(long intervalMillis) {
-        return new TopicPoller(
-                new UpstreamConfig(List.of("127.0.0.1:" + broker.port()), "test", Map.of()), intervalMillis);
+        UpstreamConfig config = new UpstreamConfig(List.of("127.0.0.1:" + broker.port()), "test", Map.of());
+        return new TopicPoller(config, new KnownBrokers(config), intervalMillis);
     }
 
     private Optional<ApiMessage> metadata(KafkaRequest request) throws IOException {

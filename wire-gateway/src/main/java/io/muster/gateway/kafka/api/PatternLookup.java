@@ -72,7 +72,11 @@ final class PatternLookup {
         return LOG.atWarn().addKeyValue("groupId", groupId);
     }
 
+    /** A broker that has not heard from its controller yet lists no broker and no topic. */
     private static List<String> namesIn(MetadataResponseData answer) {
+        if (answer.brokers().isEmpty()) {
+            throw new IllegalStateException("the broker has no metadata yet");
+        }
         return answer.topics().stream()
                 .filter(topic -> topic.errorCode() == Errors.NONE.code())
                 .map(MetadataResponseTopic::name)
