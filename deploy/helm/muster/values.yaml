@@ -59,6 +59,11 @@ extraEnv: []
 extraVolumes: []
 extraVolumeMounts: []
 
+# For further jars, such as a login module: mount a volume at /opt/muster/plugins, and let one of these fill it.
+extraInitContainers: []
+# An existing service account, for a login module that uses the pod's identity in a cloud.
+serviceAccountName: ""
+
 # Both need the Prometheus operator. Its selectors may ask for labels.
 serviceMonitor:
   enabled: false

@@ -10,7 +10,7 @@ spec:
   replicas: {{ .Values.replicas }}
   # The first start needs all nodes, and no node is ready without a majority. Updates still roll one by one.
   podManagementPolicy: Parallel
-  # Time for a restarted node to catch up before the next one stops.
+  # Time for clients to return to a restarted node before the next one stops.
   minReadySeconds: 10
   selector:
     matchLabels: {{- include "muster.selector" . | nindent 6 }}
@@ -20,6 +20,9 @@ spec:
       {{- $checksum := dict "checksum/config" (print (toYaml .Values.config) (join "," .Values.racks) | sha256sum) }}
       annotations: {{- merge $checksum .Values.podAnnotations | toYaml | nindent 8 }}
     spec:
+      {{- with .Values.serviceAccountName }}
+      serviceAccountName: {{ quote . }}
+      {{- end }}
       automountServiceAccountToken: false
       enableServiceLinks: false
       terminationGracePeriodSeconds: {{ .Values.terminationGracePeriodSeconds }}
@@ -66,6 +69,9 @@ spec:
             - {name: tls-secret, mountPath: /etc/muster/tls-secret, readOnly: true}
             - {name: tls, mountPath: /etc/muster/tls}
             - {name: data, mountPath: /var/lib/muster}
+        {{- with .Values.extraInitContainers }}
+        {{- toYaml . | nindent 8 }}
+        {{- end }}
       containers:
         - name: muster
           image: {{ include "muster.image" . | quote }}
@@ -100,8 +106,9 @@ spec:
             periodSeconds: 10
             timeoutSeconds: 5
             failureThreshold: 6
+          # Updates and drains wait for a pod that is catching up or that alone misses the brokers, but not for a Kafka outage.
           readinessProbe:
-            httpGet: {path: /readyz, port: monitoring}
+            httpGet: {path: "/readyz?exclude=outage", port: monitoring}
             periodSeconds: 5
             timeoutSeconds: 3
             failureThreshold: 3

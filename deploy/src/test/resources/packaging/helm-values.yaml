@@ -25,7 +25,9 @@ topologySpreadConstraints:
 podAnnotations: {team: streams}
 podLabels: {tier: data}
 extraEnv: [{name: KAFKA_PASSWORD, valueFrom: {secretKeyRef: {name: muster-user, key: password}}}]
-extraVolumes: [{name: listener, secret: {secretName: listener}}]
-extraVolumeMounts: [{name: listener, mountPath: /etc/muster/listener}]
+extraVolumes: [{name: listener, secret: {secretName: listener}}, {name: plugins, emptyDir: {}}]
+extraVolumeMounts: [{name: listener, mountPath: /etc/muster/listener}, {name: plugins, mountPath: /opt/muster/plugins}]
+extraInitContainers: [{name: login, image: images.example.com/login, volumeMounts: [{name: plugins, mountPath: /plugins}]}]
+serviceAccountName: muster
 serviceMonitor: {enabled: true, interval: 30s, labels: {release: prometheus}}
 prometheusRule: {enabled: true, labels: {release: prometheus}}

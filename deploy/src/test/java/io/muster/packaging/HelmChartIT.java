@@ -63,6 +63,7 @@ class HelmChartIT {
                         .getMatchLabels());
         Container container = pod.getSpec().getContainers().get(0);
         assertThat(container.getImage()).isEqualTo("muster:" + Built.VERSION);
+        assertThat(container.getReadinessProbe().getHttpGet().getPath()).isEqualTo("/readyz?exclude=outage");
         CommandRun.commandLine().parseArgs(container.getArgs().toArray(String[]::new));
 
         Map<String, String> files = read(chart, Secret.class).getStringData();
@@ -90,6 +91,13 @@ class HelmChartIT {
                         .get(0)
                         .getEnv())
                 .anyMatch(variable -> variable.getName().equals("KAFKA_PASSWORD"));
+        assertThat(read(chart, StatefulSet.class)
+                        .getSpec()
+                        .getTemplate()
+                        .getSpec()
+                        .getInitContainers())
+                .extracting(Container::getName)
+                .containsExactly("prepare", "login");
         assertThat(read(chart, Service.class).getMetadata().getLabels())
                 .containsAllEntriesOf(read(chart, ServiceMonitor.class)
                         .getSpec()
