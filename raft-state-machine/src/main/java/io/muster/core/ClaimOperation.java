@@ -1,6 +1,9 @@
 package io.muster.core;
 
+import java.util.Collections;
 import java.util.List;
+import java.util.SortedMap;
+import java.util.TreeMap;
 
 /** A request to the upstream cluster that acquires, keeps or releases the claim, which is Muster's own member in a group. */
 public sealed interface ClaimOperation {
@@ -63,8 +66,19 @@ public sealed interface ClaimOperation {
      * Replaces our static member by a JoinGroup with its instance id and an empty member id. Reports {@link ClaimOutcome.Fenced}.
      *
      * @param replaced the identity that becomes invalid; it also matches a report to this fence
+     * @param partitionCounts by topic, what the claim's assignment shall name; empty to leave the assignment as it is
      */
-    record Fence(ClaimIdentity replaced, int sessionTimeoutMillis) implements ClaimOperation {
+    record Fence(ClaimIdentity replaced, int sessionTimeoutMillis, SortedMap<String, Integer> partitionCounts)
+            implements ClaimOperation {
+        public Fence {
+            partitionCounts = Collections.unmodifiableSortedMap(new TreeMap<>(partitionCounts));
+        }
+
+        /** Leaves the claim's assignment as it is. */
+        public Fence(ClaimIdentity replaced, int sessionTimeoutMillis) {
+            this(replaced, sessionTimeoutMillis, Collections.emptySortedMap());
+        }
+
         @Override
         public <T> T accept(Handler<T> handler) {
             return handler.on(this);

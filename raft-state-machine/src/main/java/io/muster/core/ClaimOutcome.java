@@ -41,11 +41,28 @@ public sealed interface ClaimOutcome {
      * Every commit with an older identity is refused from now on.
      *
      * @param inPlace whether this replaced an existing member of ours; if not, other clients could have joined before
+     * @param ownRebalances how many of the latest generations the claim began itself, without leaving the group
+     * @param assigned whether the claim's assignment names the partitions that the fence asked for
      */
-    record Fenced(ClaimIdentity identity, boolean inPlace) implements ClaimOutcome {
+    record Fenced(ClaimIdentity identity, boolean inPlace, int ownRebalances, boolean assigned)
+            implements ClaimOutcome {
+        /** The fence needed no rebalance. */
+        public Fenced(ClaimIdentity identity, boolean inPlace) {
+            this(identity, inPlace, 0, true);
+        }
+
         /** Our member was replaced. */
         public Fenced(ClaimIdentity identity) {
             this(identity, true);
+        }
+
+        /**
+         * Whether the claim has been in the group ever since {@code earlier} was issued. Joins and leaves raise the generation; a static
+         * replacement does not. A replacement alone proves nothing: a late fence of ours may have recreated our member after others left.
+         */
+        public boolean continues(ClaimIdentity earlier) {
+            int rebalances = identity.generation() - earlier.generation();
+            return inPlace && rebalances >= 0 && rebalances <= ownRebalances;
         }
     }
 

@@ -115,7 +115,8 @@ public record LeaderMemory(
      * @param firstJoin how far the first join has come
      * @param deletion admission id of the offset deletion for which the claim stepped aside
      * @param retryArmed whether nothing is asked of upstream before the retry timer fires
-     * @param releaseArmed whether the timer runs after which an empty group is given up
+     * @param release how giving up an empty group stands
+     * @param listing what the brokers show as the claim's partitions
      * @param trouble what went wrong lately
      */
     public record ClaimProgress(
@@ -124,10 +125,18 @@ public record LeaderMemory(
             FirstJoin firstJoin,
             Optional<String> deletion,
             boolean retryArmed,
-            boolean releaseArmed,
+            ClaimRelease release,
+            ClaimListing listing,
             ClaimTrouble trouble) {
         public static final ClaimProgress IDLE = new ClaimProgress(
-                Optional.empty(), Wanted.NOTHING, FirstJoin.NONE, Optional.empty(), false, false, ClaimTrouble.NONE);
+                Optional.empty(),
+                Wanted.NOTHING,
+                FirstJoin.NONE,
+                Optional.empty(),
+                false,
+                ClaimRelease.NONE,
+                ClaimListing.NONE,
+                ClaimTrouble.NONE);
 
         /** What a claim needs of upstream. */
         public enum Wanted {
@@ -139,17 +148,17 @@ public record LeaderMemory(
 
         public ClaimProgress started(ClaimOperation next) {
             return new ClaimProgress(
-                    Optional.of(next), Wanted.NOTHING, firstJoin, deletion, retryArmed, releaseArmed, trouble);
+                    Optional.of(next), Wanted.NOTHING, firstJoin, deletion, retryArmed, release, listing, trouble);
         }
 
         /** Nothing is under way any more. */
         public ClaimProgress ended() {
             return new ClaimProgress(
-                    Optional.empty(), wanted, firstJoin.ended(), deletion, retryArmed, releaseArmed, trouble);
+                    Optional.empty(), wanted, firstJoin.ended(), deletion, retryArmed, release, listing, trouble);
         }
 
         public ClaimProgress wanting(Wanted next) {
-            return new ClaimProgress(operation, next, firstJoin, deletion, retryArmed, releaseArmed, trouble);
+            return new ClaimProgress(operation, next, firstJoin, deletion, retryArmed, release, listing, trouble);
         }
 
         public boolean locked() {
@@ -157,23 +166,72 @@ public record LeaderMemory(
         }
 
         public ClaimProgress withFirstJoin(FirstJoin next) {
-            return new ClaimProgress(operation, wanted, next, deletion, retryArmed, releaseArmed, trouble);
+            return new ClaimProgress(operation, wanted, next, deletion, retryArmed, release, listing, trouble);
         }
 
         public ClaimProgress withDeletion(Optional<String> next) {
-            return new ClaimProgress(operation, wanted, firstJoin, next, retryArmed, releaseArmed, trouble);
+            return new ClaimProgress(operation, wanted, firstJoin, next, retryArmed, release, listing, trouble);
         }
 
         public ClaimProgress withRetryArmed(boolean next) {
-            return new ClaimProgress(operation, wanted, firstJoin, deletion, next, releaseArmed, trouble);
+            return new ClaimProgress(operation, wanted, firstJoin, deletion, next, release, listing, trouble);
+        }
+
+        /** Whether the timer runs after which an empty group is given up. */
+        public boolean releaseArmed() {
+            return release.armed();
         }
 
         public ClaimProgress withReleaseArmed(boolean next) {
-            return new ClaimProgress(operation, wanted, firstJoin, deletion, retryArmed, next, trouble);
+            return withRelease(new ClaimRelease(next, release.brief(), release.retainedFromMillis()));
+        }
+
+        public ClaimProgress withRelease(ClaimRelease next) {
+            return new ClaimProgress(operation, wanted, firstJoin, deletion, retryArmed, next, listing, trouble);
+        }
+
+        public ClaimProgress withListing(ClaimListing next) {
+            return new ClaimProgress(operation, wanted, firstJoin, deletion, retryArmed, release, next, trouble);
         }
 
         public ClaimProgress withTrouble(ClaimTrouble next) {
-            return new ClaimProgress(operation, wanted, firstJoin, deletion, retryArmed, releaseArmed, next);
+            return new ClaimProgress(operation, wanted, firstJoin, deletion, retryArmed, release, listing, next);
+        }
+    }
+
+    /**
+     * How giving up the claim of an empty group stands.
+     *
+     * @param armed whether the timer runs after which the group is given up
+     * @param brief whether the claim is taken only to restart the brokers' offset retention
+     * @param retainedFromMillis when the claim last left, or tried to restart the retention
+     */
+    public record ClaimRelease(boolean armed, boolean brief, long retainedFromMillis) {
+        public static final ClaimRelease NONE = new ClaimRelease(false, false, NEVER);
+    }
+
+    /**
+     * What the brokers show as the claim's assignment. The maps are immutable, and not copied.
+     *
+     * @param partitionCounts by topic; empty if unknown
+     * @param comparedWith the group's topic basis when the two were last compared
+     */
+    public record ClaimListing(
+            SortedMap<String, Integer> partitionCounts, SortedMap<String, TopicInfo> comparedWith, Update update) {
+        public static final ClaimListing NONE =
+                new ClaimListing(Collections.emptySortedMap(), Collections.emptySortedMap(), Update.IDLE);
+
+        /** How far an update has come. */
+        public enum Update {
+            IDLE,
+            /** The claim's heartbeat is brought forward for it. */
+            DUE,
+            /** A fence is under way for its sake only. */
+            SENT
+        }
+
+        public ClaimListing at(Update next) {
+            return new ClaimListing(partitionCounts, comparedWith, next);
         }
     }
 

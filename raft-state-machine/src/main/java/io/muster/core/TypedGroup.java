@@ -51,4 +51,9 @@ public interface TypedGroup {
 
     /** The topics whose existence or partition count matters to the group. */
     SortedSet<String> topicsOfInterest();
+
+    /** Those of {@link #topicsOfInterest} for which the members commit offsets. */
+    default SortedSet<String> consumedTopics() {
+        return topicsOfInterest();
+    }
 }

@@ -6,6 +6,7 @@ import io.muster.core.ClaimOperation;
 import io.muster.core.ClaimOutcome;
 import io.muster.core.OffsetsDigest;
 import io.muster.rpc.proto.Wire;
+import java.util.TreeMap;
 
 /** Translates what a node asks of the upstream claim, and what came of it. */
 public final class ClaimCodec {
@@ -38,7 +39,8 @@ public final class ClaimCodec {
         public Wire.ClaimOperation.Builder on(ClaimOperation.Fence fence) {
             return message.setFence(Wire.ClaimOperation.Fence.newBuilder()
                     .setReplaced(ValueCodec.encode(fence.replaced()))
-                    .setSessionTimeoutMillis(fence.sessionTimeoutMillis()));
+                    .setSessionTimeoutMillis(fence.sessionTimeoutMillis())
+                    .putAllPartitionCounts(fence.partitionCounts()));
         }
 
         @Override
@@ -101,7 +103,8 @@ public final class ClaimCodec {
             case FENCE ->
                 new ClaimOperation.Fence(
                         ValueCodec.decode(message.getFence().getReplaced()),
-                        message.getFence().getSessionTimeoutMillis());
+                        message.getFence().getSessionTimeoutMillis(),
+                        new TreeMap<>(message.getFence().getPartitionCountsMap()));
             case HEARTBEAT ->
                 new ClaimOperation.Heartbeat(
                         ValueCodec.decode(message.getHeartbeat().getIdentity()));
@@ -161,7 +164,9 @@ public final class ClaimCodec {
         } else if (outcome instanceof ClaimOutcome.Fenced fenced) {
             message.setFenced(Wire.ClaimOutcome.Fenced.newBuilder()
                     .setIdentity(ValueCodec.encode(fenced.identity()))
-                    .setInPlace(fenced.inPlace()));
+                    .setInPlace(fenced.inPlace())
+                    .setOwnRebalances(fenced.ownRebalances())
+                    .setAssigned(fenced.assigned()));
         } else if (outcome instanceof ClaimOutcome.HeartbeatOk) {
             message.setHeartbeatOk(NOTHING);
         } else if (outcome instanceof ClaimOutcome.Left) {
@@ -201,7 +206,9 @@ public final class ClaimCodec {
             case FENCED ->
                 new ClaimOutcome.Fenced(
                         ValueCodec.decode(message.getFenced().getIdentity()),
-                        message.getFenced().getInPlace());
+                        message.getFenced().getInPlace(),
+                        message.getFenced().getOwnRebalances(),
+                        message.getFenced().getAssigned());
             case HEARTBEAT_OK -> new ClaimOutcome.HeartbeatOk();
             case LEFT -> new ClaimOutcome.Left();
             case ABSENT -> new ClaimOutcome.Absent();

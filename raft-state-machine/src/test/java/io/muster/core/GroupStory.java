@@ -267,10 +267,18 @@ public final class GroupStory {
         }
         waiting.clear();
         decision.waiting().forEach(index -> waiting.add(arrivals.get(index)));
-        decision.timers().forEach(this::change);
+        decision.timers().stream()
+                .filter(change -> !bringsClaimForward(decision, change))
+                .forEach(this::change);
         decision.effects().forEach(this::start);
         reusable.check(group, context(memory), arrivals);
         return new Scene(arrivals, decision);
+    }
+
+    /** The fence that lists a group's partitions at the brokers would be part of every story. ListedPartitionsTest has it. */
+    private static boolean bringsClaimForward(Decision decision, TimerChange change) {
+        return change.key().kind() == TimerKey.Kind.CLAIM_HEARTBEAT
+                && decision.memory().claim().listing().update() == LeaderMemory.ClaimListing.Update.DUE;
     }
 
     private DecisionContext context(LeaderMemory remembered) {

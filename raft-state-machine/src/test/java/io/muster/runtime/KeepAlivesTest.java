@@ -30,6 +30,7 @@ final class KeepAlivesTest {
     void becomeQuiet() {
         shard.lead();
         epoch = shard.joined("g", "m").memberEpoch();
+        shard.runUntilFenced("g");
         assertThat(keepAlive()).isEqualTo(keepAlive());
         assertThat(reused()).isEqualTo(1);
     }

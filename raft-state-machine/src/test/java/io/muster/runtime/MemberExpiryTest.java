@@ -156,6 +156,8 @@ final class MemberExpiryTest {
     void memberThatMissesEveryOtherHeartbeat_writesNothing() {
         shard.lead();
         int epoch = shard.joined("g", "m").memberEpoch();
+        shard.runUntilFenced("g");
+        shard.ask(beat("g", "m", epoch));
         int entries = shard.entries();
 
         for (int i = 0; i < 10; i++) {

@@ -415,6 +415,12 @@ final class ShardFixture implements ReplicatedLog, TimerService, AppliedGroups, 
         return fenced;
     }
 
+    /** Lets a new group come to rest: soon after its first join, one fence assigns its partitions to the claim. */
+    void runUntilFenced(String groupId) {
+        run(3_000);
+        assertThat(fenced).containsOnlyOnce(groupId);
+    }
+
     /** Looks find nothing of any group from now on. */
     void expireOffsets() {
         offsetsExpired = true;

@@ -141,6 +141,7 @@ final class ShardLeaderTest {
     void tenThousandHeartbeatsThatChangeNothing_addNothingToTheLog() {
         shard.lead();
         int epoch = shard.joined("g", "m").memberEpoch();
+        shard.runUntilFenced("g");
         int entries = shard.entries();
 
         for (int i = 0; i < 10_000; i++) {

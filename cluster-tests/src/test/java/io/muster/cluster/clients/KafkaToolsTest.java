@@ -16,6 +16,8 @@ import java.util.concurrent.ExecutorService;
 import java.util.concurrent.Executors;
 import java.util.concurrent.Future;
 import java.util.concurrent.atomic.AtomicBoolean;
+import org.apache.kafka.clients.admin.Admin;
+import org.apache.kafka.clients.admin.ConsumerGroupDescription;
 import org.apache.kafka.clients.consumer.KafkaShareConsumer;
 import org.apache.kafka.common.serialization.StringDeserializer;
 import org.awaitility.Awaitility;
@@ -123,6 +125,28 @@ class KafkaToolsTest {
                 .startsWith("GROUP CONSUMER-ID HOST CLIENT-ID #PARTITIONS CURRENT-EPOCH CURRENT-ASSIGNMENT"
                         + " TARGET-EPOCH TARGET-ASSIGNMENT")
                 .containsPattern(READERS + " \\S+ /127.0.0.1 \\S+ 1 2 tools-numbers:0 2 tools-numbers:0");
+    }
+
+    @Test
+    void lagExporters_thatAskTheBrokers_findTheConsumedPartitions() {
+        try (Admin brokers =
+                Admin.create(Map.of("bootstrap.servers", KAFKA.brokers().bootstrap()))) {
+            awaitAssigned(brokers, READERS, "tools-numbers-0");
+            awaitAssigned(brokers, COPIER, "tools-numbers-0");
+        }
+    }
+
+    private static void awaitAssigned(Admin brokers, String group, String... partitions) {
+        Awaitility.await()
+                .atMost(LIMIT)
+                .untilAsserted(() -> assertThat(brokers.describeConsumerGroups(List.of(group))
+                                .all()
+                                .get()
+                                .values())
+                        .flatMap(ConsumerGroupDescription::members)
+                        .flatMap(member -> member.assignment().topicPartitions())
+                        .map(Object::toString)
+                        .containsExactlyInAnyOrder(partitions));
     }
 
     @Test

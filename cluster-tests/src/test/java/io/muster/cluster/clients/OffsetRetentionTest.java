@@ -42,6 +42,9 @@ class OffsetRetentionTest {
               emptyGroupCheckInterval: 1s
             """;
     private static final String UNCLAIMED = "unclaimed";
+    private static final String STOPPED = "stopped";
+    private static final String RESET = "reset";
+    private static final Duration RESET_AFTER = Duration.ofSeconds(30);
     private static final List<String> LIVE = List.of("idle", "taken-over", "exactly-once");
 
     private KafkaBrokers brokers;
@@ -86,12 +89,26 @@ class OffsetRetentionTest {
             Map<String, Map<TopicPartition, Long>> before = offsets();
 
             // When
+            runOnce(RESET, topic);
+            runOnce(STOPPED, topic);
+            long resetAtNanos = System.nanoTime() + RESET_AFTER.toNanos();
             admin.alterConsumerGroupOffsets(UNCLAIMED, Map.of(partition("in", 0), new OffsetAndMetadata(3)))
                     .all()
                     .get();
+            Awaitility.await().atMost(RETENTION_LIMIT).until(() -> System.nanoTime() - resetAtNanos > 0);
+            try (Admin throughMuster = Admin.create(Map.of("bootstrap.servers", muster.bootstrap()))) {
+                throughMuster
+                        .alterConsumerGroupOffsets(RESET, Map.of(partition("in", 0), new OffsetAndMetadata(3)))
+                        .all()
+                        .get();
+            }
             awaitExpiry(UNCLAIMED, () -> takenOver.commit().get());
+            awaitExpiry(STOPPED, () -> null);
 
             // Then
+            assertThat(offsets(RESET))
+                    .as("kept for a retention after the reset")
+                    .containsValue(3L);
             assertThat(before.get("taken-over")).containsKeys(partition("two", 0), partition("two", 1));
             assertThat(offsets())
                     .isEqualTo(before)
@@ -107,6 +124,14 @@ class OffsetRetentionTest {
                     .atMost(Duration.ofSeconds(30))
                     .pollInterval(Duration.ofMillis(500))
                     .until(() -> throughMuster.listGroups().all().get().isEmpty());
+        }
+    }
+
+    private void runOnce(String group, NumberedTopic topic) throws ExecutionException, InterruptedException {
+        try (Copier member = new Copier(muster.bootstrap(), group, topic.name())) {
+            member.join();
+            member.read(1).get();
+            member.commit().get();
         }
     }
 

@@ -109,6 +109,7 @@ class InterruptedMigrationTest {
 
             // Then
             awaitOnTheBroker(run, List.of(CLAIM));
+            awaitAssignedClaims(run);
 
             // When
             interrupt(run, DOWNGRADE, fault, group -> group.downgrade(0));
@@ -157,6 +158,18 @@ class InterruptedMigrationTest {
                 brokers.kill(0);
                 brokers.restart(0);
             }
+        }
+    }
+
+    /** The join and sync that assign a claim its partitions would otherwise be taken for steps of the downgrade. */
+    private static void awaitAssignedClaims(MigrationRun run) {
+        List<String> ids = run.groups().stream().map(MigratingGroup::id).toList();
+        try (Admin admin = Admin.create(Map.of("bootstrap.servers", brokers.bootstrap()))) {
+            await().atMost(LIMIT)
+                    .until(() -> admin.describeConsumerGroups(ids).all().get().values().stream()
+                            .flatMap(group -> group.members().stream())
+                            .noneMatch(claim ->
+                                    claim.assignment().topicPartitions().isEmpty()));
         }
     }
 

@@ -157,6 +157,8 @@ public final class ClaimLogic implements ClaimRules {
         if (progress.operation().isEmpty() && !progress.retryArmed()) {
             startWanted(draft);
         }
+        ListedPartitions.follow(draft);
+        OffsetRetention.follow(draft);
         Progress.keepReleaseTimer(draft, isIdle(draft));
     }
 
@@ -167,11 +169,13 @@ public final class ClaimLogic implements ClaimRules {
 
     /**
      * A new leader does not know which commits are in flight, so it fences. The fence also shows whether the claim still
-     * stands. Afterwards, and for an empty group, a heartbeat is enough.
+     * stands. Afterwards, and for an empty group, a heartbeat is enough, unless the claim's assignment is out of date.
      */
     private static void renew(GroupDraft draft, Claim.Held held) {
         if (hasMembers(draft) && !draft.memory().commits().known()) {
             Progress.want(draft, Wanted.FENCE);
+        } else if (ListedPartitions.areOutdated(draft)) {
+            ListedPartitions.update(draft, held);
         } else {
             Progress.start(draft, new ClaimOperation.Heartbeat(held.identity()));
         }
@@ -220,7 +224,7 @@ public final class ClaimLogic implements ClaimRules {
             Progress.start(draft, new ClaimOperation.Leave(held.identity(), successors));
         } else if (wanted == Wanted.FENCE
                 || (wanted == Wanted.LEAVE && Settlement.isGraceOver(draft, newest.getAsLong()))) {
-            Progress.start(draft, new ClaimOperation.Fence(held.identity(), held.sessionTimeoutMillis()));
+            Progress.start(draft, ListedPartitions.fence(draft, held));
         }
     }
 
@@ -231,7 +235,7 @@ public final class ClaimLogic implements ClaimRules {
             // group.
             draft.reply(index, new Response.CommitRefused(GroupError.UNKNOWN_MEMBER_ID, isHeld(draft)));
         } else if (!isClaimed(draft) && !hasMembers(draft)) {
-            draft.reply(index, new Response.CommitRefused(GroupError.GROUP_ID_NOT_FOUND, false));
+            admitUnclaimed(draft, index, arrival, admit);
         } else if (MemberConnections.isSuperseded(draft, admit, arrival.arrivedAtMillis())) {
             draft.reply(index, new Response.CommitRefused(GroupError.CONNECTION_SUPERSEDED, true));
         } else if (draft.group().claim() instanceof Claim.Held && needsFenceFirst(draft, admit)) {
@@ -252,6 +256,15 @@ public final class ClaimLogic implements ClaimRules {
             waitForClaim(draft, index, arrival);
         } else {
             waitForClaim(draft, index, arrival);
+        }
+    }
+
+    /** The brokers decide on such a commit, unless it must first restart their offset retention. */
+    private static void admitUnclaimed(GroupDraft draft, int index, Arrival arrival, CommitCommand.Admit admit) {
+        if (arrival.mayWait() && OffsetRetention.restartFor(draft, admit)) {
+            draft.await(index);
+        } else {
+            draft.reply(index, new Response.CommitRefused(GroupError.GROUP_ID_NOT_FOUND, false));
         }
     }
 
@@ -391,7 +404,9 @@ public final class ClaimLogic implements ClaimRules {
         Wanted wanted = Progress.of(draft).wanted();
         return wanted != Wanted.FENCE
                 && wanted != Wanted.LEAVE
-                && (Progress.of(draft).operation().isEmpty() || isOperating(draft, ClaimOperation.Heartbeat.class));
+                && (Progress.of(draft).operation().isEmpty()
+                        || isOperating(draft, ClaimOperation.Heartbeat.class)
+                        || ListedPartitions.areBeingUpdated(draft));
     }
 
     private static boolean servesBeforeClaim(GroupDraft draft) {

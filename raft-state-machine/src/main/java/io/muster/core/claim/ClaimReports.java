@@ -46,7 +46,7 @@ final class ClaimReports {
         }
         return outcome instanceof ClaimOutcome.Fenced fenced
                 && operation instanceof ClaimOperation.Fence fence
-                && !(fenced.inPlace() && isSameGeneration(fence, fenced));
+                && !fenced.continues(fence.replaced());
     }
 
     /** Whether no earlier try has failed. A failed one may have created the member that this one replaced. */
@@ -59,14 +59,6 @@ final class ClaimReports {
         return draft.group().claim() instanceof Claim.None
                 && hasMembers(draft)
                 && !Progress.of(draft).locked();
-    }
-
-    /**
-     * Whether no member has joined or left since the replaced identity was issued. Joins and leaves raise the generation; a static
-     * replacement does not. A replacement alone proves nothing: a late fence of ours may have recreated our member after others left.
-     */
-    private static boolean isSameGeneration(ClaimOperation.Fence fence, ClaimOutcome.Fenced fenced) {
-        return fence.replaced().generation() == fenced.identity().generation();
     }
 
     private static boolean steppedAside(Claim claim) {
@@ -86,6 +78,7 @@ final class ClaimReports {
         boolean wasLocked = Progress.of(draft).locked();
         boolean servedWithoutLock = EarlyService.isOn(draft) || cameWithoutLock(draft);
         Progress.change(draft, progress -> progress.ended());
+        ListedPartitions.onEnded(draft, report.operation(), outcome);
         if (outcome instanceof ClaimOutcome.Joined joined) {
             held(draft, joined.identity(), joined.sessionTimeoutMillis());
             Upgrade.claimed(draft);
@@ -160,6 +153,7 @@ final class ClaimReports {
         Progress.succeeded(draft);
         Progress.wantNothing(draft);
         Progress.cancelHeartbeat(draft);
+        OffsetRetention.onLeft(draft);
         if (!draft.group().exists()) {
             draft.delete("");
         } else if (hasMembers(draft)) {

@@ -3,7 +3,6 @@ package io.muster.core.claim;
 import io.muster.core.Claim;
 import io.muster.core.ClaimOperation;
 import io.muster.core.ClaimOutcome;
-import io.muster.core.CoordinatorConfig;
 import io.muster.core.Effect;
 import io.muster.core.GroupDraft;
 import io.muster.core.LeaderMemory.ClaimProgress;
@@ -109,6 +108,10 @@ final class Progress {
         draft.arm(HEARTBEAT, delayMillis % (held.sessionTimeoutMillis() / 10 + 1), 0);
     }
 
+    static void armHeartbeatIn(GroupDraft draft, long delayMillis) {
+        draft.arm(HEARTBEAT, delayMillis, 0);
+    }
+
     static void cancelHeartbeat(GroupDraft draft) {
         draft.cancel(HEARTBEAT);
     }
@@ -120,12 +123,11 @@ final class Progress {
         }
         if (idle) {
             boolean held = draft.group().claim() instanceof Claim.Held;
-            CoordinatorConfig config = draft.context().config();
             draft.arm(
                     TimerKey.RELEASE,
                     held
-                            ? config.retention().emptyGroupReleaseMillis()
-                            : config.retention().emptyGroupCheckIntervalMillis(),
+                            ? OffsetRetention.holdMillis(draft)
+                            : draft.context().config().retention().emptyGroupCheckIntervalMillis(),
                     0);
         } else {
             draft.cancel(TimerKey.RELEASE);

@@ -18,6 +18,7 @@ import java.util.Optional;
 import java.util.SortedMap;
 import java.util.SortedSet;
 import java.util.TreeMap;
+import java.util.TreeSet;
 
 /**
  * A Streams group.
@@ -71,6 +72,19 @@ record StreamsGroup(GroupSet status, Topologies topologies, StreamsMembers membe
     @Override
     public SortedSet<String> topicsOfInterest() {
         return topologies.requiredTopics();
+    }
+
+    /** Leaves out the changelogs. */
+    @Override
+    public SortedSet<String> consumedTopics() {
+        SortedSet<String> sources = new TreeSet<>();
+        topologies
+                .byEpoch()
+                .values()
+                .forEach(indexed -> indexed.topology()
+                        .subtopologies()
+                        .forEach(subtopology -> sources.addAll(subtopology.allSources())));
+        return sources;
     }
 
     @Override

@@ -22,6 +22,7 @@ import org.junit.jupiter.api.Test;
 class EmptyGroupClaimTest {
     private static final ClaimIdentity FIRST = new ClaimIdentity("first", 1);
     private static final ClaimIdentity SECOND = new ClaimIdentity("second", 1);
+    private static final Response PASSED_ON = new Response.CommitRefused(GroupError.GROUP_ID_NOT_FOUND, false);
 
     private final ClaimStory story = new ClaimStory();
 
@@ -239,6 +240,68 @@ class EmptyGroupClaimTest {
                 .containsExactly(new TimerChange.Cancel(new TimerKey(TimerKey.Kind.CLAIM_RELEASE, "")));
         story.fires(TimerKey.Kind.CLAIM_RELEASE);
         assertThat(story.asked()).isEmpty();
+    }
+
+    @Test
+    void offsetReset_longAfterTheClaimLeft_restartsTheRetentionWithABriefClaim() {
+        // Given
+        leftAlone();
+        story.pass(600_000);
+
+        // When
+        assertThat(story.accept(commit("c1", "", P0)).waiting()).containsExactly(0);
+
+        // Then
+        assertThat(story.asked()).containsExactly(new ClaimOperation.Join(SESSION_MILLIS, true));
+        assertThat(story.report(new ClaimOutcome.Joined(SECOND, SESSION_MILLIS)).timers())
+                .contains(new TimerChange.Arm(TimerKey.RELEASE, OffsetRetention.BRIEF_HOLD_MILLIS, 0));
+        assertThat(story.accept(commit("c1", "", P0)).replies().get(0).response())
+                .isEqualTo(new Response.CommitAdmitted(SECOND));
+        story.accept(new CommitCommand.Settled("g", "c1", false));
+        story.fires(TimerKey.Kind.CLAIM_RELEASE);
+        assertThat(story.asked()).containsExactly(new ClaimOperation.Leave(SECOND));
+        story.report(new ClaimOutcome.Left());
+        assertThat(story.accept(commit("c2", "", P0)).replies().get(0).response())
+                .isEqualTo(PASSED_ON);
+    }
+
+    @Test
+    void offsetReset_whenTheClaimFails_isLeftToTheBrokers() {
+        // Given
+        leftAlone();
+        story.pass(600_000);
+        story.accept(commit("c1", "", P0));
+
+        // When
+        story.report(new ClaimOutcome.Unavailable("Muster's own principal may not READ group g"));
+
+        // Then
+        assertThat(story.accept(commit("c1", "", P0)).replies().get(0).response())
+                .isEqualTo(PASSED_ON);
+    }
+
+    @Test
+    void briefClaim_thatAMemberJoins_staysAsLongAsAnyOther() {
+        // Given
+        leftAlone();
+        story.pass(600_000);
+        story.accept(commit("c1", "", P0));
+        story.members("a");
+        story.report(new ClaimOutcome.Joined(SECOND, SESSION_MILLIS));
+
+        // When
+        story.members();
+
+        // Then
+        assertThat(story.step(draft -> {}).timers()).containsExactly(new TimerChange.Arm(TimerKey.RELEASE, 600_000, 0));
+    }
+
+    @Test
+    void commit_toAGroupThatWasNeverMusters_claimsNothing() {
+        Decision decision = story.accept(commit("c1", "", P0));
+
+        assertThat(decision.replies().get(0).response()).isEqualTo(PASSED_ON);
+        assertThat(decision.effects()).isEmpty();
     }
 
     /** An empty group whose claim has left. */

@@ -16,12 +16,16 @@ final class Seats {
     private Seats() {}
 
     static TypedGroup of(String... memberIds) {
+        return subscribedTo(List.of(), memberIds);
+    }
+
+    static TypedGroup subscribedTo(List<String> topics, String... memberIds) {
         TypedGroup group = CONSUMERS.evolve(new NoGroup(), new GroupSet(1, 1, 0));
         for (String memberId : memberIds) {
             ClientInfo client = new ClientInfo("client", "/10.0.0.1");
             group = CONSUMERS.evolve(
                     group,
-                    new MemberSet(new MemberProfile.Details(memberId, null, null, client, -1), List.of(), "", null));
+                    new MemberSet(new MemberProfile.Details(memberId, null, null, client, -1), topics, "", null));
         }
         return group;
     }

@@ -12,6 +12,7 @@ import io.muster.core.OffsetsDigest;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.concurrent.CompletableFuture;
+import java.util.function.Function;
 import java.util.function.Supplier;
 import org.apache.kafka.common.Node;
 import org.apache.kafka.common.message.DescribeGroupsResponseData.DescribedGroup;
@@ -72,7 +73,7 @@ final class BrokerClaims {
                 return others.use(connection -> unlessStranger(
                         task,
                         fence.replaced().memberId(),
-                        () -> conversation(connection, task).fence(fence.sessionTimeoutMillis())));
+                        group -> conversation(connection, task).fence(fence, group)));
             }
 
             @Override
@@ -221,7 +222,7 @@ final class BrokerClaims {
                 .thenCompose(group -> hasOurMember(group)
                         ? completedFuture(
                                 new ClaimOutcome.Unavailable("another join of " + shared.claimName() + " came first"))
-                        : conversation(connection, task).join(join.sessionTimeoutMillis()));
+                        : conversation(connection, task).join(join.sessionTimeoutMillis(), group));
     }
 
     /** Reports when the broker lists our member, though it has not answered the join: from then on nobody else gets in. */
@@ -230,24 +231,24 @@ final class BrokerClaims {
     }
 
     private CompletableFuture<ClaimOutcome> joinThen(ClaimTask task, ClaimOperation.Join join, Runnable whenListed) {
-        return joins.use(connection -> unlessStranger(task, "", () -> {
+        return joins.use(connection -> unlessStranger(task, "", group -> {
             var unused = looks.await(task.groupId(), this::hasOurMember, task::hasEnded)
                     .thenAccept(listed -> {
                         if (listed) {
                             whenListed.run();
                         }
                     });
-            return conversation(connection, task).join(join.sessionTimeoutMillis());
+            return conversation(connection, task).join(join.sessionTimeoutMillis(), group);
         }));
     }
 
     /** A broker lets anyone with our instance id replace our member, so another cluster of our name has to be seen before. */
     private CompletableFuture<ClaimOutcome> unlessStranger(
-            ClaimTask task, String memberId, Supplier<CompletableFuture<ClaimOutcome>> next) {
+            ClaimTask task, String memberId, Function<DescribedGroup, CompletableFuture<ClaimOutcome>> next) {
         return looks.describe(task.groupId())
                 .thenCompose(group -> ClaimMetadata.stranger(group, shared.claimName(), memberId, task.marks())
                         .map(mark -> completedFuture(ownedByStranger(mark, task.marks())))
-                        .orElseGet(next));
+                        .orElseGet(() -> next.apply(group)));
     }
 
     private ClaimOutcome ownedByStranger(String mark, ClaimMarks own) {

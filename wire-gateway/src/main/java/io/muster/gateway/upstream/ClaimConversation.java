@@ -3,13 +3,17 @@ package io.muster.gateway.upstream;
 import static java.util.concurrent.CompletableFuture.completedFuture;
 
 import io.muster.core.ClaimIdentity;
+import io.muster.core.ClaimOperation;
 import io.muster.core.ClaimOutcome;
 import io.muster.core.ClaimOutcome.Occupants;
 import io.muster.core.ClassicCommand;
 import io.muster.core.GroupCommand.MemberKey;
 import io.muster.gateway.kafka.MusterMembers;
+import java.util.Collections;
 import java.util.List;
+import java.util.Optional;
 import java.util.OptionalInt;
+import java.util.SortedMap;
 import java.util.concurrent.CompletableFuture;
 import org.apache.kafka.common.Node;
 import org.apache.kafka.common.message.DescribeGroupsResponseData.DescribedGroup;
@@ -58,33 +62,98 @@ final class ClaimConversation {
         this.groupId = task.groupId();
     }
 
-    /** Joins with the longest session timeout that the broker takes, up to this one. */
-    CompletableFuture<ClaimOutcome> join(int sessionTimeoutMillis) {
+    /**
+     * Joins with the longest session timeout that the broker takes, up to this one.
+     *
+     * @param before the group just before this
+     */
+    CompletableFuture<ClaimOutcome> join(int sessionTimeoutMillis, DescribedGroup before) {
         int asked = timeouts.atMost(sessionTimeoutMillis);
-        return enter(asked, FIRST_JOIN_TIMEOUT_MILLIS, MOST_REJOINS).thenCompose(entry -> switch (entry.error()) {
-            case NONE -> completedFuture(new ClaimOutcome.Joined(entry.identity(), asked, entry.inPlace()));
-            case INVALID_SESSION_TIMEOUT -> joinShorterThan(asked);
-            case REBALANCE_IN_PROGRESS -> completedFuture(KEEPS_REBALANCING);
-            default -> refusal(entry.error());
-        });
+        return enter(before, asked, FIRST_JOIN_TIMEOUT_MILLIS, MOST_REJOINS)
+                .thenCompose(entry -> switch (entry.error()) {
+                    case NONE -> completedFuture(new ClaimOutcome.Joined(entry.identity(), asked, entry.inPlace()));
+                    case INVALID_SESSION_TIMEOUT -> joinShorterThan(asked, before);
+                    case REBALANCE_IN_PROGRESS -> completedFuture(KEEPS_REBALANCING);
+                    default -> refusal(entry.error());
+                });
     }
 
-    private CompletableFuture<ClaimOutcome> joinShorterThan(int refusedMillis) {
+    private CompletableFuture<ClaimOutcome> joinShorterThan(int refusedMillis, DescribedGroup before) {
         OptionalInt shorter = timeouts.refused(refusedMillis);
         return shorter.isPresent()
-                ? join(shorter.getAsInt())
+                ? join(shorter.getAsInt(), before)
                 : completedFuture(
                         new ClaimOutcome.Unavailable("upstream takes no session timeout of 30 seconds or more"));
     }
 
-    CompletableFuture<ClaimOutcome> fence(int sessionTimeoutMillis) {
-        return enter(sessionTimeoutMillis, TIMEOUT_MILLIS, MOST_REJOINS).thenCompose(entry -> switch (entry.error()) {
-            case NONE -> completedFuture(new ClaimOutcome.Fenced(entry.identity(), entry.inPlace()));
-            case INVALID_SESSION_TIMEOUT ->
-                completedFuture(new ClaimOutcome.Lost("upstream does not take the session timeout any more"));
-            case REBALANCE_IN_PROGRESS -> completedFuture(KEEPS_REBALANCING);
-            default -> refusal(entry.error());
+    /**
+     * Replaces our member. Before that, the member rejoins under its id if its assignment has to change, or if an earlier attempt at that
+     * has left the group rebalancing. In this order the next fence can prove after any failure that the claim never left (ADR 3).
+     *
+     * @param before the group just before this
+     */
+    CompletableFuture<ClaimOutcome> fence(ClaimOperation.Fence fence, DescribedGroup before) {
+        Optional<ClaimAssignment> stored = before.members().stream()
+                .filter(member -> claimName.equals(member.groupInstanceId()))
+                .findFirst()
+                .flatMap(member -> ClaimAssignment.parse(member.memberAssignment()));
+        boolean isAloneOnRecord = before.members().size() == 1
+                && before.members().get(0).memberId().equals(fence.replaced().memberId());
+        boolean rejoins = isAloneOnRecord && !(GroupLooks.isStable(before) && satisfies(stored, fence));
+        return (rejoins ? reassign(fence, fence.partitionCounts(), stored) : completedFuture(stored))
+                .thenCompose(assignment -> replace(fence, before, assignment));
+    }
+
+    private static boolean satisfies(Optional<ClaimAssignment> assignment, ClaimOperation.Fence fence) {
+        return fence.partitionCounts().isEmpty()
+                || assignment.map(ClaimAssignment::partitionCounts).equals(Optional.of(fence.partitionCounts()));
+    }
+
+    /** Gives the assignment that the broker has afterwards. If it refuses the partitions, as too large a record, the claim gets none. */
+    private CompletableFuture<Optional<ClaimAssignment>> reassign(
+            ClaimOperation.Fence fence, SortedMap<String, Integer> partitionCounts, Optional<ClaimAssignment> stored) {
+        ClaimIdentity recorded = fence.replaced();
+        JoinGroupRequestData request = joinRequest(fence.sessionTimeoutMillis()).setMemberId(recorded.memberId());
+        return join(request, TIMEOUT_MILLIS).thenCompose(joined -> {
+            if (joined.errorCode() != Errors.NONE.code()) {
+                // The replacement finds out what became of the claim.
+                return completedFuture(stored);
+            }
+            int firstGeneration = stored.map(ClaimAssignment::firstGeneration).orElse(recorded.generation());
+            ClaimAssignment next = new ClaimAssignment(partitionCounts, identityOf(joined), firstGeneration);
+            return sync(next, claimName).thenCompose(synced -> {
+                if (synced.error() == Errors.NONE) {
+                    return completedFuture(ClaimAssignment.parse(synced.data().assignment()));
+                }
+                return partitionCounts.isEmpty()
+                        ? CompletableFuture.failedFuture(
+                                new UpstreamException("the claim's assignment cannot be stored ("
+                                        + synced.error().name() + ")"))
+                        : reassign(fence, Collections.emptySortedMap(), stored);
+            });
         });
+    }
+
+    private CompletableFuture<ClaimOutcome> replace(
+            ClaimOperation.Fence fence, DescribedGroup before, Optional<ClaimAssignment> assignment) {
+        return enter(before, fence.sessionTimeoutMillis(), TIMEOUT_MILLIS, MOST_REJOINS)
+                .thenCompose(entry -> switch (entry.error()) {
+                    case NONE -> completedFuture(fenced(fence, entry, assignment));
+                    case INVALID_SESSION_TIMEOUT ->
+                        completedFuture(new ClaimOutcome.Lost("upstream does not take the session timeout any more"));
+                    case REBALANCE_IN_PROGRESS -> completedFuture(KEEPS_REBALANCING);
+                    default -> refusal(entry.error());
+                });
+    }
+
+    /** An assignment counts only in its own generation. */
+    private static ClaimOutcome fenced(ClaimOperation.Fence fence, Entry entry, Optional<ClaimAssignment> assignment) {
+        int generation = entry.identity().generation();
+        Optional<ClaimAssignment> current =
+                assignment.filter(any -> entry.inPlace() && any.author().generation() == generation);
+        int ownRebalances =
+                generation - current.map(ClaimAssignment::firstGeneration).orElse(generation);
+        return new ClaimOutcome.Fenced(entry.identity(), entry.inPlace(), ownRebalances, satisfies(current, fence));
     }
 
     /**
@@ -97,13 +166,12 @@ final class ClaimConversation {
             List<JoinGroupRequestData.JoinGroupRequestProtocol> protocols) {
         JoinGroupRequestData request = joinRequest(sessionTimeoutMillis).setGroupInstanceId(instanceId);
         request.protocols().addAll(protocols);
-        return call(new JoinGroupRequest.Builder(request), TIMEOUT_MILLIS).thenCompose(response -> {
-            JoinGroupResponseData joined = ((JoinGroupResponse) response).data();
+        return join(request, TIMEOUT_MILLIS).thenCompose(joined -> {
             if (joined.errorCode() != Errors.NONE.code()) {
                 return completedFuture(Errors.forCode(joined.errorCode()));
             }
             return joined.members().size() == 1
-                    ? sync(new ClaimIdentity(joined.memberId(), joined.generationId()), instanceId, true)
+                    ? sync(firstAssignment(joined), instanceId).thenApply(SyncGroupResponse::error)
                     : completedFuture(Errors.REBALANCE_IN_PROGRESS);
         });
     }
@@ -111,16 +179,17 @@ final class ClaimConversation {
     /** How a JoinGroup, and the SyncGroup that may have to follow, ended; the rest counts without an error only. */
     private record Entry(Errors error, ClaimIdentity identity, boolean inPlace) {}
 
-    private CompletableFuture<Entry> enter(int sessionTimeoutMillis, int timeoutMillis, int tries) {
-        return call(new JoinGroupRequest.Builder(joinRequest(sessionTimeoutMillis)), timeoutMillis)
-                .thenCompose(response -> syncIfNeeded(((JoinGroupResponse) response).data()))
+    private CompletableFuture<Entry> enter(
+            DescribedGroup before, int sessionTimeoutMillis, int timeoutMillis, int tries) {
+        return join(joinRequest(sessionTimeoutMillis), timeoutMillis)
+                .thenCompose(joined -> syncIfNeeded(joined, GroupLooks.lists(before, claimName)))
                 .thenCompose(entry -> entry.error() == Errors.REBALANCE_IN_PROGRESS && tries > 1
-                        ? enter(sessionTimeoutMillis, timeoutMillis, tries - 1)
+                        ? enter(before, sessionTimeoutMillis, timeoutMillis, tries - 1)
                         : completedFuture(entry));
     }
 
-    private CompletableFuture<Entry> syncIfNeeded(JoinGroupResponseData joined) {
-        ClaimIdentity identity = new ClaimIdentity(joined.memberId(), joined.generationId());
+    private CompletableFuture<Entry> syncIfNeeded(JoinGroupResponseData joined, boolean wasListed) {
+        ClaimIdentity identity = identityOf(joined);
         Errors error = Errors.forCode(joined.errorCode());
         if (error != Errors.NONE || joined.skipAssignment()) {
             return completedFuture(new Entry(error, identity, joined.skipAssignment()));
@@ -134,9 +203,27 @@ final class ClaimConversation {
             return completedFuture(new Entry(
                     others > 0 ? Errors.GROUP_MAX_SIZE_REACHED : Errors.REBALANCE_IN_PROGRESS, identity, false));
         }
-        // A leader's place is taken over without a rebalance only: the leader is told to be the one that went.
-        boolean inPlace = !joined.leader().equals(joined.memberId());
-        return sync(identity, claimName, !inPlace).thenApply(synced -> new Entry(synced, identity, inPlace));
+        // Kafka names the replaced member as the leader. Other brokers name the new one, but a stable group ignores its
+        // assignment.
+        ClaimAssignment offered = firstAssignment(joined);
+        return sync(offered, claimName).thenApply(synced -> {
+            boolean ignored = !ClaimAssignment.parse(synced.data().assignment()).equals(Optional.of(offered));
+            boolean inPlace = !joined.leader().equals(joined.memberId()) || (wasListed && ignored);
+            return new Entry(synced.error(), identity, inPlace);
+        });
+    }
+
+    private static ClaimAssignment firstAssignment(JoinGroupResponseData joined) {
+        return new ClaimAssignment(Collections.emptySortedMap(), identityOf(joined), joined.generationId());
+    }
+
+    private static ClaimIdentity identityOf(JoinGroupResponseData joined) {
+        return new ClaimIdentity(joined.memberId(), joined.generationId());
+    }
+
+    private CompletableFuture<JoinGroupResponseData> join(JoinGroupRequestData request, int timeoutMillis) {
+        return call(new JoinGroupRequest.Builder(request), timeoutMillis)
+                .thenApply(response -> ((JoinGroupResponse) response).data());
     }
 
     private JoinGroupRequestData joinRequest(int sessionTimeoutMillis) {
@@ -155,21 +242,19 @@ final class ClaimConversation {
                 .setRebalanceTimeoutMs(REBALANCE_TIMEOUT_MILLIS);
     }
 
-    private CompletableFuture<Errors> sync(ClaimIdentity identity, String instanceId, boolean leader) {
+    private CompletableFuture<SyncGroupResponse> sync(ClaimAssignment assignment, String instanceId) {
+        ClaimIdentity identity = assignment.author();
         SyncGroupRequestData data = new SyncGroupRequestData()
                 .setGroupId(groupId)
                 .setGenerationId(identity.generation())
                 .setMemberId(identity.memberId())
                 .setGroupInstanceId(instanceId)
                 .setProtocolType(PROTOCOL_TYPE)
-                .setProtocolName(claimName);
-        if (leader) {
-            data.setAssignments(List.of(new SyncGroupRequestData.SyncGroupRequestAssignment()
-                    .setMemberId(identity.memberId())
-                    .setAssignment(new byte[0])));
-        }
-        return call(new SyncGroupRequest.Builder(data), TIMEOUT_MILLIS)
-                .thenApply(response -> ((SyncGroupResponse) response).error());
+                .setProtocolName(claimName)
+                .setAssignments(List.of(new SyncGroupRequestData.SyncGroupRequestAssignment()
+                        .setMemberId(identity.memberId())
+                        .setAssignment(assignment.toBytes())));
+        return call(new SyncGroupRequest.Builder(data), TIMEOUT_MILLIS).thenApply(SyncGroupResponse.class::cast);
     }
 
     CompletableFuture<ClaimOutcome> heartbeat(ClaimIdentity identity) {

@@ -9,11 +9,13 @@ import org.apache.kafka.common.message.DescribeGroupsResponseData.DescribedGroup
 /**
  * The protocol metadata of Muster's member, which carries the claim's mark. It must never parse as a subscription, by which a broker
  * could upgrade the group or expire offsets, and every broker must find that out by reaching the end of it: other malformed metadata
- * fails the join. So it is a subscription of version 0 to one "topic", the mark, that ends where the user data should begin.
+ * fails the join. So it announces two topics, and ends after the first, which is the mark. Older releases announce one, which is a
+ * whole subscription to a broker that reads no user data. Every release takes all that follows the header as the mark.
  */
 final class ClaimMetadata {
     private static final byte[] UNMARKED = {0};
     private static final int HEADER_BYTES = Short.BYTES + Integer.BYTES + Short.BYTES;
+    private static final int ANNOUNCED_TOPICS = 2;
 
     private ClaimMetadata() {}
 
@@ -25,7 +27,7 @@ final class ClaimMetadata {
         byte[] text = mark.getBytes(StandardCharsets.US_ASCII);
         return ByteBuffer.allocate(HEADER_BYTES + text.length)
                 .putShort((short) 0)
-                .putInt(1)
+                .putInt(ANNOUNCED_TOPICS)
                 .putShort((short) text.length)
                 .put(text)
                 .array();

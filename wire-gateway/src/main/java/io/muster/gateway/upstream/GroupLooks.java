@@ -30,6 +30,7 @@ final class GroupLooks {
     private static final long LONGEST_POLL_MILLIS = 100;
     private static final String DEAD = "Dead";
     private static final String EMPTY = "Empty";
+    private static final String STABLE = "Stable";
 
     private final BrokerNetwork network;
     private final ConnectionPool connections;
@@ -96,6 +97,10 @@ final class GroupLooks {
     /** Whether the broker has no classic group of this id, and so no offsets of one. */
     static boolean isDead(DescribedGroup group) {
         return DEAD.equals(group.groupState());
+    }
+
+    static boolean isStable(DescribedGroup group) {
+        return STABLE.equals(group.groupState());
     }
 
     /**

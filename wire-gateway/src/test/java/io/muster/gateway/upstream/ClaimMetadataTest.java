@@ -4,6 +4,7 @@ import static org.assertj.core.api.Assertions.assertThat;
 import static org.assertj.core.api.Assertions.assertThatThrownBy;
 
 import io.muster.core.ClaimMarks;
+import java.nio.BufferUnderflowException;
 import java.nio.ByteBuffer;
 import java.util.List;
 import java.util.Optional;
@@ -27,6 +28,28 @@ class ClaimMetadataTest {
                         ByteBuffer.wrap(ClaimMetadata.of(mark))))
                 .isInstanceOf(SchemaException.class);
         assertThat(ClaimMetadata.markIn(ClaimMetadata.of(mark))).isEqualTo(mark);
+    }
+
+    @ParameterizedTest
+    @ValueSource(strings = {"", "a", "AAAAAAAAAAAAAAAAAAAAAA"})
+    void metadata_isNoSubscription_toABrokerThatReadsOnlyTheTopics(String mark) {
+        ByteBuffer metadata = ByteBuffer.wrap(ClaimMetadata.of(mark));
+
+        assertThatThrownBy(() -> {
+                    metadata.getShort();
+                    for (int topics = metadata.getInt(); topics > 0; topics--) {
+                        metadata.get(new byte[metadata.getShort()]);
+                    }
+                })
+                .isInstanceOf(BufferUnderflowException.class);
+    }
+
+    /** Releases up to d3dc0ef7 write the first form, and read all after the eighth byte. */
+    @Test
+    void mark_standsWhereOlderReleasesHaveIt() {
+        assertThat(ClaimMetadata.markIn(new byte[] {0, 0, 0, 0, 0, 1, 0, 2, 'a', 'b'}))
+                .isEqualTo("ab");
+        assertThat(ClaimMetadata.of("ab")).isEqualTo(new byte[] {0, 0, 0, 0, 0, 2, 0, 2, 'a', 'b'});
     }
 
     @Test

@@ -1,0 +1,119 @@
+package io.muster.core.claim;
+
+import io.muster.core.Claim;
+import io.muster.core.ClaimOperation;
+import io.muster.core.ClaimOutcome;
+import io.muster.core.Group;
+import io.muster.core.GroupDraft;
+import io.muster.core.LeaderMemory.ClaimListing;
+import io.muster.core.LeaderMemory.ClaimListing.Update;
+import io.muster.core.TopicInfo;
+import java.util.SortedMap;
+import java.util.TreeMap;
+
+/**
+ * Keeps the group's partitions in the claim's assignment, for lag exporters that ask the brokers (ADR 3). Every fence carries them. If
+ * they change and no fence comes, one is made for them. They depend on the topics alone, so a rebalance costs nothing here.
+ */
+final class ListedPartitions {
+    /** Changes within this time share a fence, and a group that lives less long needs none. */
+    static final long DELAY_MILLIS = 2_000;
+
+    /** The brokers store the assignment in one record of at most 1 MB by default, and write it again at every fence. */
+    static final int MAX_BYTES = 128 * 1024;
+
+    private static final int TOPIC_HEADER_BYTES = Short.BYTES + Integer.BYTES;
+
+    private ListedPartitions() {}
+
+    static ClaimOperation.Fence fence(GroupDraft draft, Claim.Held held) {
+        return new ClaimOperation.Fence(held.identity(), held.sessionTimeoutMillis(), wanted(draft.group()));
+    }
+
+    /** Brings the claim's heartbeat forward if the group's partitions have changed. Costs O(1) unless its topics have. */
+    @SuppressWarnings("ReferenceEquality") // Comparing the topics would cost O(topics) in every decision.
+    static void follow(GroupDraft draft) {
+        Group group = draft.group();
+        ClaimListing listing = listing(draft);
+        if (group.topicBasis() == listing.comparedWith() || listing.update() != Update.IDLE || !mayUpdate(draft)) {
+            return;
+        }
+        boolean outdated = areOutdated(draft);
+        set(
+                draft,
+                new ClaimListing(listing.partitionCounts(), group.topicBasis(), outdated ? Update.DUE : Update.IDLE));
+        if (outdated) {
+            Progress.armHeartbeatIn(draft, DELAY_MILLIS);
+        }
+    }
+
+    static boolean areOutdated(GroupDraft draft) {
+        SortedMap<String, Integer> wanted = wanted(draft.group());
+        return !wanted.isEmpty() && !wanted.equals(listing(draft).partitionCounts());
+    }
+
+    static void update(GroupDraft draft, Claim.Held held) {
+        Progress.start(draft, fence(draft, held));
+        set(draft, listing(draft).at(Update.SENT));
+    }
+
+    /** Nobody waits for such a fence, so commits go on. One that the fence overtakes is refused by the broker and admitted again. */
+    static boolean areBeingUpdated(GroupDraft draft) {
+        return listing(draft).update() == Update.SENT;
+    }
+
+    /** An update that did not take effect, as through a gateway of an older release, is repeated in place of the next heartbeat. */
+    static void onEnded(GroupDraft draft, ClaimOperation operation, ClaimOutcome outcome) {
+        ClaimListing before = listing(draft);
+        SortedMap<String, Integer> listed = before.partitionCounts();
+        if (outcome instanceof ClaimOutcome.Fenced fenced && operation instanceof ClaimOperation.Fence fence) {
+            listed = fenced.assigned() ? fence.partitionCounts() : ClaimListing.NONE.partitionCounts();
+        } else if (outcome instanceof ClaimOutcome.Joined || outcome instanceof ClaimOutcome.Left) {
+            listed = ClaimListing.NONE.partitionCounts();
+        }
+        // The end of an operation sets the heartbeat's timer anew, so an update that was due has to be found again.
+        set(
+                draft,
+                new ClaimListing(
+                        listed,
+                        before.update() == Update.SENT ? before.comparedWith() : ClaimListing.NONE.comparedWith(),
+                        Update.IDLE));
+    }
+
+    /** A new leader's first fence keeps its pace, and carries the partitions anyway. */
+    private static boolean mayUpdate(GroupDraft draft) {
+        return draft.group().claim() instanceof Claim.Held
+                && !draft.group().typed().isEmpty()
+                && draft.memory().commits().known()
+                && Progress.of(draft).operation().isEmpty();
+    }
+
+    /** The partition counts of the topics that fit, in the order of their names. An empty group keeps what it had, so its lag shows. */
+    private static SortedMap<String, Integer> wanted(Group group) {
+        SortedMap<String, Integer> counts = new TreeMap<>();
+        if (group.typed().isEmpty()) {
+            return counts;
+        }
+        long bytesLeft = MAX_BYTES;
+        for (String name : group.typed().consumedTopics()) {
+            TopicInfo topic = group.topicBasis().get(name);
+            if (topic != null && bytesOf(topic) <= bytesLeft) {
+                bytesLeft -= bytesOf(topic);
+                counts.put(name, topic.partitions());
+            }
+        }
+        return counts;
+    }
+
+    private static long bytesOf(TopicInfo topic) {
+        return TOPIC_HEADER_BYTES + topic.name().length() + (long) Integer.BYTES * topic.partitions();
+    }
+
+    private static ClaimListing listing(GroupDraft draft) {
+        return Progress.of(draft).listing();
+    }
+
+    private static void set(GroupDraft draft, ClaimListing next) {
+        Progress.change(draft, progress -> progress.withListing(next));
+    }
+}

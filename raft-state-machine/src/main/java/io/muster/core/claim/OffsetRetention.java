@@ -1,0 +1,63 @@
+package io.muster.core.claim;
+
+import io.muster.core.CommitCommand;
+import io.muster.core.GroupDraft;
+import io.muster.core.LeaderMemory.ClaimProgress.Wanted;
+import io.muster.core.LeaderMemory.ClaimRelease;
+
+/**
+ * Restarts the brokers' offset retention when offsets are set in a group that the claim has left (ADR 3). Kafka keeps a consumer
+ * group's offset for a retention after its commit, but those of a classic group only for a retention after its last member left.
+ */
+final class OffsetRetention {
+    /** Just long enough to admit the commits that waited. While the claim stands, it keeps out the brokers' own clients. */
+    static final long BRIEF_HOLD_MILLIS = 20;
+
+    private OffsetRetention() {}
+
+    /**
+     * Asks for a brief claim, unless the retention began lately: each one costs the commit the broker's initial rebalance delay. For the
+     * same reason an attempt that fails is not repeated.
+     *
+     * @return whether the commit must wait for the claim
+     */
+    static boolean restartFor(GroupDraft draft, CommitCommand.Admit commit) {
+        if (!draft.group().exists() || !commit.memberId().isEmpty()) {
+            return false;
+        }
+        ClaimRelease release = Progress.of(draft).release();
+        long nowMillis = draft.clock().nowMillis();
+        if (nowMillis - release.retainedFromMillis() >= emptyGroupReleaseMillis(draft)) {
+            Progress.want(draft, Wanted.JOIN);
+            set(draft, true, nowMillis);
+        }
+        return Progress.of(draft).wanted() == Wanted.JOIN;
+    }
+
+    /** A claim that has served members is no brief one. */
+    static void follow(GroupDraft draft) {
+        ClaimRelease release = Progress.of(draft).release();
+        if (release.brief() && !draft.group().typed().isEmpty()) {
+            set(draft, false, release.retainedFromMillis());
+        }
+    }
+
+    static void onLeft(GroupDraft draft) {
+        set(draft, false, draft.clock().nowMillis());
+    }
+
+    /** How long the claim stays in the empty group. */
+    static long holdMillis(GroupDraft draft) {
+        return Progress.of(draft).release().brief() ? BRIEF_HOLD_MILLIS : emptyGroupReleaseMillis(draft);
+    }
+
+    private static long emptyGroupReleaseMillis(GroupDraft draft) {
+        return draft.context().config().retention().emptyGroupReleaseMillis();
+    }
+
+    private static void set(GroupDraft draft, boolean brief, long retainedFromMillis) {
+        Progress.change(
+                draft,
+                progress -> progress.withRelease(new ClaimRelease(progress.releaseArmed(), brief, retainedFromMillis)));
+    }
+}
