@@ -1,6 +1,7 @@
 package io.muster.cli;
 
 import io.muster.cli.admin.BackupCommand;
+import io.muster.cli.admin.CheckBrokerCommand;
 import io.muster.cli.admin.CheckConfigCommand;
 import io.muster.cli.admin.ClusterCommand;
 import io.muster.cli.admin.DoctorCommand;
@@ -34,6 +35,7 @@ import picocli.CommandLine.UnmatchedArgumentException;
             QuickstartCommand.class,
             CertsCommand.class,
             CheckConfigCommand.class,
+            CheckBrokerCommand.class,
             ServerCommand.class,
             DoctorCommand.class,
             ClusterCommand.class,

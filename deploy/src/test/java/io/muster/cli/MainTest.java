@@ -88,6 +88,27 @@ class MainTest {
     }
 
     @Test
+    void checkBroker_withBadInput_saysWhatIsWrong_beforeItConnects() {
+        assertThat(Main.execute("check-broker")).isEqualTo(2);
+        assertThat(Main.execute("check-broker", "--bootstrap-server", "127.0.0.1:1", "--prefix", "a b"))
+                .isEqualTo(2);
+        assertThat(Main.execute("check-broker", "--bootstrap-server", "127.0.0.1"))
+                .isEqualTo(1);
+        assertThat(Main.execute(
+                        "check-broker", "--bootstrap-server", "127.0.0.1:1", "--command-config", "absent.properties"))
+                .isEqualTo(1);
+        assertThat(Main.execute("check-broker", "absent.yaml")).isEqualTo(1);
+
+        assertThat(said())
+                .contains(
+                        "or --bootstrap-server",
+                        "--prefix may hold",
+                        "bootstrapServers",
+                        "absent.properties",
+                        "absent.yaml cannot be read");
+    }
+
+    @Test
     void missingCommand_getsTheListOfCommands() {
         assertThat(Main.execute("groups")).isEqualTo(2);
         assertThat(said()).contains("explain", "release");

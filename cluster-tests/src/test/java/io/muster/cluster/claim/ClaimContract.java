@@ -10,6 +10,10 @@ import io.muster.core.ClaimMarks;
 import io.muster.core.ClaimOperation;
 import io.muster.core.ClaimOutcome;
 import io.muster.core.OffsetsDigest;
+import io.muster.gateway.check.BrokerCheck;
+import io.muster.gateway.check.BrokerReport;
+import io.muster.gateway.check.CannotCheckException;
+import io.muster.gateway.upstream.UpstreamConfig;
 import java.io.IOException;
 import java.time.Duration;
 import java.util.List;
@@ -25,9 +29,9 @@ import org.junit.jupiter.api.BeforeAll;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.TestInstance;
 
-/** What a broker must do for Muster to own groups on it. */
+/** What a broker must do for Muster to own groups on it: the checks of {@code muster check-broker}, and what needs a broker of our own. */
 @TestInstance(TestInstance.Lifecycle.PER_CLASS)
-abstract class ClaimContract implements MigrationContract {
+abstract class ClaimContract implements MigrationContract, AssignmentContract {
     private final KafkaVersion version;
     private KafkaBrokers brokers;
     private Claims blue;
@@ -50,6 +54,18 @@ abstract class ClaimContract implements MigrationContract {
     void stopBroker() {
         blue.close();
         brokers.close();
+    }
+
+    @Test
+    void checksOfCheckBroker_allHold() throws CannotCheckException {
+        UpstreamConfig config = new UpstreamConfig(List.of(brokers.bootstrap()), "blue", Map.of());
+
+        BrokerReport report = new BrokerCheck(config, BrokerCheck.DEFAULT_PREFIX).run(() -> false);
+
+        assertThat(report.findings())
+                .isNotEmpty()
+                .allSatisfy(finding ->
+                        assertThat(finding.verdict()).as("%s", finding).isEqualTo(BrokerReport.Verdict.OK));
     }
 
     @Test
@@ -152,21 +168,15 @@ abstract class ClaimContract implements MigrationContract {
     }
 
     @Test
-    void claimedGroup_refusesEveryoneElse() throws InterruptedException {
+    void claimedGroup_refusesAClusterOfAnotherName() throws InterruptedException {
         // Given
         blue.take("others");
 
         // Then
-        try (Claims red = new Claims(brokers.bootstrap(), "red");
-                RawKafka broker = connection()) {
+        try (Claims red = new Claims(brokers.bootstrap(), "red")) {
             assertThat(red.run("others", new ClaimOperation.Join(Claims.SESSION_MILLIS))
                             .outcome())
                     .isInstanceOf(ClaimOutcome.OwnedElsewhere.class);
-            assertThat(ClassicMember.askForId(broker, "others", "range")).isEqualTo(Errors.INCONSISTENT_GROUP_PROTOCOL);
-            if (version == KafkaVersion.V4_4) {
-                assertThat(consumerHeartbeat(broker, "others")).isEqualTo(Errors.GROUP_ID_NOT_FOUND);
-            }
-            assertThat(new Offsets(broker).commitWithoutMember("others", 1)).isEqualTo(Errors.UNKNOWN_MEMBER_ID);
         }
     }
 
@@ -192,30 +202,7 @@ abstract class ClaimContract implements MigrationContract {
     }
 
     @Test
-    void fence_refusesPlainCommitsOfTheOldIdentity() throws InterruptedException {
-        // Given
-        ClaimIdentity old = blue.take("plain");
-        try (RawKafka broker = connection()) {
-            Offsets offsets = new Offsets(broker);
-            assertThat(offsets.commit("plain", old, 1)).isEqualTo(Errors.NONE);
-
-            // When
-            ClaimIdentity next = blue.fence("plain", old);
-
-            // Then
-            assertThat(offsets.commit("plain", old, 2)).isEqualTo(Errors.UNKNOWN_MEMBER_ID);
-            assertThat(offsets.commit("plain", next, 3)).isEqualTo(Errors.NONE);
-            assertThat(offsets.fetch("plain")).isEqualTo(3);
-            assertThat(blue.heartbeat("plain", old))
-                    .isInstanceOfSatisfying(
-                            ClaimOutcome.Lost.class,
-                            lost -> assertThat(lost.gone()).isFalse());
-            assertThat(blue.heartbeat("plain", next)).isInstanceOf(ClaimOutcome.HeartbeatOk.class);
-        }
-    }
-
-    @Test
-    void fence_refusesTransactionalCommitsOfTheOldIdentity() throws InterruptedException {
+    void fence_refusesOpenTransactions_inEachVersionThatAGatewaySends() throws InterruptedException {
         // Given
         ClaimIdentity old = blue.take("tx");
         try (RawKafka broker = connection()) {
@@ -289,51 +276,6 @@ abstract class ClaimContract implements MigrationContract {
     }
 
     @Test
-    void groupThatStoodOpen_isToldFromOneWhereOurMemberIsReplaced() throws InterruptedException {
-        // Given
-        ClaimIdentity first = blue.take("open");
-        assertThat(blue.run("open", new ClaimOperation.Join(1_800_000)).outcome())
-                .isInstanceOfSatisfying(
-                        ClaimOutcome.Joined.class,
-                        again -> assertThat(again.inPlace()).isTrue());
-        ClaimIdentity second = blue.fence("open", first);
-
-        // When
-        assertThat(blue.leave("open", second)).isInstanceOf(ClaimOutcome.Left.class);
-
-        // Then
-        assertThat(blue.heartbeat("open", second))
-                .isInstanceOfSatisfying(
-                        ClaimOutcome.Lost.class, lost -> assertThat(lost.gone()).isTrue());
-        assertThat(blue.run("open", new ClaimOperation.Fence(second, 1_800_000)).outcome())
-                .isInstanceOfSatisfying(
-                        ClaimOutcome.Fenced.class,
-                        fenced -> assertThat(fenced.inPlace()).isFalse());
-    }
-
-    @Test
-    void claim_ofAClusterOfTheSameName_isLeftAlone() throws InterruptedException {
-        // Given two clusters with one name, of which each knows its own marks and those of before the other was cloned
-        try (Claims first = green("before", "first");
-                Claims clone = green("before", "clone");
-                RawKafka broker = connection()) {
-            ClaimIdentity identity = first.take("cloned");
-
-            // Then neither a first join nor a fence of the clone takes the group away
-            assertThat(clone.run("cloned", new ClaimOperation.Join(Claims.SESSION_MILLIS))
-                            .outcome())
-                    .isInstanceOf(ClaimOutcome.OwnedElsewhere.class);
-            assertThat(clone.run(
-                                    "cloned",
-                                    new ClaimOperation.Fence(new ClaimIdentity("older", 1), Claims.SESSION_MILLIS))
-                            .outcome())
-                    .isInstanceOf(ClaimOutcome.OwnedElsewhere.class);
-            assertThat(first.heartbeat("cloned", identity)).isInstanceOf(ClaimOutcome.HeartbeatOk.class);
-            assertThat(new Offsets(broker).commit("cloned", identity, 1)).isEqualTo(Errors.NONE);
-        }
-    }
-
-    @Test
     void claim_ofAClusterOfTheSameName_isTakenOverOnPurpose() throws InterruptedException {
         // Given
         try (Claims first = green("first");
@@ -364,6 +306,24 @@ abstract class ClaimContract implements MigrationContract {
 
             // Then
             assertThat(now.heartbeat("succeeded", next)).isInstanceOf(ClaimOutcome.HeartbeatOk.class);
+        }
+    }
+
+    /** A new assignment keeps the member id at first. If it stayed so, both clusters would take the member for their own. */
+    @Test
+    void clone_thatChangesTheAssignment_takesTheClaimOnlyOnce() throws InterruptedException {
+        // Given
+        try (Claims first = green("before", "first");
+                Claims clone = green("before", "clone")) {
+            ClaimIdentity shared = first.take("reassigned-by-clone");
+
+            // When
+            clone.assign("reassigned-by-clone", shared, 1);
+
+            // Then
+            assertThat(first.run("reassigned-by-clone", new ClaimOperation.Fence(shared, Claims.SESSION_MILLIS))
+                            .outcome())
+                    .isInstanceOf(ClaimOutcome.OwnedElsewhere.class);
         }
     }
 

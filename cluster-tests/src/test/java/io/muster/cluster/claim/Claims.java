@@ -10,6 +10,7 @@ import io.muster.gateway.upstream.UpstreamConfig;
 import java.time.Duration;
 import java.util.List;
 import java.util.Map;
+import java.util.TreeMap;
 import java.util.concurrent.CopyOnWriteArrayList;
 import java.util.concurrent.LinkedBlockingQueue;
 import java.util.concurrent.TimeUnit;
@@ -89,6 +90,17 @@ final class Claims implements AutoCloseable {
             return fenced.identity();
         }
         throw new AssertionError("not fenced in place but " + outcome);
+    }
+
+    /** Fences, and asks for an assignment of this many partitions of the test's topic. */
+    ClaimOutcome.Fenced assign(String groupId, ClaimIdentity replaced, int partitions) throws InterruptedException {
+        ClaimOperation fence =
+                new ClaimOperation.Fence(replaced, SESSION_MILLIS, new TreeMap<>(Map.of(Offsets.TOPIC, partitions)));
+        ClaimOutcome outcome = run(groupId, fence).outcome();
+        if (outcome instanceof ClaimOutcome.Fenced fenced) {
+            return fenced;
+        }
+        throw new AssertionError("not fenced but " + outcome);
     }
 
     ClaimOutcome heartbeat(String groupId, ClaimIdentity identity) throws InterruptedException {

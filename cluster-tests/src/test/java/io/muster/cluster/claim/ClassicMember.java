@@ -18,12 +18,31 @@ import org.jspecify.annotations.Nullable;
 /** Sends the requests of a classic member that is alone in its group. */
 final class ClassicMember {
     static final List<String> PROTOCOLS = List.of("range");
+    private static final byte[] NO_SUBSCRIPTION = {0};
 
     private ClassicMember() {}
 
     /** Joins and syncs as a static member with one protocol, and returns the identity under which it commits. */
     static ClaimIdentity enter(RawKafka broker, String groupId, String instanceId, String protocol) {
-        JoinGroupResponseData joined = join(broker, groupId, instanceId, protocol);
+        return sync(broker, groupId, instanceId, join(broker, groupId, instanceId, protocol));
+    }
+
+    /** Claims the group as releases up to d3dc0ef7 do: the metadata announces one topic, the mark, and the assignment is empty. */
+    static ClaimIdentity enterAsOlderClaim(RawKafka broker, String groupId, String claimName, char mark) {
+        byte[] metadata = {0, 0, 0, 0, 0, 1, 0, 1, (byte) mark};
+        return sync(broker, groupId, claimName, send(broker, request(groupId, claimName, claimName, metadata)));
+    }
+
+    /** Begins a rebalance under the member's id, and does not sync. */
+    static Errors rejoin(RawKafka broker, String groupId, String claimName, ClaimIdentity member) {
+        return Errors.forCode(send(
+                        broker,
+                        request(groupId, claimName, claimName, NO_SUBSCRIPTION).setMemberId(member.memberId()))
+                .errorCode());
+    }
+
+    private static ClaimIdentity sync(
+            RawKafka broker, String groupId, String instanceId, JoinGroupResponseData joined) {
         assertThat(Errors.forCode(joined.errorCode())).isEqualTo(Errors.NONE);
         assertThat(joined.members()).hasSize(1);
         SyncGroupRequestData sync = new SyncGroupRequestData()
@@ -57,6 +76,11 @@ final class ClassicMember {
 
     private static JoinGroupResponseData join(
             RawKafka broker, String groupId, @Nullable String instanceId, String protocol) {
+        return send(broker, request(groupId, instanceId, protocol, NO_SUBSCRIPTION));
+    }
+
+    private static JoinGroupRequestData request(
+            String groupId, @Nullable String instanceId, String protocol, byte[] metadata) {
         JoinGroupRequestData join = new JoinGroupRequestData()
                 .setGroupId(groupId)
                 .setGroupInstanceId(instanceId)
@@ -67,7 +91,11 @@ final class ClassicMember {
         join.protocols()
                 .add(new JoinGroupRequestData.JoinGroupRequestProtocol()
                         .setName(protocol)
-                        .setMetadata(new byte[] {0}));
+                        .setMetadata(metadata));
+        return join;
+    }
+
+    private static JoinGroupResponseData send(RawKafka broker, JoinGroupRequestData join) {
         return broker.call(ApiKeys.JOIN_GROUP, 5, join, JoinGroupResponseData.class);
     }
 }

@@ -272,7 +272,7 @@ public final class ConfigFile {
         return megabytes == 0 ? byDefault : MEGABYTE * megabytes;
     }
 
-    private static Upstream upstream(ConfigSection section, Set<Role> roles) throws ConfigException {
+    static Upstream upstream(ConfigSection section, Set<Role> roles) throws ConfigException {
         boolean needed = roles.contains(Role.GATEWAY) || section.has("bootstrapServers");
         List<String> servers = section.has("bootstrapServers") ? section.strings("bootstrapServers") : List.of();
         UpstreamProperties properties = UpstreamProperties.read(section, needed);

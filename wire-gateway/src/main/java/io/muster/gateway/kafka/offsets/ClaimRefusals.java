@@ -5,7 +5,7 @@ import java.util.Set;
 import org.apache.kafka.common.protocol.Errors;
 
 /** The errors by which upstream speaks of the claim and not of the client's commit. */
-final class ClaimRefusals {
+public final class ClaimRefusals {
     private static final Set<Errors> ABOUT_THE_CLAIM = EnumSet.of(
             Errors.UNKNOWN_MEMBER_ID,
             Errors.ILLEGAL_GENERATION,
@@ -17,7 +17,7 @@ final class ClaimRefusals {
 
     private ClaimRefusals() {}
 
-    static boolean contains(short errorCode) {
+    public static boolean contains(short errorCode) {
         return ABOUT_THE_CLAIM.contains(Errors.forCode(errorCode));
     }
 }

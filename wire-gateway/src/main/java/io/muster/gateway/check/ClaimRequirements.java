@@ -1,0 +1,174 @@
+package io.muster.gateway.check;
+
+import io.muster.core.ClaimIdentity;
+import io.muster.core.ClaimMarks;
+import io.muster.core.ClaimOperation;
+import io.muster.core.ClaimOutcome;
+import io.muster.core.Durations;
+import io.muster.gateway.check.BrokerReport.Verdict;
+import io.muster.gateway.kafka.offsets.ClaimRefusals;
+import java.util.List;
+import java.util.Map;
+import java.util.function.Supplier;
+import org.apache.kafka.common.protocol.Errors;
+
+/** What a broker must do for Muster to own groups on it. Each check takes the claim anew, so it does not depend on those before it. */
+final class ClaimRequirements {
+    private static final String UNSAFE = "Do not use Muster with these brokers: ";
+    private static final String OVERWRITES = UNSAFE + "a late commit could overwrite a newer offset.";
+
+    private final ScratchClaims claims;
+    private final ScratchGroup group;
+    private long lastOffset;
+
+    /**
+     * @param run says what holds, or throws a {@link Violation}
+     * @param otherwise the verdict on a violation
+     * @param advice what a violation means
+     */
+    record Requirement(String name, Supplier<String> run, Verdict otherwise, String advice) {}
+
+    ClaimRequirements(ScratchClaims claims, ScratchGroup group) {
+        this.claims = claims;
+        this.group = group;
+    }
+
+    /** The others need the first one. */
+    List<Requirement> all() {
+        return List.of(
+                new Requirement("claim", this::claim, Verdict.PROBLEM, UNSAFE + "it cannot claim groups."),
+                new Requirement("exclusion", this::exclusion, Verdict.PROBLEM, UNSAFE + "others could use its groups."),
+                new Requirement("fence", this::fence, Verdict.PROBLEM, OVERWRITES),
+                new Requirement("transactions", this::transactions, Verdict.PROBLEM, OVERWRITES),
+                new Requirement(
+                        "retention", this::retention, Verdict.PROBLEM, UNSAFE + "a live group's offsets could expire."),
+                new Requirement("marks", this::marks, Verdict.PROBLEM, UNSAFE + "a clone could take its groups."),
+                new Requirement(
+                        "assignment",
+                        this::assignment,
+                        Verdict.WARNING,
+                        "Lag exporters that follow assignments at the brokers may show no lag."),
+                new Requirement(
+                        "release", this::release, Verdict.PROBLEM, UNSAFE + "it could miss that it lost a group."));
+    }
+
+    private String claim() {
+        ClaimIdentity identity = claims.join().identity();
+        claims.expect(ClaimOutcome.HeartbeatOk.class, new ClaimOperation.Heartbeat(identity));
+        expectStored(identity, "the claim's identity");
+        return "Muster's member joins, and commits under its identity are stored; its session lasts "
+                + Durations.text(claims.sessionTimeoutMillis());
+    }
+
+    private String exclusion() {
+        ClaimIdentity identity = claims.join().identity();
+        Errors classic = group.joinAsClassicConsumer();
+        Violation.unless(
+                classic == Errors.INCONSISTENT_GROUP_PROTOCOL,
+                "A classic consumer's join got " + classic.name() + " instead of INCONSISTENT_GROUP_PROTOCOL");
+        Violation.unless(
+                group.joinAsConsumer() != Errors.NONE, "A member of the consumer protocol got into the claimed group");
+        expectRefused(ScratchGroup.NO_MEMBER, "no member");
+        claims.expect(ClaimOutcome.HeartbeatOk.class, new ClaimOperation.Heartbeat(identity));
+        return "Other consumers and commits without a member are refused";
+    }
+
+    private String fence() {
+        ClaimIdentity old = claims.join().identity();
+        ClaimOutcome.Fenced fenced = claims.fence(old);
+        expectRefused(old, "a replaced identity");
+        expectStored(fenced.identity(), "the new identity");
+        Violation.unless(
+                fenced.continues(old), "A fence looks like a lost claim, so each one would remove all members");
+        Violation.unless(
+                !claims.expect(ClaimOutcome.Lost.class, new ClaimOperation.Heartbeat(old))
+                        .gone(),
+                "A replaced identity looks like a lost claim");
+        Violation.unless(claims.join().inPlace(), "A repeated join looks like a lost claim");
+        return "A fence needs no rebalance, and commits of the replaced identity are refused";
+    }
+
+    /** A transaction's offset shows only once the broker has written its markers, which is after it has answered. */
+    private String transactions() {
+        ClaimIdentity old = claims.join().identity();
+        ClaimIdentity next = claims.fence(old).identity();
+        long offset = ++lastOffset;
+        Violation.unless(
+                group.commitInTransaction(next, offset)
+                        && Retries.repeat(group::committed, seen -> seen != offset) == offset,
+                "A transactional commit of the new identity was not stored");
+        Violation.unless(
+                !group.commitInTransaction(old, ++lastOffset) && group.committed() == offset,
+                "A transactional commit of a replaced identity was accepted");
+        return "A fence also refuses transactional commits";
+    }
+
+    /** Expiry takes days. But a broker decides by the same subscription which offsets may expire and which may be deleted. */
+    private String retention() {
+        expectStored(claims.join().identity(), "the claim's identity");
+        Errors error = group.deleteOffset();
+        Violation.unless(
+                error == Errors.GROUP_SUBSCRIBED_TO_TOPIC || error == Errors.NON_EMPTY_GROUP,
+                "Deleting an offset of the claimed group got " + error.name()
+                        + " instead of GROUP_SUBSCRIBED_TO_TOPIC");
+        return "The claim counts as a subscriber of every topic, which keeps offsets from expiring";
+    }
+
+    private String marks() {
+        ClaimIdentity identity = claims.join().identity();
+        ClaimMarks clone = new ClaimMarks("clone", List.of("clone"), false);
+        int sessionMillis = claims.sessionTimeoutMillis();
+        claims.expect(ClaimOutcome.OwnedElsewhere.class, new ClaimOperation.Join(sessionMillis), clone);
+        claims.expect(
+                ClaimOutcome.OwnedElsewhere.class,
+                new ClaimOperation.Fence(new ClaimIdentity("older", 1), sessionMillis),
+                clone);
+        expectStored(identity, "the claim's identity");
+        return "Another Muster cluster of the same name leaves the claim alone";
+    }
+
+    private String assignment() {
+        ClaimIdentity old = claims.join().identity();
+        ClaimOutcome.Fenced fenced = claims.fence(old, Map.of(group.name(), ScratchResources.PARTITIONS));
+        Violation.unless(fenced.continues(old), "A new assignment looks like a lost claim, which removes all members");
+        expectStored(fenced.identity(), "the new identity");
+        int listed = group.describe().members().stream()
+                .mapToInt(member -> member.assignment().topicPartitions().size())
+                .sum();
+        Violation.unless(
+                fenced.assigned() && listed == ScratchResources.PARTITIONS,
+                "The brokers show " + listed + " of the claim's " + ScratchResources.PARTITIONS + " partitions");
+        return "Tools see the group's partitions in the claim's assignment";
+    }
+
+    private String release() {
+        ClaimIdentity old = claims.join().identity();
+        claims.expect(ClaimOutcome.Left.class, new ClaimOperation.Leave(old));
+        Violation.unless(
+                claims.expect(ClaimOutcome.Lost.class, new ClaimOperation.Heartbeat(old))
+                        .gone(),
+                "A heartbeat does not show that the claim is gone");
+        expectRefused(old, "a claim that has left");
+        expectStored(ScratchGroup.NO_MEMBER, "no member");
+        ClaimOutcome.Fenced again = claims.fence(old);
+        Violation.unless(
+                !again.inPlace() && again.identity().generation() > old.generation(),
+                "A fence does not show that the claim was gone");
+        return "The group is free once the claim has left, and the claim notices such a gap";
+    }
+
+    private void expectStored(ClaimIdentity identity, String whose) {
+        Errors error = group.commit(identity, ++lastOffset);
+        Violation.unless(error == Errors.NONE, "A commit of " + whose + " got " + error.name());
+        Violation.unless(group.committed() == lastOffset, "A commit of " + whose + " was not stored");
+    }
+
+    private void expectRefused(ClaimIdentity identity, String whose) {
+        Errors error = group.commit(identity, ++lastOffset);
+        Violation.unless(
+                error != Errors.NONE && group.committed() != lastOffset, "A commit of " + whose + " was accepted");
+        Violation.unless(
+                ClaimRefusals.contains(error.code()),
+                "A commit of " + whose + " got " + error.name() + ", which a gateway would pass to the client");
+    }
+}

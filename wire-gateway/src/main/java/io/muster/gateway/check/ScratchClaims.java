@@ -1,0 +1,84 @@
+package io.muster.gateway.check;
+
+import io.muster.core.ClaimIdentity;
+import io.muster.core.ClaimMarks;
+import io.muster.core.ClaimOperation;
+import io.muster.core.ClaimOutcome;
+import io.muster.core.CoordinatorConfig;
+import io.muster.gateway.coordinator.ClaimExecutor;
+import io.muster.gateway.upstream.UpstreamClaimExecutor;
+import io.muster.gateway.upstream.UpstreamConfig;
+import java.util.List;
+import java.util.Map;
+import java.util.TreeMap;
+import java.util.concurrent.CompletableFuture;
+
+/** Runs a gateway's claim operations on the scratch group, one after the other. An unexpected outcome is a {@link Violation}. */
+final class ScratchClaims implements AutoCloseable {
+    static final ClaimMarks MARKS = new ClaimMarks("first", List.of("first"), false);
+
+    /** The claim's own and the placeholder's. */
+    private static final int JOIN_CONNECTIONS = 2;
+
+    private final UpstreamClaimExecutor executor;
+    private final String groupId;
+    private int sessionTimeoutMillis;
+
+    ScratchClaims(UpstreamConfig config, String groupId) {
+        this.executor = new UpstreamClaimExecutor(config, JOIN_CONNECTIONS);
+        this.groupId = groupId;
+        this.sessionTimeoutMillis =
+                CoordinatorConfig.defaults(config.clusterName()).retention().claimSessionTimeoutMillis();
+    }
+
+    /** The longest that the brokers have accepted. */
+    int sessionTimeoutMillis() {
+        return sessionTimeoutMillis;
+    }
+
+    /** Takes the claim, or replaces the one that an earlier check has left. */
+    ClaimOutcome.Joined join() {
+        ClaimOutcome.Joined joined =
+                expect(ClaimOutcome.Joined.class, new ClaimOperation.Join(sessionTimeoutMillis, true));
+        sessionTimeoutMillis = joined.sessionTimeoutMillis();
+        return joined;
+    }
+
+    ClaimOutcome.Fenced fence(ClaimIdentity replaced) {
+        return fence(replaced, Map.of());
+    }
+
+    ClaimOutcome.Fenced fence(ClaimIdentity replaced, Map<String, Integer> partitionCounts) {
+        return expect(
+                ClaimOutcome.Fenced.class,
+                new ClaimOperation.Fence(replaced, sessionTimeoutMillis, new TreeMap<>(partitionCounts)));
+    }
+
+    <T extends ClaimOutcome> T expect(Class<T> expected, ClaimOperation operation) {
+        return expect(expected, operation, MARKS);
+    }
+
+    <T extends ClaimOutcome> T expect(Class<T> expected, ClaimOperation operation, ClaimMarks marks) {
+        ClaimOutcome outcome = Retries.repeat(() -> run(operation, marks), ClaimOutcome.Unavailable.class::isInstance);
+        Violation.unless(
+                expected.isInstance(outcome),
+                "The claim's %s ended as %s instead of %s"
+                        .formatted(operation.getClass().getSimpleName(), outcome, expected.getSimpleName()));
+        return expected.cast(outcome);
+    }
+
+    private ClaimOutcome run(ClaimOperation operation, ClaimMarks marks) {
+        CompletableFuture<ClaimOutcome> end = new CompletableFuture<>();
+        executor.start(new ClaimExecutor.Task(groupId, operation, marks), () -> false, outcome -> {
+            if (outcome.isFinal()) {
+                end.complete(outcome);
+            }
+        });
+        return Retries.await(end);
+    }
+
+    @Override
+    public void close() {
+        executor.close();
+    }
+}
