@@ -11,6 +11,7 @@ import io.muster.cluster.kafka.RawKafka;
 import io.muster.gateway.upstream.UpstreamConfig.SharedRight;
 import java.nio.charset.StandardCharsets;
 import java.util.List;
+import java.util.Map;
 import java.util.Optional;
 import java.util.concurrent.ExecutionException;
 import org.apache.kafka.clients.admin.Admin;
@@ -41,6 +42,19 @@ class SecuredGatewayTest extends SecuredGatewayFixture {
                 Admin bob = saslAdmin(mechanism, BOB)) {
             assertThat(groupsOf(alice)).contains(ScriptedGroups.OWNED);
             assertThat(groupsOf(bob)).isEmpty();
+        }
+    }
+
+    @Test
+    void saslClient_logsInAtTheBootstrapPort() throws Exception {
+        start(Listener.SASL, Optional.empty());
+        Map<String, Object> properties =
+                client(SecuredKafka.withSasl(kafka.authority.trusting(), "SCRAM-SHA-512", ALICE));
+        properties.put("bootstrap.servers", gateway.bootstrapServers());
+
+        try (Admin alice = Admin.create(properties)) {
+            assertThat(gateway.bootstrapServers()).isNotEqualTo("localhost:" + port);
+            assertThat(groupsOf(alice)).contains(ScriptedGroups.OWNED);
         }
     }
 
