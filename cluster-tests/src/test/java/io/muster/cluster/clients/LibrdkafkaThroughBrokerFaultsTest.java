@@ -132,38 +132,40 @@ class LibrdkafkaThroughBrokerFaultsTest {
         }
     }
 
+    /** No transaction is open at the pause: a marker on its way to the hung broker would stop the copier for the brokers' request timeout. */
     @Test
     void clients_findTheNewLeader_whenABrokerHangs() throws ExecutionException, InterruptedException {
         // Given
         KafkaBrokers brokers = KAFKA.brokers();
         int hung = brokers.activeController() == 1 ? 2 : 1;
-        String topic = "rd-hung";
-        admin.createTopics(List.of(new NewTopic(topic, Map.of(0, List.of(hung, 0, 3 - hung)))))
+        String source = "rd-hung";
+        String copy = "rd-hung-copy";
+        Map<Integer, List<Integer>> replicas = Map.of(0, List.of(hung, 0, 3 - hung));
+        admin.createTopics(List.of(new NewTopic(source, replicas), new NewTopic(copy, replicas)))
                 .all()
                 .get();
         long start = System.nanoTime();
-        try (Librdkafka producer = Librdkafka.transactionalProducer(muster.bootstrap(), "rd-hung-producer", topic);
-                Librdkafka elsewhere = Librdkafka.consumer(
-                        muster.bootstrap(), coordinators.groupOfOthers(hung, "rd-hung-a"), "consumer", topic);
-                Librdkafka coordinated = Librdkafka.consumer(
-                        muster.bootstrap(), coordinators.groupOf(hung, "rd-hung-b"), "consumer", topic)) {
-            elsewhere.await(Kind.COMMITTED, start, LIMIT);
-            coordinated.await(Kind.COMMITTED, start, LIMIT);
+        try (Librdkafka copier = Librdkafka.copier(
+                        muster.bootstrap(), coordinators.groupOf(hung, "rd-hung-copiers"), source, copy);
+                Librdkafka reader = Librdkafka.consumer(
+                        muster.bootstrap(), coordinators.groupOfOthers(hung, "rd-hung-readers"), "consumer", copy)) {
+            write(source, 1);
+            reader.await(Kind.COMMITTED, reader.awaitRead(0, start, LIMIT).nanoTime(), LIMIT);
 
             // When
             brokers.pause(hung);
             try {
-                awaitAnotherLeader(topic, hung);
-                long written =
-                        producer.await(Kind.COMMITTED, System.nanoTime(), LIMIT).nanoTime();
+                long paused = System.nanoTime();
+                awaitAnotherLeader(source, hung);
+                write(source, 1);
 
                 // Then
-                for (Librdkafka consumer : List.of(elsewhere, coordinated)) {
-                    consumer.await(
-                            Kind.COMMITTED,
-                            consumer.awaitRead(0, written, LIMIT).nanoTime(),
-                            LIMIT);
-                    assertThat(consumer.events(Kind.LOST, Kind.REVOKED)).isEmpty();
+                copier.awaitRead(0, paused, LIMIT);
+                copier.await(Kind.COMMITTED, paused, LIMIT);
+                reader.await(Kind.COMMITTED, reader.awaitRead(0, paused, LIMIT).nanoTime(), LIMIT);
+                for (Librdkafka client : List.of(copier, reader)) {
+                    assertThat(client.events(Kind.LOST, Kind.REVOKED, Kind.ERROR))
+                            .isEmpty();
                 }
             } finally {
                 brokers.resume(hung);
@@ -231,7 +233,7 @@ class LibrdkafkaThroughBrokerFaultsTest {
 
     private static void write(String topic, int partitions) throws ExecutionException, InterruptedException {
         try (Producer<String, String> producer = new KafkaProducer<>(
-                Map.of("bootstrap.servers", KAFKA.brokers().bootstrap()),
+                Map.of("bootstrap.servers", "127.0.0.1:" + KAFKA.brokers().port(0)),
                 new StringSerializer(),
                 new StringSerializer())) {
             for (int partition = 0; partition < partitions; partition++) {
