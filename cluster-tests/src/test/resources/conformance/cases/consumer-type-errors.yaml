@@ -84,16 +84,19 @@ steps:
 - id: dg-c0
   api: DescribeGroups
   v: 0
+  decode: {/groups/*/members/*/memberMetadata: consumerSubscription, /groups/*/members/*/memberAssignment: consumerAssignment}
   body: {groups: ['${g.a}']}
   strictMessages: true
 - id: dg-c3
   api: DescribeGroups
   v: 3
+  decode: {/groups/*/members/*/memberMetadata: consumerSubscription, /groups/*/members/*/memberAssignment: consumerAssignment}
   body: {groups: ['${g.a}'], includeAuthorizedOperations: false}
   strictMessages: true
 - id: dg-c5
   api: DescribeGroups
   v: 5
+  decode: {/groups/*/members/*/memberMetadata: consumerSubscription, /groups/*/members/*/memberAssignment: consumerAssignment}
   body: {groups: ['${g.a}'], includeAuthorizedOperations: false}
   strictMessages: true
 - id: dg-c6
@@ -109,6 +112,7 @@ steps:
 - id: dgs5
   api: DescribeGroups
   v: 5
+  decode: {/groups/*/members/*/memberMetadata: consumerSubscription, /groups/*/members/*/memberAssignment: consumerAssignment}
   body: {groups: ['${g.a}', '${g.s}', '${g.none}'], includeAuthorizedOperations: false}
   strictMessages: true
 - id: share-del-off

@@ -37,145 +37,175 @@ steps:
 - id: all-0-False
   api: DescribeGroups
   v: 0
+  decode: {/groups/*/members/*/memberMetadata: consumerSubscription, /groups/*/members/*/memberAssignment: consumerAssignment}
   body: {groups: ['${g.a}', '${g.s}', '${g.e}', '${g.k}', '${g.none}']}
   strictMessages: true
 - id: dups-0-False
   api: DescribeGroups
   v: 0
+  decode: {/groups/*/members/*/memberMetadata: consumerSubscription, /groups/*/members/*/memberAssignment: consumerAssignment}
   body: {groups: ['${g.a}', '${g.a}', '${g.k}', '${g.a}', '${g.none}', '${g.none}']}
   strictMessages: true
 - id: nobody-0
   api: DescribeGroups
   v: 0
+  decode: {/groups/*/members/*/memberMetadata: consumerSubscription, /groups/*/members/*/memberAssignment: consumerAssignment}
   body: {groups: []}
 - id: empty-0
   api: DescribeGroups
   v: 0
+  decode: {/groups/*/members/*/memberMetadata: consumerSubscription, /groups/*/members/*/memberAssignment: consumerAssignment}
   body: {groups: ['', '${g.a}', ' ']}
   strictMessages: true
 - id: all-1-False
   api: DescribeGroups
   v: 1
+  decode: {/groups/*/members/*/memberMetadata: consumerSubscription, /groups/*/members/*/memberAssignment: consumerAssignment}
   body: {groups: ['${g.a}', '${g.s}', '${g.e}', '${g.k}', '${g.none}']}
   strictMessages: true
 - id: dups-1-False
   api: DescribeGroups
   v: 1
+  decode: {/groups/*/members/*/memberMetadata: consumerSubscription, /groups/*/members/*/memberAssignment: consumerAssignment}
   body: {groups: ['${g.a}', '${g.a}', '${g.k}', '${g.a}', '${g.none}', '${g.none}']}
   strictMessages: true
 - id: nobody-1
   api: DescribeGroups
   v: 1
+  decode: {/groups/*/members/*/memberMetadata: consumerSubscription, /groups/*/members/*/memberAssignment: consumerAssignment}
   body: {groups: []}
 - id: empty-1
   api: DescribeGroups
   v: 1
+  decode: {/groups/*/members/*/memberMetadata: consumerSubscription, /groups/*/members/*/memberAssignment: consumerAssignment}
   body: {groups: ['', '${g.a}', ' ']}
   strictMessages: true
 - id: all-2-False
   api: DescribeGroups
   v: 2
+  decode: {/groups/*/members/*/memberMetadata: consumerSubscription, /groups/*/members/*/memberAssignment: consumerAssignment}
   body: {groups: ['${g.a}', '${g.s}', '${g.e}', '${g.k}', '${g.none}']}
   strictMessages: true
 - id: dups-2-False
   api: DescribeGroups
   v: 2
+  decode: {/groups/*/members/*/memberMetadata: consumerSubscription, /groups/*/members/*/memberAssignment: consumerAssignment}
   body: {groups: ['${g.a}', '${g.a}', '${g.k}', '${g.a}', '${g.none}', '${g.none}']}
   strictMessages: true
 - id: nobody-2
   api: DescribeGroups
   v: 2
+  decode: {/groups/*/members/*/memberMetadata: consumerSubscription, /groups/*/members/*/memberAssignment: consumerAssignment}
   body: {groups: []}
 - id: empty-2
   api: DescribeGroups
   v: 2
+  decode: {/groups/*/members/*/memberMetadata: consumerSubscription, /groups/*/members/*/memberAssignment: consumerAssignment}
   body: {groups: ['', '${g.a}', ' ']}
   strictMessages: true
 - id: all-3-False
   api: DescribeGroups
   v: 3
+  decode: {/groups/*/members/*/memberMetadata: consumerSubscription, /groups/*/members/*/memberAssignment: consumerAssignment}
   body: {groups: ['${g.a}', '${g.s}', '${g.e}', '${g.k}', '${g.none}'], includeAuthorizedOperations: false}
   strictMessages: true
 - id: dups-3-False
   api: DescribeGroups
   v: 3
+  decode: {/groups/*/members/*/memberMetadata: consumerSubscription, /groups/*/members/*/memberAssignment: consumerAssignment}
   body: {groups: ['${g.a}', '${g.a}', '${g.k}', '${g.a}', '${g.none}', '${g.none}'], includeAuthorizedOperations: false}
   strictMessages: true
 - id: all-3-True
   api: DescribeGroups
   v: 3
+  decode: {/groups/*/members/*/memberMetadata: consumerSubscription, /groups/*/members/*/memberAssignment: consumerAssignment}
   body: {groups: ['${g.a}', '${g.s}', '${g.e}', '${g.k}', '${g.none}'], includeAuthorizedOperations: true}
   strictMessages: true
 - id: dups-3-True
   api: DescribeGroups
   v: 3
+  decode: {/groups/*/members/*/memberMetadata: consumerSubscription, /groups/*/members/*/memberAssignment: consumerAssignment}
   body: {groups: ['${g.a}', '${g.a}', '${g.k}', '${g.a}', '${g.none}', '${g.none}'], includeAuthorizedOperations: true}
   strictMessages: true
 - id: nobody-3
   api: DescribeGroups
   v: 3
+  decode: {/groups/*/members/*/memberMetadata: consumerSubscription, /groups/*/members/*/memberAssignment: consumerAssignment}
   body: {groups: []}
 - id: empty-3
   api: DescribeGroups
   v: 3
+  decode: {/groups/*/members/*/memberMetadata: consumerSubscription, /groups/*/members/*/memberAssignment: consumerAssignment}
   body: {groups: ['', '${g.a}', ' ']}
   strictMessages: true
 - id: all-4-False
   api: DescribeGroups
   v: 4
+  decode: {/groups/*/members/*/memberMetadata: consumerSubscription, /groups/*/members/*/memberAssignment: consumerAssignment}
   body: {groups: ['${g.a}', '${g.s}', '${g.e}', '${g.k}', '${g.none}'], includeAuthorizedOperations: false}
   strictMessages: true
 - id: dups-4-False
   api: DescribeGroups
   v: 4
+  decode: {/groups/*/members/*/memberMetadata: consumerSubscription, /groups/*/members/*/memberAssignment: consumerAssignment}
   body: {groups: ['${g.a}', '${g.a}', '${g.k}', '${g.a}', '${g.none}', '${g.none}'], includeAuthorizedOperations: false}
   strictMessages: true
 - id: all-4-True
   api: DescribeGroups
   v: 4
+  decode: {/groups/*/members/*/memberMetadata: consumerSubscription, /groups/*/members/*/memberAssignment: consumerAssignment}
   body: {groups: ['${g.a}', '${g.s}', '${g.e}', '${g.k}', '${g.none}'], includeAuthorizedOperations: true}
   strictMessages: true
 - id: dups-4-True
   api: DescribeGroups
   v: 4
+  decode: {/groups/*/members/*/memberMetadata: consumerSubscription, /groups/*/members/*/memberAssignment: consumerAssignment}
   body: {groups: ['${g.a}', '${g.a}', '${g.k}', '${g.a}', '${g.none}', '${g.none}'], includeAuthorizedOperations: true}
   strictMessages: true
 - id: nobody-4
   api: DescribeGroups
   v: 4
+  decode: {/groups/*/members/*/memberMetadata: consumerSubscription, /groups/*/members/*/memberAssignment: consumerAssignment}
   body: {groups: []}
 - id: empty-4
   api: DescribeGroups
   v: 4
+  decode: {/groups/*/members/*/memberMetadata: consumerSubscription, /groups/*/members/*/memberAssignment: consumerAssignment}
   body: {groups: ['', '${g.a}', ' ']}
   strictMessages: true
 - id: all-5-False
   api: DescribeGroups
   v: 5
+  decode: {/groups/*/members/*/memberMetadata: consumerSubscription, /groups/*/members/*/memberAssignment: consumerAssignment}
   body: {groups: ['${g.a}', '${g.s}', '${g.e}', '${g.k}', '${g.none}'], includeAuthorizedOperations: false}
   strictMessages: true
 - id: dups-5-False
   api: DescribeGroups
   v: 5
+  decode: {/groups/*/members/*/memberMetadata: consumerSubscription, /groups/*/members/*/memberAssignment: consumerAssignment}
   body: {groups: ['${g.a}', '${g.a}', '${g.k}', '${g.a}', '${g.none}', '${g.none}'], includeAuthorizedOperations: false}
   strictMessages: true
 - id: all-5-True
   api: DescribeGroups
   v: 5
+  decode: {/groups/*/members/*/memberMetadata: consumerSubscription, /groups/*/members/*/memberAssignment: consumerAssignment}
   body: {groups: ['${g.a}', '${g.s}', '${g.e}', '${g.k}', '${g.none}'], includeAuthorizedOperations: true}
   strictMessages: true
 - id: dups-5-True
   api: DescribeGroups
   v: 5
+  decode: {/groups/*/members/*/memberMetadata: consumerSubscription, /groups/*/members/*/memberAssignment: consumerAssignment}
   body: {groups: ['${g.a}', '${g.a}', '${g.k}', '${g.a}', '${g.none}', '${g.none}'], includeAuthorizedOperations: true}
   strictMessages: true
 - id: nobody-5
   api: DescribeGroups
   v: 5
+  decode: {/groups/*/members/*/memberMetadata: consumerSubscription, /groups/*/members/*/memberAssignment: consumerAssignment}
   body: {groups: []}
 - id: empty-5
   api: DescribeGroups
   v: 5
+  decode: {/groups/*/members/*/memberMetadata: consumerSubscription, /groups/*/members/*/memberAssignment: consumerAssignment}
   body: {groups: ['', '${g.a}', ' ']}
   strictMessages: true
 - id: all-6-False

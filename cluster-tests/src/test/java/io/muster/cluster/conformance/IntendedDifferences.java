@@ -26,7 +26,15 @@ final class IntendedDifferences {
     private static final String FOUNDING =
             "what the join that founds a group says of its task offsets is kept; Kafka forgets it until the member says it again";
 
+    private static final String OLD_TOOLS =
+            "DescribeGroups up to version 5 and ListGroups up to version 4 show Muster's groups as classic ones, for tools that know no others";
+
     private static final Map<String, String> REASONS = Map.ofEntries(
+            Map.entry("classic-mixed-describe", OLD_TOOLS),
+            Map.entry("consumer-type-errors", OLD_TOOLS),
+            Map.entry("describe-groups-every-version", OLD_TOOLS),
+            Map.entry("list-odd-filters", OLD_TOOLS),
+            Map.entry("list-states-types", OLD_TOOLS),
             Map.entry("offsets-consumer-fetch-pending-unstable", STABLE),
             Map.entry("offsets-streams-fetch-pending-unstable", STABLE),
             Map.entry("classic-downgrade-by-static-member", DOWNGRADE),

@@ -288,7 +288,7 @@ final class MixedGroup implements RandomGroup {
         described = MissingNode.getInstance();
         ObjectNode body = RandomTarget.NODES.objectNode();
         body.putArray("groups").add(target.unique("g"));
-        JsonNode group = target.call(ApiMessageType.DESCRIBE_GROUPS, 5, body)
+        JsonNode group = target.call(ApiMessageType.DESCRIBE_GROUPS, 6, body)
                 .path("groups")
                 .path(0);
         List<String> facts = present().stream()

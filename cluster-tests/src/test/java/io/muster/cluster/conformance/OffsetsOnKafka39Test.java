@@ -29,6 +29,9 @@ class OffsetsOnKafka39Test {
                     + "|offsets-v10-odd-ids|classic-join-order-on-modern|classic-takes-empty-modern"
                     + "|classic-empty-classic-group-is-taken");
 
+    /** In front of Kafka 3, DescribeGroups shows Muster's groups as classic ones in every version. */
+    private static final Pattern CLASSIC_VIEW = Pattern.compile("^step dg[ks] /response/groups/0/");
+
     @RegisterExtension
     static final SharedKafka UPSTREAM = new SharedKafka(KafkaSetup.of(KafkaVersion.V3_9));
 
@@ -55,7 +58,9 @@ class OffsetsOnKafka39Test {
         List<String> differences = Transcripts.differences(script.expected(), runs.transcript(script));
 
         // Then
-        assertThat(differences).isEmpty();
+        assertThat(differences)
+                .allMatch(line -> script.name().equals("classic-empty-classic-group-is-taken")
+                        && CLASSIC_VIEW.matcher(line).find());
     }
 
     static Stream<ConformanceCase> cases() {

@@ -28,8 +28,12 @@ final class DescribeQuestions {
                 on.connection()
                         .call(ApiKeys.DESCRIBE_GROUPS, version, request, DescribeGroupsResponseData.class)
                         .groups()
+                        // Up to version 5, Muster shows the group's state where Kafka shows Dead.
                         .forEach(group -> on.add(
-                                group.groupId(), group.errorCode(), group.groupState(), group.authorizedOperations()));
+                                group.groupId(),
+                                group.errorCode(),
+                                version == 6 ? group.groupState() : "",
+                                group.authorizedOperations()));
             }));
         }
         questions.put("list", new Question(Requests.READER, DescribeQuestions::listed));

@@ -10,6 +10,7 @@ import io.muster.cluster.kafka.RawKafka;
 import io.muster.cluster.kafka.Users;
 import io.muster.cluster.nodes.MusterCluster;
 import io.muster.cluster.nodes.MusterNode;
+import io.muster.core.CoordinatorConfig;
 import io.muster.gateway.kafka.Api;
 import io.muster.gateway.kafka.api.ApiRegistry;
 import io.muster.rpc.proto.AdminWire;
@@ -160,7 +161,8 @@ class PermissionsOnKafkaTest {
     @Test
     void eachApiOfTheGateway_hasARowOrIsPassed() {
         // Given
-        ApiRegistry.Parts none = new ApiRegistry.Parts(null, null, null, null, null, null, null);
+        ApiRegistry.Parts none =
+                new ApiRegistry.Parts(null, null, null, null, null, null, CoordinatorConfig.defaults("blue"), null);
 
         // Then
         assertThat(ApiRegistry.all(none).stream().map(Api::key).filter(api -> !ApiTable.PASSED.contains(api)))

@@ -7,6 +7,7 @@ import io.muster.core.Partitions;
 import java.nio.ByteBuffer;
 import java.util.ArrayList;
 import java.util.Arrays;
+import java.util.Collection;
 import java.util.List;
 import java.util.Map;
 import java.util.Optional;
@@ -87,8 +88,17 @@ public final class EmbeddedProtocol {
                         .set("topic", topic.getKey())
                         .set("partitions", topic.getValue().toArray()))
                 .toArray();
-        fields.set(ASSIGNED, topics);
-        ByteBuffer bytes = ByteBuffer.allocate(Short.BYTES + fields.sizeOf()).putShort(known);
+        return withVersion(known, fields.set(ASSIGNED, topics));
+    }
+
+    /** A subscription of version 0 without user data. */
+    public static byte[] subscriptionTo(Collection<String> topics) {
+        return withVersion(
+                (short) 0, new Struct(ConsumerProtocolSubscription.SCHEMA_0).set("topics", topics.toArray()));
+    }
+
+    private static byte[] withVersion(short version, Struct fields) {
+        ByteBuffer bytes = ByteBuffer.allocate(Short.BYTES + fields.sizeOf()).putShort(version);
         fields.writeTo(bytes);
         return bytes.array();
     }

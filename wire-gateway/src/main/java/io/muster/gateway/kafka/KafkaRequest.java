@@ -86,7 +86,7 @@ public final class KafkaRequest {
             throw new MalformedRequestException("unknown API key " + key);
         }
         ApiKeys api = ApiKeys.forId(key);
-        if (api != ApiKeys.API_VERSIONS && (version < 0 || version > api.latestVersion())) {
+        if (api != ApiKeys.API_VERSIONS && (version < 0 || version > PinnedVersions.latest(api))) {
             throw new MalformedRequestException(api.name + " of version " + version);
         }
         try {
@@ -108,7 +108,7 @@ public final class KafkaRequest {
 
     /** The version of the answer: that of the request, but 0 where Kafka answers ApiVersions of an unknown version. */
     public short answerVersion() {
-        return api.isVersionSupported(version) ? version : 0;
+        return PinnedVersions.isSupported(api, version) ? version : 0;
     }
 
     public int correlationId() {
@@ -241,7 +241,7 @@ public final class KafkaRequest {
     }
 
     private void requireSupportedVersion() throws MalformedRequestException {
-        if (!api.isVersionSupported(version)) {
+        if (!PinnedVersions.isSupported(api, version)) {
             throw new MalformedRequestException(api.name + " of version " + version);
         }
     }

@@ -32,10 +32,10 @@ public final class UpstreamVersions {
     public short max(int brokerId, ApiKeys api) {
         Optional<ApiVersionsResponseData> answer = find(brokerId);
         if (answer.isEmpty()) {
-            return api.latestVersion();
+            return PinnedVersions.latest(api);
         }
         ApiVersion range = answer.get().apiKeys().find(api.id);
-        return range == null ? -1 : (short) Math.min(range.maxVersion(), api.latestVersion());
+        return range == null ? -1 : (short) Math.min(range.maxVersion(), PinnedVersions.latest(api));
     }
 
     /** The oldest version the broker has; the oldest that Muster can read if that is not known. */

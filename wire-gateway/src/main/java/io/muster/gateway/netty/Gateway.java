@@ -10,6 +10,7 @@ import io.muster.gateway.kafka.offsets.TopicNames;
 import io.muster.gateway.kafka.permissions.PermissionMemory;
 import io.muster.gateway.kafka.permissions.PermissionRefresh;
 import io.muster.gateway.metrics.Meters;
+import io.muster.gateway.upstream.BrokerGroupReader;
 import io.muster.gateway.upstream.BrokerPulse;
 import io.muster.gateway.upstream.BrokerWatch;
 import io.muster.gateway.upstream.ControllerClient;
@@ -67,6 +68,7 @@ public final class Gateway implements AutoCloseable {
     private final Advertisement advertisement;
     private final EndOffsetReader endOffsets;
     private final ControllerClient controller;
+    private final BrokerGroupReader brokerGroups;
     private final HostNames names = new HostNames();
     private final ConnectionLog connectionLog = new ConnectionLog(System::nanoTime);
     private final Set<ClientConnection> unfinished = ConcurrentHashMap.newKeySet();
@@ -118,9 +120,17 @@ public final class Gateway implements AutoCloseable {
         this.quota = new ConnectionQuota(config.limits().connections());
         this.endOffsets = new EndOffsetReader(upstream, known);
         this.controller = new ControllerClient(upstream, known);
+        this.brokerGroups = new BrokerGroupReader(upstream, brokers);
         this.services = new Services(
                 new ApiDispatcher(ApiRegistry.all(new ApiRegistry.Parts(
-                        coordinator, brokers, versions, endOffsets, controller, defaults, pulse::isSilent))),
+                        coordinator,
+                        brokers,
+                        versions,
+                        endOffsets,
+                        controller,
+                        brokerGroups,
+                        defaults,
+                        pulse::isSilent))),
                 new UpstreamBrokers(brokers, versions, pulse, wiring, !upstream.asksForNames()),
                 new ClientFrames(
                         config.limits(),
@@ -264,6 +274,7 @@ public final class Gateway implements AutoCloseable {
         watch.close();
         endOffsets.close();
         controller.close();
+        brokerGroups.close();
         ports.stopListening();
         channels.forEach(channel -> CloseReason.GATEWAY_STOPPING.note(channel, null));
         var unusedClosed = channels.close().awaitUninterruptibly(CLOSE_SECONDS, TimeUnit.SECONDS);

@@ -1,6 +1,7 @@
 package io.muster.gateway.netty;
 
 import io.muster.gateway.kafka.KafkaFrames;
+import io.muster.gateway.kafka.PinnedVersions;
 import java.io.DataInputStream;
 import java.io.IOException;
 import java.net.InetSocketAddress;
@@ -74,7 +75,7 @@ final class WarmUpClient {
                 .setMemberEpoch(1)
                 .setSubscribedTopicNames(List.of(NAME))
                 .setTopicPartitions(List.of());
-        ApiMessage answer = call(socket, heartbeat, ApiKeys.CONSUMER_GROUP_HEARTBEAT.latestVersion());
+        ApiMessage answer = call(socket, heartbeat, PinnedVersions.latest(ApiKeys.CONSUMER_GROUP_HEARTBEAT));
         return isExpected(((ConsumerGroupHeartbeatResponseData) answer).errorCode());
     }
 
@@ -84,7 +85,7 @@ final class WarmUpClient {
                 .setGroupId(NAME)
                 .setMemberId(NAME)
                 .setMemberEpoch(1);
-        ApiMessage answer = call(socket, heartbeat, ApiKeys.STREAMS_GROUP_HEARTBEAT.latestVersion());
+        ApiMessage answer = call(socket, heartbeat, PinnedVersions.latest(ApiKeys.STREAMS_GROUP_HEARTBEAT));
         return isExpected(((StreamsGroupHeartbeatResponseData) answer).errorCode());
     }
 

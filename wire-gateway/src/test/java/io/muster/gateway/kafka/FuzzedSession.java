@@ -34,6 +34,7 @@ final class FuzzedSession extends OpenSession {
                 versions,
                 FuzzedSession::noEnds,
                 request -> new CompletableFuture<>(),
+                (groupIds, brokerId) -> CompletableFuture.completedFuture(Set.of()),
                 CoordinatorConfig.defaults("fuzz"),
                 broker -> false));
         this.dispatcher = new ApiDispatcher(all);

@@ -20,6 +20,7 @@ import java.nio.ByteBuffer;
 import java.time.Duration;
 import java.util.Collections;
 import java.util.List;
+import java.util.Set;
 import java.util.concurrent.CompletableFuture;
 import java.util.concurrent.TimeUnit;
 import org.apache.kafka.common.message.ConsumerGroupHeartbeatRequestData;
@@ -66,6 +67,7 @@ public class HeartbeatBenchmark {
             new UpstreamVersions(),
             partitions -> CompletableFuture.completedFuture(List.of()),
             request -> new CompletableFuture<>(),
+            (groupIds, brokerId) -> CompletableFuture.completedFuture(Set.of()),
             CoordinatorConfig.defaults("bench"),
             broker -> false)));
     private ByteBuffer frame = ByteBuffer.allocate(0);

@@ -22,6 +22,12 @@ import org.apache.kafka.common.protocol.ApiMessage;
 
 /** Legacy AlterConfigs, which replaces all configs of a resource. Muster's group configs go to Raft, the others upstream. */
 final class AlterConfigsApi implements Api {
+    private final GroupConfigOwners owners;
+
+    AlterConfigsApi(GroupConfigOwners owners) {
+        this.owners = owners;
+    }
+
     @Override
     public ApiKeys key() {
         return ApiKeys.ALTER_CONFIGS;
@@ -32,7 +38,8 @@ final class AlterConfigsApi implements Api {
         if (AlterConfigsPipeline.passesUnread(request)) {
             return Route.Pass.UNREAD;
         }
-        return AlterConfigsPipeline.route(new Messages(request.body(AlterConfigsRequestData.class)), request, session);
+        return AlterConfigsPipeline.route(
+                new Messages(request.body(AlterConfigsRequestData.class)), owners, request, session);
     }
 
     private static GroupConfigChange change(AlterConfigsResource resource) {
@@ -77,13 +84,14 @@ final class AlterConfigsApi implements Api {
         }
 
         @Override
-        public Optional<ApiMessage> forUpstream(Set<String> refusedGroups) {
+        public Optional<ApiMessage> forUpstream(Set<String> refusedGroups, Set<String> brokersGroups) {
             AlterConfigsRequestData passed = asked.duplicate();
             passed.resources()
                     .removeIf(one -> one.resourceType() == GroupConfigChanges.GROUP
                             && refusedGroups.contains(one.resourceName()));
             passed.resources().stream()
-                    .filter(one -> one.resourceType() == GroupConfigChanges.GROUP)
+                    .filter(one -> one.resourceType() == GroupConfigChanges.GROUP
+                            && !brokersGroups.contains(one.resourceName()))
                     .forEach(one -> one.configs().removeIf(config -> !GroupConfigChanges.isUpstreams(config.name())));
             return passed.resources().isEmpty() ? Optional.empty() : Optional.of(passed);
         }

@@ -24,9 +24,10 @@ interface AlterConfigsMessages {
      * change.
      *
      * @param refusedGroups the groups to leave out
+     * @param brokersGroups the groups that keep all their configs
      * @return empty if no resource is left
      */
-    Optional<ApiMessage> forUpstream(Set<String> refusedGroups);
+    Optional<ApiMessage> forUpstream(Set<String> refusedGroups, Set<String> brokersGroups);
 
     /** Reads upstream's response. */
     Results read(ApiMessage response);

@@ -43,25 +43,31 @@ final class AlterConfigsPipeline {
     }
 
     /** @param messages read from the request */
-    static Route route(AlterConfigsMessages messages, KafkaRequest request, ClientSession session) {
+    static Route route(
+            AlterConfigsMessages messages, GroupConfigOwners owners, KafkaRequest request, ClientSession session) {
         List<GroupConfigChange> groups = GroupConfigRules.refusingDuplicates(messages.groupChanges());
         return groups.isEmpty()
                 ? Route.Pass.UNREAD
-                : Route.Answer.of(new AlterConfigsPipeline(messages, request, session).answer(groups));
+                : Route.Answer.of(owners.ofBrokers(groups.stream().map(GroupConfigChange::groupId), session)
+                        .thenCompose(
+                                theirs -> new AlterConfigsPipeline(messages, request, session).answer(groups, theirs)));
     }
 
-    private CompletableFuture<ApiMessage> answer(List<GroupConfigChange> groups) {
-        return Answers.all(groups.stream().map(changes::checked).toList())
-                .thenCompose(checked -> upstream(checked)
+    private CompletableFuture<ApiMessage> answer(List<GroupConfigChange> groups, Set<String> brokersGroups) {
+        return Answers.all(groups.stream()
+                        .filter(change -> !brokersGroups.contains(change.groupId()))
+                        .map(changes::checked)
+                        .toList())
+                .thenCompose(checked -> upstream(checked, brokersGroups)
                         .thenCompose(said -> made(checked, said).thenApply(own -> messages.write(merged(own, said)))));
     }
 
-    private CompletableFuture<Results> upstream(List<GroupConfigChange> checked) {
+    private CompletableFuture<Results> upstream(List<GroupConfigChange> checked, Set<String> brokersGroups) {
         Set<String> refused = checked.stream()
                 .filter(change -> change.refusal().isPresent())
                 .map(GroupConfigChange::groupId)
                 .collect(Collectors.toSet());
-        return messages.forUpstream(refused)
+        return messages.forUpstream(refused, brokersGroups)
                 .map(left -> session.upstream()
                         .call(request.api(), request.version(), left)
                         .thenApply(messages::read))

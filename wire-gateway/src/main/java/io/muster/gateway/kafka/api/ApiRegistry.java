@@ -4,6 +4,7 @@ import io.muster.core.CoordinatorConfig;
 import io.muster.core.Copies;
 import io.muster.gateway.coordinator.Coordinator;
 import io.muster.gateway.kafka.Api;
+import io.muster.gateway.kafka.BrokerGroups;
 import io.muster.gateway.kafka.LiveBrokers;
 import io.muster.gateway.kafka.PartitionEnds;
 import io.muster.gateway.kafka.TopicCreator;
@@ -61,6 +62,7 @@ public final class ApiRegistry {
             UpstreamVersions versions,
             PartitionEnds endOffsets,
             TopicCreator controller,
+            BrokerGroups brokerGroups,
             CoordinatorConfig defaults,
             IntPredicate isSilent) {}
 
@@ -70,6 +72,7 @@ public final class ApiRegistry {
         LiveBrokers live = new LiveBrokers(brokers, parts.isSilent());
         RememberedMembers remembered =
                 new RememberedMembers(REMEMBERED_BYTES, REMEMBERED_FOR.toNanos(), System::nanoTime);
+        GroupConfigOwners configOwners = new GroupConfigOwners(coordinator, parts.brokerGroups());
         List<Api> apis = new ArrayList<>(TransactionRequests.all());
         apis.addAll(List.of(
                 new ApiVersionsApi(parts.versions()),
@@ -95,7 +98,8 @@ public final class ApiRegistry {
                 new StreamsGroupDescribeApi(coordinator),
                 new StreamsGroupTopologyDescriptionUpdateApi(coordinator),
                 new ListGroupsApi(coordinator, brokers),
-                new DescribeGroupsApi(coordinator),
+                new DescribeGroupsApi(
+                        coordinator, new HiddenMembers(parts.defaults().clusterName())),
                 new DeleteGroupsApi(coordinator),
                 new LeaveGroupApi(coordinator),
                 new JoinGroupApi(coordinator),
@@ -105,9 +109,9 @@ public final class ApiRegistry {
                 new RemovedVersions(new OffsetFetchApi(coordinator), parts.versions()),
                 new OffsetDeleteApi(coordinator),
                 new TxnOffsetCommitApi(coordinator),
-                new AlterConfigsApi(),
-                new IncrementalAlterConfigsApi(),
-                new RemovedVersions(new DescribeConfigsApi(parts.defaults()), parts.versions()),
+                new AlterConfigsApi(configOwners),
+                new IncrementalAlterConfigsApi(configOwners),
+                new RemovedVersions(new DescribeConfigsApi(parts.defaults(), configOwners), parts.versions()),
                 new ListConfigResourcesApi(coordinator)));
         return apis;
     }

@@ -7,6 +7,7 @@ import io.muster.gateway.kafka.CoordinatorAlias;
 import io.muster.gateway.kafka.KafkaFrames;
 import io.muster.gateway.kafka.KafkaRequest;
 import io.muster.gateway.kafka.MalformedRequestException;
+import io.muster.gateway.kafka.PinnedVersions;
 import io.muster.gateway.kafka.Route;
 import io.muster.gateway.kafka.UpstreamVersions;
 import java.nio.ByteBuffer;
@@ -21,7 +22,7 @@ import org.apache.kafka.common.protocol.ApiKeys;
 import org.apache.kafka.common.protocol.Errors;
 
 /**
- * ApiVersions: forwards the request, limits the answer to versions that Muster knows, and adds Muster's own versions of the group APIs.
+ * ApiVersions: forwards the request, limits the answer to the pinned versions, and adds Muster's own versions of the group APIs.
  * Features are left unchanged.
  */
 final class ApiVersionsApi implements Api {
@@ -62,7 +63,7 @@ final class ApiVersionsApi implements Api {
 
     @Override
     public Route route(KafkaRequest request, ClientSession session) throws MalformedRequestException {
-        if (!key().isVersionSupported(request.version())) {
+        if (!PinnedVersions.isSupported(key(), request.version())) {
             return Route.Answer.of(unsupported());
         }
         ApiVersionsRequestData asked = request.body(ApiVersionsRequestData.class);
@@ -123,15 +124,15 @@ final class ApiVersionsApi implements Api {
         short min = ALWAYS_READ.contains(api)
                 ? (short) Math.max(upstream.minVersion(), api.oldestVersion())
                 : upstream.minVersion();
-        short max = (short) Math.min(upstream.maxVersion(), api.latestVersion());
+        short max = (short) Math.min(upstream.maxVersion(), PinnedVersions.latest(api));
         if (LOWERED.contains(api) || (api == ApiKeys.METADATA && !namesById)) {
-            max = api.latestVersion();
+            max = PinnedVersions.latest(api);
         } else if ((api == ApiKeys.PRODUCE || api == ApiKeys.FETCH) && !namesById) {
             max = (short) Math.min(max, LAST_RECORDS_BY_NAME);
         } else if (api == ApiKeys.OFFSET_COMMIT || api == ApiKeys.OFFSET_FETCH) {
-            max = namesById ? api.latestVersion() : (short) Math.max(max, LAST_OFFSETS_BY_NAME);
+            max = namesById ? PinnedVersions.latest(api) : (short) Math.max(max, LAST_OFFSETS_BY_NAME);
         } else if (api == ApiKeys.TXN_OFFSET_COMMIT && namesById && max >= FIRST_THAT_ADDS_PARTITIONS) {
-            max = api.latestVersion();
+            max = PinnedVersions.latest(api);
         }
         return new ApiVersion().setApiKey(api.id).setMinVersion(min).setMaxVersion(max);
     }
@@ -140,6 +141,6 @@ final class ApiVersionsApi implements Api {
         return new ApiVersion()
                 .setApiKey(api.id)
                 .setMinVersion(api.oldestVersion())
-                .setMaxVersion(api.latestVersion());
+                .setMaxVersion(PinnedVersions.latest(api));
     }
 }

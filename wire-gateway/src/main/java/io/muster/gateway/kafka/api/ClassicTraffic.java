@@ -91,6 +91,9 @@ final class ClassicTraffic {
         Function<ApiMessage, Optional<ApiMessage>> answered = answer -> {
             Optional<Errors> instead = joined(asked, (JoinGroupResponseData) answer);
             coordinator.observedGroups().joinAnswered(asked.groupId());
+            if (instead.isEmpty() && HiddenMembers.removeFrom((JoinGroupResponseData) answer)) {
+                return Optional.of(answer);
+            }
             return instead.map(error -> joinRefusal(error, version)
                     .setMemberId(asked.memberId())
                     .setThrottleTimeMs(((JoinGroupResponseData) answer).throttleTimeMs()));
@@ -147,7 +150,7 @@ final class ClassicTraffic {
 
     /** Whether the coordinator decides. While nobody can say whose the group is, the broker does: it refuses members of claimed groups. */
     boolean isForCoordinator(String groupId) {
-        return coordinator.owns(groupId) || (!coordinator.ownershipKnown(groupId) && coordinator.hasLeader(groupId));
+        return Ownership.isForCoordinator(coordinator, groupId);
     }
 
     /** Whether the request is for the broker after all, by the coordinator's answer or for lack of one. */

@@ -11,7 +11,9 @@ import io.muster.gateway.kafka.KafkaRequest;
 import io.muster.gateway.kafka.MalformedRequestException;
 import io.muster.gateway.kafka.Route;
 import io.muster.gateway.kafka.order.Concern;
+import java.util.HashMap;
 import java.util.List;
+import java.util.Map;
 import java.util.Optional;
 import java.util.Set;
 import java.util.SortedMap;
@@ -28,7 +30,7 @@ import org.apache.kafka.common.protocol.ApiKeys;
 import org.apache.kafka.common.protocol.ApiMessage;
 import org.apache.kafka.common.protocol.Errors;
 
-/** ConsumerGroupDescribe (KIP-848). */
+/** ConsumerGroupDescribe (KIP-848), for Muster's groups and for those that run on the brokers. */
 final class ConsumerGroupDescribeApi implements Api {
     private static final byte CLASSIC_MEMBER = 0;
     private static final byte MODERN_MEMBER = 1;
@@ -62,10 +64,29 @@ final class ConsumerGroupDescribeApi implements Api {
     public Route route(KafkaRequest request, ClientSession session) throws MalformedRequestException {
         ConsumerGroupDescribeRequestData asked = request.body(ConsumerGroupDescribeRequestData.class);
         return Route.Answer.of(pipeline.describe(GroupListLimits.toDescribe(request, asked.groupIds()), session)
-                .thenApply(outcomes -> new ConsumerGroupDescribeResponseData()
-                        .setGroups(outcomes.stream()
-                                .map(outcome -> group(outcome, asked.includeAuthorizedOperations(), request.version()))
-                                .toList())));
+                .thenCompose(outcomes -> pipeline.askBroker(
+                                outcomes,
+                                request,
+                                session.upstream(),
+                                (groupIds, version) -> asked.duplicate().setGroupIds(groupIds))
+                        .thenApply(broker -> merged(outcomes, broker, asked, request.version()))));
+    }
+
+    private static ApiMessage merged(
+            List<DescribePipeline.Outcome<GroupDescription.Consumer>> outcomes,
+            Optional<ApiMessage> broker,
+            ConsumerGroupDescribeRequestData asked,
+            short version) {
+        Map<String, DescribedGroup> theirs = new HashMap<>();
+        broker.ifPresent(response -> ((ConsumerGroupDescribeResponseData) response)
+                .groups().stream()
+                        .filter(group -> DescribePipeline.overrides(group.errorCode()))
+                        .forEach(group -> theirs.put(group.groupId(), group)));
+        return new ConsumerGroupDescribeResponseData()
+                .setGroups(outcomes.stream()
+                        .map(outcome -> theirs.getOrDefault(
+                                outcome.groupId(), group(outcome, asked.includeAuthorizedOperations(), version)))
+                        .toList());
     }
 
     private static Set<String> topics(GroupDescription.Consumer group) {

@@ -60,9 +60,9 @@ final class DeleteGroupsApi implements Api {
         }
         request.refuseIf(KeyCrowding.refusalIfSized(
                 asked.groupsNames().stream().distinct().map(id -> new DeletableGroupResult().setGroupId(id))));
-        return Route.Answer.of(session.permissions().groups(owned).thenCompose(access -> {
-            Map<String, Errors> refused = new HashMap<>();
-            owned.forEach(id -> GroupDeletions.withheld(access.get(id)).ifPresent(error -> refused.put(id, error)));
+        return Route.Answer.of(session.permissions().deletionErrors(owned).thenCompose(errors -> {
+            Map<String, Errors> refused = new HashMap<>(errors);
+            refused.values().removeIf(Errors.NONE::equals);
             return delete(request, asked, owned, refused, session);
         }));
     }

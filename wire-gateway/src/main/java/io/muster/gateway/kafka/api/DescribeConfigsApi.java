@@ -20,7 +20,6 @@ import java.util.Map;
 import java.util.Optional;
 import java.util.SortedMap;
 import java.util.concurrent.CompletableFuture;
-import org.apache.kafka.common.acl.AclOperation;
 import org.apache.kafka.common.config.ConfigResource;
 import org.apache.kafka.common.message.DescribeConfigsRequestData;
 import org.apache.kafka.common.message.DescribeConfigsRequestData.DescribeConfigsResource;
@@ -39,8 +38,10 @@ final class DescribeConfigsApi implements Api {
     private static final byte GROUP_CONFIG = 8;
 
     private final CoordinatorConfig defaults;
+    private final GroupConfigOwners owners;
 
-    DescribeConfigsApi(CoordinatorConfig defaults) {
+    DescribeConfigsApi(CoordinatorConfig defaults, GroupConfigOwners owners) {
+        this.owners = owners;
         this.defaults = defaults;
     }
 
@@ -75,7 +76,17 @@ final class DescribeConfigsApi implements Api {
         return Route.Answer.of(session.upstream()
                 .call(key(), request.version(), asked)
                 .thenCompose(answer -> authorized((DescribeConfigsResponseData) answer, session))
-                .thenCompose(answer -> merged(groups, answer, asked.includeSynonyms(), request, session)));
+                .thenCompose(answer -> withOwnConfigs(groups, session)
+                        .thenCompose(own -> merged(own, answer, asked.includeSynonyms(), request, session))));
+    }
+
+    /** The groups whose configs Muster keeps. */
+    private CompletableFuture<List<DescribeConfigsResource>> withOwnConfigs(
+            List<DescribeConfigsResource> groups, ClientSession session) {
+        return owners.ofBrokers(groups.stream().map(DescribeConfigsResource::resourceName), session)
+                .thenApply(theirs -> groups.stream()
+                        .filter(group -> !theirs.contains(group.resourceName()))
+                        .toList());
     }
 
     /** Replaces the errors of a broker without group configs, by the client's permission to describe the cluster's configs. */
@@ -90,7 +101,7 @@ final class DescribeConfigsApi implements Api {
         if (unknown.isEmpty()) {
             return CompletableFuture.completedFuture(upstream);
         }
-        return session.permissions().mayOnCluster(AclOperation.DESCRIBE_CONFIGS).thenApply(may -> {
+        return session.permissions().mayDescribeClusterConfigs().thenApply(may -> {
             Errors error = may ? Errors.NONE : Errors.CLUSTER_AUTHORIZATION_FAILED;
             unknown.forEach(result -> result.setErrorCode(error.code()).setErrorMessage(error.message()));
             return upstream;

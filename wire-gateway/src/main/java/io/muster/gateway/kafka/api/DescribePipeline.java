@@ -3,21 +3,26 @@ package io.muster.gateway.kafka.api;
 import io.muster.core.GroupCommand;
 import io.muster.core.GroupDescription;
 import io.muster.core.GroupError;
+import io.muster.core.GroupState;
 import io.muster.core.GroupType;
 import io.muster.core.Response;
 import io.muster.gateway.coordinator.Coordinator;
 import io.muster.gateway.kafka.ClientSession;
 import io.muster.gateway.kafka.ErrorMapper;
+import io.muster.gateway.kafka.KafkaRequest;
 import io.muster.gateway.kafka.offsets.ClientUpstream;
 import io.muster.gateway.kafka.permissions.GroupAccess;
 import java.util.Collections;
 import java.util.Comparator;
 import java.util.List;
+import java.util.Optional;
 import java.util.Set;
 import java.util.TreeSet;
 import java.util.concurrent.CompletableFuture;
+import java.util.function.BiFunction;
 import java.util.function.Function;
 import org.apache.kafka.common.errors.RetriableException;
+import org.apache.kafka.common.protocol.ApiMessage;
 import org.apache.kafka.common.protocol.Errors;
 import org.jspecify.annotations.Nullable;
 
@@ -74,6 +79,35 @@ final class DescribePipeline<D extends GroupDescription> {
                 .thenApply(DescribePipeline::deniedFirst);
     }
 
+    /**
+     * Lets the broker describe the groups that Muster does not have, which may run there with the same protocol. The broker authorizes
+     * that by itself.
+     *
+     * @param request makes the request for these groups, in this version
+     * @return the broker's response; empty if there is nothing to ask, or it lacks the API
+     */
+    CompletableFuture<Optional<ApiMessage>> askBroker(
+            List<Outcome<D>> outcomes,
+            KafkaRequest asked,
+            ClientUpstream upstream,
+            BiFunction<List<String>, Short, ApiMessage> request) {
+        short version = (short) Math.min(asked.version(), upstream.maxVersion(asked.api()));
+        List<String> groupIds = outcomes.stream()
+                .filter(outcome -> outcome.error() == Errors.GROUP_ID_NOT_FOUND)
+                .map(Outcome::groupId)
+                .distinct()
+                .toList();
+        return version < 0 || groupIds.isEmpty()
+                ? CompletableFuture.completedFuture(Optional.empty())
+                : upstream.call(asked.api(), version, request.apply(groupIds, version))
+                        .thenApply(Optional::of);
+    }
+
+    /** Whether the broker's result for a group replaces Muster's. A broker with the protocol switched off reports UNSUPPORTED_VERSION. */
+    static boolean overrides(short errorCode) {
+        return errorCode != Errors.GROUP_ID_NOT_FOUND.code() && errorCode != Errors.UNSUPPORTED_VERSION.code();
+    }
+
     private CompletableFuture<Outcome<D>> describe(
             String groupId, @Nullable GroupAccess access, ClientUpstream upstream) {
         if (access == null || access.isUndecided() || !access.mayDescribe()) {
@@ -95,7 +129,10 @@ final class DescribePipeline<D extends GroupDescription> {
                 .submit(new GroupCommand.Describe(groupId, type))
                 .thenCompose(response -> isUnavailable(response) && !coordinator.owns(groupId)
                         ? GroupsUpstream.unlessTheirs(response, groupId, type, upstream)
-                        : GroupsUpstream.explainNotFound(response, groupId, type, upstream));
+                        : GroupsUpstream.explainNotFound(response, groupId, type, upstream))
+                .thenCompose(response -> response instanceof GroupDescription group && group.state() == GroupState.EMPTY
+                        ? GroupsUpstream.unlessInUse(response, groupId, type, upstream)
+                        : CompletableFuture.completedFuture(response));
     }
 
     private static boolean isUnavailable(Response response) {

@@ -9,7 +9,6 @@ import io.muster.gateway.kafka.KafkaRequest;
 import io.muster.gateway.kafka.api.GroupConfigChange.Refusal;
 import java.util.Optional;
 import java.util.concurrent.CompletableFuture;
-import org.apache.kafka.common.acl.AclOperation;
 import org.apache.kafka.common.config.ConfigResource;
 import org.apache.kafka.common.protocol.Errors;
 
@@ -69,7 +68,7 @@ final class GroupConfigChanges {
             return CompletableFuture.completedFuture(Optional.of(upstream));
         }
         return session.permissions()
-                .mayOnCluster(AclOperation.ALTER_CONFIGS)
+                .mayAlterClusterConfigs()
                 .thenApply(may -> may ? Optional.empty() : Optional.of(NOT_ALLOWED));
     }
 

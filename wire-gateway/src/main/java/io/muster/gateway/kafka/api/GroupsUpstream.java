@@ -39,10 +39,15 @@ final class GroupsUpstream {
      */
     static CompletableFuture<Response> unlessTheirs(
             Response unavailable, String groupId, GroupType type, ClientUpstream upstream) {
+        return ofAnotherTypeIf(group -> exists(group) && !hasOurs(group), unavailable, groupId, type, upstream);
+    }
+
+    /** Replaces the description of an empty group, if clients have started on the brokers since Muster gave up its claim. */
+    static CompletableFuture<Response> unlessInUse(
+            Response empty, String groupId, GroupType type, ClientUpstream upstream) {
         return ofAnotherTypeIf(
-                group -> exists(group)
-                        && group.members().stream().noneMatch(member -> MusterMembers.isOurs(member.groupInstanceId())),
-                unavailable,
+                group -> isOfAnotherType(group) || (!group.members().isEmpty() && !hasOurs(group)),
+                empty,
                 groupId,
                 type,
                 upstream);
@@ -89,8 +94,16 @@ final class GroupsUpstream {
     }
 
     private static boolean exists(DescribedGroup group) {
+        return (group.errorCode() == Errors.NONE.code() && !group.groupState().equals(ClassicView.DEAD))
+                || isOfAnotherType(group);
+    }
+
+    private static boolean isOfAnotherType(DescribedGroup group) {
         String message = group.errorMessage();
-        return (group.errorCode() == Errors.NONE.code() && !group.groupState().equals("Dead"))
-                || (message != null && message.endsWith("is not a classic group."));
+        return message != null && message.endsWith("is not a classic group.");
+    }
+
+    private static boolean hasOurs(DescribedGroup group) {
+        return group.members().stream().anyMatch(member -> MusterMembers.isOurs(member.groupInstanceId()));
     }
 }

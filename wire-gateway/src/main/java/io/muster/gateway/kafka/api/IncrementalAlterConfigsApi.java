@@ -24,6 +24,12 @@ import org.jspecify.annotations.Nullable;
 
 /** IncrementalAlterConfigs: Muster's group configs go to Raft, everything else upstream. One result per resource. */
 final class IncrementalAlterConfigsApi implements Api {
+    private final GroupConfigOwners owners;
+
+    IncrementalAlterConfigsApi(GroupConfigOwners owners) {
+        this.owners = owners;
+    }
+
     @Override
     public ApiKeys key() {
         return ApiKeys.INCREMENTAL_ALTER_CONFIGS;
@@ -35,7 +41,7 @@ final class IncrementalAlterConfigsApi implements Api {
             return Route.Pass.UNREAD;
         }
         return AlterConfigsPipeline.route(
-                new Messages(request.body(IncrementalAlterConfigsRequestData.class)), request, session);
+                new Messages(request.body(IncrementalAlterConfigsRequestData.class)), owners, request, session);
     }
 
     private static GroupConfigChange change(AlterConfigsResource resource) {
@@ -101,13 +107,14 @@ final class IncrementalAlterConfigsApi implements Api {
         }
 
         @Override
-        public Optional<ApiMessage> forUpstream(Set<String> refusedGroups) {
+        public Optional<ApiMessage> forUpstream(Set<String> refusedGroups, Set<String> brokersGroups) {
             IncrementalAlterConfigsRequestData passed = asked.duplicate();
             passed.resources()
                     .removeIf(one -> one.resourceType() == GroupConfigChanges.GROUP
                             && refusedGroups.contains(one.resourceName()));
             passed.resources().stream()
-                    .filter(one -> one.resourceType() == GroupConfigChanges.GROUP)
+                    .filter(one -> one.resourceType() == GroupConfigChanges.GROUP
+                            && !brokersGroups.contains(one.resourceName()))
                     .forEach(one -> one.configs().removeIf(config -> !GroupConfigChanges.isUpstreams(config.name())));
             return passed.resources().isEmpty() ? Optional.empty() : Optional.of(passed);
         }

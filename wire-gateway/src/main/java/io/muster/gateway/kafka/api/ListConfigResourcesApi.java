@@ -11,8 +11,8 @@ import io.muster.gateway.kafka.Route;
 import io.muster.runtime.GroupSummary;
 import java.util.ArrayList;
 import java.util.List;
+import java.util.Set;
 import java.util.concurrent.CompletableFuture;
-import org.apache.kafka.common.acl.AclOperation;
 import org.apache.kafka.common.config.ConfigResource;
 import org.apache.kafka.common.message.ListConfigResourcesRequestData;
 import org.apache.kafka.common.message.ListConfigResourcesResponseData;
@@ -25,6 +25,10 @@ final class ListConfigResourcesApi implements Api {
     private static final short FIRST_WITH_TYPES = 1;
     private static final ListConfigResourcesResponseData UNAVAILABLE =
             new ListConfigResourcesResponseData().setErrorCode(Errors.COORDINATOR_NOT_AVAILABLE.code());
+
+    /** A request for another type is refused, because an empty list would say that there are no such resources. */
+    private static final Set<Byte> LISTED_WITH_OLD_BROKERS =
+            Set.of(GroupConfigChanges.GROUP, ConfigResource.Type.CLIENT_METRICS.id());
 
     private final Coordinator coordinator;
 
@@ -46,6 +50,10 @@ final class ListConfigResourcesApi implements Api {
         if (!groups && lowered == request.version()) {
             return Route.Pass.UNREAD;
         }
+        if (lowered < FIRST_WITH_TYPES && !LISTED_WITH_OLD_BROKERS.containsAll(asked.resourceTypes())) {
+            return Route.Answer.of(
+                    new ListConfigResourcesResponseData().setErrorCode(Errors.UNSUPPORTED_VERSION.code()));
+        }
         return Route.Answer.of(upstream(asked, lowered, session)
                 .thenCompose(upstream -> groups && upstream.errorCode() == Errors.NONE.code()
                         ? withOwn(upstream, request, session)
@@ -61,7 +69,7 @@ final class ListConfigResourcesApi implements Api {
                 || asked.resourceTypes().contains(metrics);
         if (version < 0 || !wanted) {
             return session.permissions()
-                    .mayOnCluster(AclOperation.DESCRIBE_CONFIGS)
+                    .mayDescribeClusterConfigs()
                     .thenApply(may -> new ListConfigResourcesResponseData()
                             .setErrorCode((may ? Errors.NONE : Errors.CLUSTER_AUTHORIZATION_FAILED).code()));
         }

@@ -1,5 +1,6 @@
 package io.muster.gateway.kafka.api;
 
+import io.muster.core.ClassicCommand;
 import io.muster.core.GroupState;
 import io.muster.core.GroupType;
 import io.muster.gateway.coordinator.Coordinator;
@@ -16,24 +17,28 @@ import io.muster.runtime.GroupSummary;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.Locale;
+import java.util.Objects;
 import java.util.Optional;
 import java.util.Set;
 import java.util.concurrent.CompletableFuture;
+import java.util.function.Predicate;
 import java.util.stream.Collectors;
 import java.util.stream.Stream;
-import org.apache.kafka.common.acl.AclOperation;
 import org.apache.kafka.common.message.ListGroupsRequestData;
 import org.apache.kafka.common.message.ListGroupsResponseData;
 import org.apache.kafka.common.message.ListGroupsResponseData.ListedGroup;
 import org.apache.kafka.common.protocol.ApiKeys;
 import org.apache.kafka.common.protocol.ApiMessage;
 import org.apache.kafka.common.protocol.Errors;
-import org.jspecify.annotations.Nullable;
 
 /** ListGroups: upstream's groups without Muster's claims, plus Muster's own groups, each on the port of its upstream coordinator. */
 final class ListGroupsApi implements Api {
     private static final short FIRST_WITH_TYPES = 5;
     private static final short FIRST_WITH_STATES = 4;
+
+    /** After any other result of FindCoordinator, it is unknown whether the client may see the group. */
+    private static final Set<Errors> DECIDED =
+            Set.of(Errors.NONE, Errors.GROUP_AUTHORIZATION_FAILED, Errors.COORDINATOR_NOT_AVAILABLE);
 
     private final Coordinator coordinator;
     private final VirtualBrokers brokers;
@@ -67,23 +72,37 @@ final class ListGroupsApi implements Api {
             // The brokers' own types can be listed without a quorum, if the gateway can tell the claims from them.
             return Route.Answer.of(upstream.thenApply(
                     theirs -> theirs.groups().stream().allMatch(group -> coordinator.ownershipKnown(group.groupId()))
-                            ? merged(theirs, List.of())
+                            ? merged(theirs, coordinator::owns, List.of())
                             : incomplete(theirs)));
         }
-        CompletableFuture<Optional<List<GroupSummary>>> own = coordinator
-                .listGroups()
-                .thenCompose(listed -> listed.complete()
-                        ? here(asked, listed.groups(), session).thenApply(Optional::of)
-                        : CompletableFuture.completedFuture(Optional.empty()));
-        return Route.Answer.of(upstream.thenCombine(
-                own, (theirs, ours) -> ours.isEmpty() ? incomplete(theirs) : merged(theirs, ours.get())));
+        Listing listing = new Listing(asked, request.version(), BrokerRelease.isKafka4OrLater(session.upstream()));
+        return Route.Answer.of(upstream.thenCompose(theirs -> theirs.errorCode() == Errors.NONE.code()
+                ? withOwn(theirs, listing, session)
+                : CompletableFuture.completedFuture(incomplete(theirs))));
     }
 
-    /** Fails the request if a shard is missing, so that clients retry. */
+    /** The shards are asked after the broker, so they know every group in which the broker has seen a claim that still stands. */
+    private CompletableFuture<ApiMessage> withOwn(
+            ListGroupsResponseData theirs, Listing listing, ClientSession session) {
+        return coordinator.listGroups().thenCompose(listed -> {
+            if (!listed.complete()) {
+                return CompletableFuture.completedFuture(incomplete(theirs));
+            }
+            Set<String> ownIds =
+                    listed.groups().stream().map(GroupSummary::groupId).collect(Collectors.toSet());
+            return here(listing.of(listed.groups()), session)
+                    .thenApply(
+                            ours -> ours.isEmpty() ? incomplete(theirs) : merged(theirs, ownIds::contains, ours.get()));
+        });
+    }
+
+    /** Fails the request if any part of the list is missing, so that clients retry. A loading broker's part may contain claims. */
     private static ApiMessage incomplete(ListGroupsResponseData upstream) {
-        return upstream.errorCode() == Errors.NONE.code()
-                ? new ListGroupsResponseData().setErrorCode(Errors.COORDINATOR_NOT_AVAILABLE.code())
-                : upstream;
+        return upstream.setGroups(List.of())
+                .setErrorCode(
+                        upstream.errorCode() == Errors.NONE.code()
+                                ? Errors.COORDINATOR_NOT_AVAILABLE.code()
+                                : upstream.errorCode());
     }
 
     /** An older upstream knows no types: all of its groups are classic ones then. */
@@ -109,27 +128,29 @@ final class ListGroupsApi implements Api {
         });
     }
 
-    private CompletableFuture<List<GroupSummary>> here(
-            ListGroupsRequestData asked, List<GroupSummary> all, ClientSession session) {
-        List<GroupSummary> groups =
-                all.stream().filter(group -> fits(group, asked)).toList();
-        List<String> ids = groups.stream().map(GroupSummary::groupId).toList();
+    /** The groups to list on this port; empty if the broker has not said that of each. */
+    private CompletableFuture<Optional<List<ListedGroup>>> here(List<ListedGroup> groups, ClientSession session) {
+        List<String> ids = groups.stream().map(ListedGroup::groupId).toList();
         return UpstreamCoordinators.of(ids, session.upstream()).thenCompose(found -> {
-            boolean anyWithheld =
-                    found.values().stream().anyMatch(place -> place.error() == Errors.GROUP_AUTHORIZATION_FAILED);
-            CompletableFuture<Boolean> seesAll = anyWithheld
-                    ? session.permissions().mayOnCluster(AclOperation.DESCRIBE)
+            Set<Errors> errors = found.values().stream()
+                    .map(UpstreamCoordinators.Place::error)
+                    .collect(Collectors.toSet());
+            if (!DECIDED.containsAll(errors)) {
+                return CompletableFuture.completedFuture(Optional.empty());
+            }
+            CompletableFuture<Boolean> seesAll = errors.contains(Errors.GROUP_AUTHORIZATION_FAILED)
+                    ? session.permissions().mayDescribeCluster()
                     : CompletableFuture.completedFuture(false);
-            return seesAll.thenApply(sees -> groups.stream()
-                    .filter(group -> isHere(found.get(group.groupId()), session.brokerId(), sees))
-                    .toList());
+            return seesAll.thenApply(sees -> Optional.of(groups.stream()
+                    .filter(group ->
+                            isHere(Objects.requireNonNull(found.get(group.groupId())), session.brokerId(), sees))
+                    .toList()));
         });
     }
 
     /** A group without a reachable upstream coordinator is still listed on one port, for clients that may see it. */
-    private boolean isHere(UpstreamCoordinators.@Nullable Place place, int brokerId, boolean seesAll) {
-        if (place == null
-                || place.error() == Errors.COORDINATOR_NOT_AVAILABLE
+    private boolean isHere(UpstreamCoordinators.Place place, int brokerId, boolean seesAll) {
+        if (place.error() == Errors.COORDINATOR_NOT_AVAILABLE
                 || (place.error() == Errors.NONE
                         && brokers.shown(place.brokerId()).isEmpty())
                 || (seesAll && place.error() == Errors.GROUP_AUTHORIZATION_FAILED)) {
@@ -138,43 +159,57 @@ final class ListGroupsApi implements Api {
         return place.error() == Errors.NONE && place.brokerId() == brokerId;
     }
 
-    private ApiMessage merged(ListGroupsResponseData upstream, List<GroupSummary> own) {
-        if (upstream.errorCode() != Errors.NONE.code()
-                && upstream.errorCode() != Errors.COORDINATOR_NOT_AVAILABLE.code()) {
-            return upstream;
+    /** @param isMusters whether the broker's entry for a group stands for the claim, or for the offsets alone */
+    private static ApiMessage merged(
+            ListGroupsResponseData upstream, Predicate<String> isMusters, List<ListedGroup> own) {
+        if (upstream.errorCode() != Errors.NONE.code()) {
+            return incomplete(upstream);
         }
-        Set<String> ownIds = own.stream().map(GroupSummary::groupId).collect(Collectors.toSet());
-        List<ListedGroup> all = new ArrayList<>();
-        upstream.groups().stream()
-                .filter(group -> !ownIds.contains(group.groupId()) && !coordinator.owns(group.groupId()))
-                .forEach(all::add);
-        own.forEach(group -> all.add(listed(group)));
-        return upstream.setErrorCode(Errors.NONE.code()).setGroups(all);
-    }
-
-    private static ListedGroup listed(GroupSummary group) {
-        String type = group.type().word();
-        return new ListedGroup()
-                .setGroupId(group.groupId())
-                .setProtocolType(type)
-                .setGroupState(group.state().kafkaName())
-                .setGroupType(type);
-    }
-
-    private static boolean fits(GroupSummary group, ListGroupsRequestData asked) {
-        return isAskedFor(group.type(), asked)
-                && (asked.statesFilter().isEmpty()
-                        || asked.statesFilter().stream()
-                                .map(state -> state.toLowerCase(Locale.ROOT).trim())
-                                .anyMatch(filterNameOf(group.state())::equals));
+        Stream<ListedGroup> theirs = upstream.groups().stream().filter(group -> !isMusters.test(group.groupId()));
+        return upstream.setGroups(Stream.concat(theirs, own.stream()).toList());
     }
 
     private static boolean isAskedFor(GroupType type, ListGroupsRequestData asked) {
         return asked.typesFilter().isEmpty() || asked.typesFilter().stream().anyMatch(type.word()::equalsIgnoreCase);
     }
 
-    /** Kafka filters by its constants' names, {@code NOT_READY}, and shows {@code NotReady}. */
-    private static String filterNameOf(GroupState state) {
-        return state.name().toLowerCase(Locale.ROOT);
+    /** How one request sees Muster's groups (ADR 16). */
+    private record Listing(ListGroupsRequestData asked, short version, boolean brokerIsKafka4) {
+        List<ListedGroup> of(List<GroupSummary> groups) {
+            Set<String> states = asked.statesFilter().stream()
+                    .map(state -> state.toLowerCase(Locale.ROOT).trim())
+                    .collect(Collectors.toSet());
+            return groups.stream()
+                    .filter(group -> isAskedFor(group.type(), asked))
+                    .filter(group -> states.isEmpty() || isAmong(group.state(), states))
+                    .map(this::listed)
+                    .toList();
+        }
+
+        /** Kafka filters by its constants' names, {@code NOT_READY}, and shows {@code NotReady}. */
+        private boolean isAmong(GroupState state, Set<String> states) {
+            return states.contains(state.name().toLowerCase(Locale.ROOT))
+                    || (knowsOnlyClassicGroups()
+                            && states.contains(ClassicView.stateName(state).toLowerCase(Locale.ROOT)));
+        }
+
+        private ListedGroup listed(GroupSummary group) {
+            String type = group.type().word();
+            // Tools pick consumer groups by the protocol type, and on Kafka 3 those include Streams applications.
+            boolean asConsumers = knowsOnlyClassicGroups()
+                    || (!brokerIsKafka4 && asked.typesFilter().isEmpty());
+            return new ListedGroup()
+                    .setGroupId(group.groupId())
+                    .setProtocolType(asConsumers ? ClassicCommand.CONSUMER_PROTOCOL : type)
+                    .setGroupState(
+                            knowsOnlyClassicGroups()
+                                    ? ClassicView.stateName(group.state())
+                                    : group.state().kafkaName())
+                    .setGroupType(type);
+        }
+
+        private boolean knowsOnlyClassicGroups() {
+            return version < FIRST_WITH_TYPES;
+        }
     }
 }

@@ -13,7 +13,6 @@ import io.muster.gateway.kafka.Route;
 import io.muster.gateway.kafka.offsets.OffsetRequests;
 import io.muster.gateway.kafka.order.Concern;
 import java.util.List;
-import java.util.Optional;
 import java.util.Set;
 import java.util.SortedMap;
 import java.util.SortedSet;
@@ -76,11 +75,10 @@ final class OffsetDeleteApi implements Api {
     /** Checks permissions first, so the claim is never released for a request that will be refused. */
     private CompletableFuture<ApiMessage> answer(
             ClientSession session, OffsetDeleteRequestData request, long deadlineNanos) {
-        return session.permissions().groups(List.of(request.groupId())).thenCompose(groups -> {
-            Optional<Errors> withheld = GroupDeletions.withheld(groups.get(request.groupId()));
-            if (withheld.isPresent()) {
-                return CompletableFuture.completedFuture(new OffsetDeleteResponseData()
-                        .setErrorCode(withheld.get().code()));
+        return session.permissions().deletionErrors(List.of(request.groupId())).thenCompose(groups -> {
+            Errors withheld = groups.getOrDefault(request.groupId(), Errors.COORDINATOR_NOT_AVAILABLE);
+            if (withheld != Errors.NONE) {
+                return CompletableFuture.completedFuture(new OffsetDeleteResponseData().setErrorCode(withheld.code()));
             }
             List<String> names = request.topics().stream()
                     .map(OffsetDeleteRequestTopic::name)

@@ -10,4 +10,9 @@ final class Ownership {
     static boolean mayBeOwned(Coordinator coordinator, String groupId) {
         return !coordinator.ownershipKnown(groupId) || coordinator.owns(groupId);
     }
+
+    /** Like {@link #mayBeOwned}, but does not wait for a leader: while nobody can say whose the group is, the broker answers. */
+    static boolean isForCoordinator(Coordinator coordinator, String groupId) {
+        return coordinator.owns(groupId) || (!coordinator.ownershipKnown(groupId) && coordinator.hasLeader(groupId));
+    }
 }

@@ -1,5 +1,6 @@
 package io.muster.gateway.kafka.api;
 
+import io.muster.core.Bytes;
 import io.muster.core.GroupDescription;
 import io.muster.core.GroupType;
 import io.muster.gateway.coordinator.Coordinator;
@@ -10,7 +11,9 @@ import io.muster.gateway.kafka.KafkaRequest;
 import io.muster.gateway.kafka.MalformedRequestException;
 import io.muster.gateway.kafka.Route;
 import io.muster.gateway.kafka.order.Concern;
+import java.util.HashMap;
 import java.util.List;
+import java.util.Map;
 import java.util.Optional;
 import org.apache.kafka.common.message.StreamsGroupDescribeRequestData;
 import org.apache.kafka.common.message.StreamsGroupDescribeResponseData;
@@ -19,8 +22,10 @@ import org.apache.kafka.common.protocol.ApiKeys;
 import org.apache.kafka.common.protocol.ApiMessage;
 import org.apache.kafka.common.protocol.Errors;
 
-/** StreamsGroupDescribe (KIP-1071). */
+/** StreamsGroupDescribe (KIP-1071), for Muster's groups and for those that run on the brokers. */
 final class StreamsGroupDescribeApi implements Api {
+    private static final byte NOT_REQUESTED = 0;
+
     private final DescribePipeline<GroupDescription.Streams> pipeline;
 
     StreamsGroupDescribeApi(Coordinator coordinator) {
@@ -53,10 +58,40 @@ final class StreamsGroupDescribeApi implements Api {
     public Route route(KafkaRequest request, ClientSession session) throws MalformedRequestException {
         StreamsGroupDescribeRequestData asked = request.body(StreamsGroupDescribeRequestData.class);
         return Route.Answer.of(pipeline.describe(GroupListLimits.toDescribe(request, asked.groupIds()), session)
-                .thenApply(outcomes -> new StreamsGroupDescribeResponseData()
-                        .setGroups(outcomes.stream()
-                                .map(outcome -> group(outcome, asked, request.version()))
-                                .toList())));
+                .thenCompose(outcomes -> pipeline.askBroker(
+                                outcomes,
+                                request,
+                                session.upstream(),
+                                (groupIds, version) -> asked.duplicate()
+                                        .setGroupIds(groupIds)
+                                        .setIncludeTopologyDescription(
+                                                version > 0 && asked.includeTopologyDescription()))
+                        .thenApply(broker -> merged(outcomes, broker, asked, request.version()))));
+    }
+
+    private static ApiMessage merged(
+            List<DescribePipeline.Outcome<GroupDescription.Streams>> outcomes,
+            Optional<ApiMessage> broker,
+            StreamsGroupDescribeRequestData asked,
+            short version) {
+        Map<String, DescribedGroup> theirs = new HashMap<>();
+        broker.ifPresent(response -> ((StreamsGroupDescribeResponseData) response)
+                .groups().stream()
+                        .filter(group -> DescribePipeline.overrides(group.errorCode()))
+                        .forEach(group -> theirs.put(group.groupId(), raised(group, asked))));
+        return new StreamsGroupDescribeResponseData()
+                .setGroups(outcomes.stream()
+                        .map(outcome -> theirs.getOrDefault(outcome.groupId(), group(outcome, asked, version)))
+                        .toList());
+    }
+
+    /** A broker that has only version 0 stores no topology descriptions. */
+    private static DescribedGroup raised(DescribedGroup group, StreamsGroupDescribeRequestData asked) {
+        return asked.includeTopologyDescription()
+                        && group.errorCode() == Errors.NONE.code()
+                        && group.topologyDescriptionStatus() == NOT_REQUESTED
+                ? DescribedStreamsGroups.withDescription(group, Bytes.EMPTY)
+                : group;
     }
 
     private static DescribedGroup group(

@@ -35,7 +35,7 @@ final class UpstreamCoordinators {
         FindCoordinatorRequestData request = new FindCoordinatorRequestData().setCoordinatorKeys(groupIds);
         return upstream.call(ApiKeys.FIND_COORDINATOR, version, request).thenApply(answer -> {
             Map<String, Place> places = new HashMap<>();
-            groupIds.forEach(id -> places.put(id, new Place(-1, Errors.COORDINATOR_NOT_AVAILABLE)));
+            groupIds.forEach(id -> places.put(id, new Place(-1, Errors.UNKNOWN_SERVER_ERROR)));
             ((FindCoordinatorResponseData) answer)
                     .coordinators()
                     .forEach(one -> places.put(one.key(), new Place(one.nodeId(), Errors.forCode(one.errorCode()))));

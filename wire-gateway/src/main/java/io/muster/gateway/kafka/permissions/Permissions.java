@@ -6,12 +6,15 @@ import java.util.Collection;
 import java.util.HashMap;
 import java.util.List;
 import java.util.Map;
+import java.util.Set;
 import java.util.SortedMap;
 import java.util.SortedSet;
 import java.util.TreeMap;
 import java.util.TreeSet;
 import java.util.concurrent.CompletableFuture;
 import java.util.function.Predicate;
+import java.util.function.Supplier;
+import java.util.stream.Collectors;
 import org.apache.kafka.common.acl.AclOperation;
 import org.apache.kafka.common.message.DescribeGroupsRequestData;
 import org.apache.kafka.common.message.DescribeGroupsResponseData;
@@ -21,6 +24,7 @@ import org.apache.kafka.common.message.MetadataResponseData;
 import org.apache.kafka.common.message.MetadataResponseData.MetadataResponseTopic;
 import org.apache.kafka.common.protocol.ApiKeys;
 import org.apache.kafka.common.protocol.Errors;
+import org.jspecify.annotations.Nullable;
 
 /**
  * Checks a client's permissions by asking the broker on the client's own connection. Checks fail if the broker is unreachable or closes
@@ -33,13 +37,14 @@ public final class Permissions {
     /** The last version that gives the operations of the cluster. */
     private static final short METADATA = 10;
 
-    /** An older upstream reports no operations, so all that depends on them is denied. */
+    /** An older upstream reports no operations, so they are probed. */
     private static final short FIRST_METADATA_WITH_OPERATIONS = 8;
 
     private final ClientUpstream upstream;
     private final GroupReads reads;
     private final OrderedReads ordered;
     private final TopicDescribes describes;
+    private final PermissionProbes probes;
 
     /** With memory of its own, and no bound on that. */
     public Permissions(ClientUpstream upstream, PermissionRefresh refresh) {
@@ -49,6 +54,7 @@ public final class Permissions {
     public Permissions(ClientUpstream upstream, PermissionRefresh refresh, PermissionMemory memory) {
         this.upstream = upstream;
         this.reads = new GroupReads(upstream, new AllowedNames(refresh, memory));
+        this.probes = new PermissionProbes(upstream);
         this.ordered = new OrderedReads(reads);
         this.describes = new TopicDescribes(upstream, new AllowedNames(refresh, memory));
     }
@@ -99,6 +105,29 @@ public final class Permissions {
         });
     }
 
+    /** Why the client may not delete each of these groups or its offsets; NONE if it may. */
+    public CompletableFuture<Map<String, Errors>> deletionErrors(Collection<String> groupIds) {
+        return groups(groupIds).thenCompose(access -> {
+            Map<String, CompletableFuture<Errors>> errors = new HashMap<>();
+            groupIds.forEach(id -> errors.computeIfAbsent(id, absent -> deletionError(id, access.get(id))));
+            return CompletableFuture.allOf(errors.values().toArray(CompletableFuture[]::new))
+                    .thenApply(done -> errors.entrySet().stream()
+                            .collect(Collectors.toMap(
+                                    Map.Entry::getKey, one -> one.getValue().join())));
+        });
+    }
+
+    private CompletableFuture<Errors> deletionError(String groupId, @Nullable GroupAccess access) {
+        if (access == null || (access.error() != Errors.NONE && access.mayDescribe())) {
+            return CompletableFuture.completedFuture(
+                    access == null ? Errors.COORDINATOR_NOT_AVAILABLE : access.error());
+        }
+        CompletableFuture<Boolean> may = access.mayDescribe()
+                ? CompletableFuture.completedFuture(access.may(AclOperation.DELETE))
+                : probes.mayDelete(groupId);
+        return may.thenApply(allowed -> allowed ? Errors.NONE : Errors.GROUP_AUTHORIZATION_FAILED);
+    }
+
     private CompletableFuture<Map<String, GroupAccess>> access(List<String> groupIds) {
         DescribeGroupsRequestData request =
                 new DescribeGroupsRequestData().setGroups(groupIds).setIncludeAuthorizedOperations(true);
@@ -124,17 +153,31 @@ public final class Permissions {
         return describes.askWhatIsUnknown(topics);
     }
 
+    /** The partition count of each topic that the client may DESCRIBE; 0 if the topic is missing. */
+    public CompletableFuture<Map<String, Integer>> describable(Collection<String> topics) {
+        return topics.isEmpty()
+                ? CompletableFuture.completedFuture(Map.of())
+                : metadata(topics, false)
+                        .thenApply(answer -> answer.topics().stream()
+                                .filter(topic -> !hidesTopic(topic.errorCode()))
+                                .collect(Collectors.toMap(
+                                        MetadataResponseTopic::name,
+                                        topic -> topic.partitions().size())));
+    }
+
     /** Kafka's error for each topic that is missing or that the client may not READ. */
     public CompletableFuture<SortedMap<String, Errors>> readErrors(Collection<String> topics) {
         return topics.isEmpty()
                 ? CompletableFuture.completedFuture(new TreeMap<>())
-                : metadata(topics).thenApply(Permissions::readErrors);
+                : metadata(topics, true)
+                        .thenCompose(answer -> probes.unreadable(names(answer, Permissions::isUnreported))
+                                .thenApply(denied -> readErrors(answer, denied)));
     }
 
-    private static SortedMap<String, Errors> readErrors(TopicAccess answer) {
+    private static SortedMap<String, Errors> readErrors(TopicAccess answer, Set<String> deniedByProbe) {
         SortedMap<String, Errors> errors = new TreeMap<>();
         answer.topics().forEach(topic -> {
-            if (!has(topic, AclOperation.READ)) {
+            if (isUnreported(topic) ? deniedByProbe.contains(topic.name()) : !has(topic, AclOperation.READ)) {
                 errors.put(topic.name(), Errors.TOPIC_AUTHORIZATION_FAILED);
             } else if (isAbsent(topic)) {
                 errors.put(topic.name(), Errors.UNKNOWN_TOPIC_OR_PARTITION);
@@ -145,21 +188,51 @@ public final class Permissions {
 
     /** The topics that the client may not CREATE under either a topic or a cluster permission. */
     public CompletableFuture<SortedSet<String>> uncreatable(Collection<String> topics) {
-        return metadata(topics)
-                .thenApply(answer -> has(answer.clusterAuthorizedOperations(), AclOperation.CREATE)
-                        ? new TreeSet<>()
-                        : names(answer, topic -> !has(topic, AclOperation.CREATE)));
+        return metadata(topics, true).thenCompose(answer -> {
+            if (answer.allowsOnCluster(AclOperation.CREATE)) {
+                return CompletableFuture.completedFuture(new TreeSet<>());
+            }
+            SortedSet<String> notAllowed = names(answer, topic -> !has(topic, AclOperation.CREATE));
+            return answer.reportsCluster() && answer.topics().stream().noneMatch(Permissions::isUnreported)
+                    ? CompletableFuture.completedFuture(notAllowed)
+                    : probes.uncreatable(notAllowed);
+        });
     }
 
-    /** Whether the client has this cluster permission. DESCRIBE on the cluster makes every group visible. */
-    public CompletableFuture<Boolean> mayOnCluster(AclOperation operation) {
-        return metadata(List.of()).thenApply(answer -> has(answer.clusterAuthorizedOperations(), operation));
+    /** Whether the client has DESCRIBE on the cluster, which makes every group visible. */
+    public CompletableFuture<Boolean> mayDescribeCluster() {
+        return metadata(List.of(), true).thenApply(answer -> answer.allowsOnCluster(AclOperation.DESCRIBE));
     }
 
-    private record TopicAccess(int clusterAuthorizedOperations, List<MetadataResponseTopic> topics) {}
+    public CompletableFuture<Boolean> mayDescribeClusterConfigs() {
+        return mayOnCluster(AclOperation.DESCRIBE_CONFIGS, probes::mayDescribeClusterConfigs);
+    }
 
-    private CompletableFuture<TopicAccess> metadata(Collection<String> topics) {
-        return Batches.ask(topics.stream().distinct().toList(), this::metadataOfBatch)
+    public CompletableFuture<Boolean> mayAlterClusterConfigs() {
+        return mayOnCluster(AclOperation.ALTER_CONFIGS, probes::mayAlterClusterConfigs);
+    }
+
+    private CompletableFuture<Boolean> mayOnCluster(
+            AclOperation operation, Supplier<CompletableFuture<Boolean>> probe) {
+        return metadata(List.of(), true)
+                .thenCompose(answer -> answer.reportsCluster()
+                        ? CompletableFuture.completedFuture(answer.allowsOnCluster(operation))
+                        : probe.get());
+    }
+
+    private record TopicAccess(int clusterAuthorizedOperations, List<MetadataResponseTopic> topics) {
+        boolean allowsOnCluster(AclOperation operation) {
+            return has(clusterAuthorizedOperations, operation);
+        }
+
+        /** A client that may not DESCRIBE the cluster is told of no operation on it. */
+        boolean reportsCluster() {
+            return allowsOnCluster(AclOperation.DESCRIBE);
+        }
+    }
+
+    private CompletableFuture<TopicAccess> metadata(Collection<String> topics, boolean withOperations) {
+        return Batches.ask(topics.stream().distinct().toList(), batch -> metadataOfBatch(batch, withOperations))
                 .thenApply(answers -> new TopicAccess(
                         answers.get(0).clusterAuthorizedOperations(),
                         answers.stream()
@@ -167,12 +240,12 @@ public final class Permissions {
                                 .toList()));
     }
 
-    private CompletableFuture<MetadataResponseData> metadataOfBatch(List<String> topics) {
+    private CompletableFuture<MetadataResponseData> metadataOfBatch(List<String> topics, boolean withOperations) {
         short version = (short) Math.min(METADATA, upstream.maxVersion(ApiKeys.METADATA));
         MetadataRequestData request = new MetadataRequestData()
                 .setAllowAutoTopicCreation(false)
-                .setIncludeClusterAuthorizedOperations(version >= FIRST_METADATA_WITH_OPERATIONS)
-                .setIncludeTopicAuthorizedOperations(version >= FIRST_METADATA_WITH_OPERATIONS)
+                .setIncludeClusterAuthorizedOperations(withOperations && version >= FIRST_METADATA_WITH_OPERATIONS)
+                .setIncludeTopicAuthorizedOperations(withOperations && version >= FIRST_METADATA_WITH_OPERATIONS)
                 .setTopics(topics.stream()
                         .map(name -> new MetadataRequestTopic().setName(name))
                         .toList());
@@ -193,6 +266,12 @@ public final class Permissions {
     /** These errors can precede the authorization, so they grant nothing. */
     static boolean isUndecided(Errors error) {
         return error == Errors.UNKNOWN_SERVER_ERROR || error == Errors.ILLEGAL_SASL_STATE;
+    }
+
+    /** Whether the broker has withheld the topic's operations. */
+    private static boolean isUnreported(MetadataResponseTopic topic) {
+        return topic.errorCode() == Errors.TOPIC_AUTHORIZATION_FAILED.code()
+                || (!hidesTopic(topic.errorCode()) && topic.topicAuthorizedOperations() == GroupAccess.UNKNOWN);
     }
 
     private static boolean isAbsent(MetadataResponseTopic topic) {

@@ -78,7 +78,9 @@ class AlterConfigsApiTest {
         KafkaRequest parsed = KafkaRequest.parse(
                 KafkaFrames.request(ApiKeys.ALTER_CONFIGS, ApiKeys.ALTER_CONFIGS.latestVersion(), "client", 1, request)
                         .position(KafkaFrames.LENGTH_BYTES));
-        Route.Answer route = (Route.Answer) new AlterConfigsApi().route(parsed, broker);
+        Route.Answer route = (Route.Answer)
+                new AlterConfigsApi(new GroupConfigOwners(groups, (groupIds, brokerId) -> new CompletableFuture<>()))
+                        .route(parsed, broker);
         return (AlterConfigsResponseData) route.message().join();
     }
 

@@ -11,12 +11,14 @@ import io.muster.gateway.coordinator.ObservedGroups;
 import io.muster.gateway.kafka.EmbeddedBytes;
 import io.muster.gateway.kafka.api.ClassicTraffic.Passage;
 import java.util.List;
+import java.util.UUID;
 import java.util.concurrent.CompletableFuture;
 import org.apache.kafka.common.message.HeartbeatRequestData;
 import org.apache.kafka.common.message.HeartbeatResponseData;
 import org.apache.kafka.common.message.JoinGroupRequestData;
 import org.apache.kafka.common.message.JoinGroupRequestData.JoinGroupRequestProtocol;
 import org.apache.kafka.common.message.JoinGroupResponseData;
+import org.apache.kafka.common.message.JoinGroupResponseData.JoinGroupResponseMember;
 import org.apache.kafka.common.message.SyncGroupRequestData;
 import org.apache.kafka.common.message.SyncGroupResponseData;
 import org.apache.kafka.common.protocol.Errors;
@@ -65,6 +67,22 @@ class ClassicTrafficTest {
 
         // Then
         assertThat(seen()).isEqualTo(ObservedGroup.NOTHING);
+    }
+
+    @Test
+    void placeholder_isNeitherAMemberNorTheLeaderOfAGeneration() {
+        // Given
+        String placeholder = "muster-blue.placeholder-" + new UUID(1, 2);
+        JoinGroupResponseData toLeader = joined(Errors.NONE).setLeader("m");
+        toLeader.members().add(new JoinGroupResponseMember().setMemberId(placeholder));
+        toLeader.members().add(new JoinGroupResponseMember().setMemberId("m"));
+        JoinGroupResponseData expected =
+                joined(Errors.NONE).setLeader("m").setMembers(List.of(new JoinGroupResponseMember().setMemberId("m")));
+
+        // Then
+        assertThat(join("consumer").answered().apply(toLeader)).contains(expected);
+        assertThat(join("consumer").answered().apply(joined(Errors.NONE).setLeader(placeholder)))
+                .contains(joined(Errors.NONE).setLeader(""));
     }
 
     @Test

@@ -62,6 +62,8 @@ class GroupConfigApisTest {
 
     private final OneGroup coordinator = new OneGroup();
     private final Upstream upstream = new Upstream(coordinator);
+    private final GroupConfigOwners owners =
+            new GroupConfigOwners(coordinator, (groupIds, brokerId) -> new CompletableFuture<>());
 
     @Test
     void alter_ofBothKinds_isSplit() throws MalformedRequestException {
@@ -160,7 +162,7 @@ class GroupConfigApisTest {
         twice.resources().add(twice.resources().iterator().next().duplicate());
 
         // When
-        ApiMessage answer = answer(new IncrementalAlterConfigsApi(), (short) 1, twice);
+        ApiMessage answer = answer(new IncrementalAlterConfigsApi(owners), (short) 1, twice);
 
         // Then
         assertThat(((IncrementalAlterConfigsResponseData) answer).responses())
@@ -223,9 +225,9 @@ class GroupConfigApisTest {
 
         // When
         CompletableFuture<ApiMessage> altered =
-                underWay(new IncrementalAlterConfigsApi(), (short) 1, alteration(set(STANDBYS, "1")));
+                underWay(new IncrementalAlterConfigsApi(owners), (short) 1, alteration(set(STANDBYS, "1")));
         CompletableFuture<ApiMessage> described =
-                underWay(new DescribeConfigsApi(DEFAULTS), (short) 4, description(STANDBYS));
+                underWay(new DescribeConfigsApi(DEFAULTS, owners), (short) 4, description(STANDBYS));
         upstream.thread.advance(PATIENCE.dividedBy(2));
         assertThat(altered).isNotDone();
         assertThat(described).isNotDone();
@@ -245,7 +247,7 @@ class GroupConfigApisTest {
 
         // When
         CompletableFuture<ApiMessage> altered =
-                underWay(new IncrementalAlterConfigsApi(), (short) 1, alteration(set(STANDBYS, "1")));
+                underWay(new IncrementalAlterConfigsApi(owners), (short) 1, alteration(set(STANDBYS, "1")));
         upstream.thread.advance(PATIENCE);
 
         // Then
@@ -260,7 +262,7 @@ class GroupConfigApisTest {
     }
 
     private AlterConfigsResourceResponse alter(AlterableConfig... configs) throws MalformedRequestException {
-        ApiMessage answer = answer(new IncrementalAlterConfigsApi(), (short) 1, alteration(configs));
+        ApiMessage answer = answer(new IncrementalAlterConfigsApi(owners), (short) 1, alteration(configs));
         return ((IncrementalAlterConfigsResponseData) answer).responses().get(0);
     }
 
@@ -275,7 +277,7 @@ class GroupConfigApisTest {
     }
 
     private List<DescribeConfigsResourceResult> describe(String name) throws MalformedRequestException {
-        ApiMessage answer = answer(new DescribeConfigsApi(DEFAULTS), (short) 4, description(name));
+        ApiMessage answer = answer(new DescribeConfigsApi(DEFAULTS, owners), (short) 4, description(name));
         return ((DescribeConfigsResponseData) answer).results().get(0).configs();
     }
 
@@ -358,8 +360,9 @@ class GroupConfigApisTest {
             if (request instanceof MetadataRequestData) {
                 return CompletableFuture.completedFuture(new MetadataResponseData()
                         .setClusterAuthorizedOperations(cluster.stream()
-                                .mapToInt(operation -> 1 << operation.code())
-                                .sum()));
+                                        .mapToInt(operation -> 1 << operation.code())
+                                        .sum()
+                                | 1 << AclOperation.DESCRIBE.code()));
             }
             if (request instanceof DescribeConfigsRequestData) {
                 return CompletableFuture.completedFuture(new DescribeConfigsResponseData()

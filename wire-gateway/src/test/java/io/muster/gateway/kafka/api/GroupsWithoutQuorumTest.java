@@ -53,7 +53,10 @@ class GroupsWithoutQuorumTest {
         OpenSession session = new OpenSession(coordinator) {
             @Override
             public CompletableFuture<ApiMessage> call(ApiKeys api, short version, ApiMessage request) {
-                return CompletableFuture.completedFuture(new DescribeGroupsResponseData().setGroups(List.of(onBroker)));
+                return CompletableFuture.completedFuture(
+                        api == ApiKeys.DESCRIBE_GROUPS
+                                ? new DescribeGroupsResponseData().setGroups(List.of(onBroker))
+                                : new ConsumerGroupDescribeResponseData());
             }
         };
         Api api = new ConsumerGroupDescribeApi(coordinator);

@@ -13,10 +13,15 @@ import java.util.Map;
 import java.util.TreeSet;
 import java.util.concurrent.CompletableFuture;
 import org.apache.kafka.common.acl.AclOperation;
+import org.apache.kafka.common.message.CreateTopicsRequestData;
+import org.apache.kafka.common.message.CreateTopicsResponseData;
+import org.apache.kafka.common.message.CreateTopicsResponseData.CreatableTopicResult;
 import org.apache.kafka.common.message.DescribeGroupsResponseData;
 import org.apache.kafka.common.message.DescribeGroupsResponseData.DescribedGroup;
 import org.apache.kafka.common.message.HeartbeatRequestData;
 import org.apache.kafka.common.message.HeartbeatResponseData;
+import org.apache.kafka.common.message.IncrementalAlterConfigsResponseData;
+import org.apache.kafka.common.message.IncrementalAlterConfigsResponseData.AlterConfigsResourceResponse;
 import org.apache.kafka.common.message.ListOffsetsResponseData;
 import org.apache.kafka.common.message.ListOffsetsResponseData.ListOffsetsPartitionResponse;
 import org.apache.kafka.common.message.ListOffsetsResponseData.ListOffsetsTopicResponse;
@@ -28,6 +33,7 @@ import org.apache.kafka.common.protocol.ApiMessage;
 import org.apache.kafka.common.protocol.Errors;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.params.ParameterizedTest;
+import org.junit.jupiter.params.provider.CsvSource;
 import org.junit.jupiter.params.provider.EnumSource;
 
 class PermissionsTest {
@@ -235,7 +241,7 @@ class PermissionsTest {
         var hidden = permissions.undescribable(List.of("a"));
         broker.answer(offsets(Map.of("a", Errors.UNKNOWN_SERVER_ERROR)));
         var uncreatable = permissions.uncreatable(List.of("a"));
-        broker.answer(metadata(0, failed.duplicate()));
+        broker.answer(metadata(bits(AclOperation.DESCRIBE), failed.duplicate()));
         var unreadable = permissions.readErrors(List.of("a"));
         broker.answer(metadata(0, failed.duplicate()));
 
@@ -314,12 +320,47 @@ class PermissionsTest {
         // When
         var some = permissions.uncreatable(List.of("a", "b", "c"));
         broker.answer(byName);
+        broker.answer(creations(Errors.TOPIC_AUTHORIZATION_FAILED, "b", "c"));
         var none = permissions.uncreatable(List.of("a", "c"));
         broker.answer(all);
 
         // Then
         assertThat(some.join()).containsExactly("b", "c");
         assertThat(none.join()).isEmpty();
+    }
+
+    /** With ZooKeeper, Muster's principal creates the topics after this check, so nothing but the controller's word may count. */
+    @ParameterizedTest
+    @CsvSource({"INVALID_PARTITIONS, 0", "TOPIC_ALREADY_EXISTS, 0", "TOPIC_AUTHORIZATION_FAILED, 1", "NOT_CONTROLLER, 1"
+    })
+    void creation_forWhomTheClusterIsHidden_isProbedWithoutEffect(Errors probed, int denied) {
+        // When
+        var uncreatable = permissions.uncreatable(List.of("a", "b"));
+        broker.answer(metadata(0, topic("a", bits(AclOperation.CREATE)), topic("b", bits(AclOperation.DESCRIBE))));
+        CreateTopicsRequestData probe = (CreateTopicsRequestData) broker.asked().request();
+        broker.answer(creations(probed, "b"));
+
+        // Then
+        assertThat(probe.validateOnly()).isTrue();
+        assertThat(probe.topics()).extracting("name").containsExactly("b");
+        assertThat(uncreatable.join()).hasSize(denied);
+    }
+
+    @ParameterizedTest
+    @EnumSource(names = {"UNKNOWN_SERVER_ERROR", "REQUEST_TIMED_OUT", "INVALID_REQUEST"})
+    void probe_thatEndsBeforeTheAuthorization_allowsNothing(Errors error) {
+        // When
+        var uncreatable = permissions.uncreatable(List.of("a"));
+        broker.answer(metadata(0, topic("a", 0)));
+        broker.answer(creations(error, "a"));
+        var mayAlter = permissions.mayAlterClusterConfigs();
+        broker.answer(metadata(0));
+        broker.answer(new IncrementalAlterConfigsResponseData()
+                .setResponses(List.of(new AlterConfigsResourceResponse().setErrorCode(error.code()))));
+
+        // Then
+        assertThat(uncreatable).isCompletedExceptionally();
+        assertThat(mayAlter).isCompletedExceptionally();
     }
 
     @Test
@@ -343,6 +384,14 @@ class PermissionsTest {
                 .add(new ListOffsetsTopicResponse()
                         .setName(name)
                         .setPartitions(List.of(new ListOffsetsPartitionResponse().setErrorCode(error.code())))));
+        return answer;
+    }
+
+    private static CreateTopicsResponseData creations(Errors error, String... topics) {
+        CreateTopicsResponseData answer = new CreateTopicsResponseData();
+        for (String topic : topics) {
+            answer.topics().add(new CreatableTopicResult().setName(topic).setErrorCode(error.code()));
+        }
         return answer;
     }
 
