@@ -12,15 +12,24 @@ import io.muster.cluster.nodes.MusterNode;
 import io.muster.gateway.kafka.CoordinatorAlias;
 import java.time.Duration;
 import java.util.ArrayList;
+import java.util.HashMap;
 import java.util.List;
 import java.util.Map;
+import java.util.Set;
 import java.util.concurrent.ExecutionException;
-import java.util.concurrent.TimeUnit;
 import java.util.function.Consumer;
 import java.util.stream.Stream;
 import org.apache.kafka.clients.admin.Admin;
 import org.apache.kafka.clients.admin.NewTopic;
+import org.apache.kafka.clients.consumer.KafkaConsumer;
+import org.apache.kafka.clients.consumer.OffsetAndMetadata;
+import org.apache.kafka.clients.producer.KafkaProducer;
+import org.apache.kafka.clients.producer.ProducerRecord;
+import org.apache.kafka.common.MetricName;
+import org.apache.kafka.common.TopicPartition;
 import org.apache.kafka.common.requests.FindCoordinatorRequest.CoordinatorType;
+import org.apache.kafka.common.serialization.StringDeserializer;
+import org.apache.kafka.common.serialization.StringSerializer;
 import org.junit.jupiter.api.AfterAll;
 import org.junit.jupiter.api.AfterEach;
 import org.junit.jupiter.api.BeforeAll;
@@ -43,6 +52,7 @@ import org.slf4j.LoggerFactory;
 @TestMethodOrder(MethodOrderer.OrderAnnotation.class)
 class LostGatewayTest {
     private static final Logger LOG = LoggerFactory.getLogger(LostGatewayTest.class);
+    private static final String KILLED = "lost-killed";
     private static final int COORDINATOR = 0;
     private static final int LEADER = 1;
     private static final Duration LIMIT = Duration.ofSeconds(60);
@@ -89,20 +99,44 @@ class LostGatewayTest {
 
     @Order(2)
     @Test
-    void killedGateway_isLeft_andJavasAdminClientFindsItsWayByAnAlias() throws Exception {
-        MusterNode lost = coordinatorsGateway();
-        commitThrough("lost-killed", lost, MusterNode::kill);
+    void killedGateway_isLeft_andJavaClientsWorkWithAnAlias() throws Exception {
+        commitThrough(KILLED, coordinatorsGateway(), MusterNode::kill);
 
-        // A tool that polls looks like a stuck client.
-        try (Admin admin = Admin.create(Map.of("bootstrap.servers", muster.bootstrap()))) {
-            String group = clients.get(0).name();
-            await("a call that went to an alias").atMost(LIMIT).until(() -> {
-                assertThat(admin.listConsumerGroupOffsets(group)
-                                .partitionsToOffsetAndMetadata()
-                                .get(LIMIT.toSeconds(), TimeUnit.SECONDS))
-                        .hasSize(1);
-                return hasUsedAnAlias(admin);
-            });
+        // Clients that keep asking look stuck.
+        Map<String, Object> config = Map.of("bootstrap.servers", muster.bootstrap(), "client.id", "asking");
+        try (Admin admin = Admin.create(config)) {
+            await("an admin client used an alias").atMost(LIMIT).until(() -> listsOffsetsByAlias(admin));
+        }
+        await("a producer used an alias").atMost(LIMIT).until(() -> transactsByAlias(new HashMap<>(config)));
+        await("a consumer used an alias").atMost(LIMIT).until(() -> commitsByAlias(new HashMap<>(config)));
+    }
+
+    private boolean listsOffsetsByAlias(Admin admin) throws ExecutionException, InterruptedException {
+        assertThat(admin.listConsumerGroupOffsets(clients.get(0).name())
+                        .partitionsToOffsetAndMetadata()
+                        .get())
+                .hasSize(1);
+        return namesAnAlias(admin.metrics().keySet());
+    }
+
+    private static boolean transactsByAlias(Map<String, Object> config) {
+        config.put("transactional.id", KILLED + "-java");
+        try (var producer = new KafkaProducer<>(config, new StringSerializer(), new StringSerializer())) {
+            assertThat(producer.partitionsFor(KILLED)).hasSize(1);
+            producer.initTransactions();
+            producer.beginTransaction();
+            var unused = producer.send(new ProducerRecord<>(KILLED, ""));
+            producer.commitTransaction();
+            return namesAnAlias(producer.metrics().keySet());
+        }
+    }
+
+    private static boolean commitsByAlias(Map<String, Object> config) {
+        config.put("group.id", KILLED + "-java");
+        try (var consumer = new KafkaConsumer<>(config, new StringDeserializer(), new StringDeserializer())) {
+            assertThat(consumer.partitionsFor(KILLED)).hasSize(1);
+            consumer.commitSync(Map.of(new TopicPartition(KILLED, 0), new OffsetAndMetadata(1)));
+            return namesAnAlias(consumer.metrics().keySet());
         }
     }
 
@@ -167,8 +201,9 @@ class LostGatewayTest {
                 .orElseThrow();
     }
 
-    private static boolean hasUsedAnAlias(Admin admin) {
-        return admin.metrics().keySet().stream()
+    /** A client has metrics for each broker id that it has connected to. */
+    private static boolean namesAnAlias(Set<MetricName> metrics) {
+        return metrics.stream()
                 .flatMap(metric -> Stream.ofNullable(metric.tags().get("node-id")))
                 .anyMatch(node -> CoordinatorAlias.mayBe(Integer.parseInt(node.substring("node-".length()))));
     }

@@ -6,34 +6,49 @@ import java.util.HashMap;
 import java.util.List;
 import java.util.Map;
 import java.util.OptionalLong;
+import java.util.Set;
+import java.util.stream.Collectors;
 
-/** The gateways that clients may still try although they take no clients any more (ADR 11). Times are {@link System#nanoTime}. Thread-safe. */
+/** The gateways that clients may still try although they are no longer named (ADR 11). Times are {@link System#nanoTime}. Thread-safe. */
 public final class LostGateways {
     /** An idle client notices a gateway without power only when it next needs its coordinator. */
     private static final long REMEMBERED_NANOS = Duration.ofDays(1).toNanos();
 
     private static final long STARTING_NANOS = Duration.ofMinutes(2).toNanos();
 
-    private final Map<String, Long> lostAtNanos = new HashMap<>();
-    private List<String> live = List.of();
+    private final Map<Port, Long> lostAtNanos = new HashMap<>();
+    private List<Port> live = List.of();
     private volatile OptionalLong latestLoss = OptionalLong.empty();
     private volatile OptionalLong start = OptionalLong.empty();
 
-    /** Notes the live gateways, after the brokers have been spread over them. One that drains counts as lost. */
+    private record Port(String gateway, int brokerId) {}
+
+    /**
+     * Notes the live gateways, after the brokers have been spread over them. A gateway also counts as lost if it drains, if it is cut off and
+     * another is not, or if it has closed a port that another still has.
+     */
     public synchronized void onLive(List<GatewayPresence> gateways, long nowNanos) {
-        live.forEach(address -> lostAtNanos.put(address, nowNanos));
-        live = gateways.stream()
-                .filter(gateway -> !gateway.brokerIds().isEmpty())
-                .map(GatewayPresence::address)
-                .toList();
+        live.forEach(port -> lostAtNanos.put(port, nowNanos));
+        live = portsOf(gateways);
         live.forEach(lostAtNanos::remove);
         lostAtNanos.values().removeIf(atNanos -> nowNanos - atNanos >= REMEMBERED_NANOS);
-        latestLoss = lostAtNanos.values().stream()
-                .mapToLong(atNanos -> atNanos)
+        Set<Integer> brokerIds = live.stream().map(Port::brokerId).collect(Collectors.toSet());
+        latestLoss = lostAtNanos.entrySet().stream()
+                .filter(lost ->
+                        live.isEmpty() || brokerIds.contains(lost.getKey().brokerId()))
+                .mapToLong(Map.Entry::getValue)
                 .reduce((one, other) -> one - other > 0 ? one : other);
         if (start.isEmpty()) {
             start = OptionalLong.of(nowNanos);
         }
+    }
+
+    private static List<Port> portsOf(List<GatewayPresence> gateways) {
+        boolean allCutOff = gateways.stream().allMatch(GatewayPresence::cutOff);
+        return gateways.stream()
+                .filter(gateway -> allCutOff || !gateway.cutOff())
+                .flatMap(gateway -> gateway.brokerIds().stream().map(id -> new Port(gateway.address(), id)))
+                .toList();
     }
 
     /** When the last of the missing gateways was lost; empty if all are back. */

@@ -254,6 +254,12 @@ public final class VirtualBrokers {
         return Optional.ofNullable(spread.get(brokerId)).or(() -> ownPort(brokerId));
     }
 
+    /** The broker's address at this gateway; empty if no broker is shown here, as when this gateway drains or is cut off. */
+    public Optional<BrokerAddress> shownHere(int brokerId) {
+        boolean named = ids().stream().anyMatch(id -> shown(id).equals(ownPort(id)));
+        return named ? ownPort(brokerId) : Optional.empty();
+    }
+
     private Optional<BrokerAddress> ownPort(int brokerId) {
         return ports.get(brokerId) instanceof BrokerPort.Bound
                 ? Optional.of(ownAddresses.apply(brokerId))

@@ -123,7 +123,15 @@ final class FindCoordinatorApi implements Api {
         if (remedy == StuckClients.Remedy.REFUSAL) {
             refuse(one);
         } else if (remedy == StuckClients.Remedy.ALIAS) {
-            one.setNodeId(new CoordinatorAlias(address).id());
+            // Another gateway may run a release that knows no aliases.
+            CoordinatorAlias alias =
+                    new CoordinatorAlias(brokers.shownHere(one.nodeId()).orElse(address));
+            one.setNodeId(alias.id())
+                    .setHost(alias.address().host())
+                    .setPort(alias.address().port());
+            if (!lookup.isOld()) {
+                session.cachedCoordinators().onAlias(alias, System.nanoTime());
+            }
         }
     }
 

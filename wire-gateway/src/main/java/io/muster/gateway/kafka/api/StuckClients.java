@@ -28,7 +28,6 @@ final class StuckClients {
 
     private static final int MAX_REMEMBERED = 50_000;
 
-    /** Clients with earlier versions include admin tools that wait for ever for a group's broker that Metadata does not list. */
     private static final short FIRST_FLEXIBLE = 3;
 
     private final LostGateways lost;
@@ -54,13 +53,9 @@ final class StuckClients {
      * @param ofGroup false for a transactional id
      */
     record Lookup(ClientInfo client, short version, boolean ofGroup, String key, BrokerAddress answer) {
-        private boolean isOld() {
+        /** librdkafka's versions. Behind a hung gateway it repeats a question only after each failed connection attempt, which takes 10 s. */
+        boolean isOld() {
             return version < FIRST_FLEXIBLE;
-        }
-
-        /** librdkafka repeats this one only after a failed connection attempt, and a transactional id has one producer. */
-        private boolean isOldProducers() {
-            return isOld() && !ofGroup;
         }
 
         private int asker() {
@@ -85,10 +80,9 @@ final class StuckClients {
 
     private synchronized Remedy afterLoss(Lookup lookup, CachedCoordinators connection, long lossNanos, long nowNanos) {
         Told before = take(lookup, nowNanos);
-        boolean stuck = before == null
-                ? lookup.isOldProducers() && connection.wasOpenAt(lossNanos)
-                : !before.aliased() && nowNanos - before.repeatFromNanos() >= 0;
-        Remedy remedy = stuck ? choose(lookup, connection, lossNanos, nowNanos) : Remedy.NONE;
+        boolean repeats = before != null && !before.aliased() && nowNanos - before.repeatFromNanos() >= 0;
+        boolean suspect = lookup.isOld() && connection.wasOpenAt(lossNanos) && (lookup.ofGroup() || before == null);
+        Remedy remedy = repeats || suspect ? choose(lookup, connection, lossNanos) : Remedy.NONE;
         told.put(
                 lookup.asker(),
                 new Told(lookup.answer(), nowNanos, repeatFrom(lookup, before, nowNanos), remedy == Remedy.ALIAS));
@@ -106,19 +100,18 @@ final class StuckClients {
         return counts ? before : null;
     }
 
-    /** A tool that polls looks stuck too, so most connections get one remedy per loss. */
-    private static Remedy choose(Lookup lookup, CachedCoordinators connection, long lossNanos, long nowNanos) {
-        if (lookup.isOldProducers()) {
+    /**
+     * A tool that polls looks stuck too, so a connection gets one remedy per loss. The exception is librdkafka's producer, which is lost if its
+     * one Metadata request fails. An old admin tool may not survive an alias for a group.
+     */
+    private static Remedy choose(Lookup lookup, CachedCoordinators connection, long lossNanos) {
+        if (lookup.isOld() && !lookup.ofGroup()) {
             return Remedy.ALIAS;
         }
         if (!connection.markHandled(lossNanos)) {
             return Remedy.NONE;
         }
-        if (lookup.isOld() || connection.hasMetadataSince(lossNanos)) {
-            return Remedy.REFUSAL;
-        }
-        connection.onAlias(new CoordinatorAlias(lookup.answer()), nowNanos);
-        return Remedy.ALIAS;
+        return lookup.isOld() || connection.hasMetadataSince(lossNanos) ? Remedy.REFUSAL : Remedy.ALIAS;
     }
 
     /** A refusal does not restart the time: the members of a group often share a host and a client id, and each needs its own. */

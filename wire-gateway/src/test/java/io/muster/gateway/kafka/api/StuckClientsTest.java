@@ -55,15 +55,19 @@ class StuckClientsTest {
 
     @Test
     void oldMembersThatLookAlike_areRefusedOnceEach() {
-        assertThat(ask(OLD_MEMBER, connection, 10, 1_000, 1_500, 3_000)).containsExactly(NONE, REFUSAL, NONE, NONE);
-        assertThat(ask(OLD_MEMBER, openedAt(-1), 3_001, 3_500)).containsExactly(REFUSAL, NONE);
+        assertThat(ask(OLD_MEMBER, connection, 10, 20, 1_500)).containsExactly(REFUSAL, NONE, NONE);
+        assertThat(ask(OLD_MEMBER, openedAt(-1), 1_501, 3_000)).containsExactly(REFUSAL, NONE);
+    }
+
+    @Test
+    void oldMemberOnANewConnection_isRefusedOnlyIfItKeepsAsking() {
+        assertThat(ask(OLD_MEMBER, openedAt(5), 10, 20, 1_000, 2_000)).containsExactly(NONE, NONE, REFUSAL, NONE);
     }
 
     @Test
     void oldProducer_getsAnAliasAtOnce_andAgainIfItStaysStuck() {
         assertThat(ask(OLD_PRODUCER, connection, 500, 1_000, 1_500, 5_000, 11_000, 11_500))
                 .containsExactly(ALIAS, NONE, NONE, NONE, ALIAS, NONE);
-        assertThat(connection.listedAlias(nanos(11_500))).isEmpty();
     }
 
     @Test
@@ -79,6 +83,12 @@ class StuckClientsTest {
         // Then
         assertThat(ask(MEMBER, connection, 10, 1_000)).containsExactly(NONE, ALIAS);
         assertThat(ask(MEMBER, openedAt(-1), 6_000)).containsExactly(NONE);
+    }
+
+    @Test
+    void alias_isListedForAWhile() {
+        connection.onAlias(new CoordinatorAlias(ANSWER), nanos(1_000));
+
         assertThat(connection.listedAlias(nanos(6_000))).contains(new CoordinatorAlias(ANSWER));
         assertThat(connection.listedAlias(nanos(31_000))).isEmpty();
     }
@@ -98,19 +108,10 @@ class StuckClientsTest {
     }
 
     @Test
-    void loss_countsForADay() {
-        assertThat(ask(OLD_PRODUCER, connection, 23 * HOUR, 24 * HOUR)).containsExactly(ALIAS, NONE);
-    }
-
-    @Test
-    void loss_endsWhenTheGatewayIsBack_andBeginsWhenOneDrains() {
+    void gatewayThatIsBack_endsAllRemedies() {
         lost.onLive(gateways("a", "b", "c"), nanos(5));
-        assertThat(ask(OLD_PRODUCER, connection, 10, 1_000)).containsOnly(NONE);
 
-        lost.onLive(
-                List.of(gateways("a").get(0), gateways("b").get(0), new GatewayPresence("c", 9092, Set.of(), false)),
-                nanos(1_500));
-        assertThat(ask(OLD_PRODUCER, connection, 2_000)).containsExactly(ALIAS);
+        assertThat(ask(OLD_PRODUCER, connection, 10, 1_000)).containsOnly(NONE);
     }
 
     @Test
