@@ -100,23 +100,27 @@ class LostGatewayTest {
     @Order(2)
     @Test
     void killedGateway_isLeft_andJavaClientsWorkWithAnAlias() throws Exception {
-        commitThrough(KILLED, coordinatorsGateway(), MusterNode::kill);
+        MusterNode lost = coordinatorsGateway();
+        commitThrough(KILLED, lost, MusterNode::kill);
 
-        // Clients that keep asking look stuck.
-        Map<String, Object> config = Map.of("bootstrap.servers", muster.bootstrap(), "client.id", "asking");
-        try (Admin admin = Admin.create(config)) {
-            await("an admin client used an alias").atMost(LIMIT).until(() -> listsOffsetsByAlias(admin));
-        }
+        // Clients of one name that keep asking look stuck. A connection gets one remedy, so each try needs a new
+        // client.
+        MusterNode live = muster.others(lost).get(0);
+        Map<String, Object> config =
+                Map.of("bootstrap.servers", live.host() + ":" + live.gatewayPort(), "client.id", "asking");
+        await("an admin client used an alias").atMost(LIMIT).until(() -> listsOffsetsByAlias(config));
         await("a producer used an alias").atMost(LIMIT).until(() -> transactsByAlias(new HashMap<>(config)));
         await("a consumer used an alias").atMost(LIMIT).until(() -> commitsByAlias(new HashMap<>(config)));
     }
 
-    private boolean listsOffsetsByAlias(Admin admin) throws ExecutionException, InterruptedException {
-        assertThat(admin.listConsumerGroupOffsets(clients.get(0).name())
-                        .partitionsToOffsetAndMetadata()
-                        .get())
-                .hasSize(1);
-        return namesAnAlias(admin.metrics().keySet());
+    private boolean listsOffsetsByAlias(Map<String, Object> config) throws ExecutionException, InterruptedException {
+        try (Admin admin = Admin.create(config)) {
+            assertThat(admin.listConsumerGroupOffsets(clients.get(0).name())
+                            .partitionsToOffsetAndMetadata()
+                            .get())
+                    .hasSize(1);
+            return namesAnAlias(admin.metrics().keySet());
+        }
     }
 
     private static boolean transactsByAlias(Map<String, Object> config) {
