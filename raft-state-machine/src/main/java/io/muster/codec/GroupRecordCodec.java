@@ -101,6 +101,8 @@ public final class GroupRecordCodec {
                 StreamsGroupRecordCodec.decode(Section.textOf(key), message.getStreamsTargetSet());
             case STREAMS_CURRENT_SET ->
                 StreamsGroupRecordCodec.decode(Section.textOf(key), message.getStreamsCurrentSet());
+            case STREAMS_FORMER_PROCESS_SET ->
+                StreamsGroupRecordCodec.decode(Section.textOf(key), message.getStreamsFormerProcessSet());
             case RECORD_NOT_SET ->
                 throw new UnknownRecordException(
                         "a record of a kind that this version does not know; a newer version wrote it");

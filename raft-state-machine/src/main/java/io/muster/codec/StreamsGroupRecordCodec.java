@@ -1,10 +1,12 @@
 package io.muster.codec;
 
 import io.muster.codec.proto.Records;
+import io.muster.core.FormerTasks;
 import io.muster.core.MemberProfile;
 import io.muster.core.Partitions;
 import io.muster.core.StreamsGroupRecord;
 import io.muster.storage.StoreBatch;
+import java.util.List;
 import java.util.TreeMap;
 
 /** Translates the records of Streams groups. */
@@ -81,6 +83,22 @@ final class StreamsGroupRecordCodec implements StreamsGroupRecord.Handler<StoreB
     @Override
     public StoreBatch on(StreamsGroupRecord.CurrentSet set) {
         return put(Section.CURRENT.key(set.memberId()), record().setStreamsCurrentSet(encode(set)));
+    }
+
+    @Override
+    public StoreBatch on(StreamsGroupRecord.FormerProcessSet set) {
+        Records.StreamsFormerProcessSet.Builder message =
+                Records.StreamsFormerProcessSet.newBuilder().setReturned(set.returned());
+        set.members()
+                .forEach(member -> message.addMembers(Records.FormerTasks.newBuilder()
+                        .setTasks(ValueCodec.encode(member.tasks()))
+                        .setLeftAtEpoch(member.leftAtEpoch())));
+        return put(Section.FORMER_PROCESS.key(set.processId()), record().setStreamsFormerProcessSet(message));
+    }
+
+    @Override
+    public StoreBatch on(StreamsGroupRecord.FormerProcessForgotten forgotten) {
+        return writes.delete(Section.FORMER_PROCESS.key(forgotten.processId()));
     }
 
     private static Records.StreamsGroupSet encode(StreamsGroupRecord.GroupSet set) {
@@ -165,6 +183,13 @@ final class StreamsGroupRecordCodec implements StreamsGroupRecord.Handler<StoreB
                 memberId,
                 ValueCodec.decodeOffsets(message.getOffsetsList()),
                 ValueCodec.decodeOffsets(message.getEndOffsetsList()));
+    }
+
+    static StreamsGroupRecord decode(String processId, Records.StreamsFormerProcessSet message) {
+        List<FormerTasks> members = message.getMembersList().stream()
+                .map(member -> new FormerTasks(ValueCodec.decode(member.getTasks()), member.getLeftAtEpoch()))
+                .toList();
+        return new StreamsGroupRecord.FormerProcessSet(processId, members, message.getReturned());
     }
 
     static StreamsGroupRecord decode(String memberId, Records.StreamsTargetSet message) {

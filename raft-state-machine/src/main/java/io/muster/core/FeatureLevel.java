@@ -38,6 +38,9 @@ public final class FeatureLevel {
     /** The level from which a Streams member keeps the epoch since which it has held each active task. */
     public static final int TASK_EPOCHS = 6;
 
+    /** The level from which a Streams group remembers the tasks of processes that have left. */
+    public static final int FORMER_PROCESSES = 6;
+
     /** The highest level that this version reads. */
     public static final int SUPPORTED = 6;
 
@@ -63,6 +66,10 @@ public final class FeatureLevel {
         }
         if (record instanceof StreamsGroupRecord.CurrentSet current) {
             return current.heldSince().isEmpty() ? FIRST : TASK_EPOCHS;
+        }
+        if (record instanceof StreamsGroupRecord.FormerProcessSet
+                || record instanceof StreamsGroupRecord.FormerProcessForgotten) {
+            return FORMER_PROCESSES;
         }
         boolean hasRacks = record instanceof CommonRecord.TopicBasisSet basis
                 && basis.topics().values().stream()

@@ -13,7 +13,7 @@ record InternalDecisions(GroupTypes types, ClaimRules claims, DraftedArrival dra
                 claims.timerFired(drafted.draft(), fired.timer().kind());
                 yield Optional.empty();
             }
-            case SESSION, REBALANCE, JOIN, SYNC, INITIAL_DELAY, INTERNAL_TOPICS, THAW ->
+            case SESSION, REBALANCE, JOIN, SYNC, INITIAL_DELAY, INTERNAL_TOPICS, PENDING_MOVES, THAW ->
                 typed(logic -> logic.timerFired(drafted.draft(), fired));
             case PATIENCE -> Optional.empty();
         };

@@ -297,36 +297,56 @@ public record LeaderMemory(
             long delayEndsAtMillis,
             long descriptionAskedAtMillis,
             EndOffsetReading reading,
-            boolean justFounded) {
+            boolean justFounded,
+            CopyProgress progress) {
         public static final StreamsMemory EMPTY =
-                new StreamsMemory(TopicCreation.IDLE, 0, NEVER, NEVER, EndOffsetReading.IDLE, false);
+                new StreamsMemory(TopicCreation.IDLE, 0, NEVER, NEVER, EndOffsetReading.IDLE, false, CopyProgress.NONE);
 
         public StreamsMemory withCreation(TopicCreation next) {
             return new StreamsMemory(
-                    next, endpointEpoch, delayEndsAtMillis, descriptionAskedAtMillis, reading, justFounded);
+                    next, endpointEpoch, delayEndsAtMillis, descriptionAskedAtMillis, reading, justFounded, progress);
         }
 
         public StreamsMemory withEndpointEpoch(int next) {
-            return new StreamsMemory(creation, next, delayEndsAtMillis, descriptionAskedAtMillis, reading, justFounded);
+            return new StreamsMemory(
+                    creation, next, delayEndsAtMillis, descriptionAskedAtMillis, reading, justFounded, progress);
         }
 
         public StreamsMemory withDelayEndsAtMillis(long next) {
-            return new StreamsMemory(creation, endpointEpoch, next, descriptionAskedAtMillis, reading, justFounded);
+            return new StreamsMemory(
+                    creation, endpointEpoch, next, descriptionAskedAtMillis, reading, justFounded, progress);
         }
 
         public StreamsMemory withDescriptionAskedAtMillis(long next) {
-            return new StreamsMemory(creation, endpointEpoch, delayEndsAtMillis, next, reading, justFounded);
+            return new StreamsMemory(creation, endpointEpoch, delayEndsAtMillis, next, reading, justFounded, progress);
         }
 
         public StreamsMemory withJustFounded(boolean next) {
             return new StreamsMemory(
-                    creation, endpointEpoch, delayEndsAtMillis, descriptionAskedAtMillis, reading, next);
+                    creation, endpointEpoch, delayEndsAtMillis, descriptionAskedAtMillis, reading, next, progress);
         }
 
         public StreamsMemory withReading(EndOffsetReading next) {
             return new StreamsMemory(
-                    creation, endpointEpoch, delayEndsAtMillis, descriptionAskedAtMillis, next, justFounded);
+                    creation, endpointEpoch, delayEndsAtMillis, descriptionAskedAtMillis, next, justFounded, progress);
         }
+
+        public StreamsMemory withProgress(CopyProgress next) {
+            return new StreamsMemory(
+                    creation, endpointEpoch, delayEndsAtMillis, descriptionAskedAtMillis, reading, justFounded, next);
+        }
+    }
+
+    /**
+     * What the last check of a Streams group's pending moves found.
+     *
+     * @param reports the members' task offsets at that time
+     * @param unobservable by member id, the copies that the next target does not wait for
+     */
+    public record CopyProgress(
+            PersistentMap<String, StreamsGroupRecord.TaskOffsetsSet> reports,
+            PersistentMap<String, Partitions<String>> unobservable) {
+        public static final CopyProgress NONE = new CopyProgress(PersistentMap.empty(), PersistentMap.empty());
     }
 
     /**

@@ -27,6 +27,10 @@ public sealed interface StreamsGroupRecord extends GroupRecord {
         T on(TargetSet record);
 
         T on(CurrentSet record);
+
+        T on(FormerProcessSet record);
+
+        T on(FormerProcessForgotten record);
     }
 
     /** Calls the handler's method for this record. */
@@ -175,6 +179,32 @@ public sealed interface StreamsGroupRecord extends GroupRecord {
 
     /** The member is gone, with all that was recorded under its id. */
     record MemberRemoved(String memberId) implements StreamsGroupRecord, GroupRecord.OfRemoval {
+        @Override
+        public <T> T accept(Handler<T> handler) {
+            return handler.on(this);
+        }
+    }
+
+    /**
+     * The tasks that the members of a process held when they left. It outlasts the members, also while the group is empty.
+     *
+     * @param members in the order in which they left; not empty
+     * @param returned whether a member of the process has joined since
+     */
+    record FormerProcessSet(String processId, List<FormerTasks> members, boolean returned)
+            implements StreamsGroupRecord {
+        public FormerProcessSet {
+            members = List.copyOf(members);
+        }
+
+        @Override
+        public <T> T accept(Handler<T> handler) {
+            return handler.on(this);
+        }
+    }
+
+    /** Deletes a {@link FormerProcessSet}. */
+    record FormerProcessForgotten(String processId) implements StreamsGroupRecord {
         @Override
         public <T> T accept(Handler<T> handler) {
             return handler.on(this);

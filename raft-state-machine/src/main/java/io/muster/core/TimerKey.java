@@ -19,6 +19,8 @@ public record TimerKey(Kind kind, String subject) implements Comparable<TimerKey
         SYNC,
         INITIAL_DELAY,
         INTERNAL_TOPICS,
+        /** Streams tasks wait for copies to catch up. */
+        PENDING_MOVES,
         /** The end of a freeze. */
         THAW,
         CLAIM_HEARTBEAT,

@@ -32,6 +32,11 @@ public interface TypedGroup {
         return 0;
     }
 
+    /** Only members of Streams groups do, from Kafka Streams 4.4. */
+    default boolean reportsTaskOffsets(String memberId) {
+        return false;
+    }
+
     default boolean isEmpty() {
         return members().isEmpty();
     }

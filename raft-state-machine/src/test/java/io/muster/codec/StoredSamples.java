@@ -10,6 +10,7 @@ import io.muster.core.CommonRecord;
 import io.muster.core.ConnectionUse;
 import io.muster.core.ConsumerGroupRecord;
 import io.muster.core.Endpoint;
+import io.muster.core.FormerTasks;
 import io.muster.core.FreezeState;
 import io.muster.core.GroupRecord;
 import io.muster.core.HistoryEntry;
@@ -169,6 +170,8 @@ record StoredSamples(int level, List<GroupRecord> records, List<LogEntry> entrie
                 tasks,
                 TaskAssignment.EMPTY,
                 new TreeMap<>(Map.of(2, Partitions.of("0", 300), 7, Partitions.of("0", 0)))));
+        records.add(new StreamsGroupRecord.FormerProcessSet("process", List.of(new FormerTasks(tasks, 9)), true));
+        records.add(new StreamsGroupRecord.FormerProcessForgotten("process"));
         return new StoredSamples(6, records, List.of());
     }
 

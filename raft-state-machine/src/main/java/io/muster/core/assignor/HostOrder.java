@@ -49,6 +49,10 @@ final class HostOrder {
         return true;
     }
 
+    int leastLoad() {
+        return firsts.isEmpty() ? Integer.MAX_VALUE : firsts.first().takers().first().load;
+    }
+
     Optional<Host> first() {
         return firsts.isEmpty() ? Optional.empty() : Optional.of(firsts.first());
     }

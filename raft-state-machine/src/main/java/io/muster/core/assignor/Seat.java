@@ -44,6 +44,9 @@ final class Seat {
             return byShare != 0 ? byShare : Integer.compare(mine.index, its.index);
         };
 
+        /** Place among the processes, from 0. */
+        final int index;
+
         final List<Seat> seats = new ArrayList<>();
         final RackTags.Location location;
         int load;
@@ -51,7 +54,8 @@ final class Seat {
         /** Built on first use. */
         private @Nullable TreeSet<Seat> takersByLoad;
 
-        Host(RackTags.Location location) {
+        Host(int index, RackTags.Location location) {
+            this.index = index;
             this.location = location;
         }
 
@@ -91,10 +95,6 @@ final class Seat {
             if (ordered != null) {
                 ordered.add(seat);
             }
-        }
-
-        void forgetOrder() {
-            takersByLoad = null;
         }
     }
 }

@@ -1,33 +1,34 @@
 package io.muster.core.assignor;
 
 import io.muster.core.assignor.Seat.Host;
+import io.muster.core.assignor.TaskCopies.Copy;
 import java.util.ArrayList;
 import java.util.Comparator;
 import java.util.List;
 import java.util.Optional;
+import java.util.function.IntFunction;
 
 /**
  * Places the standbys of stateful tasks after the active tasks. In order of priority: no two copies of a task share a process; copies
- * differ in the configured client tags (KIP-708, KIP-925); copies stay where they are; loads are even.
+ * differ in the configured client tags (KIP-708, KIP-925); loads are even; copies stay where they are, or go where
+ * their state is.
  */
 final class StandbyPlacement {
     private final TaskPlan plan;
     private final TaskHistory before;
+    private final TaskCopies states;
     private final int copies;
 
-    private final StateElsewhere state;
-
-    /** The members whose process has some state of a task, though they had no standby copy of it in the last target. */
-    interface StateElsewhere {
-        List<Seat> of(int task);
+    /** Finds the member that a standby should move to; empty if it should stay. */
+    private interface Destination {
+        Optional<Seat> of(int task, Seat from);
     }
 
-    StandbyPlacement(TaskPlan plan, TaskHistory before, TaskAssignor.Copies copies, StateElsewhere state) {
+    StandbyPlacement(TaskPlan plan, TaskHistory before, TaskCopies states, TaskAssignor.Copies copies) {
         this.plan = plan;
         this.before = before;
+        this.states = states;
         this.copies = copies.standbys();
-
-        this.state = state;
     }
 
     void place() {
@@ -41,21 +42,23 @@ final class StandbyPlacement {
             }
         }
         for (int task = 0; task < lacking.length; task++) {
-            fill(task, lacking[task]);
+            lacking[task] -= fill(task, lacking[task], this::withState);
         }
-        while (level()) {
-            // each pass makes loads more even
+        for (int task = 0; task < lacking.length; task++) {
+            fill(task, lacking[task], this::leastLoaded);
         }
+        level();
     }
 
     /** Keeps a copy in place if no other process has more diverse tags, or if it is about to become active; returns how many were kept. */
     private int keep(int task) {
         List<Seat> had = new ArrayList<>(before.standbys(task));
-        Seat next = plan.runsElsewhere(task) ? plan.owner(task) : null;
         int kept = 0;
-        if (next != null && had.remove(next) && !plan.hasCopy(next.host, task)) {
-            plan.giveStandby(next, task);
-            kept++;
+        for (Seat seat : before.standbys(task)) {
+            if (isAboutToRun(seat, task) && !plan.hasCopy(seat.host, task)) {
+                plan.giveStandby(seat, task);
+                kept++;
+            }
         }
         while (kept < copies && !had.isEmpty()) {
             Seat best = best(had, task);
@@ -78,26 +81,50 @@ final class StandbyPlacement {
                         .orElseThrow();
     }
 
-    private void fill(int task, int lacking) {
+    private boolean isAboutToRun(Seat seat, int task) {
+        return plan.runsElsewhere(task) && plan.requireOwner(task).host == seat.host;
+    }
+
+    /** Returns how many copies found a place. */
+    private int fill(int task, int lacking, IntFunction<Optional<Seat>> places) {
         for (int copy = 0; copy < lacking; copy++) {
-            List<Host> holders = plan.holders(task);
-            int best = plan.tags.bestDifference(holders);
-            Optional<Seat> place =
-                    withState(task, holders, best).or(() -> plan.leastLoadedWithout(task, holders, best));
+            Optional<Seat> place = places.apply(task);
             if (place.isEmpty()) {
-                return;
+                return copy;
             }
             plan.giveStandby(place.get(), task);
         }
+        return lacking;
     }
 
-    /** A member whose process has the task's state, unless another process has more diverse tags. */
-    private Optional<Seat> withState(int task, List<Host> holders, int bestDifference) {
-        return state.of(task).stream()
-                .filter(seat -> seat.member.takesNew()
-                        && !plan.hasCopy(seat.host, task)
-                        && plan.tags.difference(seat.host.location, holders) >= bestDifference)
-                .min(Seat.BY_LOAD);
+    private Optional<Seat> leastLoaded(int task) {
+        List<Host> holders = plan.holders(task);
+        return plan.leastLoadedWithout(task, holders, plan.tags.bestDifference(holders));
+    }
+
+    /** A member of the process with most of the task's state, unless another process has more diverse tags. */
+    private Optional<Seat> withState(int task) {
+        List<Host> holders = plan.holders(task);
+        return withState(task, holders, plan.tags.bestDifference(holders), Integer.MAX_VALUE);
+    }
+
+    private Optional<Seat> withState(int task, List<Host> others, int minDifference, int maxLoad) {
+        Seat best = null;
+        long bestCost = Long.MAX_VALUE;
+        for (Copy copy : states.of(task)) {
+            Host host = copy.host;
+            if (!host.hasTakers() || host.takers().first().load > maxLoad || others.contains(host)) {
+                continue;
+            }
+            Seat seat = host.takers().first();
+            long cost = states.cost(copy, task);
+            boolean isBetter = best == null || cost < bestCost || (cost == bestCost && seat.load < best.load);
+            if (isBetter && plan.tags.difference(host.location, others) >= minDifference) {
+                best = seat;
+                bestCost = cost;
+            }
+        }
+        return Optional.ofNullable(best);
     }
 
     /** In how many tags the process differs from all that have a copy of the task. */
@@ -105,33 +132,64 @@ final class StandbyPlacement {
         return plan.tags.difference(host.location, plan.holders(task));
     }
 
-    /** Moves copies to members with at least two fewer; returns false if no move improves the balance. */
-    private boolean level() {
+    /**
+     * Moves copies to members with at least two fewer. Moves that restore nothing come first: to a process that has the state, or from
+     * one that has none yet. Members above every even share give first, so that no member gives a copy only to get another.
+     */
+    private void level() {
+        int share = plan.seats.stream().mapToInt(seat -> seat.load).sum() / plan.seats.size();
+        Destination ofColdCopy =
+                (task, from) -> states.find(from.host, task) == null ? toLeastLoaded(task, from) : Optional.empty();
+        boolean moved = true;
+        while (moved) {
+            moved = level(share + 1, this::toState);
+            moved |= level(share, this::toState);
+            moved |= level(share, ofColdCopy);
+            moved |= level(share + 1, this::toLeastLoaded);
+            moved |= level(share, this::toLeastLoaded);
+            moved |= level(0, this::toLeastLoaded);
+        }
+    }
+
+    /** Returns whether a copy has moved. Only members above this load give one. */
+    private boolean level(int load, Destination destination) {
         boolean moved = false;
         for (int task = plan.table.size() - 1; task >= 0; task--) {
-            Seat[] places = plan.standbys(task);
-            for (int place = 0; place < places.length; place++) {
-                moved |= level(task, place, places[place]);
+            for (int place = 0; place < plan.standbyCount(task); place++) {
+                Seat from = plan.standby(task, place);
+                Optional<Seat> to =
+                        from.load > load && mayGive(from, task) ? destination.of(task, from) : Optional.empty();
+                if (to.isPresent()) {
+                    plan.moveStandby(task, place, to.get());
+                    moved = true;
+                }
             }
         }
         return moved;
     }
 
-    private boolean level(int task, int place, Seat from) {
-        boolean isAboutToRun = plan.runsElsewhere(task) && from == plan.owner(task);
-        if (isAboutToRun
-                || plan.leastLoaded()
-                        .filter(least -> from.load >= least.load + 2)
-                        .isEmpty()) {
-            return false;
+    private boolean mayGive(Seat from, int task) {
+        return !isAboutToRun(from, task) && from.load >= plan.leastLoad() + 2L;
+    }
+
+    /** The copy's own process has the state too, and may have a member with room. */
+    private Optional<Seat> toState(int task, Seat from) {
+        List<Host> others = othersThan(from, task);
+        if (from.host.hasTakers() && from.host.takers().first().load <= from.load - 2) {
+            return Optional.of(from.host.takers().first());
         }
+        return withState(task, others, plan.tags.difference(from.host.location, others), from.load - 2);
+    }
+
+    private Optional<Seat> toLeastLoaded(int task, Seat from) {
+        List<Host> others = othersThan(from, task);
+        return plan.leastLoadedWithout(task, others, plan.tags.difference(from.host.location, others))
+                .filter(to -> to.load <= from.load - 2);
+    }
+
+    private List<Host> othersThan(Seat seat, int task) {
         List<Host> others = plan.holders(task);
-        others.removeIf(other -> other == from.host);
-        Optional<Seat> to = plan.leastLoadedWithout(task, others, plan.tags.difference(from.host.location, others));
-        if (to.isEmpty() || from.load < to.get().load + 2) {
-            return false;
-        }
-        plan.moveStandby(task, place, to.get());
-        return true;
+        others.removeIf(other -> other == seat.host);
+        return others;
     }
 }

@@ -1,163 +1,131 @@
 package io.muster.core.assignor;
 
+import io.muster.core.assignor.TaskAssignor.Copies;
+import io.muster.core.assignor.TaskAssignor.LocalState;
+import io.muster.core.assignor.TaskCopies.Copy;
 import java.util.ArrayList;
-import java.util.Collections;
+import java.util.Comparator;
 import java.util.List;
-import java.util.Optional;
-import java.util.function.Predicate;
-import java.util.function.Supplier;
 import org.jspecify.annotations.Nullable;
 
 /**
- * Gives each stateful task an owner so that loads are even. A task runs on a caught-up member until its owner has caught up.
- *
- * <p>Starts with every task where it can run immediately, then moves tasks off overloaded members, preferring moves that need the least
- * restoration.
+ * Gives each stateful task an owner so that loads are even. A task runs on a caught-up member until its owner has caught up. If that
+ * could never be seen, the task moves cold.
  */
 final class StatefulPlacement {
+    /** A move that can happen at once beats any other, and a warm-up under way beats a new one. */
+    private static final long NOT_READY = TaskCopies.MAX_COST << 8;
+
+    private static final long NOT_WARMING = TaskCopies.MAX_COST << 3;
+
     private final TaskPlan plan;
     private final TaskHistory before;
-    private final TaskStates states;
-    private final List<Integer> stateful = new ArrayList<>();
+    private final TaskCopies copies;
+    private final Copies wanted;
+
+    /** The tasks that need a warm-up. */
     private final List<Integer> toWarmUp = new ArrayList<>();
 
-    StatefulPlacement(TaskPlan plan, TaskHistory before, TaskStates states) {
+    private boolean isProvisional;
+
+    StatefulPlacement(TaskPlan plan, TaskHistory before, TaskCopies copies, Copies wanted) {
         this.plan = plan;
         this.before = before;
-        this.states = states;
-        for (int task : plan.table.byPartition()) {
-            if (plan.table.isStateful(task)) {
-                stateful.add(task);
-            }
-        }
+        this.copies = copies;
+        this.wanted = wanted;
     }
 
-    /** @param warmups the maximum number of warm-up copies */
-    void place(int warmups) {
-        for (int task : stateful) {
-            Seat home = home(task);
-            if (home != null) {
-                plan.giveActive(home, task);
+    void place() {
+        boolean[] isReadySomewhere = new boolean[plan.table.size()];
+        for (int task = 0; task < isReadySomewhere.length; task++) {
+            isReadySomewhere[task] = copies.isReadySomewhere(task);
+        }
+        new ActivePlacement(plan, copies, plan.table::isStateful, this::home)
+                .place((task, copy) -> isReadySomewhere[task] ? surcharge(copy) : 0);
+        int[] order = plan.table.byPartition();
+        for (int place = order.length - 1; place >= 0; place--) {
+            if (isReadySomewhere[order[place]]) {
+                postpone(order[place]);
             }
         }
-        for (int task : stateful) {
-            if (plan.owner(task) == null) {
-                placeHomeless(task);
-            }
+        toWarmUp.sort(Comparator.comparingInt(this::warmUpRank));
+        toWarmUp.stream().limit(wanted.warmups()).forEach(task -> plan.warmUp(task, warmer(task)));
+    }
+
+    /** Whether a task that had no member went to one that is above its share now, and may be able to give up another. */
+    boolean isProvisional() {
+        return isProvisional;
+    }
+
+    private static long surcharge(@Nullable Copy copy) {
+        if (copy != null && copy.isReady) {
+            return 0;
         }
-        level();
-        toWarmUp.stream().limit(warmups).forEach(plan::warmUp);
-        plan.forgetOrder();
-        stateful.forEach(plan::loadRunner);
+        return copy != null && copy.isWarmup ? NOT_READY : NOT_READY + NOT_WARMING;
     }
 
     /** The task's target or current member, if the task may stay there. */
     private @Nullable Seat home(int task) {
         Seat planned = before.active(task);
-        Seat runner = states.runner(task);
-        boolean mayRun = planned != null && (planned == runner || states.isReady(planned.host, task));
+        Seat runner = copies.runner(task);
+        if (planned == null) {
+            return runner;
+        }
+        boolean mayRun = copies.isReady(planned.host, task)
+                || (runner == null ? !planned.member.takesNew() : !isObservable(planned, task));
         return mayRun ? planned : runner;
     }
 
-    private void placeHomeless(int task) {
-        states.readySeats(task).stream()
-                .min(Seat.BY_LOAD)
-                .or(() -> withSomeState(task))
-                .or(() -> plan.leastLoaded())
-                .ifPresent(seat -> plan.giveActive(seat, task));
-    }
-
-    /** A member with some state, if it has no more than an even share. */
-    private Optional<Seat> withSomeState(int task) {
-        List<Seat> some = new ArrayList<>();
-        add(some, states.mostState(task));
-        add(some, before.warmup(task));
-        some.addAll(before.standbys(task));
-        Seat planned = before.active(task);
-        if (planned != null && some.isEmpty()) {
-            some.add(planned);
+    /** Leaves the task with a caught-up member, if its owner's copy is behind and can be seen to catch up. */
+    private void postpone(int task) {
+        Seat owner = plan.owner(task);
+        Seat home = home(task);
+        if (owner == null || owner == home || copies.isReady(owner.host, task)) {
+            return;
         }
-        int share = (stateful.size() + plan.seats.size() - 1) / plan.seats.size();
-        return some.stream()
-                .filter(seat -> (seat.member.takesNew() || seat == planned) && seat.load < share)
-                .findFirst();
-    }
-
-    private static void add(List<Seat> some, @Nullable Seat seat) {
-        if (seat != null) {
-            some.add(seat);
+        Copy copy = copies.find(owner.host, task);
+        Seat standby = copy != null && copy.isStandby && wanted.standbys() > 0 ? copy.holder : null;
+        boolean canWait = standby != null
+                ? isObservable(standby, task)
+                : wanted.warmups() > 0 && isObservable(warmer(task), task);
+        Seat runner = home != null ? home : readySeat(task);
+        if (!canWait || runner == null || runner.host == owner.host) {
+            return;
         }
-    }
-
-    private void level() {
-        Surplus surplus = new Surplus(new EvenSplit(stateful.size(), plan.seats, seat -> seat.load), plan.seats);
-        List<Integer> movable = new ArrayList<>(stateful);
-        movable.removeIf(task -> !surplus.mayGive(plan.owner(task)));
-        Collections.reverse(movable);
-        for (int task : movable) {
-            move(surplus, task, () -> readyTaker(surplus, task), true);
-        }
-        for (int task : movable) {
-            warm(surplus, task, () -> Optional.ofNullable(before.warmup(task)));
-        }
-        for (int task : movable) {
-            move(surplus, task, () -> restoringTaker(surplus, task), false);
-        }
-        for (int task : movable) {
-            warm(surplus, task, () -> Optional.ofNullable(states.mostState(task)));
-        }
-        for (int task : movable) {
-            warm(surplus, task, () -> plan.nextEligible(seat -> reports(seat) && surplus.mayTake(seat)));
-        }
-    }
-
-    /** A member that may run the task at once. */
-    private Optional<Seat> readyTaker(Surplus surplus, int task) {
-        return states.isReadySomewhere(task)
-                ? leastLoaded(states.readySeats(task), surplus::mayTake)
-                : plan.leastLoaded();
-    }
-
-    /** A member whose standby copy makes a warm-up unnecessary. */
-    private Optional<Seat> restoringTaker(Surplus surplus, int task) {
-        return leastLoaded(before.standbys(task), surplus::mayTake);
-    }
-
-    private static Optional<Seat> leastLoaded(List<Seat> seats, Predicate<Seat> eligible) {
-        Seat least = null;
-        for (Seat seat : seats) {
-            if (eligible.test(seat) && (least == null || Seat.BY_LOAD.compare(seat, least) < 0)) {
-                least = seat;
-            }
-        }
-        return Optional.ofNullable(least);
-    }
-
-    private static boolean reports(Seat seat) {
-        return seat.member.state().reports();
-    }
-
-    private void warm(Surplus surplus, int task, Supplier<Optional<Seat>> taker) {
-        if (move(surplus, task, () -> taker.get().filter(StatefulPlacement::reports), false)) {
+        plan.runElsewhere(task, runner);
+        isProvisional |= home == null;
+        if (standby == null) {
             toWarmUp.add(task);
         }
     }
 
-    /**
-     * Moves a task from an overloaded member to one with room, if there is one.
-     *
-     * @param atOnce whether the new owner may run it at once
-     */
-    private boolean move(Surplus surplus, int task, Supplier<Optional<Seat>> taker, boolean atOnce) {
-        Seat from = plan.owner(task);
-        if (from == null || plan.runsElsewhere(task) || !surplus.mayGive(from)) {
-            return false;
+    private @Nullable Seat readySeat(int task) {
+        return copies.of(task).stream()
+                .filter(copy -> copy.isReady && copy.host.hasTakers())
+                .map(copy -> copy.host.takers().first())
+                .min(Seat.BY_LOAD)
+                .orElse(null);
+    }
+
+    private boolean isObservable(Seat seat, int task) {
+        LocalState state = seat.member.state();
+        return state.reports()
+                && !state.unobservable().contains(plan.table.subtopologyOf(task), plan.table.partitionOf(task));
+    }
+
+    /** The owner, or the member of its process that is warming up already. */
+    private Seat warmer(int task) {
+        Seat owner = plan.requireOwner(task);
+        Seat warming = before.warmup(task);
+        return warming != null && warming.host == owner.host ? warming : owner;
+    }
+
+    /** Warm-ups under way go on; then come those that start from some state. */
+    private int warmUpRank(int task) {
+        Copy copy = copies.find(plan.requireOwner(task).host, task);
+        if (copy == null) {
+            return 2;
         }
-        Optional<Seat> to = taker.get().filter(surplus::mayTake);
-        to.ifPresent(seat -> {
-            surplus.take(seat);
-            plan.giveActive(seat, task, atOnce ? seat : from);
-        });
-        return to.isPresent();
+        return copy.isWarmup ? 0 : 1;
     }
 }

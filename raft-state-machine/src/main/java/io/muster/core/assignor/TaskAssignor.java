@@ -1,5 +1,6 @@
 package io.muster.core.assignor;
 
+import io.muster.core.FormerTasks;
 import io.muster.core.Partitions;
 import io.muster.core.TaskAssignment;
 import io.muster.core.TaskOffset;
@@ -88,13 +89,31 @@ public interface TaskAssignor {
      * @param caughtUp the tasks of which its copy is within the acceptable recovery lag
      * @param offsets the sums of changelog offsets that it reported
      * @param reports whether it reports task offsets at all, so that it can be seen to catch up
+     * @param unobservable the tasks of which its copy will not be seen to catch up, although it reports
+     * @param former what its process's members held when they last left the group, the first to leave first
      */
     record LocalState(
-            Partitions<String> running, Partitions<String> caughtUp, List<TaskOffset> offsets, boolean reports) {
+            Partitions<String> running,
+            Partitions<String> caughtUp,
+            List<TaskOffset> offsets,
+            boolean reports,
+            Partitions<String> unobservable,
+            List<FormerTasks> former) {
         public static final LocalState UNKNOWN = new LocalState(Partitions.none(), Partitions.none(), List.of(), false);
 
         public LocalState {
             offsets = List.copyOf(offsets);
+            former = List.copyOf(former);
+        }
+
+        /** The state of a member whose process is new to the group, and whose reports show all its progress. */
+        public LocalState(
+                Partitions<String> running, Partitions<String> caughtUp, List<TaskOffset> offsets, boolean reports) {
+            this(running, caughtUp, offsets, reports, Partitions.none(), List.of());
+        }
+
+        LocalState withRunning(Partitions<String> tasks) {
+            return new LocalState(tasks, caughtUp, offsets, reports, unobservable, former);
         }
     }
 

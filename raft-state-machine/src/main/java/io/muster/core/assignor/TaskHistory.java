@@ -1,6 +1,5 @@
 package io.muster.core.assignor;
 
-import io.muster.core.Partitions;
 import java.util.ArrayList;
 import java.util.List;
 import org.jspecify.annotations.Nullable;
@@ -11,9 +10,6 @@ final class TaskHistory {
     private final List<@Nullable List<Seat>> standbys;
     private final @Nullable Seat[] warmup;
 
-    private final int[] activeCounts;
-    private final int[] statelessCounts;
-
     TaskHistory(TaskTable table, List<Seat> seats) {
         active = new Seat[table.size()];
         warmup = new Seat[table.size()];
@@ -21,38 +17,11 @@ final class TaskHistory {
         for (int task = 0; task < table.size(); task++) {
             standbys.add(null);
         }
-        activeCounts = new int[seats.size()];
-        statelessCounts = new int[seats.size()];
         for (Seat seat : seats) {
-            activeCounts[seat.index] = put(table, seat.member.previous().active(), active, seat);
-            put(table, seat.member.previous().warmup(), warmup, seat);
+            table.forEach(seat.member.previous().active(), task -> active[task] = seat);
+            table.forEach(seat.member.previous().warmup(), task -> warmup[task] = seat);
             table.forEach(seat.member.previous().standby(), task -> addStandby(task, seat));
         }
-        for (int task = 0; task < table.size(); task++) {
-            Seat owner = active[task];
-            if (owner != null && !table.isStateful(task)) {
-                statelessCounts[owner.index]++;
-            }
-        }
-    }
-
-    /** How many of the existing tasks the member ran. */
-    int activeCount(Seat seat) {
-        return activeCounts[seat.index];
-    }
-
-    /** How many of the existing stateless tasks the member ran. */
-    int statelessCount(Seat seat) {
-        return statelessCounts[seat.index];
-    }
-
-    private static int put(TaskTable table, Partitions<String> tasks, @Nullable Seat[] places, Seat seat) {
-        int[] count = {0};
-        table.forEach(tasks, task -> {
-            places[task] = seat;
-            count[0]++;
-        });
-        return count[0];
     }
 
     private void addStandby(int task, Seat seat) {

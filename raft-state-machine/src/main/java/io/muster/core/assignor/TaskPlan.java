@@ -7,10 +7,10 @@ import io.muster.core.assignor.TaskAssignor.Member;
 import io.muster.core.assignor.TaskAssignor.Tasks;
 import java.util.ArrayList;
 import java.util.List;
+import java.util.Objects;
 import java.util.Optional;
 import java.util.SortedMap;
 import java.util.TreeMap;
-import java.util.function.Predicate;
 import org.jspecify.annotations.Nullable;
 
 /**
@@ -48,7 +48,7 @@ final class TaskPlan {
     }
 
     private Host newHost(Member member) {
-        Host host = new Host(tags.locate(member.clientTags()));
+        Host host = new Host(hosts.size(), tags.locate(member.clientTags()));
         hosts.add(host);
         return host;
     }
@@ -58,40 +58,36 @@ final class TaskPlan {
         return owner[task];
     }
 
-    /** Members that got a standby copy. */
-    Seat[] standbys(int task) {
-        return standbys[task].clone();
+    int standbyCount(int task) {
+        return standbys[task].length;
     }
 
-    /** Gives the task to a member that runs it. */
+    /** One of the members that got a standby copy. */
+    Seat standby(int task, int place) {
+        return standbys[task][place];
+    }
+
+    Seat requireOwner(int task) {
+        return Objects.requireNonNull(owner[task]);
+    }
+
+    /** Gives a task that has no owner to a member that runs it. */
     void giveActive(Seat seat, int task) {
-        giveActive(seat, task, seat);
-    }
-
-    /** Gives the task to a member, though another one, or none, runs it for the time being. */
-    void giveActive(Seat seat, int task, @Nullable Seat running) {
-        Seat before = owner[task];
-        if (before != null) {
-            shift(before, -1);
-        }
         owner[task] = seat;
-        runner[task] = running;
+        runner[task] = seat;
         shift(seat, 1);
     }
 
-    /** Counts the task towards the load of the member that runs it instead of its owner. */
-    void loadRunner(int task) {
-        Seat carrier = owner[task];
-        Seat running = runner[task];
-        if (carrier != null && running != null && carrier != running) {
-            shift(carrier, -1);
-            shift(running, 1);
-        }
+    /** Lets a member other than the owner run the task for the time being, and counts it towards that member's load. */
+    void runElsewhere(int task, Seat running) {
+        runner[task] = running;
+        shift(requireOwner(task), -1);
+        shift(running, 1);
     }
 
-    /** Makes the owner's copy ready while another member runs the task. */
-    void warmUp(int task) {
-        warmup[task] = owner[task];
+    /** Makes a copy ready while a member of another process runs the task. */
+    void warmUp(int task, Seat seat) {
+        warmup[task] = seat;
     }
 
     void giveStandby(Seat seat, int task) {
@@ -163,6 +159,11 @@ final class TaskPlan {
         return hostsByLoad().first().map(host -> host.takers().first());
     }
 
+    /** The load of {@link #leastLoaded}; the highest integer if there is none. */
+    int leastLoad() {
+        return hostsByLoad().leastLoad();
+    }
+
     /** The least loaded member of the first process that has no copy of the task, and differs from the others in enough tags. */
     Optional<Seat> leastLoadedWithout(int task, List<Host> others, int minDifference) {
         return hostsByLoad()
@@ -170,23 +171,6 @@ final class TaskPlan {
                         location -> minDifference == 0 || tags.difference(location, others) >= minDifference,
                         host -> !hasCopy(host, task))
                 .map(host -> host.takers().first());
-    }
-
-    /**
-     * The least loaded of the eligible members, process by process. Processes without one drop out of all searches until
-     * {@link #forgetOrder}, so no member may become eligible before that.
-     */
-    Optional<Seat> nextEligible(Predicate<Seat> eligible) {
-        HostOrder ordered = hostsByLoad();
-        for (Optional<Host> host = ordered.first(); host.isPresent(); host = ordered.first()) {
-            for (Seat seat : host.get().takers()) {
-                if (eligible.test(seat)) {
-                    return Optional.of(seat);
-                }
-            }
-            ordered.remove(host.get());
-        }
-        return Optional.empty();
     }
 
     /** Whether any task runs elsewhere until its owner's copy is ready. */
@@ -211,12 +195,6 @@ final class TaskPlan {
         if (ordered != null) {
             ordered.add(host);
         }
-    }
-
-    /** Drops the load order before a bulk change; it is rebuilt on demand. */
-    void forgetOrder() {
-        byLoad = null;
-        hosts.forEach(Host::forgetOrder);
     }
 
     SortedMap<String, TaskAssignment> assignment() {

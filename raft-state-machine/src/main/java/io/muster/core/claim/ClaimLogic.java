@@ -349,7 +349,7 @@ public final class ClaimLogic implements ClaimRules {
             case CLAIM_HASTEN -> {
                 // The timer only causes the waiting commands to be decided again.
             }
-            case SESSION, REBALANCE, JOIN, SYNC, THAW, INITIAL_DELAY, INTERNAL_TOPICS, PATIENCE ->
+            case SESSION, REBALANCE, JOIN, SYNC, THAW, INITIAL_DELAY, INTERNAL_TOPICS, PENDING_MOVES, PATIENCE ->
                 throw new IllegalStateException("not a timer of a claim: " + kind);
         }
     }

@@ -47,7 +47,7 @@ public abstract class MemberGroupLogic<C extends Command, R extends GroupRecord>
     }
 
     @Override
-    public final void loaded(GroupDraft draft) {
+    public void loaded(GroupDraft draft) {
         MemberTimers.armAll(draft);
         Freezes.loaded(draft);
     }

@@ -22,16 +22,22 @@ import java.util.Map;
 import java.util.Optional;
 import java.util.Set;
 import java.util.SortedMap;
+import java.util.function.BiConsumer;
 import org.jspecify.annotations.Nullable;
 
 /**
  * Removes members that leave, time out or are removed by request.
  *
  * @param epoch raises the group epoch once members are gone
+ * @param beforeRemoval sees each member that goes without a successor, while it is still in the group
  */
-public record MemberRemoval(EpochRaise epoch) {
+public record MemberRemoval(EpochRaise epoch, BiConsumer<GroupDraft, GroupMember> beforeRemoval) {
     /** More sessions than this that end in one decision share one epoch and one history entry (ADR 6). */
     private static final int MOST_SINGLE_EXPIRIES = 10;
+
+    public MemberRemoval(EpochRaise epoch) {
+        this(epoch, (draft, member) -> {});
+    }
 
     /** Raises the epoch of a group. */
     @FunctionalInterface
@@ -51,7 +57,8 @@ public record MemberRemoval(EpochRaise epoch) {
         }
     }
 
-    private static void remove(GroupDraft draft, GroupMember member, Reason reason) {
+    private void remove(GroupDraft draft, GroupMember member, Reason reason) {
+        beforeRemoval.accept(draft, member);
         Freezes.leaves(draft, member, reason);
         forget(draft, member);
     }

@@ -29,7 +29,7 @@ import java.util.TreeMap;
  */
 final class EndOffsets {
     /** How long a gateway may take to answer, in milliseconds. */
-    private static final long ANSWER_MILLIS = 15_000;
+    static final long ANSWER_MILLIS = 15_000;
 
     private static final long FIRST_BACKOFF_MILLIS = 1_000;
     private static final long LONGEST_BACKOFF_MILLIS = 60_000;
@@ -170,7 +170,8 @@ final class EndOffsets {
         return reading.failed(now + wait);
     }
 
-    private static long intervalMillis(GroupDraft draft) {
+    /** How often members report their offsets. */
+    static long intervalMillis(GroupDraft draft) {
         return draft.config(GroupConfigs.STREAMS_TASK_OFFSET_INTERVAL);
     }
 

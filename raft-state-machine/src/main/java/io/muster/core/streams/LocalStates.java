@@ -26,7 +26,7 @@ import org.jspecify.annotations.Nullable;
  *
  * <p>Clients report no offsets for running active tasks, so these count as caught up. For a warm-up or standby they report offsets and
  * end offsets. For dormant state they report only offsets, which are compared with end offsets from another member or a gateway.
- * Unknown lag counts as not caught up.
+ * So is a copy whose member does not know the end, as with an empty changelog. Unknown lag counts as not caught up.
  */
 final class LocalStates {
     private static final Comparator<TaskOffset> BY_TASK =
@@ -35,15 +35,22 @@ final class LocalStates {
     private final StreamsGroup group;
     private final long acceptableLag;
     private final List<TaskOffset> readEnds;
+    private final PersistentMap<String, Partitions<String>> unobservable;
 
     /**
      * @param acceptableLag how many records a copy may be behind and still count as caught up
      * @param read sums of the ends that a gateway read, ordered by task
+     * @param unobservable by member id, the copies that moves no longer wait for
      */
-    LocalStates(StreamsGroup group, long acceptableLag, List<TaskOffset> read) {
+    private LocalStates(
+            StreamsGroup group,
+            long acceptableLag,
+            List<TaskOffset> read,
+            PersistentMap<String, Partitions<String>> unobservable) {
         this.group = group;
         this.acceptableLag = acceptableLag;
         this.readEnds = read;
+        this.unobservable = unobservable;
     }
 
     static LocalStates of(GroupDraft draft) {
@@ -51,7 +58,8 @@ final class LocalStates {
                 StreamsGroup.of(draft),
                 GroupConfigs.acceptableRecoveryLag(
                         draft.group(), draft.context().config()),
-                EndOffsets.known(draft));
+                EndOffsets.known(draft),
+                draft.memory().streams().progress().unobservable());
     }
 
     LocalState of(StreamsMember member) {
@@ -59,7 +67,26 @@ final class LocalStates {
                 member.held().active(),
                 caughtUp(member),
                 member.offsets().offsets(),
-                group.members().offsets().containsKey(member.id()));
+                group.members().offsets().containsKey(member.id()),
+                unobservable.find(member.id()).orElse(Partitions.none()),
+                group.formerProcesses().tasksOf(member.profile().processId()));
+    }
+
+    /**
+     * The member's standbys and warm-ups that have not caught up, and either have an unknown lag or have not advanced.
+     *
+     * @param earlier an earlier report of the member
+     */
+    Partitions<String> withoutProgress(StreamsMember member, List<TaskOffset> earlier) {
+        Map<TaskId, Long> before = byTask(earlier);
+        Map<TaskId, Long> now = byTask(member.offsets().offsets());
+        Partitions<String> copies =
+                member.target().standby().plus(member.target().warmup());
+        return copies.minus(caughtUp(member)).filter((id, partition) -> {
+            TaskId task = new TaskId(id, partition);
+            Long offset = now.get(task);
+            return offset == null || offset.equals(before.get(task)) || endOf(task) == null;
+        });
     }
 
     /** The tasks for which the member's reported offset is within the acceptable lag. */
@@ -72,7 +99,7 @@ final class LocalStates {
         for (TaskOffset offset : member.offsets().offsets()) {
             TaskId task = TaskId.of(offset);
             Long own = ends.get(task);
-            if (isCaughtUp(offset.offset(), own == null ? endOf(task) : new End(own, true))) {
+            if (offset.isKnown() && isCaughtUp(offset.offset(), own == null ? endOf(task) : new End(own, true))) {
                 tasks.computeIfAbsent(task.subtopologyId(), id -> new ArrayList<>())
                         .add(task.partition());
             }
@@ -101,7 +128,7 @@ final class LocalStates {
 
     private static Map<TaskId, Long> byTask(List<TaskOffset> offsets) {
         Map<TaskId, Long> sums = new HashMap<>();
-        offsets.forEach(offset -> sums.put(TaskId.of(offset), offset.offset()));
+        offsets.stream().filter(TaskOffset::isKnown).forEach(offset -> sums.put(TaskId.of(offset), offset.offset()));
         return sums;
     }
 

@@ -2,6 +2,7 @@ package io.muster.core.streams;
 
 import io.muster.core.PersistentMap;
 import io.muster.core.StreamsGroupRecord.TaskOffsetsSet;
+import io.muster.core.TaskOffset;
 import io.muster.core.Topology.TaskId;
 import java.util.HashMap;
 import java.util.LinkedHashMap;
@@ -100,8 +101,11 @@ record ReportedTasks(PersistentMap<TaskId, Reports> byTask, PersistentMap<TaskId
     /** In the order of the report, which is usually sorted already. */
     private static Map<TaskId, Report> byTask(TaskOffsetsSet set) {
         Map<TaskId, Report> reports = new LinkedHashMap<>();
-        set.offsets().forEach(offset -> reports.put(TaskId.of(offset), new Report(offset.offset(), null)));
-        set.endOffsets()
+        set.offsets().stream()
+                .filter(TaskOffset::isKnown)
+                .forEach(offset -> reports.put(TaskId.of(offset), new Report(offset.offset(), null)));
+        set.endOffsets().stream()
+                .filter(TaskOffset::isKnown)
                 .forEach(end -> reports.merge(
                         TaskId.of(end),
                         new Report(null, end.offset()),

@@ -25,11 +25,16 @@ import java.util.TreeSet;
  *
  * @param status epochs and other group-wide state
  * @param topologies none until the first join's records are folded in
+ * @param formerProcesses what processes held when they left
  */
-record StreamsGroup(GroupSet status, Topologies topologies, StreamsMembers members) implements TypedGroup {
+record StreamsGroup(GroupSet status, Topologies topologies, StreamsMembers members, FormerProcesses formerProcesses)
+        implements TypedGroup {
     /** The state before the first record. */
     static final StreamsGroup NEW = new StreamsGroup(
-            new GroupSet(0, 0, 0, -1, -1, 0, new TreeMap<>(), ""), Topologies.NONE, StreamsMembers.NONE);
+            new GroupSet(0, 0, 0, -1, -1, 0, new TreeMap<>(), ""),
+            Topologies.NONE,
+            StreamsMembers.NONE,
+            FormerProcesses.NONE);
 
     /** The group as drafted so far; new if there is none. */
     static StreamsGroup of(GroupDraft draft) {
@@ -70,6 +75,11 @@ record StreamsGroup(GroupSet status, Topologies topologies, StreamsMembers membe
     }
 
     @Override
+    public boolean reportsTaskOffsets(String memberId) {
+        return members.offsets().containsKey(memberId);
+    }
+
+    @Override
     public SortedSet<String> topicsOfInterest() {
         return topologies.requiredTopics();
     }
@@ -92,6 +102,7 @@ record StreamsGroup(GroupSet status, Topologies topologies, StreamsMembers membe
         List<GroupRecord> records = new ArrayList<>(List.of(status));
         topologies.byEpoch().values().forEach(indexed -> records.add(new TopologySet(indexed.topology())));
         topologies.descriptions().forEach((epoch, text) -> records.add(new TopologyDescriptionSet(epoch, text)));
+        records.addAll(formerProcesses.byId().values());
         return records;
     }
 
@@ -126,14 +137,18 @@ record StreamsGroup(GroupSet status, Topologies topologies, StreamsMembers membe
     }
 
     StreamsGroup withStatus(GroupSet next) {
-        return new StreamsGroup(next, topologies, members);
+        return new StreamsGroup(next, topologies, members, formerProcesses);
     }
 
     StreamsGroup withTopologies(Topologies next) {
-        return new StreamsGroup(status, next, members);
+        return new StreamsGroup(status, next, members, formerProcesses);
     }
 
     StreamsGroup withMembers(StreamsMembers next) {
-        return new StreamsGroup(status, topologies, next);
+        return new StreamsGroup(status, topologies, next, formerProcesses);
+    }
+
+    StreamsGroup withFormerProcesses(FormerProcesses next) {
+        return new StreamsGroup(status, topologies, members, next);
     }
 }

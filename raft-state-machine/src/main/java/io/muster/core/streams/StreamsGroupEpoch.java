@@ -22,7 +22,7 @@ import java.util.TreeSet;
 /** Raises the group epoch, which makes a new target due. */
 final class StreamsGroupEpoch {
     /** Removal that raises the epoch. */
-    static final MemberRemoval REMOVAL = new MemberRemoval(StreamsGroupEpoch::raiseWithout);
+    static final MemberRemoval REMOVAL = new MemberRemoval(StreamsGroupEpoch::raiseWithout, FormerProcesses::onRemoval);
 
     private static final Derivation<Topology, Boolean> TOPICS_CHANGED =
             new Derivation<>(StreamsGroupEpoch::topicsChanged);

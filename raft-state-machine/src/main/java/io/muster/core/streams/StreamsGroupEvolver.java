@@ -40,6 +40,16 @@ record StreamsGroupEvolver(StreamsGroup group) implements StreamsGroupRecord.Han
     }
 
     @Override
+    public StreamsGroup on(StreamsGroupRecord.FormerProcessSet set) {
+        return group.withFormerProcesses(group.formerProcesses().with(set));
+    }
+
+    @Override
+    public StreamsGroup on(StreamsGroupRecord.FormerProcessForgotten forgotten) {
+        return group.withFormerProcesses(group.formerProcesses().without(forgotten.processId()));
+    }
+
+    @Override
     public StreamsGroup on(StreamsGroupRecord.TargetSet set) {
         return group.withMembers(group.members().withTarget(set.memberId(), set.tasks()));
     }

@@ -85,7 +85,15 @@ public final class StreamsGroupLogic extends MemberGroupLogic<StreamsCommand, St
     public void timerFired(GroupDraft draft, TimerFired fired) {
         if (fired.timer().kind() == TimerKey.Kind.INTERNAL_TOPICS) {
             InternalTopics.lapsed(draft, fired.epoch());
+        } else if (fired.timer().kind() == TimerKey.Kind.PENDING_MOVES) {
+            PendingMoves.check(draft, fired.epoch());
         }
+    }
+
+    @Override
+    public void loaded(GroupDraft draft) {
+        super.loaded(draft);
+        PendingMoves.watch(draft);
     }
 
     @Override

@@ -149,6 +149,7 @@ final class StreamsMembership {
         if (known.isEmpty()) {
             draft.emit(profile);
             Freezes.joined(draft, heartbeat.memberId());
+            FormerProcesses.onJoin(draft, profile.processId());
             askShutdown(draft, heartbeat);
             boolean founds = !draft.before().exists() && wasEmpty;
             StreamsGroupEpoch.raise(

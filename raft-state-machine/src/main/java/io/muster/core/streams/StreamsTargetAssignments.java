@@ -19,6 +19,7 @@ import java.util.List;
 import java.util.Optional;
 import java.util.SortedMap;
 import java.util.TreeMap;
+import java.util.function.Function;
 import java.util.function.Supplier;
 
 /** Computes the target of a group epoch once it is due. */
@@ -128,6 +129,7 @@ final class StreamsTargetAssignments {
             draft.emit(
                     group.status().assignedAt(target.groupEpoch(), draft.clock().wallMillis()));
             OrphanedTasks.note(draft, configured);
+            PendingMoves.watch(draft);
         });
     }
 
@@ -137,10 +139,10 @@ final class StreamsTargetAssignments {
     }
 
     /**
-     * Whether a new target would move an active task. Assumed to be true for large groups, and once a decision may have tried as much as
-     * one large target: each earlier try followed a record.
+     * Whether a new target would differ in this aspect. Assumed to be true for large groups, and once a decision may have tried as much
+     * as one large target: each earlier try followed a record.
      */
-    static boolean wouldMoveActive(GroupDraft draft) {
+    static boolean wouldChange(GroupDraft draft, Function<TaskAssignment, ?> aspect) {
         ConfiguredTopology configured = TopologyStanding.of(draft).inForce();
         if (!configured.isReady() || draft.group().freeze().isFrozen()) {
             return false;
@@ -151,8 +153,7 @@ final class StreamsTargetAssignments {
         SortedMap<String, TaskAssignment> target = assignor(draft.group())
                 .assign(AssignorInput.of(draft, configured).tasks());
         return StreamsGroup.of(draft).members().all().stream()
-                .anyMatch(member -> !target.getOrDefault(member.id(), TaskAssignment.EMPTY)
-                        .active()
-                        .equals(member.target().active()));
+                .anyMatch(member -> !aspect.apply(target.getOrDefault(member.id(), TaskAssignment.EMPTY))
+                        .equals(aspect.apply(member.target())));
     }
 }

@@ -71,7 +71,7 @@ final class TaskOffsets {
         LocalStates before = LocalStates.of(draft);
         change.run();
         Map<String, Partitions<String>> gained = LocalStates.of(draft).gainedSince(before, reporters, tasks);
-        if (!gained.isEmpty() && (isBehind || StreamsTargetAssignments.wouldMoveActive(draft))) {
+        if (!gained.isEmpty() && (isBehind || StreamsTargetAssignments.wouldChange(draft, TaskAssignment::active))) {
             gained.forEach((id, some) -> recordCaughtUp(draft, id, describe(some)));
         }
     }

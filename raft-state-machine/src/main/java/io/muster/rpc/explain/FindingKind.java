@@ -29,6 +29,7 @@ enum FindingKind {
     IDLE,
     OLD_TOPOLOGY,
     TOO_FEW_INSTANCES,
+    COLD_MOVES,
     LAGGING,
     GROUP_LAG,
     REFUSED;

@@ -13,6 +13,8 @@ import io.muster.core.MemberOrigin;
 import io.muster.core.TaskAssignment;
 import io.muster.core.TimerKey;
 import io.muster.core.Topology;
+import io.muster.core.assignor.TaskAssignor;
+import io.muster.core.assignor.TaskAssignors;
 import io.muster.rpc.explain.GroupFacts.MemberFacts;
 import io.muster.rpc.proto.AdminWire.Finding;
 import java.util.List;
@@ -31,7 +33,8 @@ record MemberFindings(GroupFacts facts) {
                         missingTopics().stream(),
                         idle().stream(),
                         oldTopology().stream(),
-                        tooFewInstances().stream())
+                        tooFewInstances().stream(),
+                        coldMoves().stream())
                 .flatMap(some -> some)
                 .toList();
     }
@@ -127,11 +130,41 @@ record MemberFindings(GroupFacts facts) {
                         .addAllMemberIds(FindingKind.ids(old)));
     }
 
-    private Optional<Finding.Builder> tooFewInstances() {
-        boolean stateful = facts.streams().map(GroupDescription.Streams::topology).stream()
+    private boolean isStateful() {
+        return facts.streams().map(GroupDescription.Streams::topology).stream()
                 .flatMap(topology -> topology.subtopologies().stream())
                 .anyMatch(part -> !part.stateChangelogTopics().isEmpty());
-        if (!stateful || facts.state() != GroupState.STABLE) {
+    }
+
+    /** The group's assignor would warm up tasks before it moves them, but cannot. */
+    private Optional<Finding.Builder> coldMoves() {
+        boolean followsLag = facts.streams()
+                .flatMap(group -> TaskAssignors.find(group.assignorName()))
+                .filter(TaskAssignor::followsLag)
+                .isPresent();
+        if (!followsLag || !isStateful() || facts.members().isEmpty()) {
+            return Optional.empty();
+        }
+        String effect = " They stand still until their state is restored.";
+        List<MemberOrigin> silent = facts.origins(member ->
+                !facts.group().typed().reportsTaskOffsets(member.origin().memberId()));
+        if (!silent.isEmpty()) {
+            return Optional.of(FindingKind.COLD_MOVES
+                    .info("No task offsets come from " + Phrases.names(silent)
+                            + ", so no warm-up can be seen to catch up, and tasks move there cold." + effect)
+                    .setAdvice("Kafka Streams reports task offsets from version 4.4.")
+                    .addAllMemberIds(FindingKind.ids(silent)));
+        }
+        return facts.leader().snapshot().config(GroupConfigs.STREAMS_NUM_WARMUP_REPLICAS) > 0
+                ? Optional.empty()
+                : Optional.of(FindingKind.COLD_MOVES
+                        .info("The group allows no warm-ups, so tasks move cold to instances without a standby."
+                                + effect)
+                        .setAdvice("Raise " + GroupConfigs.STREAMS_NUM_WARMUP_REPLICAS + "."));
+    }
+
+    private Optional<Finding.Builder> tooFewInstances() {
+        if (!isStateful() || facts.state() != GroupState.STABLE) {
             return Optional.empty();
         }
         int standbys = facts.leader().snapshot().config(GroupConfigs.STREAMS_NUM_STANDBY_REPLICAS);

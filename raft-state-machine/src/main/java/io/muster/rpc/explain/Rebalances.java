@@ -117,7 +117,8 @@ final class Rebalances {
             case TOPOLOGY_CHANGED -> with("the topology changed", detail);
             case TASKS_ORPHANED -> with("the tasks without an owner changed", detail);
             case CONFIGURATION_CHANGED -> with("a group config changed", detail);
-            case TASKS_CAUGHT_UP -> with("the copies of " + member + " caught up", detail);
+            case TASKS_CAUGHT_UP ->
+                entry.memberId().isEmpty() ? detail : with("the copies of " + member + " caught up", detail);
             case FROZEN -> with("the group was frozen", detail);
             case THAWED -> with("the freeze ended", detail);
             case UPGRADING -> with("the group left the classic protocol", detail);

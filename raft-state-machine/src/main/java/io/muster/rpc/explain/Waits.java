@@ -16,6 +16,7 @@ import io.muster.core.MemberOrigin;
 import io.muster.core.Partitions;
 import io.muster.core.Response;
 import io.muster.core.TaskAssignment;
+import io.muster.core.TaskOffset;
 import io.muster.core.TimerKey;
 import io.muster.core.Topology.TaskId;
 import io.muster.rpc.explain.GroupFacts.MemberFacts;
@@ -289,14 +290,21 @@ record Waits(GroupFacts facts) {
 
     private static String warmUpLag(DescribedStreamsMember member) {
         Map<TaskId, Long> ends = new HashMap<>();
-        member.reported().endOffsets().forEach(end -> ends.put(TaskId.of(end), end.offset()));
-        return member.reported().offsets().stream()
-                .filter(at -> member.assignment().warmup().contains(at.subtopologyId(), at.partition())
-                        && ends.containsKey(TaskId.of(at)))
+        member.reported().endOffsets().stream()
+                .filter(TaskOffset::isKnown)
+                .forEach(end -> ends.put(TaskId.of(end), end.offset()));
+        List<TaskOffset> offsets = member.reported().offsets().stream()
+                .filter(at -> at.isKnown() && member.assignment().warmup().contains(at.subtopologyId(), at.partition()))
+                .toList();
+        return offsets.stream()
+                .filter(at -> ends.containsKey(TaskId.of(at)))
                 .map(at -> Math.max(0, ends.getOrDefault(TaskId.of(at), 0L) - at.offset()))
                 .reduce(Long::sum)
                 .map(lag -> " and is " + count(lag, "record") + " behind.")
-                .orElse(" and has not reported its progress yet.");
+                .orElse(
+                        offsets.isEmpty()
+                                ? " and has not reported its progress yet."
+                                : " and does not know how far it is behind. If the brokers do not tell either, the move will be cold.");
     }
 
     private Stream<Finding.Builder> vacancies() {

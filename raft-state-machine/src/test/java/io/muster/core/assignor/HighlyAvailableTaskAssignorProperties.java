@@ -52,7 +52,7 @@ class HighlyAvailableTaskAssignorProperties {
     @Property(tries = 300)
     void assign_asCopiesCatchUp_endsBalanced(@ForAll long seed) {
         Random random = new Random(seed);
-        StatefulLife life = new StatefulLife(random, false);
+        StatefulLife life = new StatefulLife(random, random.nextBoolean());
         for (int round = 0; round < 4; round++) {
             life.change();
             settle(life);
@@ -114,7 +114,10 @@ class HighlyAvailableTaskAssignorProperties {
             String process = member(tasks, memberId).processId();
             boolean caughtUpSomewhere = tasks.members().values().stream()
                     .anyMatch(member -> life.caughtUp(member.processId()).contains(id, partition));
-            if (life.isStateful(id) && caughtUpSomewhere) {
+            boolean canWarmUp = tasks.members().values().stream()
+                    .allMatch(member -> !member.processId().equals(process)
+                            || member.state().reports());
+            if (life.isStateful(id) && caughtUpSomewhere && canWarmUp) {
                 assertThat(life.caughtUp(process).contains(id, partition))
                         .as("%s_%s with %s of %s", id, partition, memberId, tasks)
                         .isTrue();

@@ -28,6 +28,11 @@ final class StreamsStoryFormat implements StoryText.TypeFormat {
         } else if (record instanceof StreamsGroupRecord.MemberSet set) {
             return Optional.of("member: " + set.memberId() + (set.instanceId() == null ? "" : " as " + set.instanceId())
                     + " in " + set.processId());
+        } else if (record instanceof StreamsGroupRecord.FormerProcessSet set) {
+            return Optional.of("former process: " + set.processId() + (set.returned() ? " (back) " : " ")
+                    + set.members().stream()
+                            .map(member -> tasks(member.tasks()))
+                            .collect(Collectors.joining(", ")));
         } else if (record instanceof StreamsGroupRecord.TargetSet set) {
             return Optional.of("target: " + set.memberId() + " " + tasks(set.tasks()));
         } else if (record instanceof StreamsGroupRecord.CurrentSet set) {

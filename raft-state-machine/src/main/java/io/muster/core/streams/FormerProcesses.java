@@ -1,0 +1,113 @@
+package io.muster.core.streams;
+
+import io.muster.core.ClientLimit;
+import io.muster.core.FeatureLevel;
+import io.muster.core.FormerTasks;
+import io.muster.core.GroupDraft;
+import io.muster.core.GroupMember;
+import io.muster.core.PersistentMap;
+import io.muster.core.StreamsGroupRecord.FormerProcessForgotten;
+import io.muster.core.StreamsGroupRecord.FormerProcessSet;
+import io.muster.core.TaskAssignment;
+import java.util.ArrayList;
+import java.util.List;
+import java.util.Optional;
+
+/**
+ * The tasks that processes held when they left a stateful group. A process keeps its id in its state directory, so this tells where
+ * state is when clients report no task offsets. Past the limits, the process that left first is forgotten.
+ *
+ * @param byAge the same records, the oldest last
+ * @param taskCount what counts towards {@link ClientLimit#FORMER_TASKS}
+ */
+record FormerProcesses(
+        PersistentMap<String, FormerProcessSet> byId, PersistentMap<Age, FormerProcessSet> byAge, long taskCount) {
+    static final FormerProcesses NONE = new FormerProcesses(PersistentMap.empty(), PersistentMap.empty(), 0);
+
+    /** Orders processes from the last to leave to the first. */
+    record Age(int leftAtEpoch, String processId) implements Comparable<Age> {
+        private static final Age HIGHEST = new Age(Integer.MIN_VALUE, "");
+
+        static Age of(FormerProcessSet set) {
+            return new Age(set.members().get(set.members().size() - 1).leftAtEpoch(), set.processId());
+        }
+
+        @Override
+        public int compareTo(Age other) {
+            int order = Integer.compare(other.leftAtEpoch, leftAtEpoch);
+            return order == 0 ? processId.compareTo(other.processId) : order;
+        }
+    }
+
+    List<FormerTasks> tasksOf(String processId) {
+        return byId.find(processId).map(FormerProcessSet::members).orElse(List.of());
+    }
+
+    FormerProcesses with(FormerProcessSet set) {
+        FormerProcesses others = without(set.processId());
+        return new FormerProcesses(
+                others.byId.with(set.processId(), set),
+                others.byAge.with(Age.of(set), set),
+                others.taskCount + sizeOf(set));
+    }
+
+    FormerProcesses without(String processId) {
+        return byId.find(processId)
+                .map(set -> new FormerProcesses(
+                        byId.without(processId), byAge.without(Age.of(set)), taskCount - sizeOf(set)))
+                .orElse(this);
+    }
+
+    private static long sizeOf(FormerProcessSet set) {
+        return set.members().stream()
+                .map(FormerTasks::tasks)
+                .mapToLong(tasks -> (long) tasks.active().size()
+                        + tasks.standby().size()
+                        + tasks.warmup().size())
+                .sum();
+    }
+
+    /** The members of a process leave one by one, so their tasks add up until one joins again. */
+    static void onRemoval(GroupDraft draft, GroupMember removed) {
+        StreamsGroup group = StreamsGroup.of(draft);
+        StreamsMember member = group.members().find(removed.id()).orElseThrow();
+        TaskAssignment held = member.held();
+        if (draft.context().featureLevel() < FeatureLevel.FORMER_PROCESSES
+                || held.isEmpty()
+                || group.indexedTopologyOf(member.profile()).stateful().isEmpty()) {
+            return;
+        }
+        String processId = member.profile().processId();
+        List<FormerTasks> members = new ArrayList<>();
+        of(draft).byId.find(processId).filter(set -> !set.returned()).ifPresent(set -> members.addAll(set.members()));
+        if (members.size() >= ClientLimit.FORMER_MEMBERS.max()) {
+            return;
+        }
+        members.add(new FormerTasks(held, group.groupEpoch()));
+        draft.emit(new FormerProcessSet(processId, members, false));
+        for (Optional<Age> age = of(draft).excess();
+                age.isPresent();
+                age = of(draft).excess()) {
+            draft.emit(new FormerProcessForgotten(age.get().processId()));
+        }
+    }
+
+    /** The tasks stay on record, as the process's other members may join later. */
+    static void onJoin(GroupDraft draft, String processId) {
+        of(draft)
+                .byId
+                .find(processId)
+                .filter(set -> !set.returned())
+                .ifPresent(set -> draft.emit(new FormerProcessSet(processId, set.members(), true)));
+    }
+
+    /** The oldest process, if a limit is exceeded. */
+    private Optional<Age> excess() {
+        boolean fits = byId.size() <= ClientLimit.FORMER_PROCESSES.max() && taskCount <= ClientLimit.FORMER_TASKS.max();
+        return fits ? Optional.empty() : byAge.floorKey(Age.HIGHEST);
+    }
+
+    private static FormerProcesses of(GroupDraft draft) {
+        return StreamsGroup.of(draft).formerProcesses();
+    }
+}
