@@ -85,9 +85,11 @@ class ReleasedDataTest {
             if (!describe.has("claimDetail")) {
                 describe.set("claimDetail", describe.remove("claim"));
             }
-            // After the claim follows what its leader is doing about it, which is not stored.
-            describe.put(
-                    "claimDetail", describe.get("claimDetail").asText().replaceFirst("(generation \\d+);.*", "$1"));
+            // The rest says how the leader's calls to the brokers fare, which is not stored. One fails if it comes
+            // before the gateway.
+            String claim = describe.get("claimDetail").asText();
+            describe.put("claimDetail", claim.replaceFirst("^in trouble: ", "").replaceFirst("; .*", ""));
+            describe.remove(List.of("claim", "claimState"));
             // Only brokers can say that a topic is missing.
             if (describe.get("waiting") instanceof ArrayNode waiting) {
                 waiting.removeIf(reason -> reason.asText().contains("MISSING_SOURCE_TOPICS"));
