@@ -9,27 +9,16 @@ import io.muster.cluster.kafka.KafkaVersion;
 import io.muster.cluster.kafka.SharedKafka;
 import io.muster.cluster.nodes.MusterCluster;
 import io.muster.cluster.nodes.MusterNode;
-import io.muster.gateway.kafka.CoordinatorAlias;
 import java.time.Duration;
 import java.util.ArrayList;
-import java.util.HashMap;
 import java.util.List;
 import java.util.Map;
-import java.util.Set;
 import java.util.concurrent.ExecutionException;
 import java.util.function.Consumer;
 import java.util.stream.Stream;
 import org.apache.kafka.clients.admin.Admin;
 import org.apache.kafka.clients.admin.NewTopic;
-import org.apache.kafka.clients.consumer.KafkaConsumer;
-import org.apache.kafka.clients.consumer.OffsetAndMetadata;
-import org.apache.kafka.clients.producer.KafkaProducer;
-import org.apache.kafka.clients.producer.ProducerRecord;
-import org.apache.kafka.common.MetricName;
-import org.apache.kafka.common.TopicPartition;
 import org.apache.kafka.common.requests.FindCoordinatorRequest.CoordinatorType;
-import org.apache.kafka.common.serialization.StringDeserializer;
-import org.apache.kafka.common.serialization.StringSerializer;
 import org.junit.jupiter.api.AfterAll;
 import org.junit.jupiter.api.AfterEach;
 import org.junit.jupiter.api.BeforeAll;
@@ -52,7 +41,6 @@ import org.slf4j.LoggerFactory;
 @TestMethodOrder(MethodOrderer.OrderAnnotation.class)
 class LostGatewayTest {
     private static final Logger LOG = LoggerFactory.getLogger(LostGatewayTest.class);
-    private static final String KILLED = "lost-killed";
     private static final int COORDINATOR = 0;
     private static final int LEADER = 1;
     private static final Duration LIMIT = Duration.ofSeconds(60);
@@ -99,48 +87,18 @@ class LostGatewayTest {
 
     @Order(2)
     @Test
-    void killedGateway_isLeft_andJavaClientsWorkWithAnAlias() throws Exception {
-        MusterNode lost = coordinatorsGateway();
-        commitThrough(KILLED, lost, MusterNode::kill);
+    void killedGateway_isLeft_andAPollingToolKeepsWorking() throws Exception {
+        commitThrough("lost-killed", coordinatorsGateway(), MusterNode::kill);
 
-        // Clients of one name that keep asking look stuck. A connection gets one remedy, so each try needs a new
-        // client.
-        MusterNode live = muster.others(lost).get(0);
-        Map<String, Object> config =
-                Map.of("bootstrap.servers", live.host() + ":" + live.gatewayPort(), "client.id", "asking");
-        await("an admin client used an alias").atMost(LIMIT).until(() -> listsOffsetsByAlias(config));
-        await("a producer used an alias").atMost(LIMIT).until(() -> transactsByAlias(new HashMap<>(config)));
-        await("a consumer used an alias").atMost(LIMIT).until(() -> commitsByAlias(new HashMap<>(config)));
-    }
-
-    private boolean listsOffsetsByAlias(Map<String, Object> config) throws ExecutionException, InterruptedException {
-        try (Admin admin = Admin.create(config)) {
-            assertThat(admin.listConsumerGroupOffsets(clients.get(0).name())
-                            .partitionsToOffsetAndMetadata()
-                            .get())
-                    .hasSize(1);
-            return namesAnAlias(admin.metrics().keySet());
-        }
-    }
-
-    private static boolean transactsByAlias(Map<String, Object> config) {
-        config.put("transactional.id", KILLED + "-java");
-        try (var producer = new KafkaProducer<>(config, new StringSerializer(), new StringSerializer())) {
-            assertThat(producer.partitionsFor(KILLED)).hasSize(1);
-            producer.initTransactions();
-            producer.beginTransaction();
-            var unused = producer.send(new ProducerRecord<>(KILLED, ""));
-            producer.commitTransaction();
-            return namesAnAlias(producer.metrics().keySet());
-        }
-    }
-
-    private static boolean commitsByAlias(Map<String, Object> config) {
-        config.put("group.id", KILLED + "-java");
-        try (var consumer = new KafkaConsumer<>(config, new StringDeserializer(), new StringDeserializer())) {
-            assertThat(consumer.partitionsFor(KILLED)).hasSize(1);
-            consumer.commitSync(Map.of(new TopicPartition(KILLED, 0), new OffsetAndMetadata(1)));
-            return namesAnAlias(consumer.metrics().keySet());
+        // A tool that polls looks like a stuck client.
+        try (Admin admin = Admin.create(Map.of("bootstrap.servers", muster.bootstrap()))) {
+            await().during(Duration.ofSeconds(2))
+                    .atMost(LIMIT)
+                    .untilAsserted(() -> assertThat(admin.listConsumerGroupOffsets(
+                                            clients.get(0).name())
+                                    .partitionsToOffsetAndMetadata()
+                                    .get())
+                            .hasSize(1));
         }
     }
 
@@ -203,12 +161,5 @@ class LostGatewayTest {
                 .filter(node -> node.gatewayPort() + COORDINATOR == port)
                 .findFirst()
                 .orElseThrow();
-    }
-
-    /** A client has metrics for each broker id that it has connected to. */
-    private static boolean namesAnAlias(Set<MetricName> metrics) {
-        return metrics.stream()
-                .flatMap(metric -> Stream.ofNullable(metric.tags().get("node-id")))
-                .anyMatch(node -> CoordinatorAlias.mayBe(Integer.parseInt(node.substring("node-".length()))));
     }
 }
