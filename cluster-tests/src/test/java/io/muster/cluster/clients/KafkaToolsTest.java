@@ -132,7 +132,7 @@ class KafkaToolsTest {
         try (Admin brokers =
                 Admin.create(Map.of("bootstrap.servers", KAFKA.brokers().bootstrap()))) {
             awaitAssigned(brokers, READERS, "tools-numbers-0");
-            awaitAssigned(brokers, COPIER, "tools-numbers-0");
+            awaitAssigned(brokers, COPIER, "tools-numbers-0", COPIER + "-by-value-repartition-0");
         }
     }
 
