@@ -73,13 +73,18 @@ final class LocalStates {
     }
 
     /**
-     * The member's standbys and warm-ups that have not caught up, and either have an unknown lag or have not advanced.
+     * The member's standbys and warm-ups that have not caught up, and either have an unknown lag or have not advanced. A client pauses them
+     * while it restores an active task, so there are none if such a task has advanced.
      *
      * @param earlier an earlier report of the member
      */
     Partitions<String> withoutProgress(StreamsMember member, List<TaskOffset> earlier) {
         Map<TaskId, Long> before = byTask(earlier);
         Map<TaskId, Long> now = byTask(member.offsets().offsets());
+        if (TaskId.of(member.held().active()).stream()
+                .anyMatch(task -> !Objects.equals(now.get(task), before.get(task)))) {
+            return Partitions.none();
+        }
         Partitions<String> copies =
                 member.target().standby().plus(member.target().warmup());
         return copies.minus(caughtUp(member)).filter((id, partition) -> {
