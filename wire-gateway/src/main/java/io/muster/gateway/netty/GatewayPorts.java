@@ -16,6 +16,7 @@ import io.netty.channel.group.ChannelGroup;
 import io.netty.channel.group.DefaultChannelGroup;
 import io.netty.channel.socket.SocketChannel;
 import io.netty.util.AttributeKey;
+import io.netty.util.concurrent.DefaultEventExecutor;
 import io.netty.util.concurrent.DefaultThreadFactory;
 import io.netty.util.concurrent.EventExecutor;
 import io.netty.util.concurrent.GlobalEventExecutor;
@@ -62,6 +63,7 @@ final class GatewayPorts implements AutoCloseable {
     private final ClockedLoops workerClocks;
     private final EventLoopGroup acceptors;
     private final EventLoopGroup workers;
+    private final EventExecutor fileThread = new DefaultEventExecutor(new DefaultThreadFactory("gateway-ports", true));
     private final Map<Integer, Channel> byBroker = new ConcurrentHashMap<>();
     private final ChannelGroup channels = new DefaultChannelGroup(GlobalEventExecutor.INSTANCE, true);
     private volatile int bootstrapPort;
@@ -151,9 +153,9 @@ final class GatewayPorts implements AutoCloseable {
                         port,
                         Integer.toString(brokerId),
                         client -> CompletableFuture.completedFuture(OptionalInt.of(brokerId)))
-                .thenAccept(listener -> {
-                    table.confirm(brokerId);
+                .thenCompose(listener -> {
                     byBroker.put(brokerId, listener);
+                    return confirm(brokerId);
                 })
                 .exceptionallyCompose(failure -> {
                     refused.add(port);
@@ -162,6 +164,12 @@ final class GatewayPorts implements AutoCloseable {
                             ? openOwnPort(brokerId, next.getAsInt(), refused)
                             : CompletableFuture.failedFuture(failure);
                 });
+    }
+
+    /** A slow disk must not hold up the thread that accepts connections, nor a port that follows from its broker's id. */
+    private CompletableFuture<Void> confirm(int brokerId) {
+        CompletableFuture<Void> stored = CompletableFuture.runAsync(() -> table.confirm(brokerId), fileThread);
+        return table.addresses().sparePorts().containsKey(brokerId) ? stored : CompletableFuture.completedFuture(null);
     }
 
     /** Fails only if the port is required. The default one is not tried again: its owner might only be restarting. */
@@ -201,6 +209,9 @@ final class GatewayPorts implements AutoCloseable {
     @Override
     public void close() {
         var unusedAcceptors = acceptors.shutdownGracefully(0, CLOSE_SECONDS, TimeUnit.SECONDS);
+        var unusedFile = fileThread
+                .shutdownGracefully(0, CLOSE_SECONDS, TimeUnit.SECONDS)
+                .awaitUninterruptibly(CLOSE_SECONDS, TimeUnit.SECONDS);
         var unusedWorkers = workers.shutdownGracefully(0, CLOSE_SECONDS, TimeUnit.SECONDS)
                 .awaitUninterruptibly(CLOSE_SECONDS, TimeUnit.SECONDS);
     }

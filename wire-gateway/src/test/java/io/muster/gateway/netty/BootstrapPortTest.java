@@ -5,8 +5,10 @@ import static org.assertj.core.api.Assertions.assertThatThrownBy;
 
 import io.muster.gateway.netty.GatewayLocation.BootstrapPort;
 import io.muster.testing.TestPorts;
+import java.io.BufferedReader;
 import java.io.IOException;
 import java.net.ServerSocket;
+import java.nio.file.Files;
 import java.nio.file.Path;
 import java.util.ArrayList;
 import java.util.HashSet;
@@ -20,6 +22,8 @@ import org.apache.kafka.common.protocol.ApiKeys;
 import org.junit.jupiter.api.AfterEach;
 import org.junit.jupiter.api.BeforeEach;
 import org.junit.jupiter.api.Test;
+import org.junit.jupiter.api.condition.DisabledOnOs;
+import org.junit.jupiter.api.condition.OS;
 import org.junit.jupiter.api.io.TempDir;
 
 /** Brokers 0 to 2 behind a bootstrap port. Each tells its id as the throttle time of ListTransactions. */
@@ -112,6 +116,26 @@ final class BootstrapPortTest {
         try (OpenGateway gateway = open(basePort, bootstrapAt(basePort + 2))) {
             assertThat(gateway.gateway().brokerPorts().values()).containsExactly(basePort, basePort + 1, basePort + 3);
             assertThat(brokerBehind(new RawClient(basePort + 3))).isEqualTo(2);
+        }
+    }
+
+    @Test
+    @DisabledOnOs(OS.WINDOWS)
+    void hungDisk_keepsNoClientWaiting(@TempDir Path directory) throws Exception {
+        // Given a write that lasts until the pipe is read
+        Path pipe = directory.resolve("ports.new");
+        assertThat(new ProcessBuilder("mkfifo", pipe.toString()).start().waitFor())
+                .isZero();
+        GatewayLocation location = new GatewayLocation(
+                "127.0.0.1", basePort, basePort + 5, Optional.empty(), "", Optional.of(directory.resolve("ports")));
+
+        // When
+        try (OpenGateway gateway = open(basePort, config -> config.with(location))) {
+            // Then
+            assertThat(brokerBehind(new RawClient(gateway.port(2)))).isEqualTo(2);
+            try (BufferedReader written = Files.newBufferedReader(pipe)) {
+                assertThat(written.lines()).contains("basePort=" + basePort);
+            }
         }
     }
 
