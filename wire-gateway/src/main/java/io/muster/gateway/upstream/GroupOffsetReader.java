@@ -109,7 +109,7 @@ public final class GroupOffsetReader implements BrokerOffsets, AutoCloseable {
                 .setGroups(List.of(
                         new OffsetFetchRequestGroup().setGroupId(groupId).setTopics(null)));
         OffsetFetchResponseGroup group = ((OffsetFetchResponse) session.call(
-                        brokers.askAny(broker -> coordinator(session, broker, groupId)),
+                        coordinator(session, groupId),
                         OffsetFetchRequest.Builder.forTopicNames(allTopics, false),
                         TIMEOUT_MILLIS))
                 .group(groupId);
@@ -124,14 +124,18 @@ public final class GroupOffsetReader implements BrokerOffsets, AutoCloseable {
         return committed;
     }
 
-    private static Node coordinator(BrokerSession session, Node broker, String groupId) throws UpstreamException {
+    /** A broker that lags knows no coordinator. Other errors are the same at all brokers. */
+    private Node coordinator(BrokerSession session, String groupId) throws UpstreamException {
         FindCoordinatorRequestData request = new FindCoordinatorRequestData()
                 .setKeyType(CoordinatorType.GROUP.id())
                 .setCoordinatorKeys(List.of(groupId));
-        Coordinator found = ((FindCoordinatorResponse)
-                        session.call(broker, new FindCoordinatorRequest.Builder(request), TIMEOUT_MILLIS))
-                .coordinators()
-                .get(0);
+        Coordinator found = brokers.askUntil(
+                brokers.candidates(),
+                broker -> ((FindCoordinatorResponse) session.call(
+                                broker, new FindCoordinatorRequest.Builder(request.duplicate()), TIMEOUT_MILLIS))
+                        .coordinators()
+                        .get(0),
+                answer -> answer.errorCode() != Errors.COORDINATOR_NOT_AVAILABLE.code());
         requireNoError(found.errorCode());
         return new Node(found.nodeId(), found.host(), found.port());
     }

@@ -5,6 +5,7 @@ import java.util.ArrayList;
 import java.util.Collections;
 import java.util.List;
 import java.util.Map;
+import java.util.function.Predicate;
 import java.util.stream.Stream;
 import org.apache.kafka.common.Node;
 import org.apache.kafka.common.requests.MetadataRequest;
@@ -103,13 +104,25 @@ public final class KnownBrokers {
 
     /** Tries these brokers in order. */
     <T> T askAny(List<Node> brokers, Call<T> call) throws UpstreamException {
+        return askUntil(brokers, call, answer -> true);
+    }
+
+    /** Returns the first useful answer, or else the last one. A broker with a useless answer has not failed. */
+    <T> T askUntil(List<Node> brokers, Call<T> call, Predicate<T> useful) throws UpstreamException {
         UpstreamException first = null;
+        T last = null;
         for (Node broker : brokers) {
             try {
-                return ask(broker, call);
+                last = ask(broker, call);
+                if (useful.test(last)) {
+                    break;
+                }
             } catch (UpstreamException e) {
                 first = first == null ? e : first;
             }
+        }
+        if (last != null) {
+            return last;
         }
         throw first == null ? new UpstreamException("there is no broker to ask") : first;
     }

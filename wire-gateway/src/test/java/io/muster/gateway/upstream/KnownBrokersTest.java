@@ -195,6 +195,25 @@ class KnownBrokersTest {
     }
 
     @Test
+    void lagOfAGroupWithoutCoordinator_marksNoBrokerAsFailed() throws Exception {
+        learnTheBrokers();
+        try (GroupOffsetReader lag = new GroupOffsetReader(config, known)) {
+            teach(first, ApiKeys.FIND_COORDINATOR, () -> coordinator(Errors.COORDINATOR_NOT_AVAILABLE));
+            assertThat(lag.read("g", PARTITION).get(30, TimeUnit.SECONDS).partitions())
+                    .hasSize(1);
+
+            for (Errors error : List.of(Errors.COORDINATOR_NOT_AVAILABLE, Errors.GROUP_AUTHORIZATION_FAILED)) {
+                teach(second, ApiKeys.FIND_COORDINATOR, () -> coordinator(error));
+                assertThat(lag.read("g", PARTITION))
+                        .failsWithin(LIMIT)
+                        .withThrowableThat()
+                        .withMessageContaining(error.name());
+                assertThat(known.answering()).hasSize(2);
+            }
+        }
+    }
+
+    @Test
     void brokerThatFailed_isAskedLast_untilItAnswers() throws Exception {
         learnTheBrokers();
         Node broker = known.candidates().get(0);
