@@ -90,7 +90,7 @@ class LostGatewayTest {
     void killedGateway_isLeft_andAPollingToolKeepsWorking() throws Exception {
         commitThrough("lost-killed", coordinatorsGateway(), MusterNode::kill);
 
-        // A tool that polls looks like a stuck client.
+        // A tool that polls must not be taken for a stuck client.
         try (Admin admin = Admin.create(Map.of("bootstrap.servers", muster.bootstrap()))) {
             await().during(Duration.ofSeconds(2))
                     .atMost(LIMIT)

@@ -48,7 +48,7 @@ public final class CachedCoordinators {
         aliasAtNanos = nowNanos;
     }
 
-    /** The alias that this connection's Metadata must list. An older Java admin client would wait for it until its call times out. */
+    /** The alias that this connection's Metadata must list. An admin client may wait for it until its call times out. */
     public Optional<CoordinatorAlias> listedAlias(long nowNanos) {
         return Optional.ofNullable(alias).filter(given -> nowNanos - aliasAtNanos < LISTED_NANOS);
     }

@@ -117,8 +117,8 @@ final class FindCoordinatorApi implements Api {
         }
         BrokerAddress address = new BrokerAddress(one.host(), one.port());
         String key = request.version() < FIRST_WITH_KEYS ? asked.key() : one.key();
-        StuckClients.Lookup lookup =
-                new StuckClients.Lookup(session.client(request), request.version(), group, key, address);
+        StuckClients.Lookup lookup = new StuckClients.Lookup(
+                session.client(request), session.software(), request.version(), group, key, address);
         StuckClients.Remedy remedy = stuck.remedy(lookup, session.cachedCoordinators(), System.nanoTime());
         if (remedy == StuckClients.Remedy.REFUSAL) {
             refuse(one);

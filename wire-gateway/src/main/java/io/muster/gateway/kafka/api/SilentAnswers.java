@@ -57,7 +57,7 @@ record SilentAnswers(Api api, Fallback fallback) implements Api {
         return switch (session.software()) {
             case LIBRDKAFKA -> Optional.of(new MetadataResponseData());
             case FRANZ_GO -> withoutLeaders(request).map(answer -> withBrokers((MetadataResponseData) answer, brokers));
-            case OTHER -> withoutLeaders(request);
+            case JAVA, OTHER -> withoutLeaders(request);
         };
     }
 

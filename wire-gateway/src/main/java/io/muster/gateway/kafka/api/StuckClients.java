@@ -3,6 +3,7 @@ package io.muster.gateway.kafka.api;
 import io.muster.core.ClientInfo;
 import io.muster.gateway.kafka.BrokerAddress;
 import io.muster.gateway.kafka.CachedCoordinators;
+import io.muster.gateway.kafka.ClientSoftware;
 import io.muster.gateway.kafka.CoordinatorAlias;
 import io.muster.gateway.kafka.LostGateways;
 import java.time.Duration;
@@ -52,7 +53,13 @@ final class StuckClients {
      *
      * @param ofGroup false for a transactional id
      */
-    record Lookup(ClientInfo client, short version, boolean ofGroup, String key, BrokerAddress answer) {
+    record Lookup(
+            ClientInfo client,
+            ClientSoftware software,
+            short version,
+            boolean ofGroup,
+            String key,
+            BrokerAddress answer) {
         /** librdkafka's versions. Behind a hung gateway it repeats a question only after each failed connection attempt, which takes 10 s. */
         boolean isOld() {
             return version < FIRST_FLEXIBLE;
@@ -71,6 +78,10 @@ final class StuckClients {
 
     /** Must be called on the connection's thread. Costs nothing while no gateway is missing. */
     Remedy remedy(Lookup lookup, CachedCoordinators connection, long nowNanos) {
+        if (lookup.software() == ClientSoftware.JAVA) {
+            // It is never stuck, and an older admin client would search all of its connections for an alias.
+            return Remedy.NONE;
+        }
         OptionalLong loss = lost.latestLoss(nowNanos);
         if (loss.isEmpty() && lookup.isOld()) {
             loss = lost.recentStart(nowNanos);

@@ -8,6 +8,7 @@ import static org.assertj.core.api.Assertions.assertThat;
 import io.muster.core.ClientInfo;
 import io.muster.gateway.kafka.BrokerAddress;
 import io.muster.gateway.kafka.CachedCoordinators;
+import io.muster.gateway.kafka.ClientSoftware;
 import io.muster.gateway.kafka.CoordinatorAlias;
 import io.muster.gateway.kafka.LostGateways;
 import io.muster.gateway.kafka.api.StuckClients.Lookup;
@@ -21,7 +22,7 @@ import java.util.stream.Stream;
 import org.junit.jupiter.api.BeforeEach;
 import org.junit.jupiter.api.Test;
 
-/** Gateway {@code c} is lost at the time 0. librdkafka asks in version 2, Java and franz-go in later ones. */
+/** Gateway {@code c} is lost at the time 0. librdkafka asks in version 2, franz-go and Java in later ones. */
 class StuckClientsTest {
     private static final long HOUR = Duration.ofHours(1).toMillis();
     private static final BrokerAddress ANSWER = new BrokerAddress("b", 9092);
@@ -86,6 +87,19 @@ class StuckClientsTest {
     }
 
     @Test
+    void javaClientThatPolls_alwaysGetsTheTruth() {
+        Lookup java = new Lookup(
+                MEMBER.client(),
+                ClientSoftware.of("apache-kafka-java", "4.4.0"),
+                MEMBER.version(),
+                true,
+                "key",
+                ANSWER);
+
+        assertThat(ask(java, connection, 10, 1_000, 30_000)).containsOnly(NONE);
+    }
+
+    @Test
     void alias_isListedForAWhile() {
         connection.onAlias(new CoordinatorAlias(ANSWER), nanos(1_000));
 
@@ -134,7 +148,10 @@ class StuckClientsTest {
 
         // When
         for (int i = 0; i < 60_000; i++) {
-            stuck.remedy(new Lookup(MEMBER.client(), MEMBER.version(), true, "" + i, ANSWER), connection, nanos(20));
+            stuck.remedy(
+                    new Lookup(MEMBER.client(), MEMBER.software(), MEMBER.version(), true, "" + i, ANSWER),
+                    connection,
+                    nanos(20));
         }
 
         // Then
@@ -152,7 +169,8 @@ class StuckClientsTest {
     }
 
     private static Lookup lookup(int version, boolean ofGroup, BrokerAddress answer) {
-        return new Lookup(new ClientInfo("client", "/127.0.0.1"), (short) version, ofGroup, "key", answer);
+        return new Lookup(
+                new ClientInfo("client", "/127.0.0.1"), ClientSoftware.OTHER, (short) version, ofGroup, "key", answer);
     }
 
     private static CachedCoordinators openedAt(long millis) {
