@@ -35,6 +35,7 @@ public final class KafkaRequest {
     private final DecodeMemory memory;
     private final long deadlineNanos;
     private long decodedBytes;
+    private boolean refusedEarly;
     private @Nullable ApiMessage read;
     private @Nullable ApiMessage head;
 
@@ -122,6 +123,16 @@ public final class KafkaRequest {
     /** Roughly when the client stops waiting, on the connection thread's clock. Set on arrival; it covers both queueing and retries. */
     public long deadlineNanos() {
         return deadlineNanos;
+    }
+
+    /** Notes that the client got an error while the request was still running. On the connection's thread. */
+    public void markRefusedEarly() {
+        refusedEarly = true;
+    }
+
+    /** If so, the client may have repeated the request elsewhere, and it must not be sent any more (ADR 20). */
+    public boolean isRefusedEarly() {
+        return refusedEarly;
     }
 
     /** The unread body, or the beginning of a large one. */

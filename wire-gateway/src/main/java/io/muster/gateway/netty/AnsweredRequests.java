@@ -4,6 +4,7 @@ import io.muster.gateway.kafka.ClientSoftware;
 import io.muster.gateway.kafka.ErrorResponses;
 import io.muster.gateway.kafka.KafkaRequest;
 import io.muster.gateway.kafka.Route;
+import io.muster.gateway.kafka.order.Concern;
 import io.muster.gateway.netty.ConnectionMetrics.Outcome;
 import io.muster.gateway.upstream.BrokerSilentException;
 import io.netty.buffer.ByteBuf;
@@ -52,12 +53,17 @@ final class AnsweredRequests {
         return unanswered > 0;
     }
 
-    /** Lets a commit or an offset fetch be answered with a retriable error if it holds up a heartbeat. It still runs to its end. */
-    void allowEarlyRefusal(KafkaRequest request, ResponseOrderer.Slot slot) {
-        if (request.api() == ApiKeys.OFFSET_COMMIT || request.api() == ApiKeys.OFFSET_FETCH) {
+    /**
+     * Lets a commit or an offset fetch be answered with a retriable error if it holds up a heartbeat. A commit of the brokers' own groups
+     * is not, because no fence would keep it from overwriting its repetition.
+     */
+    void allowEarlyRefusal(KafkaRequest request, Concern concern, ResponseOrderer.Slot slot) {
+        if (request.api() == ApiKeys.OFFSET_FETCH || (request.api() == ApiKeys.OFFSET_COMMIT && !concern.passes())) {
             request.readBody()
-                    .ifPresent(body -> slot.earlyRefusal(
-                            () -> frame(request, ErrorResponses.of(request, body, Errors.COORDINATOR_NOT_AVAILABLE))));
+                    .ifPresent(body -> slot.earlyRefusal(() -> {
+                        request.markRefusedEarly();
+                        return frame(request, ErrorResponses.of(request, body, Errors.COORDINATOR_NOT_AVAILABLE));
+                    }));
         }
     }
 

@@ -289,7 +289,7 @@ final class ClientConnection extends ChannelInboundHandlerAdapter implements Cli
                 route(frame.retain(), request, () -> receiptOf(request));
             } else {
                 Receipt receipt = receiptOf(request);
-                answered.allowEarlyRefusal(request, receipt.slot());
+                answered.allowEarlyRefusal(request, concern, receipt.slot());
                 order.enter(concern, request.deadlineNanos(), new Ordered(frame.retain(), request, concern, receipt));
             }
         } catch (MalformedRequestException e) {

@@ -72,6 +72,9 @@ abstract class CommitApi<M extends ApiMessage> implements Api {
     @Override
     public final Route route(KafkaRequest request, ClientSession session) throws MalformedRequestException {
         M commit = request.body(type);
+        if (request.isRefusedEarly()) {
+            return Route.Answer.of(ErrorResponses.of(request, commit, Errors.COORDINATOR_NOT_AVAILABLE));
+        }
         if (Ownership.mayBeOwned(coordinator, groupId(commit))) {
             return Route.Answer.of(admitted(session, commit, request));
         }

@@ -29,7 +29,8 @@ final class OffsetCommitApi extends CommitApi<OffsetCommitRequestData> {
     @Override
     CompletableFuture<ApiMessage> commit(
             ClientSession session, OffsetCommitRequestData commit, KafkaRequest request, boolean judged) {
-        return session.offsets().commit(commit, request.version(), request.deadlineNanos(), judged);
+        return session.offsets()
+                .commit(commit, request.version(), request.deadlineNanos(), judged, request::isRefusedEarly);
     }
 
     @Override

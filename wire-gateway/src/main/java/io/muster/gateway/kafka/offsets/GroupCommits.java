@@ -10,6 +10,7 @@ import java.util.Optional;
 import java.util.Set;
 import java.util.concurrent.CancellationException;
 import java.util.concurrent.CompletableFuture;
+import java.util.function.BooleanSupplier;
 import org.apache.kafka.common.message.OffsetCommitResponseData;
 import org.apache.kafka.common.protocol.Errors;
 
@@ -41,10 +42,11 @@ final class GroupCommits {
      * @param named completes when the names of the commit's topics are known
      * @param deadlineNanos until when it is tried again, on the clock of the connection's thread
      * @param judged whether the group may be Muster's, so that its coordinator is asked
+     * @param refusedEarly whether the client has already got an error, after which the commit is not sent
      */
     CompletableFuture<OffsetCommitResponseData> submit(
-            CompletableFuture<Commit> named, long deadlineNanos, boolean judged) {
-        PendingCommit pending = new PendingCommit(deadlineNanos);
+            CompletableFuture<Commit> named, long deadlineNanos, boolean judged, BooleanSupplier refusedEarly) {
+        PendingCommit pending = new PendingCommit(deadlineNanos, refusedEarly);
         queue.add(pending);
         var unused = named.whenComplete((commit, failure) -> named(pending, commit, failure, judged));
         return pending.answer;
@@ -128,7 +130,11 @@ final class GroupCommits {
     private void sendWhatIsReady() {
         Optional<PendingCommit> next = nextToSend();
         while (next.isPresent()) {
-            send(next.get());
+            if (next.get().refusedEarly.getAsBoolean()) {
+                drop(next.get());
+            } else {
+                send(next.get());
+            }
             next = nextToSend();
         }
     }
@@ -152,6 +158,14 @@ final class GroupCommits {
             }
         }
         return false;
+    }
+
+    /** The client may have gone on through an older connection, which the coordinator would not prefer to this one. */
+    private void drop(PendingCommit pending) {
+        if (pending.identity.isPresent()) {
+            pending.admission().release(false);
+        }
+        finish(pending, pending.commit().refusal(Errors.COORDINATOR_NOT_AVAILABLE));
     }
 
     private void send(PendingCommit pending) {
@@ -247,6 +261,7 @@ final class GroupCommits {
     private static final class PendingCommit {
         private final CompletableFuture<OffsetCommitResponseData> answer = new CompletableFuture<>();
         private final long deadlineNanos;
+        private final BooleanSupplier refusedEarly;
         private Optional<Commit> commit = Optional.empty();
         private Stage stage = Stage.NAMING;
         private Optional<CommitAdmission> admission = Optional.empty();
@@ -255,7 +270,8 @@ final class GroupCommits {
         /** Whether the coordinator was asked after the deadline. */
         private boolean wasOverdue;
 
-        PendingCommit(long deadlineNanos) {
+        PendingCommit(long deadlineNanos, BooleanSupplier refusedEarly) {
+            this.refusedEarly = refusedEarly;
             this.deadlineNanos = deadlineNanos;
         }
 

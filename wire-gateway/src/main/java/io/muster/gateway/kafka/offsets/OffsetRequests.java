@@ -11,6 +11,7 @@ import java.util.Set;
 import java.util.UUID;
 import java.util.concurrent.CompletableFuture;
 import java.util.concurrent.atomic.AtomicLong;
+import java.util.function.BooleanSupplier;
 import org.apache.kafka.common.message.OffsetCommitRequestData;
 import org.apache.kafka.common.message.OffsetCommitResponseData;
 import org.apache.kafka.common.message.OffsetFetchRequestData;
@@ -92,11 +93,19 @@ public final class OffsetRequests {
      *
      * @param deadlineNanos until when it is tried again, on the clock of the connection's thread
      * @param judged whether the group may be Muster's, so that its coordinator is asked
+     * @param refusedEarly whether the client has already got an error, after which the commit is not sent
      */
     public CompletableFuture<ApiMessage> commit(
-            OffsetCommitRequestData request, short version, long deadlineNanos, boolean judged) {
+            OffsetCommitRequestData request,
+            short version,
+            long deadlineNanos,
+            boolean judged,
+            BooleanSupplier refusedEarly) {
         return commit(
-                new PlainMessages(request, version, upstream.maxVersion(ApiKeys.OFFSET_COMMIT)), deadlineNanos, judged);
+                new PlainMessages(request, version, upstream.maxVersion(ApiKeys.OFFSET_COMMIT)),
+                deadlineNanos,
+                judged,
+                refusedEarly);
     }
 
     /**
@@ -112,14 +121,15 @@ public final class OffsetRequests {
         return messages.isUnsupportedUpstream()
                 ? CompletableFuture.completedFuture(
                         messages.toClient(Commit.refusal(messages.request(), Errors.UNSUPPORTED_VERSION)))
-                : commit(messages, deadlineNanos, judged);
+                : commit(messages, deadlineNanos, judged, () -> false);
     }
 
-    private CompletableFuture<ApiMessage> commit(CommitMessages messages, long deadlineNanos, boolean judged) {
+    private CompletableFuture<ApiMessage> commit(
+            CommitMessages messages, long deadlineNanos, boolean judged, BooleanSupplier refusedEarly) {
         CompletableFuture<Commit> named = names.resolve(upstream, Commit.topicIds(messages), messages.isTranslated())
                 .thenApply(resolved -> new Commit(messages, resolved));
         CompletableFuture<OffsetCommitResponseData> answer =
-                submit(messages.request().groupId(), named, deadlineNanos, judged);
+                submit(messages.request().groupId(), named, deadlineNanos, judged, refusedEarly);
         return named.thenCompose(commit -> answer.thenCompose(said -> commit.whole(said, upstream)))
                 .thenApply(messages::toClient);
     }
@@ -139,10 +149,14 @@ public final class OffsetRequests {
 
     /** A group's queue is dropped once all of its commits are answered. */
     private CompletableFuture<OffsetCommitResponseData> submit(
-            String groupId, CompletableFuture<Commit> named, long deadlineNanos, boolean judged) {
+            String groupId,
+            CompletableFuture<Commit> named,
+            long deadlineNanos,
+            boolean judged,
+            BooleanSupplier refusedEarly) {
         GroupCommits ofGroup =
                 commits.computeIfAbsent(groupId, id -> new GroupCommits(coordinator, upstream, admissions));
-        return ofGroup.submit(named, deadlineNanos, judged).whenComplete((answer, failure) -> {
+        return ofGroup.submit(named, deadlineNanos, judged, refusedEarly).whenComplete((answer, failure) -> {
             if (ofGroup.isEmpty()) {
                 commits.remove(groupId, ofGroup);
             }

@@ -34,7 +34,7 @@ abstract class GroupCommitsFixture {
                     patient, thread, () -> "c" + ids++, MemberRequest.Connection.justOpened("connection")));
 
     CompletableFuture<OffsetCommitResponseData> submit(Commit commit) {
-        return commits.submit(CompletableFuture.completedFuture(commit), deadlineNanos(), true);
+        return commits.submit(CompletableFuture.completedFuture(commit), deadlineNanos(), true, () -> false);
     }
 
     long deadlineNanos() {

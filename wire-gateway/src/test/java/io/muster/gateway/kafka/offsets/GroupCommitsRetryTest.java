@@ -116,8 +116,8 @@ class GroupCommitsRetryTest extends GroupCommitsFixture {
         // Given
         long deadlineNanos = deadlineNanos();
         thread.advance(PATIENCE.minusSeconds(5));
-        CompletableFuture<OffsetCommitResponseData> answer =
-                commits.submit(CompletableFuture.completedFuture(plain(request(1), 9)), deadlineNanos, true);
+        CompletableFuture<OffsetCommitResponseData> answer = commits.submit(
+                CompletableFuture.completedFuture(plain(request(1), 9)), deadlineNanos, true, () -> false);
 
         // When
         while (!answer.isDone()) {

@@ -215,7 +215,7 @@ class GroupCommitsTest extends GroupCommitsFixture {
         // Given
         upstream.claimedAs(OLD);
         CompletableFuture<Commit> named = new CompletableFuture<>();
-        answers.add(commits.submit(named, deadlineNanos(), true));
+        answers.add(commits.submit(named, deadlineNanos(), true, () -> false));
         send(2);
         coordinator.admitAll(OLD);
         assertThat(upstream.unanswered()).isZero();
@@ -234,7 +234,7 @@ class GroupCommitsTest extends GroupCommitsFixture {
         // Given
         upstream.claimedAs(OLD);
         CompletableFuture<Commit> named = new CompletableFuture<>();
-        CompletableFuture<OffsetCommitResponseData> answer = commits.submit(named, deadlineNanos(), true);
+        CompletableFuture<OffsetCommitResponseData> answer = commits.submit(named, deadlineNanos(), true, () -> false);
         send(2);
 
         // When
@@ -252,7 +252,10 @@ class GroupCommitsTest extends GroupCommitsFixture {
         // Given
         send(1);
         answers.add(commits.submit(
-                CompletableFuture.completedFuture(plain(request(2).setMemberId(""), 9)), deadlineNanos(), false));
+                CompletableFuture.completedFuture(plain(request(2).setMemberId(""), 9)),
+                deadlineNanos(),
+                false,
+                () -> false));
         assertThat(upstream.unanswered()).isZero();
 
         // When

@@ -64,7 +64,7 @@ class OffsetRequestsTest {
     private void commit(String group) {
         OffsetCommitRequestData request =
                 new OffsetCommitRequestData().setGroupId(group).setMemberId("m");
-        var unused = requests.commit(request, BY_NAME, DEADLINE_NANOS, true);
+        var unused = requests.commit(request, BY_NAME, DEADLINE_NANOS, true, () -> false);
     }
 
     private CompletableFuture<Response> admit(Command command) {

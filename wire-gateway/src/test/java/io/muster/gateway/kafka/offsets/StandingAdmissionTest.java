@@ -149,7 +149,7 @@ class StandingAdmissionTest {
     }
 
     private void commit(OffsetCommitRequestData request) {
-        var unused = requests.commit(request, (short) 9, Long.MAX_VALUE, true);
+        var unused = requests.commit(request, (short) 9, Long.MAX_VALUE, true, () -> false);
     }
 
     private static OffsetCommitRequestData request(int partition, long offset) {
