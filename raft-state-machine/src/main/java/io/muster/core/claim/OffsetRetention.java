@@ -13,11 +13,14 @@ final class OffsetRetention {
     /** Just long enough to admit the commits that waited. While the claim stands, it keeps out the brokers' own clients. */
     static final long BRIEF_HOLD_MILLIS = 20;
 
+    /** Their back-offs add up to less than a second. */
+    private static final int MAX_ATTEMPTS = 4;
+
     private OffsetRetention() {}
 
     /**
-     * Asks for a brief claim, unless the retention began lately: each one costs the commit the broker's initial rebalance delay. For the
-     * same reason an attempt that fails is not repeated.
+     * Asks for a brief claim, unless the retention began lately: each one costs the commit the broker's initial rebalance delay. A join
+     * that failed may have left our member at the broker, which would refuse the commit. So it is repeated a few times.
      *
      * @return whether the commit must wait for the claim
      */
@@ -27,7 +30,9 @@ final class OffsetRetention {
         }
         ClaimRelease release = Progress.of(draft).release();
         long nowMillis = draft.clock().nowMillis();
-        if (nowMillis - release.retainedFromMillis() >= emptyGroupReleaseMillis(draft)) {
+        int failures = Progress.of(draft).trouble().failures();
+        boolean repeats = release.brief() && failures > 0 && failures < MAX_ATTEMPTS;
+        if (repeats || nowMillis - release.retainedFromMillis() >= emptyGroupReleaseMillis(draft)) {
             Progress.want(draft, Wanted.JOIN);
             set(draft, true, nowMillis);
         }

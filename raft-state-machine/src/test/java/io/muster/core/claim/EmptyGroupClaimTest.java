@@ -266,14 +266,39 @@ class EmptyGroupClaimTest {
     }
 
     @Test
-    void offsetReset_whenTheClaimFails_isLeftToTheBrokers() {
+    void offsetReset_whoseJoinHasAnUnknownOutcome_joinsAgain_soThatNoMemberStaysBehind() {
         // Given
         leftAlone();
         story.pass(600_000);
         story.accept(commit("c1", "", P0));
 
         // When
-        story.report(new ClaimOutcome.Unavailable("Muster's own principal may not READ group g"));
+        story.report(new ClaimOutcome.Unavailable("the gateway disconnected"));
+
+        // Then
+        assertThat(story.accept(commit("c1", "", P0)).waiting()).containsExactly(0);
+        story.fires(TimerKey.Kind.CLAIM_RETRY);
+        assertThat(story.asked()).containsExactly(new ClaimOperation.Join(SESSION_MILLIS, true));
+        assertThat(story.report(new ClaimOutcome.Joined(SECOND, SESSION_MILLIS)).timers())
+                .contains(new TimerChange.Arm(TimerKey.RELEASE, OffsetRetention.BRIEF_HOLD_MILLIS, 0));
+        assertThat(story.accept(commit("c1", "", P0)).replies().get(0).response())
+                .isEqualTo(new Response.CommitAdmitted(SECOND));
+    }
+
+    @Test
+    void offsetReset_whenTheClaimKeepsFailing_isLeftToTheBrokers() {
+        // Given
+        leftAlone();
+        story.pass(600_000);
+
+        // When
+        for (int attempt = 0; attempt < 4; attempt++) {
+            assertThat(story.accept(commit("c1", "", P0)).waiting()).containsExactly(0);
+            if (attempt > 0) {
+                story.fires(TimerKey.Kind.CLAIM_RETRY);
+            }
+            story.report(new ClaimOutcome.Unavailable("Muster's own principal may not READ group g"));
+        }
 
         // Then
         assertThat(story.accept(commit("c1", "", P0)).replies().get(0).response())
