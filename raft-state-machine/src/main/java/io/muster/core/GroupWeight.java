@@ -166,6 +166,7 @@ public record GroupWeight(long members, long shared) {
                 + 2 * HeapBytes.of(group.id())
                 + HeapBytes.ofPairs(group.configs())
                 + weigh(group.freeze())
+                + typed.formerMemberBytes()
                 + group.history().last().map(GroupWeight::weigh).orElse(0L)
                 + typed.sharedRecords().stream()
                         .mapToLong(record -> weighShared(record, group))
@@ -193,12 +194,6 @@ public record GroupWeight(long members, long shared) {
             return HeapBytes.ofPairs(set.assignmentConfigs()) + HeapBytes.of(set.shutdownMemberId());
         } else if (record instanceof StreamsGroupRecord.TopologyDescriptionSet set) {
             return (long) HeapBytes.ENTRY + HeapBytes.OBJECT + set.description().size();
-        } else if (record instanceof StreamsGroupRecord.FormerProcessSet set) {
-            return 2L * (HeapBytes.ENTRY + HeapBytes.OBJECT)
-                    + HeapBytes.of(set.processId())
-                    + set.members().stream()
-                            .mapToLong(member -> HeapBytes.OBJECT + HeapBytes.of(member.tasks()))
-                            .sum();
         } else if (record instanceof StreamsGroupRecord.TopologySet set) {
             return HeapBytes.of(set.topology())
                     + INDEXED_TOPIC * set.topology().topicCount()

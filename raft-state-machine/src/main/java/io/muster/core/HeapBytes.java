@@ -32,6 +32,15 @@ public final class HeapBytes {
         return COMMAND + of(command.groupId()) + content(command);
     }
 
+    /** With its entries in two indexes. */
+    public static long of(StreamsGroupRecord.FormerProcessSet set) {
+        return 2L * (ENTRY + OBJECT)
+                + of(set.processId())
+                + set.members().stream()
+                        .mapToLong(member -> OBJECT + of(member.tasks()))
+                        .sum();
+    }
+
     private static long content(Command command) {
         if (command instanceof ConsumerHeartbeat heartbeat) {
             return of(MemberProfile.Details.of(heartbeat))

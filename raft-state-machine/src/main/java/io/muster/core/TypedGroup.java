@@ -54,6 +54,11 @@ public interface TypedGroup {
         return List.of();
     }
 
+    /** The heap of what the group remembers of members that have left. Costs O(1), because every join and leave asks. */
+    default long formerMemberBytes() {
+        return 0;
+    }
+
     /** The topics whose existence or partition count matters to the group. */
     SortedSet<String> topicsOfInterest();
 

@@ -47,6 +47,10 @@ public final class MeteredGroup {
         return group;
     }
 
+    public LeaderMemory memory() {
+        return memory;
+    }
+
     /** Sets the partition counts of topics; 0 says that a topic is absent. */
     public void topics(Map<String, Integer> partitions) {
         Map<String, TopicCatalogue.Knowledge> known = new HashMap<>();

@@ -5,6 +5,7 @@ import io.muster.core.FeatureLevel;
 import io.muster.core.FormerTasks;
 import io.muster.core.GroupDraft;
 import io.muster.core.GroupMember;
+import io.muster.core.HeapBytes;
 import io.muster.core.PersistentMap;
 import io.muster.core.StreamsGroupRecord.FormerProcessForgotten;
 import io.muster.core.StreamsGroupRecord.FormerProcessSet;
@@ -21,8 +22,11 @@ import java.util.Optional;
  * @param taskCount what counts towards {@link ClientLimit#FORMER_TASKS}
  */
 record FormerProcesses(
-        PersistentMap<String, FormerProcessSet> byId, PersistentMap<Age, FormerProcessSet> byAge, long taskCount) {
-    static final FormerProcesses NONE = new FormerProcesses(PersistentMap.empty(), PersistentMap.empty(), 0);
+        PersistentMap<String, FormerProcessSet> byId,
+        PersistentMap<Age, FormerProcessSet> byAge,
+        long taskCount,
+        long heapBytes) {
+    static final FormerProcesses NONE = new FormerProcesses(PersistentMap.empty(), PersistentMap.empty(), 0, 0);
 
     /** Orders processes from the last to leave to the first. */
     record Age(int leftAtEpoch, String processId) implements Comparable<Age> {
@@ -48,13 +52,17 @@ record FormerProcesses(
         return new FormerProcesses(
                 others.byId.with(set.processId(), set),
                 others.byAge.with(Age.of(set), set),
-                others.taskCount + sizeOf(set));
+                others.taskCount + sizeOf(set),
+                others.heapBytes + HeapBytes.of(set));
     }
 
     FormerProcesses without(String processId) {
         return byId.find(processId)
                 .map(set -> new FormerProcesses(
-                        byId.without(processId), byAge.without(Age.of(set)), taskCount - sizeOf(set)))
+                        byId.without(processId),
+                        byAge.without(Age.of(set)),
+                        taskCount - sizeOf(set),
+                        heapBytes - HeapBytes.of(set)))
                 .orElse(this);
     }
 

@@ -38,6 +38,13 @@ final class PendingMoves {
         draft.arm(TIMER, 2 * EndOffsets.intervalMillis(draft) + EndOffsets.ANSWER_MILLIS, group.assignmentEpoch());
     }
 
+    /** An empty group gets no further target, and the state budget does not count the reports of members that have left. */
+    static void endIfEmpty(GroupDraft draft) {
+        if (StreamsGroup.of(draft).isEmpty()) {
+            remember(draft, CopyProgress.NONE);
+        }
+    }
+
     /** Members of several topology epochs can have uneven shares for good. */
     private static boolean isFinal(GroupDraft draft) {
         StreamsGroup group = StreamsGroup.of(draft);

@@ -102,8 +102,12 @@ record StreamsGroup(GroupSet status, Topologies topologies, StreamsMembers membe
         List<GroupRecord> records = new ArrayList<>(List.of(status));
         topologies.byEpoch().values().forEach(indexed -> records.add(new TopologySet(indexed.topology())));
         topologies.descriptions().forEach((epoch, text) -> records.add(new TopologyDescriptionSet(epoch, text)));
-        records.addAll(formerProcesses.byId().values());
         return records;
+    }
+
+    @Override
+    public long formerMemberBytes() {
+        return formerProcesses.heapBytes();
     }
 
     /** The group's topology. */

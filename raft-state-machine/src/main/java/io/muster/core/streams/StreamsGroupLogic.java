@@ -104,6 +104,7 @@ public final class StreamsGroupLogic extends MemberGroupLogic<StreamsCommand, St
     @Override
     protected void answerOpen(GroupDraft draft, SortedMap<Integer, Arrival> accepted) {
         TopologyUpdates.forgetUnused(draft);
+        PendingMoves.endIfEmpty(draft);
         SortedMap<Integer, Arrival> open = OpenHeartbeats.of(draft, accepted);
         if (open.isEmpty() && !isDelayOver(draft, accepted)) {
             return;

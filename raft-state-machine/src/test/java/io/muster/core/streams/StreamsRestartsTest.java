@@ -8,8 +8,10 @@ import io.muster.core.ClientLimit;
 import io.muster.core.FormerTasks;
 import io.muster.core.GroupConfigs;
 import io.muster.core.GroupState;
+import io.muster.core.GroupWeight;
 import io.muster.core.MeteredGroup;
 import io.muster.core.Partitions;
+import io.muster.core.StreamsGroupRecord.FormerProcessForgotten;
 import io.muster.core.StreamsGroupRecord.FormerProcessSet;
 import io.muster.core.StreamsHeartbeat;
 import io.muster.core.StreamsHeartbeat.OffsetReport;
@@ -157,6 +159,43 @@ final class StreamsRestartsTest {
         // Then
         assertThat(StreamsGroup.of(group.group()).formerProcesses().tasksOf("a"))
                 .isEqualTo(members);
+    }
+
+    @Test
+    void formerProcesses_haveAWeight_thatNoJoinOrLeaveAddsUpAgain() {
+        // Given
+        startAll(setup);
+        long without =
+                group.inspect("weight", any -> GroupWeight.of(group.group()).bytes());
+        List<String> old = IntStream.range(0, ClientLimit.FORMER_PROCESSES.max())
+                .mapToObj(number -> "old" + number)
+                .toList();
+        old.forEach(id -> group.load(new FormerProcessSet(id, List.of(new FormerTasks(active(10), 1)), false)));
+        group.takeCosts();
+
+        // When
+        long with = group.inspect("weight", any -> GroupWeight.of(group.group()).bytes());
+
+        // Then
+        assertThat(group.takeCosts().get(0).allocatedBytes()).isLessThan(100_000);
+        assertThat(with - without).isGreaterThan(400L * old.size());
+        old.forEach(id -> group.load(new FormerProcessForgotten(id)));
+        assertThat(GroupWeight.of(group.group()).bytes()).isEqualTo(without);
+    }
+
+    @Test
+    void stop_duringAWarmUp_leavesNoReportsInTheLeadersMemory() {
+        // Given
+        startAll(new Setup("highly_available", true, 1, 0, 0));
+        group.pass(DELAY_MILLIS);
+        join("d");
+        assertThat(group.memory().streams().progress().reports().keys()).isNotEmpty();
+
+        // When
+        List.copyOf(application.memberIds()).forEach(this::leave);
+
+        // Then
+        assertThat(group.memory().streams().progress().reports().keys()).isEmpty();
     }
 
     private List<String> formerProcesses() {
