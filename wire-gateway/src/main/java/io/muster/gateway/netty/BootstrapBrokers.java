@@ -1,5 +1,6 @@
 package io.muster.gateway.netty;
 
+import io.muster.core.Copies;
 import io.muster.gateway.kafka.VirtualBrokers;
 import io.netty.channel.Channel;
 import java.time.Duration;
@@ -90,8 +91,8 @@ final class BootstrapBrokers implements BrokerChoice {
     /** In random order, but those last that upstream does not list, or that have failed a probe. */
     private List<Integer> candidates() {
         List<Integer> ids = new ArrayList<>(brokers.ids());
-        Set<Integer> listed = Set.copyOf(brokers.listedIds());
-        probes.keySet().retainAll(Set.copyOf(ids));
+        Set<Integer> listed = Copies.setOf(brokers.listedIds());
+        probes.keySet().retainAll(Copies.setOf(ids));
         Set<Integer> suspicious = probes.entrySet().stream()
                 .filter(probe -> probe.getValue().isSuspicious())
                 .map(Map.Entry::getKey)
