@@ -137,11 +137,7 @@ class LostGatewayTest {
                     .get();
         }
         String[] settings = Stream.concat(
-                        Stream.of(
-                                "client.software.name=renamed",
-                                "client.software.version=1",
-                                "debug=eos,broker,cgrp,metadata"),
-                        Stream.of(more))
+                        Stream.of("client.software.name=renamed", "client.software.version=1"), Stream.of(more))
                 .toArray(String[]::new);
         GroupsOfBrokers groups = new GroupsOfBrokers(KAFKA.brokers());
         for (String protocol : List.of("consumer", "classic")) {
