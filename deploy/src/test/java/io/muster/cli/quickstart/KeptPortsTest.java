@@ -8,6 +8,7 @@ import java.net.InetAddress;
 import java.net.ServerSocket;
 import java.nio.file.Files;
 import java.nio.file.Path;
+import java.util.List;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
 
@@ -31,6 +32,27 @@ final class KeptPortsTest {
                     .hasMessageContaining("port " + first)
                     .hasMessageContaining("--data");
         }
+    }
+
+    @Test
+    void directoryOfTheFirstRelease_keepsThePortsOfItsConfigurations() throws IOException, QuickstartException {
+        List<Integer> ports = FreePorts.find(6);
+        Files.writeString(Files.createDirectory(dir.resolve("kafka")).resolve("server.properties"), """
+                controller.quorum.bootstrap.servers=127.0.0.1:%2$d
+                listeners=PLAINTEXT://127.0.0.1:%1$d,CONTROLLER://127.0.0.1:%2$d
+                advertised.listeners=PLAINTEXT://127.0.0.1:%1$d
+                """.formatted(
+                        ports.toArray()));
+        Files.writeString(
+                Files.createDirectory(dir.resolve("node-1")).resolve("muster.yaml"), """
+                nodes:
+                  - {id: node-1, raft: '127.0.0.1:%3$d', rpc: '127.0.0.1:%4$d'}
+                  - {id: node-2, raft: '127.0.0.1:%5$d', rpc: '127.0.0.1:%6$d'}
+                upstream:
+                  bootstrapServers: ['127.0.0.1:%1$d']
+                """.formatted(ports.toArray()));
+
+        assertThat(KeptPorts.of(dir, 6)).isEqualTo(ports);
     }
 
     @Test
