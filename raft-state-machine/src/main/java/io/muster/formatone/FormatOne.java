@@ -5,6 +5,7 @@ import io.muster.raft.StoppedShard;
 import io.muster.runtime.ClusterIdentity;
 import java.io.IOException;
 import java.nio.file.Files;
+import java.nio.file.LinkOption;
 import java.nio.file.Path;
 import java.util.List;
 import org.slf4j.Logger;
@@ -74,8 +75,9 @@ public final class FormatOne {
         return false;
     }
 
+    /** A relative link leads nowhere once it has moved. */
     private boolean isSwapping() {
-        return Files.exists(work.resolve(RAFT));
+        return Files.exists(work.resolve(RAFT), LinkOption.NOFOLLOW_LINKS);
     }
 
     private void requireUndisturbedSwap() throws IOException {

@@ -83,7 +83,8 @@ public final class DataFormat {
         }
         for (String name : List.of("raft", "stores")) {
             if (Files.isRegularFile(directory.resolve(name))
-                    || !FileTrees.list(directory.resolve(name)).isEmpty()) {
+                    || FileTrees.list(directory.resolve(name)).stream()
+                            .anyMatch(path -> !path.endsWith("lost+found"))) {
                 throw new IOException("'" + name + "' in it is not the data of a Muster cluster named "
                         + config.cluster().clusterName() + ". Correct cluster.name or node.dataDirectory");
             }

@@ -130,6 +130,34 @@ final class FormatOneTest {
     }
 
     @Test
+    void interruptedSwap_ofALogBehindARelativeLink_isCompleted() throws Exception {
+        shard().log(2).store(1);
+        Files.move(dir.resolve("raft"), dir.resolve("fast-disk"));
+        Files.createSymbolicLink(dir.resolve("raft"), Path.of("fast-disk"));
+        assertThat(interrupt(dir, CLUSTER, 3, true)).isTrue();
+
+        assertThat(format().needsMigration()).isTrue();
+        format().migrate(null);
+
+        assertThat(groupsIn(dir, CLUSTER, 0)).containsExactly("g1", "g2");
+    }
+
+    @Test
+    void shards_atDifferentPoints_orWithAPurgedLog_areAllMigrated() throws Exception {
+        ClusterIdentity cluster = OldDirectory.cluster(ONE, 3);
+        new OldDirectory(dir, ONE, 0).log(1).store(1);
+        new OldDirectory(dir, ONE, 1).log(2);
+        OldDirectory purged = new OldDirectory(dir, ONE, 2).log(3).snapshot(3);
+        Files.delete(purged.segment());
+
+        format(cluster).migrate(null);
+
+        assertThat(groupsIn(dir, cluster, 0)).containsExactly("g1");
+        assertThat(groupsIn(dir, cluster, 1)).containsExactly("g1", "g2");
+        assertThat(groupsIn(dir, cluster, 2)).containsExactly("g1", "g2", "g3");
+    }
+
+    @Test
     void tornLastEntry_isLeftOut() throws Exception {
         Path segment = shard().log(3).segment();
         byte[] bytes = Files.readAllBytes(segment);

@@ -24,6 +24,7 @@ final class DataFormatTest {
     @Test
     void directory_withOnlyAnOperatorsFiles_getsTheCurrentFormat() throws Exception {
         Files.createDirectory(dir.resolve("lost+found"));
+        Files.createDirectories(dir.resolve("stores/lost+found"));
         Files.writeString(dir.resolve("muster.yaml"), "");
 
         assertThat(new DataFormat(config()).needsMigration()).isFalse();
