@@ -13,6 +13,8 @@
   <logger name="org.apache.kafka" level="WARN"/>
   <!-- It warns of every connection that fails, several times a second. The gateway logs an outage once. -->
   <logger name="org.apache.kafka.clients.NetworkClient" level="${muster.loglevel.brokers:-OFF}"/>
+  <!-- It logs the path of a missing key store, which may be the key itself if ${file:PATH} was written there. Muster reports the fault. -->
+  <logger name="org.apache.kafka.common.security.ssl.DefaultSslEngineFactory" level="OFF"/>
   <logger name="io.grpc" level="WARN"/>
   <logger name="io.netty" level="WARN"/>
   <logger name="io.muster.gateway.netty.ConnectionLog" level="${muster.loglevel.connections:-INHERITED}"/>

@@ -3,6 +3,9 @@ package io.muster.cli.config;
 import static org.assertj.core.api.Assertions.assertThat;
 import static org.assertj.core.api.Assertions.assertThatThrownBy;
 
+import ch.qos.logback.classic.Logger;
+import ch.qos.logback.classic.spi.ILoggingEvent;
+import ch.qos.logback.core.read.ListAppender;
 import io.muster.gateway.upstream.UpstreamConfig;
 import java.io.IOException;
 import java.nio.file.Files;
@@ -11,6 +14,7 @@ import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.ValueSource;
+import org.slf4j.LoggerFactory;
 
 /** Neither the configuration's text form nor a complaint about it shows a password. */
 class SecretsStayHiddenTest {
@@ -52,6 +56,25 @@ class SecretsStayHiddenTest {
                 .hasNoCause()
                 .message()
                 .doesNotContainIgnoringCase(PASSWORD);
+    }
+
+    @Test
+    void keyInPlaceOfItsPath_staysOutOfTheLog() throws IOException {
+        Files.writeString(directory.resolve("key.pem"), PASSWORD);
+        Logger root = (Logger) LoggerFactory.getLogger(Logger.ROOT_LOGGER_NAME);
+        ListAppender<ILoggingEvent> log = new ListAppender<>();
+        log.start();
+        root.addAppender(log);
+        try {
+            assertThatThrownBy(() ->
+                            read("properties: {security.protocol: SSL, ssl.truststore.location: '${file:key.pem}'}"))
+                    .hasMessageContaining("${file:key.pem}")
+                    .hasMessageNotContaining(PASSWORD);
+        } finally {
+            root.detachAppender(log);
+        }
+
+        assertThat(log.list).noneMatch(event -> event.getFormattedMessage().contains(PASSWORD));
     }
 
     private MusterConfig read(String upstreamLine) throws IOException, ConfigException {
