@@ -26,7 +26,9 @@ final class ConfigHosts {
             new Mistake("://", "is a URL; leave out the protocol"),
             new Mistake("[,;\\h\\v]", "is more than one host"),
             new Mistake("^\\*$", "is no address; 0.0.0.0 listens on all interfaces"),
-            new Mistake("[/@=\"'\\p{Pi}\\p{Pf}]", "has a character that no host name has"));
+            new Mistake("^[1-9]\\d{0,4}$", "is a port without a host"),
+            new Mistake("\\[[^:]*]", "has brackets, which only an IPv6 address has"),
+            new Mistake("[*/@=\"'\\p{Pi}\\p{Pf}]", "has a character that no host name has"));
 
     private record Mistake(Pattern sign, String cause) {
         Mistake(String sign, String cause) {

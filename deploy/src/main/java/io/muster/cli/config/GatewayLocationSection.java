@@ -25,7 +25,7 @@ final class GatewayLocationSection {
                 basePort,
                 Math.max(basePort, maxPort),
                 bootstrap(gateway, new AddressScheme(host, basePort), namedPorts),
-                rack(gateway),
+                gateway.string("rack", "").strip(),
                 Optional.of(dataDirectory.resolve("ports.properties")));
     }
 
@@ -38,13 +38,5 @@ final class GatewayLocationSection {
         }
         boolean isSharedPort = addresses.sharesPort() && port == addresses.basePort();
         return port == 0 || isSharedPort ? Optional.empty() : Optional.of(new BootstrapPort(port, true));
-    }
-
-    /** Some clouds number their zones, and YAML reads such a name as a number. */
-    private static String rack(ConfigSection gateway) {
-        return gateway.unparsed("rack", "text")
-                .filter(value -> value.isIntegralNumber())
-                .map(value -> value.asText())
-                .orElseGet(() -> gateway.string("rack", "").strip());
     }
 }

@@ -9,12 +9,18 @@ import java.util.List;
 import java.util.Map;
 import java.util.Optional;
 import java.util.TreeMap;
+import java.util.regex.Pattern;
 
 /**
  * Resolves the variables in Kafka's client properties: Muster's own, and those of config providers. A password may contain anything, so
  * other text in {@code ${...}} is refused only where it is the whole value.
  */
 final class PropertyVariables {
+    /** As shells, Kubernetes, Windows and templates write variables, or one of Muster's that is not closed; all of a value or option. */
+    private static final Pattern PLACEHOLDER = Pattern.compile(
+            "(^|=\\s*[\"'])"
+                    + "(\\$[A-Z][A-Z0-9_]+|\\$\\(\\w+\\)|%[A-Z][A-Z0-9_]+%|\\{\\{[^{}]+}}|\\$\\{(env|file):[^{}\"']*)([\"']|$)");
+
     private final ConfigSection upstream;
     private final ConfigProviders providers;
 
@@ -62,6 +68,12 @@ final class PropertyVariables {
 
     /** No message quotes a part of a password. */
     private void warnOfOthers(ClientProperty property) {
+        if (PLACEHOLDER.matcher(property.text()).find()) {
+            upstream.warn(
+                    property.path(),
+                    property.subject() + " seems to hold a placeholder, which is taken as it stands;"
+                            + " write ${env:NAME} for an environment variable");
+        }
         for (Variable variable : Variable.allIn(property.text())) {
             if (isMeant(property, variable) || !variable.isNamed()) {
                 continue;

@@ -6,6 +6,7 @@ import io.muster.gateway.upstream.JaasSyntax;
 import java.util.Arrays;
 import java.util.Collection;
 import java.util.Comparator;
+import java.util.List;
 import java.util.Locale;
 import java.util.Map;
 import java.util.Optional;
@@ -16,6 +17,9 @@ import java.util.Optional;
  */
 final class PropertyWarnings {
     private static final String PROTOCOL = "security.protocol";
+    private static final String MECHANISM = "sasl.mechanism";
+    private static final List<String> MECHANISMS =
+            List.of("PLAIN", "SCRAM-SHA-256", "SCRAM-SHA-512", "OAUTHBEARER", "GSSAPI");
     private static final int MAX_TYPOS = 2;
     private static final Map<String, String> OF_LIBRDKAFKA = Map.of(
             "sasl.username", JaasSyntax.KEY,
@@ -47,11 +51,13 @@ final class PropertyWarnings {
                     "sasl.",
                     " has no effect: " + PROTOCOL + " " + state
                             + ", so Muster does not log in; set it to SASL_SSL or SASL_PLAINTEXT");
-        } else if (!values.containsKey("sasl.mechanism") && loginModule().startsWith("org.apache.kafka.")) {
+        } else if (!values.containsKey(MECHANISM) && loginModule().startsWith("org.apache.kafka.")) {
             warnOfFirst(
                     properties,
                     JaasSyntax.KEY,
                     " is not for Kerberos, but sasl.mechanism is not set, and its default is GSSAPI");
+        } else if (!MECHANISMS.contains(values.getOrDefault(MECHANISM, "GSSAPI").strip()) && !hasPlugIn()) {
+            warnOfFirst(properties, MECHANISM, " is none of " + String.join(", ", MECHANISMS) + "; case matters");
         }
         if (!protocol.contains("SSL")) {
             warnOfFirst(

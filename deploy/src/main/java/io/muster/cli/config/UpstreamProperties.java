@@ -9,24 +9,24 @@ import java.util.stream.Stream;
  * What {@code upstream.properties} gives.
  *
  * @param values for Kafka's client, with all variables resolved
- * @param bootstrapServers those of a properties file; empty if it has none, or the section has its own
+ * @param bootstrapServers those of {@code bootstrap.servers}; empty if that is not set, or the section has its own
  */
 record UpstreamProperties(Map<String, String> values, List<String> bootstrapServers) {
     private static final String SERVERS = "bootstrap.servers";
 
-    /** @param needed whether the process connects to the brokers even if no properties file names any */
+    /** @param needed whether the process connects to the brokers even if no property names any */
     static UpstreamProperties read(ConfigSection upstream, boolean needed) {
         Map<String, ClientProperty> written = PropertySources.read(upstream);
         ClientProperty servers = written.get(SERVERS);
-        if (servers != null && !servers.isFromFile()) {
-            upstream.refuse("properties", "must not set bootstrap.servers: use upstream.bootstrapServers");
-        }
         if (!needed && servers == null) {
             // A coordinator may share the file of the gateways without having their secrets.
             return new UpstreamProperties(Map.of(), List.of());
         }
-        if (upstream.has("bootstrapServers")) {
+        if (servers != null && upstream.has("bootstrapServers")) {
             written.remove(SERVERS);
+            if (!servers.isFromFile()) {
+                upstream.warn(servers.path(), servers.subject() + " has no effect beside upstream.bootstrapServers");
+            }
         }
         Map<String, String> values = PropertyVariables.resolve(upstream, written.values());
         if (upstream.isValid("properties")) {

@@ -82,7 +82,6 @@ class ConfigFileTest {
                 "topicPollInterval: 2s | topicPollInterval: soon           | upstream.topicPollInterval must be a duration",
                 "topicPollInterval: 2s | topicPollInterval: 1d             | upstream.topicPollInterval must be between 100ms and 10m",
                 "topicPollInterval: 2s | topicPollInterval: 2s, a: {b: [c] | is not valid YAML",
-                "topicPollInterval: 2s | properties: {bootstrap.servers: a} | upstream.properties must not set bootstrap.servers",
                 "topicPollInterval: 2s | properties: {security.protocol: ssl, ssl.keystore.location: k} | upstream.shareCertificate",
                 "topicPollInterval: 2s | properties: {security.protocol: SSL, ssl.truststore.location: t} | upstream.properties: Failed to load",
             })

@@ -151,7 +151,7 @@ class ConfigVariablesTest {
     }
 
     @ParameterizedTest
-    @ValueSource(strings = {"a${b", "${", "x${ab}y", "pa$${word}", "${a}${b}", "${7!}", "x${a:b}", "$HOME", "${}"})
+    @ValueSource(strings = {"a${b", "${", "x${ab}y", "pa$${word}", "${a}${b}", "${7!}", "x${a:b}", "$Home", "${}"})
     void passwordThatMerelyLooksLikeAVariable_staysAsItIs(String password) throws Exception {
         assertThat(passwordOf('"' + password + '"')).isEqualTo(password);
         assertThat(config.warnings()).isEmpty();

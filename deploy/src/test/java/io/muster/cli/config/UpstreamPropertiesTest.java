@@ -11,6 +11,7 @@ import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.CsvSource;
+import org.junit.jupiter.params.provider.ValueSource;
 
 /** The forms of {@code upstream.properties}, and the mistakes in them that Kafka's client would ignore. */
 class UpstreamPropertiesTest {
@@ -115,6 +116,9 @@ class UpstreamPropertiesTest {
                 "my.password: hunter2            | my.password is not a property of Kafka's Java client, and has no effect",
                 "{client.id: a,hunter2}          | has a key without a value",
                 "{my.password=hunter2}           | my.password=... is not a property",
+                "bootstrap.servers: a:9092       | has no effect beside upstream.bootstrapServers",
+                "{security.protocol: SASL_SSL, sasl.mechanism: plain, sasl.jaas.config: " + LOGIN
+                        + ";} | sasl.mechanism is none of PLAIN, SCRAM",
                 "session.timeout.ms: 45000       | it is for producers or consumers",
                 "sasl.mechanism: PLAIN           | security.protocol is not set, so Muster does not log in",
                 "{security.protocol: SSL, sasl.mechanism: PLAIN} | security.protocol is SSL, so Muster does not log in",
@@ -130,6 +134,34 @@ class UpstreamPropertiesTest {
                 .startsWith("7: upstream.properties")
                 .contains(warning)
                 .doesNotContain("hunter2");
+    }
+
+    @Test
+    void brokersAmongTheProperties_serveIfThereAreNoOthers() throws Exception {
+        MusterConfig.Upstream upstream = config.read(withUpstream("properties: {bootstrap.servers: 'a:9092,b:9092'}"))
+                .upstream();
+
+        assertThat(upstream.bootstrapServers()).containsExactly("a:9092", "b:9092");
+        assertThat(upstream.properties()).isEmpty();
+        assertThat(config.warnings()).isEmpty();
+    }
+
+    @ParameterizedTest
+    @ValueSource(strings = {"$HUNTER", "$(HUNTER)", "%HUNTER%", "{{ .Values.HUNTER }}", "${env:HUNTER"})
+    void passwordThatIsAnotherToolsPlaceholder_isWarnedOf_withoutBeingShown(String password) throws Exception {
+        Map<String, String> properties = config.properties(
+                "security.protocol: SASL_SSL",
+                "sasl.mechanism: SCRAM-SHA-256",
+                "sasl.jaas.config: " + LOGIN + " username=\"muster\" password=\"" + password + "\";",
+                "ssl.key.password: '" + password + "'",
+                "client.id: 'a" + password + "'");
+
+        assertThat(properties).containsEntry("ssl.key.password", password);
+        assertThat(config.warnings())
+                .hasSize(2)
+                .allSatisfy(warning -> assertThat(warning)
+                        .contains("seems to hold a placeholder")
+                        .doesNotContain("HUNTER"));
     }
 
     @Test
