@@ -18,6 +18,7 @@ import java.lang.management.ManagementFactory;
 import java.nio.file.Files;
 import java.nio.file.Path;
 import java.time.Duration;
+import java.time.InstantSource;
 import java.util.ArrayList;
 import java.util.Collections;
 import java.util.List;
@@ -66,7 +67,7 @@ public final class Sizing {
     public static void main(String[] args) throws IOException {
         Path directory = Files.createTempDirectory(Path.of("target"), "sizing");
         StoppedClock stopped = new StoppedClock();
-        Clock clock = args[0].equals("dormant") ? new SystemClock() : stopped;
+        Clock clock = args[0].equals("dormant") ? new SystemClock(InstantSource.system()) : stopped;
         try (ShardStore store = RocksShardStore.open(directory);
                 MeasuredShard shard = new MeasuredShard(store, config(), clock)) {
             shard.lead();
