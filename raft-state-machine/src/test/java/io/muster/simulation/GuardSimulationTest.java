@@ -6,9 +6,11 @@ import io.muster.storage.ShardStore;
 import java.util.HashMap;
 import java.util.concurrent.atomic.AtomicInteger;
 import java.util.function.Function;
+import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 
 /** Writers that are bolder than the product's leader against the guard on the log. */
+@Tag("full")
 final class GuardSimulationTest {
     private static final int SEEDS = 500;
     private static final long WRITERS_LIVE_MILLIS = 20_000;
