@@ -25,7 +25,7 @@ enum RandomKind {
 
         @Override
         RandomGroup open(RandomTarget target, long seed) throws IOException {
-            return new RandomStreams(target, RandomTopology.of(seed));
+            return RandomStreams.committingUnderOldEpochs(target, RandomTopology.of(seed));
         }
     },
     MIXED {

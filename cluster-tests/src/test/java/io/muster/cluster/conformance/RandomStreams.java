@@ -6,6 +6,7 @@ import java.io.IOException;
 import java.util.List;
 import java.util.Map;
 import org.apache.kafka.common.message.ApiMessageType;
+import org.jspecify.annotations.Nullable;
 
 /** The members of one Streams group on one target. */
 final class RandomStreams extends RandomMembers<RandomInstance> {
@@ -46,11 +47,18 @@ final class RandomStreams extends RandomMembers<RandomInstance> {
     private final RandomTarget target;
     private final RandomTopology topology;
     private final RandomStreamsOthers others;
-    private final KeptTasks keptTasks;
+    private @Nullable KeptTasks keptTasks;
     private int sentEndpointEpoch;
 
     RandomStreams(RandomTarget target, RandomTopology topology) throws IOException {
         this(target, topology, new RandomStreamsOthers(target, topology));
+    }
+
+    /** Not for pipelines: their members commit on ever newer connections, and Muster refuses a return to an older one (ADR 4). */
+    static RandomStreams committingUnderOldEpochs(RandomTarget target, RandomTopology topology) throws IOException {
+        RandomStreams group = new RandomStreams(target, topology);
+        group.keptTasks = new KeptTasks(target, topology);
+        return group;
     }
 
     private RandomStreams(RandomTarget target, RandomTopology topology, RandomStreamsOthers others) throws IOException {
@@ -58,7 +66,6 @@ final class RandomStreams extends RandomMembers<RandomInstance> {
         this.target = target;
         this.topology = topology;
         this.others = others;
-        this.keptTasks = new KeptTasks(target, topology);
         ObjectNode configs = RandomTarget.NODES.objectNode().put("streams.assignment.interval.ms", "0");
         target.setGroupConfigs("g", configs.put("streams.initial.rebalance.delay.ms", "0"));
         for (int i = 0; i < MEMBERS; i++) {
@@ -180,7 +187,9 @@ final class RandomStreams extends RandomMembers<RandomInstance> {
     @Override
     GroupPicture picture() throws IOException {
         JsonNode group = describe();
-        keptTasks.commitUnderOldEpochs(group);
+        if (keptTasks != null) {
+            keptTasks.commitUnderOldEpochs(group);
+        }
         return StreamsPictures.of(group, target);
     }
 
