@@ -12,12 +12,14 @@ import io.muster.cluster.nodes.MusterCluster;
 import io.muster.cluster.nodes.MusterNode;
 import io.muster.core.CoordinatorConfig;
 import io.muster.gateway.kafka.Api;
+import io.muster.gateway.kafka.VirtualBrokers;
 import io.muster.gateway.kafka.api.ApiRegistry;
 import io.muster.rpc.proto.AdminWire;
 import java.io.IOException;
 import java.io.UncheckedIOException;
 import java.time.Duration;
 import java.util.List;
+import java.util.concurrent.CompletableFuture;
 import java.util.concurrent.ExecutionException;
 import java.util.stream.Stream;
 import org.apache.kafka.common.message.ConsumerGroupDescribeRequestData;
@@ -161,8 +163,10 @@ class PermissionsOnKafkaTest {
     @Test
     void eachApiOfTheGateway_hasARowOrIsPassed() {
         // Given
+        VirtualBrokers unused =
+                new VirtualBrokers("gateway", 19_092, id -> CompletableFuture.completedFuture(null), troubles -> {});
         ApiRegistry.Parts none =
-                new ApiRegistry.Parts(null, null, null, null, null, null, CoordinatorConfig.defaults("blue"), null);
+                new ApiRegistry.Parts(null, unused, null, null, null, null, CoordinatorConfig.defaults("blue"), null);
 
         // Then
         assertThat(ApiRegistry.all(none).stream().map(Api::key).filter(api -> !ApiTable.PASSED.contains(api)))
