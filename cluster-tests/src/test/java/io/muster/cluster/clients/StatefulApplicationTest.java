@@ -93,7 +93,7 @@ class StatefulApplicationTest {
         String brokers = KAFKA.brokers().bootstrap();
         CountingInstance.Application application = new CountingInstance.Application(
                 muster.bootstrap(), name, name + "-numbers", name + "-counts", guarantee);
-        configure(name);
+        configure(name, "streams.assignor.name", "highly_available");
         NumberedTopic.create(brokers, application.to(), PARTITIONS, 1);
         GroupHistoryView history = new GroupHistoryView(muster.nodes().get(0), name);
         try (NumberedTopic numbers = new NumberedTopic(brokers, application.from(), PARTITIONS)) {
@@ -116,6 +116,11 @@ class StatefulApplicationTest {
             // When it restarts, one instance after the other, nothing moves
             Map<String, Set<Integer>> before = active();
             for (String each : List.of("a", "b", "c")) {
+                // A JVM can take longer to start than the short session lasts.
+                configure(
+                        name,
+                        "streams.session.timeout.ms",
+                        instance(each) instanceof ChildInstance ? "60000" : "10000");
                 instance(each).stopSilently();
                 awaitAway(name, each);
                 relaunch(application, each);
@@ -152,12 +157,11 @@ class StatefulApplicationTest {
         }
     }
 
-    private void configure(String group) throws ExecutionException, InterruptedException {
+    private void configure(String group, String key, String value) throws ExecutionException, InterruptedException {
         ConfigResource resource = new ConfigResource(ConfigResource.Type.GROUP, group);
-        AlterConfigOp assignor = new AlterConfigOp(
-                new ConfigEntry("streams.assignor.name", "highly_available"), AlterConfigOp.OpType.SET);
+        AlterConfigOp change = new AlterConfigOp(new ConfigEntry(key, value), AlterConfigOp.OpType.SET);
         try (Admin admin = Admin.create(Map.of("bootstrap.servers", muster.bootstrap()))) {
-            admin.incrementalAlterConfigs(Map.of(resource, List.of(assignor)))
+            admin.incrementalAlterConfigs(Map.of(resource, List.of(change)))
                     .all()
                     .get();
         }
