@@ -52,6 +52,7 @@ class FirstReleaseUpgradeTest {
                 node.editConfig(UnaryOperator.identity());
             }
             muster.launchAll();
+            muster.awaitSpreadLeaders();
             await().atMost(LIMIT).untilAsserted(() -> assertSucceeds(asked.run("doctor")));
             workload.awaitProcessed();
             Workload.Groups migrated = workload.groups();

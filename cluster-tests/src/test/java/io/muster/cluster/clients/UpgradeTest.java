@@ -82,6 +82,7 @@ class UpgradeTest {
             List<Integer> epochs = awaitStableEpochs(muster);
             MusterNode first = muster.nodes().get(0);
             int oldLevel = levelsOf(first).get(0);
+            muster.awaitSpreadLeaders();
             KeptGroups.configure(muster.bootstrap(), NAMES);
             String asOperator = " " + String.join(" ", first.adminOptions());
             KeptGroups before = KeptGroups.read(muster.bootstrap(), words -> previous.muster(words + asOperator));

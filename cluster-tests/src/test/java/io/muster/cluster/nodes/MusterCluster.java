@@ -201,6 +201,20 @@ public final class MusterCluster implements AutoCloseable {
                 .get(0);
     }
 
+    /** Waits until node n leads shard n. A cluster with a shard per node hands over leaderships until then, and commands can fail meanwhile. */
+    public void awaitSpreadLeaders() {
+        Awaitility.await("a shard for each node")
+                .atMost(EQUAL_LIMIT)
+                .ignoreException(StatusRuntimeException.class)
+                .until(() -> nodes.stream().allMatch(node -> leaderIdsAt(node).equals(ids(nodes))));
+    }
+
+    private static List<String> leaderIdsAt(MusterNode node) {
+        return node.admin().nodeStatus(NodeStatusRequest.getDefaultInstance()).getShardsList().stream()
+                .map(ShardState::getLeaderId)
+                .toList();
+    }
+
     /** All nodes but this one. */
     public List<MusterNode> others(MusterNode node) {
         return nodes.stream().filter(each -> each != node).toList();
