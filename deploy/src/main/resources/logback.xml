@@ -15,6 +15,8 @@
   <logger name="org.apache.kafka.clients.NetworkClient" level="${muster.loglevel.brokers:-OFF}"/>
   <!-- It logs the path of a missing key store, which may be the key itself if ${file:PATH} was written there. Muster reports the fault. -->
   <logger name="org.apache.kafka.common.security.ssl.DefaultSslEngineFactory" level="OFF"/>
+  <!-- It warns of each offset whose transaction is still open. check-broker asks again, and reports what fails. -->
+  <logger name="org.apache.kafka.clients.admin.internals.ListConsumerGroupOffsetsHandler" level="ERROR"/>
   <logger name="io.grpc" level="WARN"/>
   <logger name="io.netty" level="WARN"/>
   <logger name="io.muster.gateway.netty.ConnectionLog" level="${muster.loglevel.connections:-INHERITED}"/>
