@@ -13,7 +13,6 @@ import io.muster.cluster.nodes.MusterNode;
 import java.time.Duration;
 import java.util.List;
 import java.util.Map;
-import java.util.Set;
 import java.util.concurrent.ExecutionException;
 import org.apache.kafka.clients.admin.Admin;
 import org.apache.kafka.clients.admin.TransactionDescription;
@@ -84,8 +83,11 @@ class PausedGatewayTest {
                     .hasRootCauseMessage("Connection reset");
             producer.abortTransaction();
             assertThat(Copier.output(brokers, NAME)).containsOnlyKeys("committed");
-            assertThat(consumer.committed(Set.of(PARTITION)).get(PARTITION).offset())
-                    .isEqualTo(200);
+            // The consumer's committed() may give the answer to a fetch that its last poll left open.
+            assertThat(admin.listConsumerGroupOffsets(NAME)
+                            .partitionsToOffsetAndMetadata()
+                            .get())
+                    .containsEntry(PARTITION, new OffsetAndMetadata(200));
             assertServed(idle);
         }
     }
