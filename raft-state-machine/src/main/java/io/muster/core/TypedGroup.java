@@ -32,6 +32,14 @@ public interface TypedGroup {
         return 0;
     }
 
+    default boolean hasModernMembers() {
+        return members().size() > classicMembers();
+    }
+
+    default boolean hasOnlyClassicMembers() {
+        return !isEmpty() && !hasModernMembers();
+    }
+
     /** Only members of Streams groups do, from Kafka Streams 4.4. */
     default boolean reportsTaskOffsets(String memberId) {
         return false;

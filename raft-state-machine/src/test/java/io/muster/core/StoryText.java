@@ -89,6 +89,9 @@ public final class StoryText {
                             .map(key -> key.memberId() + key.instanceId())
                             .toList();
         }
+        if (effect instanceof Effect.ClaimUpstream claim && claim.operation() instanceof ClaimOperation.Hurry) {
+            return "Hurry";
+        }
         return effect instanceof Effect.ClaimUpstream claim
                 ? claim.operation().getClass().getSimpleName()
                 : effect.getClass().getSimpleName();

@@ -52,7 +52,7 @@ public final class ClaimLogic implements ClaimRules {
                 && !Upgrade.isUnderWay(draft)
                 && !(arrival.command() instanceof ClassicCommand);
         if (occupied && arrival.command() instanceof ConsumerHeartbeat join && Upgrade.isPossible(draft)) {
-            Upgrade.begin(draft, join);
+            Progress.start(draft, Upgrade.begin(join));
         } else if (occupied) {
             draft.refuse(index, GroupError.GROUP_ID_NOT_FOUND, ClaimMessages.elsewhere(draft, arrival.command()));
             return false;
@@ -199,7 +199,7 @@ public final class ClaimLogic implements ClaimRules {
 
     private static void startWanted(GroupDraft draft) {
         if (Upgrade.isUnderWay(draft)) {
-            Upgrade.goOn(draft);
+            Upgrade.nextOperation(draft).ifPresent(next -> Progress.start(draft, next));
             return;
         }
         Wanted wanted = Progress.of(draft).wanted();

@@ -8,6 +8,7 @@ import io.muster.core.CommonRecord;
 import io.muster.core.GroupDraft;
 import io.muster.core.InternalCommand;
 import io.muster.core.LeaderMemory.ClaimProgress.Wanted;
+import io.muster.core.LeaderMemory.ClaimTrouble;
 import io.muster.core.LeaderMemory.FirstJoin.Stage;
 import java.util.Optional;
 
@@ -81,13 +82,13 @@ final class ClaimReports {
         ListedPartitions.onEnded(draft, report.operation(), outcome);
         if (outcome instanceof ClaimOutcome.Joined joined) {
             held(draft, joined.identity(), joined.sessionTimeoutMillis());
-            Upgrade.claimed(draft);
+            Upgrade.onClaimed(draft);
         } else if (outcome instanceof ClaimOutcome.Observed seen
                 && report.operation() instanceof ClaimOperation.AskGateways asked) {
-            Upgrade.observed(draft, asked, seen.group());
+            Upgrade.onObserved(draft, asked, seen.group()).ifPresent(next -> Progress.start(draft, next));
         } else if (outcome instanceof ClaimOutcome.Convertible found
                 && report.operation() instanceof ClaimOperation.ReadMembers read) {
-            Upgrade.read(draft, read.asked(), found.group());
+            onRead(draft, Upgrade.onRead(draft, read.asked(), found.group()));
         } else if (outcome instanceof ClaimOutcome.Fenced fenced) {
             held(draft, fenced.identity(), sessionTimeoutMillis(draft, report.operation()));
         } else if (outcome instanceof ClaimOutcome.HeartbeatOk) {
@@ -109,6 +110,24 @@ final class ClaimReports {
         } else if (!(outcome instanceof ClaimOutcome.Present)) {
             throw new IllegalStateException("unknown claim outcome: " + outcome);
         }
+    }
+
+    private static void onRead(GroupDraft draft, Upgrade.Reading reading) {
+        if (reading == Upgrade.Reading.STORED) {
+            Progress.succeeded(draft);
+        } else if (reading == Upgrade.Reading.TOPICS_CHANGED) {
+            onReadFailed(draft, "the members have changed their topics");
+        }
+    }
+
+    /** The next try begins with a join, because the classic members may have left. */
+    private static void onReadFailed(GroupDraft draft, String detail) {
+        Upgrade.giveUpUnlessStored(draft, detail);
+        Progress.change(
+                draft,
+                progress -> progress.withTrouble(
+                        ClaimTrouble.NONE.withFailures(progress.trouble().failures(), detail)));
+        Progress.failed(draft, detail);
     }
 
     private static void locked(GroupDraft draft) {
@@ -224,7 +243,7 @@ final class ClaimReports {
             return;
         }
         if (operation instanceof ClaimOperation.AskGateways || operation instanceof ClaimOperation.ReadMembers) {
-            Upgrade.failed(draft, detail);
+            onReadFailed(draft, detail);
             return;
         }
         Progress.failed(draft, detail);

@@ -18,7 +18,6 @@ import io.muster.core.GroupMember;
 import io.muster.core.HistoryEntry;
 import io.muster.core.HistoryMessages;
 import io.muster.core.KnownTopics;
-import io.muster.core.LeaderMemory.ClaimTrouble;
 import io.muster.core.Migration;
 import io.muster.core.Migration.Stage;
 import io.muster.core.ObservedGroup;
@@ -43,69 +42,74 @@ final class Upgrade {
     /** Whether a consumer that found the group occupied upstream may try to convert it. */
     static boolean isPossible(GroupDraft draft) {
         return !draft.group().exists()
-                && Progress.of(draft).trouble().occupants().equals(Optional.of(Occupants.CLASSIC_CONSUMERS))
+                && draft.memory().claim().trouble().occupants().equals(Optional.of(Occupants.CLASSIC_CONSUMERS))
                 && draft.context().featureLevel() >= FeatureLevel.CLASSIC_MEMBERS
                 && GroupConfigs.migrationPolicy(draft.group(), draft.context().config())
                         .allowsUpgrade();
     }
 
-    static void begin(GroupDraft draft, ConsumerHeartbeat join) {
+    /** The first operation of an upgrade that this join causes. */
+    static ClaimOperation begin(ConsumerHeartbeat join) {
         ClientInfo client = join.client();
         String cause = "client " + client.clientId() + " at " + client.clientHost();
-        Progress.start(draft, new ClaimOperation.AskGateways(cause, false));
+        return new ClaimOperation.AskGateways(cause, false);
     }
 
     static boolean isUnderWay(GroupDraft draft) {
         return migration(draft).isAt(Stage.INTERCEPTING) || migration(draft).isAt(Stage.TAKING_OVER);
     }
 
-    /** Starts the operation that the stored stage needs. */
-    static void goOn(GroupDraft draft) {
+    /** The operation that the stored stage needs; empty while its topics are being looked up. */
+    static Optional<ClaimOperation> nextOperation(GroupDraft draft) {
         Migration migration = migration(draft);
         if (migration.isAt(Stage.TAKING_OVER)) {
             int sessionTimeoutMillis = draft.context().config().retention().claimSessionTimeoutMillis();
             List<String> protocols = ClassicMembers.of(draft.group().typed()).protocols();
-            Progress.start(draft, new ClaimOperation.TakeOver(sessionTimeoutMillis, classicMembers(draft), protocols));
-        } else if (KnownTopics.of(draft).unknownAmong(migration.topics()).isEmpty()) {
-            Progress.start(draft, new ClaimOperation.AskGateways("", true));
+            return Optional.of(new ClaimOperation.TakeOver(sessionTimeoutMillis, classicMembers(draft), protocols));
         }
+        return KnownTopics.of(draft).unknownAmong(migration.topics()).isEmpty()
+                ? Optional.of(new ClaimOperation.AskGateways("", true))
+                : Optional.empty();
     }
 
-    static void observed(GroupDraft draft, ClaimOperation.AskGateways asked, ObservedGroup seen) {
-        if (isDue(draft, asked)) {
-            int maxSize = draft.context().config().consumer().maxSize();
-            Progress.start(draft, new ClaimOperation.ReadMembers(asked, seen, maxSize));
-        }
+    /** The operation that follows the gateways' answer; empty if the upgrade was given up meanwhile. */
+    static Optional<ClaimOperation> onObserved(GroupDraft draft, ClaimOperation.AskGateways asked, ObservedGroup seen) {
+        int maxSize = draft.context().config().consumer().maxSize();
+        return isDue(draft, asked)
+                ? Optional.of(new ClaimOperation.ReadMembers(asked, seen, maxSize))
+                : Optional.empty();
     }
 
-    static void read(GroupDraft draft, ClaimOperation.AskGateways asked, ClassicGroup group) {
+    /** What became of a reading of the classic group. */
+    enum Reading {
+        /** The upgrade was given up meanwhile. */
+        OBSOLETE,
+        /** It was the first reading, and the interception begins. */
+        INTERCEPTING,
+        /** It was the second reading, and the members are stored. */
+        STORED,
+        /** The members have subscribed to other topics since the first reading. */
+        TOPICS_CHANGED
+    }
+
+    static Reading onRead(GroupDraft draft, ClaimOperation.AskGateways asked, ClassicGroup group) {
         if (!isDue(draft, asked)) {
-            return;
+            return Reading.OBSOLETE;
         }
         if (!asked.intercepts()) {
             intercept(draft, asked.cause(), group);
-        } else if (KnownTopics.of(draft).unknownAmong(group.topics()).isEmpty()) {
-            // The only member that the gateways have seen in the newest generation may have left since the first
-            // reading.
-            int generation = Math.max(group.generation(), migration(draft).generation());
-            ConvertedMembers.store(draft, new ClassicGroup(generation, group.rebalancing(), group.members()));
-            int lastGeneration = generation + (group.rebalancing() ? 1 : 0);
-            draft.emit(new MigrationSet(
-                    new Migration(Stage.TAKING_OVER, migration(draft).sinceMillis(), lastGeneration, List.of())));
-            Progress.succeeded(draft);
-        } else {
-            failed(draft, "the members have changed their topics");
+            return Reading.INTERCEPTING;
         }
-    }
-
-    /** A reading has failed. The next try begins with a join, because the members may have left. */
-    static void failed(GroupDraft draft, String detail) {
-        giveUpUnlessStored(draft, detail);
-        Progress.change(
-                draft,
-                progress -> progress.withTrouble(
-                        ClaimTrouble.NONE.withFailures(progress.trouble().failures(), detail)));
-        Progress.failed(draft, detail);
+        if (!KnownTopics.of(draft).unknownAmong(group.topics()).isEmpty()) {
+            return Reading.TOPICS_CHANGED;
+        }
+        // The only member that the gateways have seen in the newest generation may have left since the first reading.
+        int generation = Math.max(group.generation(), migration(draft).generation());
+        ConvertedMembers.store(draft, new ClassicGroup(generation, group.rebalancing(), group.members()));
+        int lastGeneration = generation + (group.rebalancing() ? 1 : 0);
+        draft.emit(new MigrationSet(
+                new Migration(Stage.TAKING_OVER, migration(draft).sinceMillis(), lastGeneration, List.of())));
+        return Reading.STORED;
     }
 
     /** Leaves the group to the brokers if nothing has changed there yet. */
@@ -131,7 +135,7 @@ final class Upgrade {
         return joined.identity().generation() > migration(draft).generation() + OWN_GENERATIONS;
     }
 
-    static void claimed(GroupDraft draft) {
+    static void onClaimed(GroupDraft draft) {
         Migration migration = migration(draft);
         if (migration.isAt(Stage.TAKING_OVER)) {
             long nowMillis = draft.clock().wallMillis();

@@ -93,14 +93,6 @@ record ConsumerGroup(GroupSet status, ConsumerMembers members, Migration migrati
         return members.classic().members();
     }
 
-    boolean hasModernMembers() {
-        return members.size() > classicMembers();
-    }
-
-    boolean hasOnlyClassicMembers() {
-        return !isEmpty() && !hasModernMembers();
-    }
-
     ConsumerGroup withMigration(Migration next) {
         return new ConsumerGroup(status, members, next);
     }

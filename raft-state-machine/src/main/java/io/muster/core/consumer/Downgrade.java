@@ -7,6 +7,7 @@ import io.muster.core.GroupDraft;
 import io.muster.core.HistoryEntry;
 import io.muster.core.HistoryMessages;
 import io.muster.core.Migration;
+import io.muster.core.TypedGroup;
 import java.util.List;
 
 /**
@@ -21,7 +22,7 @@ final class Downgrade {
 
     /** Begins the downgrade if only classic members are left, the group is not frozen, and the policy allows it. */
     static void beginIfDue(GroupDraft draft) {
-        ConsumerGroup group = ConsumerGroup.of(draft);
+        TypedGroup group = draft.group().typed();
         if (!group.hasOnlyClassicMembers()
                 || group.migration().isUnderWay()
                 || draft.group().freeze().isFrozen()
@@ -29,7 +30,7 @@ final class Downgrade {
                         .allowsDowngrade()) {
             return;
         }
-        if (ConsumerGroup.of(draft.before()).hasModernMembers()) {
+        if (draft.before().typed().hasModernMembers()) {
             begin(draft, "the last member of the consumer protocol is gone");
         } else if (draft.clock().hasPassedSince(group.migration().sinceMillis(), FIRST_MEMBER_MILLIS)) {
             begin(draft, "no member uses the consumer protocol");
@@ -38,7 +39,7 @@ final class Downgrade {
 
     /** Begins the downgrade for an operator, whatever the policy; returns whether one is under way now. */
     static boolean onRequest(GroupDraft draft) {
-        ConsumerGroup group = ConsumerGroup.of(draft);
+        TypedGroup group = draft.group().typed();
         if (group.hasOnlyClassicMembers() && !group.migration().isUnderWay()) {
             begin(draft, "released by an operator");
         }
@@ -46,11 +47,11 @@ final class Downgrade {
     }
 
     static boolean isUnderWay(GroupDraft draft) {
-        return ConsumerGroup.of(draft).migration().isAt(Migration.Stage.HANDING_BACK);
+        return draft.group().typed().migration().isAt(Migration.Stage.HANDING_BACK);
     }
 
     private static void begin(GroupDraft draft, String why) {
-        ClassicMembers members = ClassicMembers.of(ConsumerGroup.of(draft));
+        ClassicMembers members = ClassicMembers.of(draft.group().typed());
         draft.emit(new MigrationSet(
                 new Migration(Migration.Stage.HANDING_BACK, draft.clock().wallMillis(), 0, List.of(), members)));
         draft.history(
