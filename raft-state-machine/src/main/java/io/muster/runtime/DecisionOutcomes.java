@@ -58,8 +58,7 @@ final class DecisionOutcomes implements Proposals.Steps {
         parts.counters().applied(mailbox.group(), decision);
         mailbox.applied(decision, proposed.batch().tokenAfter(entry));
         parts.reader().directory().note(mailbox.group());
-        applyTimers(mailbox, decision);
-        parts.timers().noteHeartbeats(proposed.replies());
+        applyTimers(mailbox, proposed.replies());
         parts.mailboxes().watchers().changed(mailbox.groupId());
         owned.changed(entry.term(), mailbox.groupId(), existed, mailbox.group().exists());
         decisionLog.applied(decision);
@@ -69,14 +68,17 @@ final class DecisionOutcomes implements Proposals.Steps {
         }
     }
 
-    /** Applies a decision's timer changes, and drops earlier firings of those timers. */
-    void applyTimers(GroupMailbox mailbox, Decision decision) {
-        parts.timers().apply(mailbox.groupId(), decision.timers());
-        for (TimerChange change : decision.timers()) {
+    /** Applies a decision's timer changes, drops earlier firings of those timers, and records the heartbeats that it accepted. */
+    void applyTimers(GroupMailbox mailbox, PendingReplies replies) {
+        List<TimerChange> changes = replies.decision().timers();
+        parts.timers().apply(mailbox.groupId(), changes);
+        for (TimerChange change : changes) {
             if (!(change instanceof TimerChange.ArmUnlessArmed)) {
                 mailbox.withdraw(change.key());
             }
         }
+        replies.forEachAcceptedHeartbeat(
+                (memberId, atMillis) -> parts.timers().recordHeartbeat(mailbox.groupId(), memberId, atMillis));
     }
 
     /** Sends a decision's replies and starts its effects. Any thread. */

@@ -99,7 +99,7 @@ final class DecisionRounds {
         parts.inbox().threadWatch().beginStep(mailbox.groupId());
         List<PendingCommand> commands = List.of();
         try {
-            budget.load(mailbox, decider);
+            budget.load(mailbox, decider::load);
             commands = mailbox.take();
             if (mailbox.hasMore()) {
                 parts.mailboxes().touch(mailbox);
@@ -144,8 +144,7 @@ final class DecisionRounds {
         }
         parts.mailboxes().watchers().decided(mailbox, decision);
         mailbox.remember(decision.memory());
-        outcomes.applyTimers(mailbox, decision);
-        parts.timers().noteHeartbeats(replies);
+        outcomes.applyTimers(mailbox, replies);
         keepAlives.remember(mailbox, replies);
         settle(mailbox);
         if (replies.areUnread()) {
@@ -163,7 +162,7 @@ final class DecisionRounds {
     /** Updates the group's topic interest and the deadline of its waiting commands, and drops a mailbox that is not needed. */
     private void settle(GroupMailbox mailbox) {
         parts.topics().noteInterest(mailbox);
-        parts.timers().followPatience(mailbox);
+        parts.timers().followPatience(mailbox.groupId(), mailbox.firstPatienceEnd());
         if (mailbox.isIdleAndAbsent()) {
             parts.mailboxes().remove(mailbox);
             parts.timers().cancelAll(mailbox.groupId());

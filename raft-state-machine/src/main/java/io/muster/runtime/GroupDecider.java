@@ -44,7 +44,13 @@ final class GroupDecider {
         if (mailbox.isLoaded()) {
             return;
         }
-        parts.reader().load(mailbox);
+        AppliedGroups.StoredGroup stored = parts.ports().groups().load(mailbox.groupId());
+        mailbox.load(
+                parts.reader().fold(mailbox.groupId(), stored.records()),
+                stored.token(),
+                parts.reader().leadsSinceMillis(),
+                parts.ports().clock().monotonicMillis());
+        parts.reader().directory().note(mailbox.group());
         if (parts.timers().isArmed(mailbox.groupId(), TimerKey.RELEASE)) {
             // The timer outlived an eviction. Arming it again would let every reader postpone the group's end.
             mailbox.remember(mailbox.memory().withClaim(mailbox.memory().claim().withReleaseArmed(true)));

@@ -43,7 +43,7 @@ final class GroupMailbox {
     private LeaderMemory memory = LeaderMemory.UNKNOWN;
 
     /** By member id; null if the group has changed since the last one. */
-    private @Nullable Map<String, KeepAlives.Last> keepAlives;
+    private @Nullable Map<String, CachedKeepAlive> keepAlives;
 
     /** Whether the last decision covered part of a split batch, without the waiting commands. */
     private boolean waitingLeftOut;
@@ -158,7 +158,7 @@ final class GroupMailbox {
     }
 
     /** Keeps a member's last keep-alive until the group changes. */
-    void keep(KeepAlives.Last last) {
+    void keep(CachedKeepAlive last) {
         if (keepAlives == null) {
             keepAlives = new HashMap<>(4);
         }
@@ -176,7 +176,8 @@ final class GroupMailbox {
     }
 
     /** The member's last keep-alive; null if the group has changed since, or if an earlier command is still unanswered. */
-    KeepAlives.@Nullable Last lastKeepAlive(String memberId) {
+    @Nullable
+    CachedKeepAlive lastKeepAlive(String memberId) {
         return keepAlives == null || inFlight || hasMore() || hasWaiting() ? null : keepAlives.get(memberId);
     }
 

@@ -11,13 +11,4 @@ import java.util.Map;
  * @param lastHeartbeatMillis by member id, for the members that this leader has heard
  */
 public record GroupObservation(
-        Response inspection, ClaimStatus claim, Map<String, Long> lastHeartbeatMillis, long atMillis) {
-    /** On the shard's thread. */
-    static GroupObservation of(String groupId, Response inspection, ShardParts parts) {
-        return new GroupObservation(
-                inspection,
-                parts.mailboxes().find(groupId).map(GroupMailbox::claimStatus).orElse(ClaimStatus.NONE),
-                parts.timers().lastHeartbeats(groupId),
-                parts.ports().clock().wallMillis());
-    }
-}
+        Response inspection, ClaimStatus claim, Map<String, Long> lastHeartbeatMillis, long atMillis) {}

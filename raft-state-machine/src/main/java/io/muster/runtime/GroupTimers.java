@@ -1,15 +1,9 @@
 package io.muster.runtime;
 
-import io.muster.core.ClassicCommand;
-import io.muster.core.Decision;
-import io.muster.core.GroupError;
-import io.muster.core.MemberHeartbeat;
-import io.muster.core.Response;
 import io.muster.core.TimerChange;
 import io.muster.core.TimerKey;
 import java.util.List;
 import java.util.Map;
-import java.util.Optional;
 import java.util.function.Predicate;
 
 /**
@@ -79,13 +73,13 @@ final class GroupTimers {
         }
     }
 
-    /** Arms a timer for the earliest deadline of the group's waiting commands. */
-    void followPatience(GroupMailbox mailbox) {
-        TimerId patience = TimerId.patience(mailbox.groupId());
-        timers.cancel(patience);
-        if (mailbox.hasWaiting()) {
+    /** Arms a timer for the earliest deadline of the group's waiting commands; {@link Long#MAX_VALUE} if none waits. */
+    void followPatience(String groupId, long deadlineMillis) {
+        TimerId id = TimerId.patience(groupId);
+        timers.cancel(id);
+        if (deadlineMillis != Long.MAX_VALUE) {
             long now = clock.monotonicMillis();
-            timers.arm(patience, now, Math.max(0, mailbox.firstPatienceEnd() - now), 0);
+            timers.arm(id, now, Math.max(0, deadlineMillis - now), 0);
         }
     }
 
@@ -95,25 +89,10 @@ final class GroupTimers {
                 .orElseThrow();
     }
 
-    /** Notes the heartbeats that a decision accepted, once its timers are applied. */
-    void noteHeartbeats(PendingReplies replies) {
-        for (Decision.Reply reply : replies.decision().replies()) {
-            PendingCommand pending = replies.commands().get(reply.arrival());
-            heardMember(pending, reply.response())
-                    .flatMap(memberId -> timers.find(
-                            new TimerId(pending.command().groupId(), new TimerKey(TimerKey.Kind.SESSION, memberId))))
-                    .ifPresent(session -> session.heard(pending.arrivedAtMillis()));
-        }
-    }
-
-    private static Optional<String> heardMember(PendingCommand pending, Response response) {
-        if (response instanceof Response.Refused refused && refused.error() != GroupError.REBALANCE_IN_PROGRESS) {
-            return Optional.empty();
-        }
-        if (pending.command() instanceof MemberHeartbeat heartbeat) {
-            return Optional.of(heartbeat.memberId().isEmpty() ? pending.freshId() : heartbeat.memberId());
-        }
-        return pending.command() instanceof ClassicCommand classic ? Optional.of(classic.memberId()) : Optional.empty();
+    /** Records an accepted heartbeat, if its member has a session. */
+    void recordHeartbeat(String groupId, String memberId, long atMillis) {
+        timers.find(new TimerId(groupId, new TimerKey(TimerKey.Kind.SESSION, memberId)))
+                .ifPresent(session -> session.heard(atMillis));
     }
 
     /** By member id, in milliseconds since 1970. */

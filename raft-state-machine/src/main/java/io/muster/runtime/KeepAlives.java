@@ -14,15 +14,6 @@ import java.util.function.LongSupplier;
  * Confined to the shard's thread.
  */
 final class KeepAlives {
-    /** A member's last keep-alive, and the reply that the core allowed to be reused. */
-    record Last(MemberHeartbeat heartbeat, Decision.Reply reply, ShardTimers.Armed session, long shardVersion) {
-        /** The first keep-alive on another connection needs a decision, because it supersedes the member's older connections. */
-        boolean isRepeatedBy(MemberHeartbeat next) {
-            Connection connection = heartbeat.connection();
-            return connection.id().equals(next.connection().id()) && heartbeat.equals(next.on(connection));
-        }
-    }
-
     /** A response that waits for the confirmation of the leadership. */
     private record Unconfirmed(PendingCommand command, Response response) {}
 
@@ -51,14 +42,14 @@ final class KeepAlives {
                 MemberHeartbeat kept = heartbeat
                         .withSender(heartbeat.sender().sharingWith(mailbox.group()))
                         .on(Connection.justOpened(heartbeat.connection().id()));
-                mailbox.keep(new Last(kept, reply, session, shardVersion.getAsLong()));
+                mailbox.keep(new CachedKeepAlive(kept, reply, session, shardVersion.getAsLong()));
             }
         }
     }
 
     /** Renews the sender's session and queues its last response for {@link #release}; false if the command needs a decision. */
     boolean answer(GroupMailbox mailbox, PendingCommand pending) {
-        Last last = pending.command() instanceof MemberHeartbeat heartbeat
+        CachedKeepAlive last = pending.command() instanceof MemberHeartbeat heartbeat
                 ? mailbox.lastKeepAlive(heartbeat.memberId())
                 : null;
         if (last == null

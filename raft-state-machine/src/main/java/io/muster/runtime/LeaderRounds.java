@@ -34,14 +34,15 @@ final class LeaderRounds {
     record Visits(UnaryOperator<SortedSet<String>> begin, Consumer<String> visit, Consumer<InternalCommand> deliver) {}
 
     private final CoordinatorConfig config;
-    private final GroupReader reader;
+    private final StoredGroupReader reader;
     private final ShardPorts ports;
     private final Executor shardThread;
     private final Visits visits;
     private long term;
 
     /** @param shardThread runs what comes back from other threads */
-    LeaderRounds(CoordinatorConfig config, GroupReader reader, ShardPorts ports, Executor shardThread, Visits visits) {
+    LeaderRounds(
+            CoordinatorConfig config, StoredGroupReader reader, ShardPorts ports, Executor shardThread, Visits visits) {
         this.config = config;
         this.reader = reader;
         this.ports = ports;
@@ -115,7 +116,7 @@ final class LeaderRounds {
                 () -> shardThread.execute(() -> later(RETRY_MILLIS, () -> sweep(ofTerm))));
     }
 
-    private void clear(long ofTerm, GroupReader.Remnants remnants) {
+    private void clear(long ofTerm, StoredGroupReader.Remnants remnants) {
         if (!isIn(ofTerm)) {
             return;
         }

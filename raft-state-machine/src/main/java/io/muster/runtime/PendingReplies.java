@@ -1,14 +1,17 @@
 package io.muster.runtime;
 
+import io.muster.core.ClassicCommand;
 import io.muster.core.Decision;
 import io.muster.core.Effect;
 import io.muster.core.GroupError;
+import io.muster.core.MemberHeartbeat;
 import io.muster.core.Response;
 import java.util.ArrayList;
 import java.util.HashSet;
 import java.util.List;
 import java.util.Set;
 import java.util.function.Consumer;
+import java.util.function.ObjLongConsumer;
 
 /**
  * The replies and effects of one decision, held back until its records are applied or, if it has none, until the leadership is
@@ -48,6 +51,24 @@ record PendingReplies(Decision decision, List<PendingCommand> commands) {
     /** Whether the decision has no effects and no reply that anyone reads. */
     boolean areUnread() {
         return decision.effects().isEmpty() && open().stream().noneMatch(PendingCommand::isAnswerRead);
+    }
+
+    /** Visits the member id and the time of arrival of each heartbeat that the decision accepted. */
+    void forEachAcceptedHeartbeat(ObjLongConsumer<String> visitor) {
+        for (Decision.Reply reply : decision.replies()) {
+            if (reply.response() instanceof Response.Refused refused
+                    && refused.error() != GroupError.REBALANCE_IN_PROGRESS) {
+                continue;
+            }
+            PendingCommand pending = commands.get(reply.arrival());
+            if (pending.command() instanceof MemberHeartbeat heartbeat) {
+                visitor.accept(
+                        heartbeat.memberId().isEmpty() ? pending.freshId() : heartbeat.memberId(),
+                        pending.arrivedAtMillis());
+            } else if (pending.command() instanceof ClassicCommand classic) {
+                visitor.accept(classic.memberId(), pending.arrivedAtMillis());
+            }
+        }
     }
 
     String groupId() {

@@ -1,6 +1,7 @@
 package io.muster.runtime;
 
 import io.muster.core.ClaimLineage;
+import io.muster.core.ClaimStatus;
 import io.muster.core.Command;
 import io.muster.core.CoordinatorConfig;
 import io.muster.core.FeatureLevel;
@@ -181,8 +182,14 @@ public final class ShardLeader implements LeadershipListener, GroupQueries {
     public CompletableFuture<GroupObservation> observe(String groupId) {
         return submit(new GroupCommand.Inspect(groupId))
                 .thenApplyAsync(
-                        inspection -> GroupObservation.of(
-                                groupId, begun ? inspection : PendingReplies.OUTCOME_UNKNOWN, parts),
+                        inspection -> new GroupObservation(
+                                begun ? inspection : PendingReplies.OUTCOME_UNKNOWN,
+                                parts.mailboxes()
+                                        .find(groupId)
+                                        .map(GroupMailbox::claimStatus)
+                                        .orElse(ClaimStatus.NONE),
+                                parts.timers().lastHeartbeats(groupId),
+                                ports.clock().wallMillis()),
                         this::enqueue);
     }
 

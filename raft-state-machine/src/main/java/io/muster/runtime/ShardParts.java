@@ -8,7 +8,7 @@ import java.util.concurrent.CompletableFuture;
 record ShardParts(
         ShardPorts ports,
         ShardInbox inbox,
-        GroupReader reader,
+        StoredGroupReader reader,
         GroupMailboxes mailboxes,
         GroupTimers timers,
         ShardTopics topics,
@@ -22,7 +22,7 @@ record ShardParts(
         return new ShardParts(
                 ports,
                 inbox,
-                new GroupReader(shard, engine, ports),
+                new StoredGroupReader(shard, engine, ports),
                 new GroupMailboxes(),
                 new GroupTimers(ports.clock(), ports.timers(), inbox::wakeUp),
                 new ShardTopics(shard, ports.upstream().topics()),

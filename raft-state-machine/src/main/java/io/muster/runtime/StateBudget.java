@@ -21,6 +21,7 @@ import java.util.IdentityHashMap;
 import java.util.List;
 import java.util.concurrent.atomic.LongAdder;
 import java.util.function.BiFunction;
+import java.util.function.Consumer;
 import org.slf4j.Logger;
 import org.slf4j.LoggerFactory;
 
@@ -101,9 +102,9 @@ public final class StateBudget {
     }
 
     /** Loads the group if it is not in memory, and charges it as it is applied. */
-    void load(GroupMailbox mailbox, GroupDecider decider) {
+    void load(GroupMailbox mailbox, Consumer<GroupMailbox> loader) {
         accounts.visited(mailbox.groupId());
-        decider.load(mailbox);
+        loader.accept(mailbox);
         charge(mailbox.group(), mailbox.weight());
     }
 

@@ -17,12 +17,12 @@ final class StoreScale {
     private static final long REST_MILLIS = 300_000;
 
     private final int shard;
-    private final GroupReader reader;
+    private final StoredGroupReader reader;
     private final ShardPorts ports;
     private final Executor shardThread;
     private long nextMillis = Long.MIN_VALUE;
 
-    StoreScale(int shard, GroupReader reader, ShardPorts ports, Executor shardThread) {
+    StoreScale(int shard, StoredGroupReader reader, ShardPorts ports, Executor shardThread) {
         this.shard = shard;
         this.reader = reader;
         this.ports = ports;

@@ -61,7 +61,7 @@ public final class ClusterCoordinator implements Coordinator, AutoCloseable {
     private final Optional<LocalSession> local;
     private final NodeLinks links;
     private final KnownNodes nodes;
-    private volatile List<String> troubles = List.of();
+    private volatile List<String> warnings = List.of();
 
     /**
      * Begins to connect to all nodes and returns at once.
@@ -223,7 +223,7 @@ public final class ClusterCoordinator implements Coordinator, AutoCloseable {
 
     @Override
     public void troubles(List<String> lines) {
-        troubles = List.copyOf(lines);
+        warnings = List.copyOf(lines);
         sessions().forEach(session -> session.troubles(lines));
     }
 
@@ -329,7 +329,7 @@ public final class ClusterCoordinator implements Coordinator, AutoCloseable {
         @Override
         public void opened(NodeSession session, int shards, int maxInFlight) {
             routing.opened(session, shards, maxInFlight);
-            session.troubles(troubles);
+            session.troubles(warnings);
             presences.opened(session);
             refusals.opened(session, System.currentTimeMillis());
         }

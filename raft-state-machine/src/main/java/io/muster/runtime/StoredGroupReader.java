@@ -11,8 +11,8 @@ import org.slf4j.Logger;
 import org.slf4j.LoggerFactory;
 
 /** Reads applied groups. Full scans run in the background, so they do not delay heartbeats. */
-final class GroupReader {
-    private static final Logger LOG = LoggerFactory.getLogger(GroupReader.class);
+final class StoredGroupReader {
+    private static final Logger LOG = LoggerFactory.getLogger(StoredGroupReader.class);
 
     private final int shard;
     private final GroupEngine engine;
@@ -22,7 +22,7 @@ final class GroupReader {
     private volatile GroupDirectory directory;
     private long leadsSinceMillis;
 
-    GroupReader(int shard, GroupEngine engine, ShardPorts ports) {
+    StoredGroupReader(int shard, GroupEngine engine, ShardPorts ports) {
         this.shard = shard;
         this.engine = engine;
         this.groups = ports.groups();
@@ -46,12 +46,8 @@ final class GroupReader {
         return directory;
     }
 
-    /** Loads a group into its mailbox. */
-    void load(GroupMailbox mailbox) {
-        AppliedGroups.StoredGroup stored = groups.load(mailbox.groupId());
-        mailbox.load(
-                fold(mailbox.groupId(), stored.records()), stored.token(), leadsSinceMillis, clock.monotonicMillis());
-        directory.note(mailbox.group());
+    long leadsSinceMillis() {
+        return leadsSinceMillis;
     }
 
     /** Reads a group from the store. */
@@ -59,7 +55,7 @@ final class GroupReader {
         return fold(groupId, groups.load(groupId).records());
     }
 
-    private Group fold(String groupId, List<GroupRecord> records) {
+    Group fold(String groupId, List<GroupRecord> records) {
         Group group = Group.absent(groupId);
         for (GroupRecord record : records) {
             group = engine.evolve(group, record);
