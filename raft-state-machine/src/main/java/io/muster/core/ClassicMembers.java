@@ -16,15 +16,4 @@ public record ClassicMembers(int count, List<String> protocols) {
     public ClassicMembers {
         protocols = List.copyOf(protocols);
     }
-
-    /** The classic members of this group. */
-    public static ClassicMembers of(TypedGroup group) {
-        for (GroupMember member : group.members().all()) {
-            ClassicProfile classic = member.profile().classic();
-            if (classic != null) {
-                return new ClassicMembers(group.classicMembers(), classic.protocols());
-            }
-        }
-        return NONE;
-    }
 }

@@ -4,7 +4,6 @@ import io.muster.core.ClaimOperation;
 import io.muster.core.ClaimOutcome;
 import io.muster.core.ClaimOutcome.Occupants;
 import io.muster.core.ClassicGroup;
-import io.muster.core.ClassicMembers;
 import io.muster.core.ClientInfo;
 import io.muster.core.ConsumerGroupRecord.GroupSet;
 import io.muster.core.ConsumerGroupRecord.MigrationSet;
@@ -22,6 +21,7 @@ import io.muster.core.Migration;
 import io.muster.core.Migration.Stage;
 import io.muster.core.ObservedGroup;
 import io.muster.core.TypedGroup;
+import io.muster.core.consumer.Downgrade;
 import java.util.List;
 import java.util.Optional;
 
@@ -64,7 +64,7 @@ final class Upgrade {
         Migration migration = migration(draft);
         if (migration.isAt(Stage.TAKING_OVER)) {
             int sessionTimeoutMillis = draft.context().config().retention().claimSessionTimeoutMillis();
-            List<String> protocols = ClassicMembers.of(draft.group().typed()).protocols();
+            List<String> protocols = Downgrade.classicMembers(draft).protocols();
             return Optional.of(new ClaimOperation.TakeOver(sessionTimeoutMillis, classicMembers(draft), protocols));
         }
         return KnownTopics.of(draft).unknownAmong(migration.topics()).isEmpty()

@@ -1,9 +1,11 @@
 package io.muster.core.consumer;
 
 import io.muster.core.ClassicMembers;
+import io.muster.core.ClassicProfile;
 import io.muster.core.ConsumerGroupRecord.MigrationSet;
 import io.muster.core.GroupConfigs;
 import io.muster.core.GroupDraft;
+import io.muster.core.GroupMember;
 import io.muster.core.HistoryEntry;
 import io.muster.core.HistoryMessages;
 import io.muster.core.Migration;
@@ -14,7 +16,7 @@ import java.util.List;
  * Sends the classic members of a group back to the brokers (ADR 15). They go on committing under the claim until each
  * has given up its partitions and asked to rejoin. The claim leaves after the last.
  */
-final class Downgrade {
+public final class Downgrade {
     /** How long a group that was just upgraded waits for the member that asked for it. */
     private static final long FIRST_MEMBER_MILLIS = 30_000;
 
@@ -50,8 +52,19 @@ final class Downgrade {
         return draft.group().typed().migration().isAt(Migration.Stage.HANDING_BACK);
     }
 
+    public static ClassicMembers classicMembers(GroupDraft draft) {
+        TypedGroup group = draft.group().typed();
+        for (GroupMember member : group.members().all()) {
+            ClassicProfile classic = member.profile().classic();
+            if (classic != null) {
+                return new ClassicMembers(group.classicMembers(), classic.protocols());
+            }
+        }
+        return ClassicMembers.NONE;
+    }
+
     private static void begin(GroupDraft draft, String why) {
-        ClassicMembers members = ClassicMembers.of(draft.group().typed());
+        ClassicMembers members = classicMembers(draft);
         draft.emit(new MigrationSet(
                 new Migration(Migration.Stage.HANDING_BACK, draft.clock().wallMillis(), 0, List.of(), members)));
         draft.history(
