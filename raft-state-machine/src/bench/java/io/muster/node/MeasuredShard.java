@@ -1,5 +1,6 @@
 package io.muster.node;
 
+import io.muster.support.DaemonThreads;
 import io.muster.codec.LogEntryCodec;
 import io.muster.core.ClaimIdentity;
 import io.muster.core.ClaimOperation;
@@ -11,7 +12,6 @@ import io.muster.core.ShardTime;
 import io.muster.core.TopicInfo;
 import io.muster.raft.EntryApplier;
 import io.muster.raft.StoredGroups;
-import io.muster.rpc.transport.DaemonThreads;
 import io.muster.runtime.Clock;
 import io.muster.runtime.ClusterIdentity;
 import io.muster.runtime.GroupSummary;

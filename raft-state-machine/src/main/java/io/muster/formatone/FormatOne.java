@@ -1,8 +1,9 @@
 package io.muster.formatone;
 
-import io.muster.raft.FileTrees;
 import io.muster.raft.StoppedShard;
 import io.muster.runtime.ClusterIdentity;
+import io.muster.support.AtomicFile;
+import io.muster.support.FileTrees;
 import java.io.IOException;
 import java.nio.file.Files;
 import java.nio.file.LinkOption;
@@ -171,7 +172,7 @@ public final class FormatOne {
     private void move(Path from, Path to) throws IOException {
         if (Files.exists(from)) {
             progress.reached();
-            FileTrees.move(from, to);
+            AtomicFile.move(from, to);
         }
     }
 

@@ -2,7 +2,6 @@ package io.muster.node;
 
 import io.muster.codec.UnknownRecordException;
 import io.muster.formatone.FormatOne;
-import io.muster.raft.FileTrees;
 import io.muster.raft.RaftMember;
 import io.muster.raft.StoppedShard;
 import io.muster.rpc.client.AdminPeers;
@@ -12,6 +11,8 @@ import io.muster.security.ClusterCredentials;
 import io.muster.security.ClusterTls;
 import io.muster.session.NodeIdentity;
 import io.muster.storage.StoreException;
+import io.muster.support.AtomicFile;
+import io.muster.support.FileTrees;
 import java.io.IOException;
 import java.io.UncheckedIOException;
 import java.nio.charset.StandardCharsets;
@@ -184,7 +185,7 @@ public final class DataFormat {
         Path file = directory.resolve(FILE);
         try {
             if (!Files.exists(file)) {
-                FileTrees.replace(file, (CURRENT + "\n").getBytes(StandardCharsets.US_ASCII));
+                AtomicFile.write(file, (CURRENT + "\n").getBytes(StandardCharsets.US_ASCII));
             }
         } catch (IOException e) {
             throw new StartException(file + " cannot be written: " + e.getMessage(), e);

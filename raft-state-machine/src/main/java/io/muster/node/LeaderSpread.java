@@ -1,7 +1,7 @@
 package io.muster.node;
 
 import io.muster.raft.RatisNode;
-import io.muster.rpc.transport.DaemonThreads;
+import io.muster.support.DaemonThreads;
 import java.io.IOException;
 import java.time.Duration;
 import java.util.concurrent.Executors;

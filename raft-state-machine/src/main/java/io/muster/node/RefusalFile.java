@@ -1,9 +1,9 @@
 package io.muster.node;
 
 import io.muster.rpc.proto.Wire;
-import io.muster.rpc.transport.DaemonThreads;
 import io.muster.session.RefusalTable;
 import io.muster.session.RefusalTally;
+import io.muster.support.DaemonThreads;
 import io.muster.wire.RefusalCodec;
 import java.io.BufferedInputStream;
 import java.io.ByteArrayOutputStream;

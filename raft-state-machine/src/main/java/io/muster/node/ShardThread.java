@@ -1,8 +1,8 @@
 package io.muster.node;
 
 import io.muster.raft.FatalHandler;
-import io.muster.rpc.transport.DaemonThreads;
 import io.muster.runtime.TimerService;
+import io.muster.support.DaemonThreads;
 import java.util.concurrent.ExecutorService;
 import java.util.concurrent.RejectedExecutionException;
 import java.util.concurrent.ScheduledExecutorService;

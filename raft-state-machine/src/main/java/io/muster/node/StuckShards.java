@@ -2,8 +2,8 @@ package io.muster.node;
 
 import io.muster.raft.LeaderTransfers;
 import io.muster.raft.RatisNode;
-import io.muster.rpc.transport.DaemonThreads;
 import io.muster.runtime.StuckThreadWatch;
+import io.muster.support.DaemonThreads;
 import java.io.IOException;
 import java.time.Duration;
 import java.util.List;

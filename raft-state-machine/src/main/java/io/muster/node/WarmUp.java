@@ -7,7 +7,7 @@ import io.muster.core.Partitions;
 import io.muster.core.Response;
 import io.muster.core.StreamsHeartbeat;
 import io.muster.core.Topology;
-import io.muster.rpc.transport.DaemonThreads;
+import io.muster.support.DaemonThreads;
 import io.muster.wire.CommandCodec;
 import io.muster.wire.ResponseCodec;
 import java.util.List;

@@ -19,6 +19,7 @@ import io.muster.raft.proto.JoinWire.StandingRequest;
 import io.muster.raft.proto.JoinWire.ViewReply;
 import io.muster.raft.proto.JoinWire.ViewRequest;
 import io.muster.storage.AppliedIndex;
+import io.muster.support.FileTrees;
 import java.io.IOException;
 import java.nio.ByteBuffer;
 import java.nio.channels.FileChannel;

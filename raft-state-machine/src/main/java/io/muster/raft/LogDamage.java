@@ -1,6 +1,7 @@
 package io.muster.raft;
 
 import io.muster.raft.SegmentFile.Position;
+import io.muster.support.FileTrees;
 import java.io.IOException;
 import java.nio.channels.FileChannel;
 import java.nio.file.Files;

@@ -1,5 +1,6 @@
 package io.muster.raft;
 
+import io.muster.support.FileTrees;
 import java.io.IOException;
 import java.nio.file.Files;
 import java.nio.file.Path;

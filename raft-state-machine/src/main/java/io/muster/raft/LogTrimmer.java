@@ -1,5 +1,6 @@
 package io.muster.raft;
 
+import io.muster.support.FileTrees;
 import java.io.IOException;
 import org.apache.ratis.server.RaftServer;
 import org.apache.ratis.server.raftlog.RaftLog;

@@ -3,6 +3,7 @@ package io.muster.raft;
 import io.muster.codec.NodeDirectoryCodec;
 import io.muster.codec.UnknownRecordException;
 import io.muster.runtime.NodeDirectory;
+import io.muster.support.AtomicFile;
 import java.io.IOException;
 import java.io.UncheckedIOException;
 import java.nio.file.Files;
@@ -38,7 +39,7 @@ public final class NodesFile {
     /** @throws UncheckedIOException if the disk fails */
     public void write(NodeDirectory nodes) {
         try {
-            FileTrees.replace(file, NodeDirectoryCodec.encode(nodes).toByteArray());
+            AtomicFile.write(file, NodeDirectoryCodec.encode(nodes).toByteArray());
         } catch (IOException e) {
             throw new UncheckedIOException(file + " cannot be written", e);
         }

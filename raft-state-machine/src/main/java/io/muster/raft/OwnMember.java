@@ -3,6 +3,8 @@ package io.muster.raft;
 import io.muster.runtime.KnownNodes;
 import io.muster.runtime.NodeDirectory;
 import io.muster.runtime.NodeDirectory.Node;
+import io.muster.support.AtomicFile;
+import io.muster.support.FileTrees;
 import java.io.IOException;
 import java.nio.charset.StandardCharsets;
 import java.nio.file.Files;
@@ -66,7 +68,7 @@ final class OwnMember {
 
     /** Records durably that a data directory belongs to this member. */
     static void bind(Path directory, String memberId) throws IOException {
-        FileTrees.replace(directory.resolve(FILE), memberId.getBytes(StandardCharsets.UTF_8));
+        AtomicFile.write(directory.resolve(FILE), memberId.getBytes(StandardCharsets.UTF_8));
     }
 
     /** Tells an operator why a member must not run. */

@@ -3,9 +3,12 @@ package io.muster.raft;
 import io.muster.core.Copies;
 import io.muster.memory.MemoryPlan;
 import io.muster.security.ClusterCredentials;
+import java.nio.charset.StandardCharsets;
 import java.nio.file.Path;
 import java.util.List;
 import java.util.Set;
+import java.util.UUID;
+import org.apache.ratis.protocol.RaftGroupId;
 import org.jspecify.annotations.Nullable;
 
 /**
@@ -21,6 +24,12 @@ public record RaftConfig(Cluster cluster, Self self, Pace pace, Set<SkippedEntry
     /** With the memory of this JVM. */
     public RaftConfig(Cluster cluster, Self self, Pace pace, Set<SkippedEntry> skippedEntries) {
         this(cluster, self, pace, skippedEntries, MemoryPlan.ofThisJvm(cluster.shards()));
+    }
+
+    /** The Raft group of a shard: the same on all nodes of a cluster, and another for each cluster name. */
+    static RaftGroupId groupId(String clusterName, int shard) {
+        return RaftGroupId.valueOf(
+                UUID.nameUUIDFromBytes(("muster/" + clusterName + "/" + shard).getBytes(StandardCharsets.UTF_8)));
     }
 
     /** The log entries after which a shard takes a snapshot: as configured, unless the heap cannot index that many. */

@@ -120,7 +120,7 @@ final class RaftPeers implements AutoCloseable {
      * the first answer, which shows that this process is no longer the slow one. A later answer is adopted, but not returned.
      */
     Collection<NodesView> compareDirectories(Duration patience) {
-        UUID group = RatisNode.groupId(config.cluster().name(), 0).getUuid();
+        UUID group = RaftConfig.groupId(config.cluster().name(), 0).getUuid();
         Map<String, NodesView> views = new ConcurrentSkipListMap<>();
         CompletableFuture<?> grace = new CompletableFuture<>();
         Question<NodesView> question = peer -> {

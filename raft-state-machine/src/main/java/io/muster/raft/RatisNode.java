@@ -9,8 +9,8 @@ import io.muster.runtime.NodeDirectory;
 import io.muster.runtime.ReplicatedLog;
 import io.muster.storage.AppliedIndex;
 import io.muster.storage.ShardStore;
+import io.muster.support.FileTrees;
 import java.io.IOException;
-import java.nio.charset.StandardCharsets;
 import java.nio.file.Path;
 import java.util.ArrayList;
 import java.util.List;
@@ -90,7 +90,7 @@ public final class RatisNode implements AutoCloseable {
         this.nodes = peers.nodes();
         this.memberId = new OwnMember(config, peers).find();
         for (int shard = 0; shard < config.cluster().shards(); shard++) {
-            groups.put(shard, groupId(config.cluster().name(), shard));
+            groups.put(shard, RaftConfig.groupId(config.cluster().name(), shard));
         }
         String address = config.cluster().member(config.self().id()).address();
         int colon = address.lastIndexOf(':');
@@ -111,12 +111,6 @@ public final class RatisNode implements AutoCloseable {
         this.joining = new Joining(memberId, peers);
         this.recovery = new ShardRecovery(stores, joining);
         this.comparison = new LeaderComparison(joining, fatalHandler);
-    }
-
-    /** The Raft group of a shard: the same on all nodes of a cluster, and another for each cluster name. */
-    static RaftGroupId groupId(String clusterName, int shard) {
-        return RaftGroupId.valueOf(
-                UUID.nameUUIDFromBytes(("muster/" + clusterName + "/" + shard).getBytes(StandardCharsets.UTF_8)));
     }
 
     private ShardStateMachine machine(RaftGroupId groupId, FatalHandler fatalHandler) {

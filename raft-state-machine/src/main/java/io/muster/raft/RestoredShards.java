@@ -4,6 +4,7 @@ import io.muster.storage.AppliedIndex;
 import io.muster.storage.RocksShardStore;
 import io.muster.storage.ShardStore;
 import io.muster.storage.StoreBatch;
+import io.muster.support.FileTrees;
 import java.io.IOException;
 import java.nio.file.Files;
 import java.nio.file.Path;
@@ -57,7 +58,7 @@ public final class RestoredShards implements AutoCloseable {
     /** @param backedUp the shard's position in the backup. The new log begins in a later term, so no group's token recurs */
     public Shard begin(int shard, AppliedIndex backedUp) {
         return new Shard(
-                new ShardPlace(staging, RatisNode.groupId(clusterName, shard)),
+                new ShardPlace(staging, RaftConfig.groupId(clusterName, shard)),
                 new AppliedIndex(backedUp.term() + 1, Math.max(0, backedUp.index()) + 1));
     }
 

@@ -1,6 +1,7 @@
 package io.muster.raft;
 
 import io.muster.disk.ShardSizes;
+import io.muster.support.FileTrees;
 import java.io.File;
 import java.io.IOException;
 import java.nio.file.Files;

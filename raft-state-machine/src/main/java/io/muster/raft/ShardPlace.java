@@ -1,5 +1,6 @@
 package io.muster.raft;
 
+import io.muster.support.FileTrees;
 import java.io.BufferedReader;
 import java.io.BufferedWriter;
 import java.io.IOException;

@@ -2,6 +2,7 @@ package io.muster.raft;
 
 import io.muster.storage.AppliedIndex;
 import io.muster.storage.ShardStore;
+import io.muster.support.FileTrees;
 import java.io.IOException;
 import java.lang.ref.WeakReference;
 import java.nio.file.Files;

@@ -7,6 +7,7 @@ import io.muster.storage.RocksShardStore;
 import io.muster.storage.ShardStore;
 import io.muster.storage.StoreBatch;
 import io.muster.storage.StoreException;
+import io.muster.support.FileTrees;
 import java.io.IOException;
 import java.nio.file.Files;
 import java.nio.file.Path;
@@ -55,7 +56,7 @@ public final class StoppedShard {
     /** The shards of a cluster in order, whether the data directory has them or not. */
     public static List<StoppedShard> of(Path directory, ClusterIdentity cluster) {
         return IntStream.range(0, cluster.shards())
-                .mapToObj(shard -> new StoppedShard(directory, RatisNode.groupId(cluster.clusterName(), shard)))
+                .mapToObj(shard -> new StoppedShard(directory, RaftConfig.groupId(cluster.clusterName(), shard)))
                 .toList();
     }
 

@@ -2,6 +2,7 @@ package io.muster.raft;
 
 import io.muster.storage.RocksShardStore;
 import io.muster.storage.ShardStore;
+import io.muster.support.FileTrees;
 import java.io.IOException;
 import java.nio.file.Files;
 import java.nio.file.Path;

@@ -6,6 +6,8 @@ import io.muster.runtime.NodeDirectory;
 import io.muster.storage.AppliedIndex;
 import io.muster.storage.RocksShardStore;
 import io.muster.storage.ShardStore;
+import io.muster.support.AtomicFile;
+import io.muster.support.FileTrees;
 import java.io.IOException;
 import java.nio.file.Files;
 import java.nio.file.Path;
@@ -63,7 +65,7 @@ public final class SurvivingShards implements AutoCloseable {
                 shards.moveAway();
             }
             for (int shard = 0; shard < cluster.shards(); shard++) {
-                shards.replay(shard, RatisNode.groupId(cluster.clusterName(), shard));
+                shards.replay(shard, RaftConfig.groupId(cluster.clusterName(), shard));
             }
             return shards;
         } catch (IOException | RuntimeException e) {
@@ -145,7 +147,7 @@ public final class SurvivingShards implements AutoCloseable {
                 Files.move(directory.resolve(name), recovering.resolve(name), StandardCopyOption.ATOMIC_MOVE);
             }
         }
-        FileTrees.replace(recovering.resolve(MOVED), new byte[0]);
+        AtomicFile.write(recovering.resolve(MOVED), new byte[0]);
         FileTrees.force(recovering);
     }
 

@@ -6,7 +6,7 @@ import io.grpc.stub.ServerCallStreamObserver;
 import io.muster.backup.BackupException;
 import io.muster.disk.ByteSizes;
 import io.muster.rpc.proto.AdminWire;
-import io.muster.rpc.transport.DaemonThreads;
+import io.muster.support.DaemonThreads;
 import java.io.IOException;
 import java.io.InterruptedIOException;
 import java.io.OutputStream;

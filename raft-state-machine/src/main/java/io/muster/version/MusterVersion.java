@@ -18,7 +18,8 @@ public final class MusterVersion {
     }
 
     private static String read() {
-        try (InputStream in = Objects.requireNonNull(MusterVersion.class.getResourceAsStream("version.txt"))) {
+        try (InputStream in =
+                Objects.requireNonNull(MusterVersion.class.getResourceAsStream("/io/muster/version.txt"))) {
             String version = new String(in.readAllBytes(), StandardCharsets.UTF_8).strip();
             return version.startsWith("$") ? "0.0.0-SNAPSHOT" : version;
         } catch (IOException e) {

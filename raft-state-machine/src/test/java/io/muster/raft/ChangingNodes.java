@@ -4,6 +4,7 @@ import static org.assertj.core.api.Assertions.assertThat;
 import static org.awaitility.Awaitility.await;
 
 import io.muster.runtime.NodeDirectory;
+import io.muster.support.FileTrees;
 import io.muster.testing.TestPorts;
 import java.io.IOException;
 import java.io.UncheckedIOException;

@@ -4,6 +4,7 @@ import static org.assertj.core.api.Assertions.assertThat;
 import static org.assertj.core.api.Assertions.assertThatThrownBy;
 
 import io.muster.runtime.ClusterIdentity;
+import io.muster.support.FileTrees;
 import java.io.IOException;
 import java.nio.file.Files;
 import java.nio.file.Path;
@@ -113,7 +114,7 @@ final class DamagedLogTest {
     }
 
     private static Path openSegment(NodesInProcess nodes, String id) throws IOException {
-        return FileTrees.list(new ShardPlace(nodes.directory(id), RatisNode.groupId("test", 0)).log()).stream()
+        return FileTrees.list(new ShardPlace(nodes.directory(id), RaftConfig.groupId("test", 0)).log()).stream()
                 .filter(file -> file.getFileName().toString().startsWith("log_inprogress_"))
                 .findFirst()
                 .orElseThrow();

@@ -4,6 +4,7 @@ import io.muster.runtime.LeadershipListener;
 import io.muster.runtime.ProposalOutcome.Verdict;
 import io.muster.storage.AppliedIndex;
 import io.muster.storage.ShardStore;
+import io.muster.support.FileTrees;
 import java.io.IOException;
 import java.io.UncheckedIOException;
 import java.lang.reflect.Proxy;

@@ -95,7 +95,7 @@ final class LeaderTransfersTest {
 
     /** Stalls the followers at every message that says that an entry is committed. */
     private static void holdCommitsUntil(CompletableFuture<Void> release) {
-        ByteString group = RatisNode.groupId(CLUSTER, 0).toByteString();
+        ByteString group = RaftConfig.groupId(CLUSTER, 0).toByteString();
         CodeInjectionForTesting.put(BEFORE_APPEND, (local, remote, arguments) -> {
             AppendEntriesRequestProto request = (AppendEntriesRequestProto) arguments[1];
             if (request.getServerRequest().getRaftGroupId().getId().equals(group) && request.getLeaderCommit() >= 0) {

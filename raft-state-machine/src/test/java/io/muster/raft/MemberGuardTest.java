@@ -14,7 +14,7 @@ import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.CsvSource;
 
 final class MemberGuardTest {
-    private static final RaftGroupId GROUP = RatisNode.groupId("test", 0);
+    private static final RaftGroupId GROUP = RaftConfig.groupId("test", 0);
 
     /** Version 2: c is gone, and its replacement is joining. */
     private static final NodeDirectory REPLACED = RaftMember.directoryOf(

@@ -77,7 +77,7 @@ final class RaftMessages implements AutoCloseable {
                 .setRequestorId(ByteString.copyFromUtf8(from))
                 .setReplyId(ByteString.copyFromUtf8(to))
                 .setRaftGroupId(RaftGroupIdProto.newBuilder()
-                        .setId(RatisNode.groupId("test", shard).toByteString()))
+                        .setId(RaftConfig.groupId("test", shard).toByteString()))
                 .build();
     }
 

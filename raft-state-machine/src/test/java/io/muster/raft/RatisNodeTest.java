@@ -9,6 +9,7 @@ import io.muster.runtime.LogEntry;
 import io.muster.runtime.ProposalOutcome.Judged;
 import io.muster.runtime.ProposalOutcome.Verdict;
 import io.muster.runtime.RecordBatch;
+import io.muster.support.FileTrees;
 import java.io.IOException;
 import java.nio.file.Files;
 import java.nio.file.Path;

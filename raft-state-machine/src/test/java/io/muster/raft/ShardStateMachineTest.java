@@ -12,6 +12,7 @@ import io.muster.runtime.LogEntry;
 import io.muster.runtime.RecordBatch;
 import io.muster.runtime.Token;
 import io.muster.storage.AppliedIndex;
+import io.muster.support.FileTrees;
 import java.io.IOException;
 import java.lang.reflect.Proxy;
 import java.nio.file.Files;

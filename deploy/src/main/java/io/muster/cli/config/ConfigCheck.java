@@ -6,7 +6,7 @@ import io.muster.gateway.upstream.KnownBrokers;
 import io.muster.gateway.upstream.UpstreamProbe;
 import io.muster.gateway.upstream.UpstreamProbe.BrokerAnswer;
 import io.muster.node.StartException;
-import io.muster.rpc.transport.DaemonThreads;
+import io.muster.support.DaemonThreads;
 import java.nio.file.Path;
 import java.util.ArrayList;
 import java.util.Collection;

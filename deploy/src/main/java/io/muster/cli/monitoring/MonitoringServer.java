@@ -12,7 +12,7 @@ import io.micrometer.prometheusmetrics.PrometheusConfig;
 import io.micrometer.prometheusmetrics.PrometheusMeterRegistry;
 import io.muster.gateway.metrics.Meters;
 import io.muster.node.StartException;
-import io.muster.rpc.transport.DaemonThreads;
+import io.muster.support.DaemonThreads;
 import java.io.IOException;
 import java.net.HttpURLConnection;
 import java.net.InetSocketAddress;

@@ -4,7 +4,7 @@ import io.muster.disk.DiskState;
 import io.muster.disk.DiskWatch;
 import io.muster.node.StartException;
 import io.muster.raft.FatalHandler;
-import io.muster.rpc.transport.DaemonThreads;
+import io.muster.support.DaemonThreads;
 import java.util.Optional;
 import java.util.concurrent.CompletableFuture;
 import java.util.concurrent.ExecutorService;

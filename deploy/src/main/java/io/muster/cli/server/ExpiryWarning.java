@@ -1,6 +1,6 @@
 package io.muster.cli.server;
 
-import io.muster.rpc.transport.DaemonThreads;
+import io.muster.support.DaemonThreads;
 import java.time.Duration;
 import java.time.Instant;
 import java.util.concurrent.Executors;

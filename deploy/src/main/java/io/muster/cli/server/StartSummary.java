@@ -3,7 +3,7 @@ package io.muster.cli.server;
 import io.muster.cli.config.ConsoleConfig;
 import io.muster.cli.config.MusterConfig;
 import io.muster.cli.monitoring.Readiness;
-import io.muster.rpc.transport.DaemonThreads;
+import io.muster.support.DaemonThreads;
 import io.muster.version.MusterVersion;
 import java.time.Duration;
 import java.util.LinkedHashMap;

@@ -2,7 +2,6 @@ package io.muster.gateway.coordinator;
 
 import io.muster.core.ClaimOutcome;
 import io.muster.gateway.coordinator.PendingRequest.Question;
-import io.muster.rpc.transport.DaemonThreads;
 import io.muster.runtime.TopicReport;
 import io.muster.session.ConnectedGateway;
 import io.muster.session.CoordinatorAnswer;
@@ -11,6 +10,7 @@ import io.muster.session.GatewayPresence;
 import io.muster.session.LocalCoordinator;
 import io.muster.session.RefusalTally;
 import io.muster.session.ShardLeadership;
+import io.muster.support.DaemonThreads;
 import java.util.List;
 import java.util.Set;
 import java.util.concurrent.ExecutorService;

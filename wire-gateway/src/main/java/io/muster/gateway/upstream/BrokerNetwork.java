@@ -1,5 +1,6 @@
 package io.muster.gateway.upstream;
 
+import io.muster.support.DaemonThreads;
 import java.net.InetAddress;
 import java.net.InetSocketAddress;
 import java.util.ArrayDeque;
@@ -49,7 +50,7 @@ final class BrokerNetwork implements Executor, AutoCloseable {
     private final Queue<Runnable> tasks = new ConcurrentLinkedQueue<>();
     private final Queue<Scheduled> scheduled = new PriorityQueue<>((a, b) -> Long.signum(a.dueNanos() - b.dueNanos()));
     private final Queue<NotReady> notReady = new ArrayDeque<>();
-    private final ExecutorService thread = Executors.newSingleThreadExecutor(UpstreamClaimExecutor.threads("claims"));
+    private final ExecutorService thread = Executors.newSingleThreadExecutor(DaemonThreads.named("claims"));
     private final NetworkClient client;
     private int lastConnectionId;
 

@@ -1,5 +1,6 @@
 package io.muster.gateway.upstream;
 
+import io.muster.support.DaemonThreads;
 import java.util.Optional;
 import java.util.concurrent.Executors;
 import java.util.concurrent.ScheduledExecutorService;
@@ -17,7 +18,7 @@ public final class BrokerRefresh implements AutoCloseable {
     private final KnownBrokers known;
     private final Optional<BrokerFile> file;
     private final ScheduledExecutorService thread =
-            Executors.newSingleThreadScheduledExecutor(UpstreamClaimExecutor.threads("broker-refresh"));
+            Executors.newSingleThreadScheduledExecutor(DaemonThreads.named("broker-refresh"));
     private volatile @Nullable BrokerSession session;
 
     /** Starts at once. */

@@ -3,6 +3,7 @@ package io.muster.gateway.upstream;
 import io.muster.gateway.kafka.BrokerAddress;
 import io.muster.gateway.kafka.UpstreamVersions;
 import io.muster.gateway.kafka.VirtualBrokers;
+import io.muster.support.DaemonThreads;
 import java.util.List;
 import java.util.Map;
 import java.util.Optional;
@@ -71,7 +72,7 @@ public final class BrokerWatch implements AutoCloseable {
         this.file = BrokerFile.of(config);
         this.outages = new OutageLog(config.bootstrapServers());
         this.periodMillis = config.watch().period().toMillis();
-        this.thread = Executors.newSingleThreadScheduledExecutor(UpstreamClaimExecutor.threads("broker-watch"));
+        this.thread = Executors.newSingleThreadScheduledExecutor(DaemonThreads.named("broker-watch"));
     }
 
     /** Starts; completes when the first brokers are known, exceptionally if none of them can be shown to clients. */

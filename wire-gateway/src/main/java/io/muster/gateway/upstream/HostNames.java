@@ -1,5 +1,6 @@
 package io.muster.gateway.upstream;
 
+import io.muster.support.DaemonThreads;
 import io.netty.util.NetUtil;
 import java.net.InetAddress;
 import java.net.InetSocketAddress;
@@ -19,8 +20,7 @@ import java.util.concurrent.Executors;
 public final class HostNames implements AutoCloseable {
     private static final int THREADS = 4;
 
-    private final ExecutorService threads =
-            Executors.newFixedThreadPool(THREADS, UpstreamClaimExecutor.threads("host-names"));
+    private final ExecutorService threads = Executors.newFixedThreadPool(THREADS, DaemonThreads.named("host-names"));
     private final ConcurrentMap<String, CompletableFuture<List<InetAddress>>> asked = new ConcurrentHashMap<>();
     private final FailureOrder<InetSocketAddress> failures = new FailureOrder<>();
     private final Lookup lookup;

@@ -1,5 +1,6 @@
 package io.muster.gateway.upstream;
 
+import io.muster.support.DaemonThreads;
 import java.time.Duration;
 import java.util.Map;
 import java.util.concurrent.ConcurrentHashMap;
@@ -31,7 +32,7 @@ final class SessionPool implements AutoCloseable {
      */
     SessionPool(Supplier<BrokerSession> opening, String name, int size, Duration idle) {
         this.opening = opening;
-        ThreadFactory factory = UpstreamClaimExecutor.threads(name);
+        ThreadFactory factory = DaemonThreads.named(name);
         this.threads = new ThreadPoolExecutor(
                 size,
                 size,

@@ -5,6 +5,7 @@ import io.muster.core.TopicInfo;
 import io.muster.gateway.coordinator.TopicLease;
 import io.muster.gateway.coordinator.TopicWatcher;
 import io.muster.runtime.TopicReport;
+import io.muster.support.DaemonThreads;
 import java.util.ArrayDeque;
 import java.util.ArrayList;
 import java.util.Collection;
@@ -46,7 +47,7 @@ public final class TopicPoller implements TopicWatcher, AutoCloseable {
     private static final long[] LOOKS_MILLIS = {0, 50, 150, 400, 1_000};
 
     private final ScheduledExecutorService thread =
-            Executors.newSingleThreadScheduledExecutor(UpstreamClaimExecutor.threads("topic-poller"));
+            Executors.newSingleThreadScheduledExecutor(DaemonThreads.named("topic-poller"));
     private final Map<TopicLease, Watch> watches = new HashMap<>();
     /** The portions that the current look at all topics has yet to ask about. */
     private final Queue<List<String>> round = new ArrayDeque<>();

@@ -1,4 +1,4 @@
-package io.muster.raft;
+package io.muster.support;
 
 import java.io.File;
 import java.io.IOException;
@@ -6,7 +6,6 @@ import java.io.UncheckedIOException;
 import java.nio.channels.FileChannel;
 import java.nio.file.Files;
 import java.nio.file.Path;
-import java.nio.file.StandardCopyOption;
 import java.nio.file.StandardOpenOption;
 import java.util.Comparator;
 import java.util.List;
@@ -29,7 +28,7 @@ public final class FileTrees {
     }
 
     /** The size of a directory's own files. Whatever disappears meanwhile counts as 0. */
-    static long bytesIn(Path directory) {
+    public static long bytesIn(Path directory) {
         File[] files = directory.toFile().listFiles();
         return files == null ? 0 : Stream.of(files).mapToLong(File::length).sum();
     }
@@ -52,22 +51,6 @@ public final class FileTrees {
         }
     }
 
-    /** Writes a file durably: a crash leaves the old content or the new one. */
-    public static void replace(Path file, byte[] content) throws IOException {
-        Path unfinished = file.resolveSibling(file.getFileName() + ".tmp");
-        Files.write(unfinished, content);
-        forceOne(unfinished);
-        Files.move(unfinished, file, StandardCopyOption.ATOMIC_MOVE);
-        force(file);
-    }
-
-    /** Renames a file or directory atomically, and returns when both its old and its new parent are on the disk. */
-    public static void move(Path from, Path to) throws IOException {
-        Files.move(from, to, StandardCopyOption.ATOMIC_MOVE);
-        forceOne(to.toAbsolutePath().resolveSibling("."));
-        forceOne(from.toAbsolutePath().resolveSibling("."));
-    }
-
     private static List<Path> deepestFirst(Path tree) throws IOException {
         if (!Files.exists(tree)) {
             return List.of();
@@ -79,7 +62,7 @@ public final class FileTrees {
         }
     }
 
-    private static void forceOne(Path path) throws IOException {
+    static void forceOne(Path path) throws IOException {
         try (FileChannel channel = FileChannel.open(path, StandardOpenOption.READ)) {
             channel.force(true);
         }
