@@ -70,6 +70,20 @@ public record Group(
         return topicBasis.values().stream().mapToLong(TopicInfo::partitions).sum();
     }
 
+    /** An equal sender that shares this group's strings, so that it is cheap to keep. It must be a member. */
+    public MemberHeartbeat.Sender intern(MemberHeartbeat.Sender sender) {
+        MemberProfile known = typed.find(sender.memberId()).orElseThrow().profile();
+        return new MemberHeartbeat.Sender(
+                id,
+                known.memberId(),
+                sender.memberEpoch(),
+                sender.instanceId(),
+                sender.rackId(),
+                sender.rebalanceTimeoutMillis(),
+                sender.client().equals(known.client()) ? known.client() : sender.client(),
+                sender.apiVersion());
+    }
+
     public Group withTyped(TypedGroup next) {
         return new Group(id, next, claim, history, configs, topicBasis, notes, freeze);
     }

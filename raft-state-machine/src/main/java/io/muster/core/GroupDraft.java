@@ -176,7 +176,7 @@ public final class GroupDraft {
                 group.typed().groupEpoch(),
                 reason,
                 memberId,
-                HistoryMessages.cut(detail, HistoryMessages.MAX_DETAIL_LENGTH),
+                Utf8.truncate(detail, HistoryMessages.MAX_DETAIL_LENGTH),
                 ending,
                 group.history().last().flatMap(HistoryEntry::openRebalance))));
     }

@@ -85,8 +85,8 @@ public final class HistoryMessages {
             who.add("instance " + member.instanceId());
         }
         if (COMES_OR_GOES.contains(reason)) {
-            who.add("client " + cut(member.client().clientId(), MAX_NAME_LENGTH) + " at "
-                    + cut(member.client().clientHost(), MAX_NAME_LENGTH));
+            who.add("client " + Utf8.truncate(member.client().clientId(), MAX_NAME_LENGTH) + " at "
+                    + Utf8.truncate(member.client().clientHost(), MAX_NAME_LENGTH));
         }
         String name = String.join(", ", who);
         return name + (name.isEmpty() || detail.isEmpty() ? "" : ": ") + detail;
@@ -136,13 +136,5 @@ public final class HistoryMessages {
         String first = names.stream().limit(NAMED).map(String::valueOf).collect(Collectors.joining(", "));
         int more = names.size() - NAMED;
         return more > 0 ? first + " and " + more + " more" : first;
-    }
-
-    /** At most the first {@code length} characters. It never splits a surrogate pair. */
-    public static String cut(String text, int length) {
-        if (text.length() <= length) {
-            return text;
-        }
-        return text.substring(0, Character.isHighSurrogate(text.charAt(length - 1)) ? length - 1 : length);
     }
 }

@@ -40,20 +40,6 @@ public sealed interface MemberHeartbeat extends MemberRequest permits ConsumerHe
             return rackId == null && rebalanceTimeoutMillis == -1;
         }
 
-        /** An equal sender that shares the strings of its group, so that it is cheap to keep. */
-        public Sender sharingWith(Group group) {
-            MemberProfile known = group.typed().find(memberId).orElseThrow().profile();
-            return new Sender(
-                    group.id(),
-                    known.memberId(),
-                    memberEpoch,
-                    instanceId,
-                    rackId,
-                    rebalanceTimeoutMillis,
-                    client.equals(known.client()) ? known.client() : client,
-                    apiVersion);
-        }
-
         /** The same sender under another member id. */
         public Sender withMemberId(String id) {
             return new Sender(groupId, id, memberEpoch, instanceId, rackId, rebalanceTimeoutMillis, client, apiVersion);

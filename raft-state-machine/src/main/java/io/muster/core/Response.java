@@ -110,7 +110,7 @@ public sealed interface Response
         public static final int MAX_DETAIL_LENGTH = 10_000;
 
         public StreamsStatus {
-            detail = HistoryMessages.cut(detail, MAX_DETAIL_LENGTH);
+            detail = Utf8.truncate(detail, MAX_DETAIL_LENGTH);
         }
 
         /** Kafka's status codes in their order, from 0. */

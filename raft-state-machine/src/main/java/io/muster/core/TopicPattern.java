@@ -44,7 +44,7 @@ public final class TopicPattern {
 
     /** The text, cut to a length that suits a message. */
     public String quoted() {
-        return text.length() <= MAX_QUOTED_LENGTH ? text : HistoryMessages.cut(text, MAX_QUOTED_LENGTH) + "...";
+        return text.length() <= MAX_QUOTED_LENGTH ? text : Utf8.truncate(text, MAX_QUOTED_LENGTH) + "...";
     }
 
     /** At least the number of instructions that it compiles to. Matching takes at most this many steps for each character. */

@@ -32,6 +32,7 @@ public interface TypedGroup {
         return 0;
     }
 
+
     default boolean hasModernMembers() {
         return members().size() > classicMembers();
     }

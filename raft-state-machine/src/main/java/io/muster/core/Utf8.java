@@ -1,6 +1,6 @@
 package io.muster.core;
 
-/** Measures text as Kafka's protocol writes it. */
+/** Measures and truncates text that a client has chosen. */
 public final class Utf8 {
     public static final int MAX_BYTES_PER_CHAR = 3;
 
@@ -16,5 +16,13 @@ public final class Utf8 {
             }
         }
         return bytes;
+    }
+
+    /** At most the first {@code length} characters. It never splits a surrogate pair. */
+    public static String truncate(String text, int length) {
+        if (text.length() <= length) {
+            return text;
+        }
+        return text.substring(0, Character.isHighSurrogate(text.charAt(length - 1)) ? length - 1 : length);
     }
 }

@@ -40,7 +40,7 @@ final class KeepAlives {
             if (pending.arrivedAtMillis() < reply.reusableUntilMillis()) {
                 ShardTimers.Armed session = parts.timers().sessionOf(mailbox.groupId(), heartbeat.memberId());
                 MemberHeartbeat kept = heartbeat
-                        .withSender(heartbeat.sender().sharingWith(mailbox.group()))
+                        .withSender(mailbox.group().intern(heartbeat.sender()))
                         .on(Connection.justOpened(heartbeat.connection().id()));
                 mailbox.keep(new CachedKeepAlive(kept, reply, session, shardVersion.getAsLong()));
             }

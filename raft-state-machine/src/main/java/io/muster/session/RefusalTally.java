@@ -1,6 +1,6 @@
 package io.muster.session;
 
-import static io.muster.core.HistoryMessages.cut;
+import static io.muster.core.Utf8.truncate;
 
 import io.muster.core.ClientInfo;
 import java.util.Comparator;
@@ -49,10 +49,10 @@ public record RefusalTally(
                 .thenComparing(Key::gatewayId);
 
         public Key {
-            groupId = cut(groupId, MAX_TEXT_LENGTH);
-            request = cut(request, MAX_ID_LENGTH);
-            error = cut(error, MAX_ID_LENGTH);
-            gatewayId = cut(gatewayId, MAX_ID_LENGTH);
+            groupId = truncate(groupId, MAX_TEXT_LENGTH);
+            request = truncate(request, MAX_ID_LENGTH);
+            error = truncate(error, MAX_ID_LENGTH);
+            gatewayId = truncate(gatewayId, MAX_ID_LENGTH);
         }
 
         /** Keeps a hash map fast when a client chooses group ids that collide. */
@@ -62,16 +62,17 @@ public record RefusalTally(
         }
 
         boolean isOf(String id) {
-            return groupId.equals(cut(id, MAX_TEXT_LENGTH));
+            return groupId.equals(truncate(id, MAX_TEXT_LENGTH));
         }
     }
 
     /** A client and the last refusal that it got. The member id and the message may be empty. */
     public record RefusedClient(ClientInfo client, String memberId, String message, long atMillis) {
         public RefusedClient {
-            client = new ClientInfo(cut(client.clientId(), MAX_ID_LENGTH), cut(client.clientHost(), MAX_ID_LENGTH));
-            memberId = cut(memberId, MAX_ID_LENGTH);
-            message = cut(message, MAX_TEXT_LENGTH);
+            client = new ClientInfo(
+                    truncate(client.clientId(), MAX_ID_LENGTH), truncate(client.clientHost(), MAX_ID_LENGTH));
+            memberId = truncate(memberId, MAX_ID_LENGTH);
+            message = truncate(message, MAX_TEXT_LENGTH);
         }
     }
 

@@ -110,7 +110,7 @@ final class ManyGroupsTest {
         Group group = shard.leader().settledGroup("g0").orElseThrow();
         MemberHeartbeat.Sender sent = beat("g0", "m", 1).sender();
 
-        MemberHeartbeat.Sender kept = sent.sharingWith(group);
+        MemberHeartbeat.Sender kept = group.intern(sent);
 
         assertThat(kept).isEqualTo(sent);
         assertThat(kept.groupId()).isSameAs(group.id());

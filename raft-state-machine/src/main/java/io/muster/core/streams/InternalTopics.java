@@ -1,12 +1,12 @@
 package io.muster.core.streams;
 
 import io.muster.core.GroupDraft;
-import io.muster.core.HistoryMessages;
 import io.muster.core.LeaderMemory;
 import io.muster.core.LeaderMemory.TopicCreation;
 import io.muster.core.StreamsCommand.InternalTopicsReported;
 import io.muster.core.TimerKey;
 import io.muster.core.Topology.InternalTopic;
+import io.muster.core.Utf8;
 import java.util.List;
 import java.util.Map;
 import java.util.SortedMap;
@@ -55,8 +55,7 @@ final class InternalTopics {
         TreeMap<String, String> kept = new TreeMap<>();
         failures.entrySet().stream()
                 .limit(MAX_FAILURES)
-                .forEach(failure ->
-                        kept.put(failure.getKey(), HistoryMessages.cut(failure.getValue(), MAX_FAILURE_LENGTH)));
+                .forEach(failure -> kept.put(failure.getKey(), Utf8.truncate(failure.getValue(), MAX_FAILURE_LENGTH)));
         draft.cancel(TIMER);
         backOff(draft, kept);
     }

@@ -43,7 +43,7 @@ final class StreamsDescriptions {
         if (!group.isReady() || context.memory().streams().justFounded()) {
             return sent;
         }
-        ConfiguredTopology configured = TopologyConfiguration.of(group, sent, KnownTopics.of(described, context));
+        ConfiguredTopology configured = group.configured(KnownTopics.of(described, context), sent);
         return configured.isReady() ? configured.topology() : sent;
     }
 

@@ -5,6 +5,7 @@ import io.muster.core.GroupDraft;
 import io.muster.core.GroupRecord;
 import io.muster.core.GroupState;
 import io.muster.core.GroupType;
+import io.muster.core.KnownTopics;
 import io.muster.core.StreamsGroupRecord;
 import io.muster.core.StreamsGroupRecord.GroupSet;
 import io.muster.core.StreamsGroupRecord.TopologyDescriptionSet;
@@ -138,6 +139,16 @@ record StreamsGroup(GroupSet status, Topologies topologies, StreamsMembers membe
         return topology()
                 .filter(some -> some.epoch() == status.validatedTopologyEpoch())
                 .isPresent();
+    }
+
+    /** One of the group's topologies, configured for the topics that the decision knows. */
+    ConfiguredTopology configured(GroupDraft draft, Topology topology) {
+        return TopologyConfiguration.of(draft, topologies, topology, status.validatedTopologyEpoch());
+    }
+
+    /** One of the group's topologies, configured outside of a decision. */
+    ConfiguredTopology configured(KnownTopics topics, Topology topology) {
+        return TopologyConfiguration.of(topology, topics, status.validatedTopologyEpoch());
     }
 
     StreamsGroup withStatus(GroupSet next) {

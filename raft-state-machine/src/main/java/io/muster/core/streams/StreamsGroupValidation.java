@@ -99,7 +99,7 @@ final class StreamsGroupValidation {
         if (heartbeat.tasks().known().isEmpty() && mayBeReady(group, member)) {
             return Optional.empty();
         }
-        ConfiguredTopology configured = TopologyConfiguration.of(draft, group.topologyOf(member));
+        ConfiguredTopology configured = group.configured(draft, group.topologyOf(member));
         return configured
                 .flaw()
                 .map(TopologyValidation::unsound)

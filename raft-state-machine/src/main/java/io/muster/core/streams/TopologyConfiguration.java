@@ -54,21 +54,24 @@ final class TopologyConfiguration {
      * @param ifRunning the configuration for a group that was ready with this topology when its epoch was last raised
      */
     private record Outcome(ConfiguredTopology ifNew, ConfiguredTopology ifRunning) {
-        ConfiguredTopology in(StreamsGroup group) {
-            return group.status().validatedTopologyEpoch() == ifNew.topology().epoch() ? ifRunning : ifNew;
+        ConfiguredTopology given(int validatedEpoch) {
+            return validatedEpoch == ifNew.topology().epoch() ? ifRunning : ifNew;
         }
     }
 
-    /** One of the group's own topologies, configured for the topics that are known now. */
-    static ConfiguredTopology of(GroupDraft draft, Topology topology) {
-        return Objects.requireNonNull(
-                        BY_EPOCH.of(draft, StreamsGroup.of(draft).topologies()).get(topology.epoch()))
-                .in(StreamsGroup.of(draft));
+    /**
+     * One of the group's own topologies, configured for the topics that are known now.
+     *
+     * @param validatedEpoch the topology epoch that the group was ready with when its epoch was last raised
+     */
+    static ConfiguredTopology of(GroupDraft draft, Topologies all, Topology topology, int validatedEpoch) {
+        return Objects.requireNonNull(BY_EPOCH.of(draft, all).get(topology.epoch()))
+                .given(validatedEpoch);
     }
 
     /** One of the group's own topologies, configured outside of a decision. */
-    static ConfiguredTopology of(StreamsGroup group, Topology topology, KnownTopics topics) {
-        return outcome(topology, topics).in(group);
+    static ConfiguredTopology of(Topology topology, KnownTopics topics, int validatedEpoch) {
+        return outcome(topology, topics).given(validatedEpoch);
     }
 
     /** Configures a topology that no group runs yet. */

@@ -18,12 +18,13 @@ import java.util.function.Function;
 record TopologyStanding(ConfiguredTopology newest, ConfiguredTopology inForce) {
     /** The group must have a topology. */
     static TopologyStanding of(StreamsGroup group, KnownTopics topics) {
-        return of(group, topology -> TopologyConfiguration.of(group, topology, topics));
+        return of(group, topology -> group.configured(topics, topology));
     }
 
     /** Uses the topics that are known now. */
     static TopologyStanding of(GroupDraft draft) {
-        return of(StreamsGroup.of(draft), topology -> TopologyConfiguration.of(draft, topology));
+        StreamsGroup group = StreamsGroup.of(draft);
+        return of(group, topology -> group.configured(draft, topology));
     }
 
     private static TopologyStanding of(StreamsGroup group, Function<Topology, ConfiguredTopology> configure) {

@@ -1,7 +1,7 @@
 package io.muster.gateway.kafka.api;
 
-import io.muster.core.HistoryMessages;
 import io.muster.core.Response;
+import io.muster.core.Utf8;
 import io.muster.core.group.HeartbeatValidation;
 import io.muster.gateway.coordinator.Coordinator;
 import io.muster.gateway.kafka.ClientSession;
@@ -74,7 +74,7 @@ final class HeartbeatPipeline {
 
     private static Response shortened(Response answer) {
         return answer instanceof Response.Refused refused
-                ? new Response.Refused(refused.error(), HistoryMessages.cut(refused.message(), MAX_MESSAGE_LENGTH))
+                ? new Response.Refused(refused.error(), Utf8.truncate(refused.message(), MAX_MESSAGE_LENGTH))
                 : answer;
     }
 

@@ -1,10 +1,10 @@
 package io.muster.gateway.kafka.api;
 
 import io.muster.core.Endpoint;
-import io.muster.core.HistoryMessages;
 import io.muster.core.Partitions;
 import io.muster.core.Response;
 import io.muster.core.TaskAssignment;
+import io.muster.core.Utf8;
 import io.muster.gateway.kafka.ErrorMapper;
 import java.util.List;
 import org.apache.kafka.common.message.StreamsGroupHeartbeatResponseData;
@@ -23,7 +23,7 @@ final class StreamsAnswers {
             Response.Refused refused = Answers.refusal(response);
             return new StreamsGroupHeartbeatResponseData()
                     .setErrorCode(ErrorMapper.codeOf(refused.error()))
-                    .setErrorMessage(HistoryMessages.cut(refused.message(), Response.StreamsStatus.MAX_DETAIL_LENGTH));
+                    .setErrorMessage(Utf8.truncate(refused.message(), Response.StreamsStatus.MAX_DETAIL_LENGTH));
         }
         StreamsGroupHeartbeatResponseData data = new StreamsGroupHeartbeatResponseData()
                 .setMemberId(answer.memberId())
