@@ -1,5 +1,6 @@
 package io.muster.cli.config;
 
+import io.muster.gateway.netty.ClientTls;
 import io.muster.gateway.netty.IdentityRules;
 import io.muster.gateway.netty.TlsConfig;
 import io.muster.gateway.upstream.UpstreamProbe;
@@ -32,7 +33,7 @@ final class GatewayTlsSection {
         section.requireNothingElse();
         Optional<TlsConfig> tls = key.map(files -> new TlsConfig(files, passwordFile, clients, handshake, reload));
         try {
-            tls.filter(each -> gateway.isValid("tls")).ifPresent(TlsConfig::checkFiles);
+            tls.filter(each -> gateway.isValid("tls")).ifPresent(ClientTls::checkFiles);
         } catch (IllegalArgumentException e) {
             gateway.fault("tls", "gateway.tls: " + e.getMessage());
         }

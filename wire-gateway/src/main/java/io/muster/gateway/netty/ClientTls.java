@@ -25,7 +25,7 @@ import javax.net.ssl.SSLSession;
 import javax.security.auth.x500.X500Principal;
 
 /** Terminates the TLS of a gateway's clients, and reloads the files for it. Thread-safe. */
-final class ClientTls implements AutoCloseable {
+public final class ClientTls implements AutoCloseable {
     private final TlsConfig config;
     private final ServerCertificate certificate;
     private final Optional<CertificateLogins> logins;
@@ -42,6 +42,11 @@ final class ClientTls implements AutoCloseable {
         repeat(certificate::reload);
         repeat(() -> certificate.remindOfExpiry(Instant.now()));
         logins.ifPresent(each -> repeat(each::reload));
+    }
+
+    /** @throws IllegalArgumentException if a gateway could not start with the files as they are now */
+    public static void checkFiles(TlsConfig config) {
+        var unused = new ServerCertificate(config);
     }
 
     Instant expiry() {

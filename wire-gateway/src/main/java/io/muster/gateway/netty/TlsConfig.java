@@ -48,11 +48,6 @@ public record TlsConfig(
      */
     public record ClientCertificates(Path caFile, Optional<Path> credentialsDirectory) {}
 
-    /** @throws IllegalArgumentException if a gateway could not start with the files as they are now */
-    public void checkFiles() {
-        var unused = new ServerCertificate(this);
-    }
-
     List<Path> files() {
         List<Path> files = new ArrayList<>(key.all());
         passwordFile.ifPresent(files::add);

@@ -190,7 +190,7 @@ final class ClientTlsTest {
         SslContext old = certificate.context();
         certificate.reload();
         assertThat(certificate.context()).isSameAs(old);
-        assertThatThrownBy(tls.config()::checkFiles).hasMessageContaining(reason);
+        assertThatThrownBy(() -> ClientTls.checkFiles(tls.config())).hasMessageContaining(reason);
     }
 
     private void awaitSubject(OpenGateway gateway, String subject) {
