@@ -32,7 +32,6 @@ public interface TypedGroup {
         return 0;
     }
 
-
     default boolean hasModernMembers() {
         return members().size() > classicMembers();
     }
