@@ -35,6 +35,8 @@ import org.slf4j.LoggerFactory;
 final class BrokerNetwork implements Executor, AutoCloseable {
     private static final Logger LOG = LoggerFactory.getLogger(BrokerNetwork.class);
 
+    private static final long CLOSE_TIMEOUT_MILLIS = 5_000;
+
     /** The network client notices a timeout only between polls. */
     private static final long LONGEST_POLL_MILLIS = 250;
 
@@ -152,11 +154,24 @@ final class BrokerNetwork implements Executor, AutoCloseable {
     public void close() {
         thread.shutdown();
         client.wakeup();
-        if (UpstreamClaimExecutor.ends(thread)) {
+        if (ends(thread)) {
             client.close();
             metrics.close();
         }
         names.close();
+    }
+
+    /** Whether the threads of a service that was shut down end soon: only then may what they use be closed. */
+    static boolean ends(ExecutorService service) {
+        try {
+            if (service.awaitTermination(CLOSE_TIMEOUT_MILLIS, TimeUnit.MILLISECONDS)) {
+                return true;
+            }
+            LOG.warn("requests to the brokers did not stop in time");
+        } catch (InterruptedException e) {
+            Thread.currentThread().interrupt();
+        }
+        return false;
     }
 
     private void loop() {

@@ -54,7 +54,7 @@ public final class BrokerRefresh implements AutoCloseable {
     public void close() {
         thread.shutdownNow();
         Optional.ofNullable(session).ifPresent(BrokerSession::interrupt);
-        if (UpstreamClaimExecutor.ends(thread)) {
+        if (BrokerNetwork.ends(thread)) {
             Optional.ofNullable(session).ifPresent(BrokerSession::close);
         }
     }

@@ -92,7 +92,7 @@ public final class BrokerWatch implements AutoCloseable {
     public void close() {
         thread.shutdownNow();
         session.interrupt();
-        if (UpstreamClaimExecutor.ends(thread)) {
+        if (BrokerNetwork.ends(thread)) {
             session.close();
         }
     }

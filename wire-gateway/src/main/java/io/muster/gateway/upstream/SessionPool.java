@@ -68,7 +68,7 @@ final class SessionPool implements AutoCloseable {
     public void close() {
         threads.shutdown();
         sessions.values().forEach(BrokerSession::interrupt);
-        UpstreamClaimExecutor.ends(threads);
+        BrokerNetwork.ends(threads);
     }
 
     private void untilItsEnd(Runnable work) {

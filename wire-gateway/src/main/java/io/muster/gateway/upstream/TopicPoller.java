@@ -109,7 +109,7 @@ public final class TopicPoller implements TopicWatcher, AutoCloseable {
     public void close() {
         thread.shutdown();
         session.interrupt();
-        if (UpstreamClaimExecutor.ends(thread)) {
+        if (BrokerNetwork.ends(thread)) {
             session.close();
         }
     }

@@ -7,22 +7,16 @@ import java.util.HashMap;
 import java.util.Map;
 import java.util.Set;
 import java.util.concurrent.ConcurrentHashMap;
-import java.util.concurrent.ExecutorService;
-import java.util.concurrent.TimeUnit;
 import java.util.function.BooleanSupplier;
 import java.util.function.Consumer;
 import org.apache.kafka.common.Node;
-import org.slf4j.Logger;
-import org.slf4j.LoggerFactory;
 
 /**
  * Executes claim operations on the upstream group coordinators with Muster's own principal. One thread drives them all and never
  * blocks. Each broker has connections and queues of its own, so no broker's silence holds up what is for another.
  */
 public final class UpstreamClaimExecutor implements ClaimExecutor, AutoCloseable {
-    private static final Logger LOG = LoggerFactory.getLogger(UpstreamClaimExecutor.class);
     private static final ClaimOutcome STOPPING = new ClaimOutcome.Unavailable("the gateway is stopping");
-    private static final long CLOSE_TIMEOUT_MILLIS = 5_000;
 
     private final BrokerNetwork network;
     private final BrokerClaims.Shared shared;
@@ -109,18 +103,5 @@ public final class UpstreamClaimExecutor implements ClaimExecutor, AutoCloseable
 
     private BrokerClaims broker(Node node) {
         return brokers.computeIfAbsent(node, added -> new BrokerClaims(added, shared));
-    }
-
-    /** Whether the threads of a service that was shut down end soon: only then may what they use be closed. */
-    static boolean ends(ExecutorService service) {
-        try {
-            if (service.awaitTermination(CLOSE_TIMEOUT_MILLIS, TimeUnit.MILLISECONDS)) {
-                return true;
-            }
-            LOG.warn("claim operations did not stop in time");
-        } catch (InterruptedException e) {
-            Thread.currentThread().interrupt();
-        }
-        return false;
     }
 }
