@@ -10,7 +10,6 @@ import io.muster.cli.admin.MembersCommand;
 import io.muster.cli.admin.NodesCommand;
 import io.muster.cli.admin.RestoreCommand;
 import io.muster.cli.certs.CertsCommand;
-import io.muster.cli.quickstart.QuickstartCommand;
 import io.muster.cli.server.ServerCommand;
 import io.muster.version.MusterVersion;
 import java.io.PrintWriter;

@@ -5,7 +5,7 @@ import java.nio.file.Files;
 import java.nio.file.Path;
 
 /** The brokers that the quickstart can run. */
-enum KafkaRelease {
+public enum KafkaRelease {
     /** Part of the distribution. */
     V4_4("4.4"),
     /** Fetched on first use. */

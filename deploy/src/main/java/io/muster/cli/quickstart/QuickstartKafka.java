@@ -27,18 +27,18 @@ final class QuickstartKafka implements AutoCloseable {
     }
 
     /** Starts the broker; returns before it is ready. */
-    static QuickstartKafka start(KafkaRelease release, Path dir, int port, int controllerPort, QuickstartMode mode)
+    static QuickstartKafka start(Path dir, int port, int controllerPort, QuickstartOptions options)
             throws IOException, QuickstartException, InterruptedException {
         Path data = dir.resolve("data");
         Files.createDirectories(dir);
-        release.reserve(dir);
+        options.release().reserve(dir);
         Path properties = dir.resolve("server.properties");
         Files.writeString(properties, properties(data, port, controllerPort));
         List<String> jvmOptions = new ArrayList<>(ChildJvm.QUICK_START);
         jvmOptions.add("-Xmx512m");
         List<String> command =
                 new ArrayList<>(List.of(KafkaMain.class.getName(), properties.toString(), data.toString()));
-        switch (release) {
+        switch (options.release()) {
             case V4_4 -> {
                 jvmOptions.add("-Dlogback.configurationFile=io/muster/cli/quickstart/logback-kafka.xml");
                 jvmOptions.addAll(ClassArchives.ofThisRun().useOrWrite("kafka", BROKER_ID));
@@ -49,7 +49,7 @@ final class QuickstartKafka implements AutoCloseable {
                 jvmOptions.addAll(List.of("-Dorg.slf4j.simpleLogger.defaultLogLevel=warn", "-cp", fetch("3.9.2", dir)));
         }
         return new QuickstartKafka(
-                ChildJvm.start("Kafka", dir.resolve("kafka.log"), jvmOptions, command, mode.keepsData()), port);
+                ChildJvm.start("Kafka", dir.resolve("kafka.log"), jvmOptions, command, options.keepsData()), port);
     }
 
     private static String fetch(String release, Path dir) throws QuickstartException, InterruptedException {

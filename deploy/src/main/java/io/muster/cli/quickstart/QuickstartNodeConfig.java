@@ -14,7 +14,8 @@ final class QuickstartNodeConfig {
 
     private QuickstartNodeConfig() {}
 
-    static String of(QuickstartLayout layout, QuickstartLayout.NodeLayout node, String upstream, QuickstartMode mode) {
+    static String of(
+            QuickstartLayout layout, QuickstartLayout.NodeLayout node, String upstream, QuickstartOptions options) {
         String members = layout.nodes().stream()
                 .map(each -> "  - {id: %s, raft: '%s', rpc: '%s'}%n".formatted(each.name(), each.raft(), each.rpc()))
                 .collect(Collectors.joining());
@@ -48,6 +49,6 @@ final class QuickstartNodeConfig {
                         layout.security().gatewayKey(node.name()),
                         upstream,
                         node.consolePort(),
-                        mode.demo() ? DEMO_TIMING : "");
+                        options.demo() ? DEMO_TIMING : "");
     }
 }

@@ -15,20 +15,21 @@ final class QuickstartNodes implements AutoCloseable {
     private static final int ARCHIVE_WRITERS = 2;
 
     private final QuickstartLayout layout;
-    private final QuickstartMode mode;
+    private final QuickstartOptions options;
     private final List<ChildJvm> processes = new ArrayList<>();
 
-    private QuickstartNodes(QuickstartLayout layout, QuickstartMode mode) {
+    private QuickstartNodes(QuickstartLayout layout, QuickstartOptions options) {
         this.layout = layout;
-        this.mode = mode;
+        this.options = options;
     }
 
     /** Starts all nodes; returns before they are ready. */
-    static QuickstartNodes start(QuickstartLayout layout, String upstream, QuickstartMode mode) throws IOException {
-        QuickstartNodes nodes = new QuickstartNodes(layout, mode);
+    static QuickstartNodes start(QuickstartLayout layout, String upstream, QuickstartOptions options)
+            throws IOException {
+        QuickstartNodes nodes = new QuickstartNodes(layout, options);
         for (NodeLayout node : layout.nodes()) {
             Files.createDirectories(node.directory());
-            Files.writeString(configFile(node), QuickstartNodeConfig.of(layout, node, upstream, mode));
+            Files.writeString(configFile(node), QuickstartNodeConfig.of(layout, node, upstream, options));
             nodes.processes.add(nodes.launch(node));
         }
         return nodes;
@@ -40,15 +41,15 @@ final class QuickstartNodes implements AutoCloseable {
 
     private ChildJvm launch(NodeLayout node) throws IOException {
         ClassArchives archives = ClassArchives.ofThisRun();
-        List<String> options = new ArrayList<>(List.of("-Xmx256m"));
-        options.addAll(ChildJvm.QUICK_START);
-        options.addAll(node.id() <= ARCHIVE_WRITERS ? archives.useOrWrite("node", node.id()) : archives.use("node"));
+        List<String> jvmOptions = new ArrayList<>(List.of("-Xmx256m"));
+        jvmOptions.addAll(ChildJvm.QUICK_START);
+        jvmOptions.addAll(node.id() <= ARCHIVE_WRITERS ? archives.useOrWrite("node", node.id()) : archives.use("node"));
         return ChildJvm.start(
                 node.name(),
                 node.directory().resolve("muster.log"),
-                options,
+                jvmOptions,
                 List.of(NodeMain.class.getName(), configFile(node).toString()),
-                mode.keepsData());
+                options.keepsData());
     }
 
     /** Starts the nodes that have ended again, and says which; returns before they are ready. */

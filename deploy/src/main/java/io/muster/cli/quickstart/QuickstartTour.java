@@ -1,6 +1,5 @@
 package io.muster.cli.quickstart;
 
-import io.muster.cli.Main;
 import io.muster.cli.quickstart.QuickstartLayout.NodeLayout;
 import io.muster.rpc.proto.AdminWire.GroupDetails;
 import io.muster.rpc.proto.AdminWire.Refusal;
@@ -8,6 +7,7 @@ import java.io.PrintWriter;
 import java.time.Duration;
 import java.util.List;
 import java.util.Locale;
+import java.util.function.ToIntFunction;
 
 /** Shows what Muster is for, in three steps that fit one screen. Every figure is measured on the running cluster. */
 final class QuickstartTour {
@@ -21,12 +21,19 @@ final class QuickstartTour {
     private final WordCountDemo demo;
     private final Waiter waiter;
     private final PrintWriter out;
+    private final ToIntFunction<String[]> commands;
 
-    QuickstartTour(QuickstartCluster cluster, WordCountDemo demo, Waiter waiter, PrintWriter out) {
+    QuickstartTour(
+            QuickstartCluster cluster,
+            WordCountDemo demo,
+            Waiter waiter,
+            PrintWriter out,
+            ToIntFunction<String[]> commands) {
         this.cluster = cluster;
         this.demo = demo;
         this.waiter = waiter;
         this.out = out;
+        this.commands = commands;
     }
 
     /** Leaves one node dead. Returns whether its death disturbed nothing, and {@code explain} found no problem. */
@@ -113,13 +120,14 @@ final class QuickstartTour {
     /** Returns whether the group has no problem. */
     private boolean explain(NodeLayout node) throws QuickstartException {
         heading("3. muster groups explain " + WordCount.GROUP);
-        int exit = Main.execute(
-                "groups",
-                "explain",
-                WordCount.GROUP,
-                "--admin=" + node.rpc(),
-                "--connect-timeout=20",
-                cluster.layout().security().adminOption());
+        int exit = commands.applyAsInt(new String[] {
+            "groups",
+            "explain",
+            WordCount.GROUP,
+            "--admin=" + node.rpc(),
+            "--connect-timeout=20",
+            cluster.layout().security().adminOption()
+        });
         if (exit != 0 && exit != PROBLEM_FOUND) {
             throw new QuickstartException("muster groups explain ended with " + exit);
         }

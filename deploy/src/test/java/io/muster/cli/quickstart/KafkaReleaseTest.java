@@ -3,6 +3,7 @@ package io.muster.cli.quickstart;
 import static org.assertj.core.api.Assertions.assertThat;
 import static org.assertj.core.api.Assertions.assertThatThrownBy;
 
+import io.muster.cli.Main;
 import java.nio.file.Path;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
@@ -12,7 +13,9 @@ class KafkaReleaseTest {
     @Test
     void option_namesTheReleaseByItsNumber() {
         // When
-        CommandLine.ParseResult parsed = new CommandLine(new QuickstartCommand()).parseArgs("--kafka", "3.9");
+        CommandLine.ParseResult parsed = new CommandLine(Main.class)
+                .parseArgs("quickstart", "--kafka", "3.9")
+                .subcommand();
 
         // Then
         assertThat(parsed.matchedOptionValue("--kafka", KafkaRelease.V4_4)).isEqualTo(KafkaRelease.V3_9);

@@ -25,7 +25,11 @@ class QuickstartSecurityTest {
         security.prepare(layout.nodes());
         MusterConfig config = ConfigFile.read(Files.writeString(
                 directory.resolve("muster.yaml"),
-                QuickstartNodeConfig.of(layout, node, "kafka:1", new QuickstartMode(true, true))));
+                QuickstartNodeConfig.of(
+                        layout,
+                        node,
+                        "kafka:1",
+                        new QuickstartOptions(0, directory, KafkaRelease.V4_4, true, secure, false))));
 
         assertThat(config.cluster().credentials()).isInstanceOf(secure ? ClusterTls.class : ClusterSecret.class);
         assertThat(security.adminCredentials()).isInstanceOf(secure ? ClusterTls.class : ClusterSecret.class);

@@ -4,86 +4,47 @@ import io.muster.cli.quickstart.QuickstartLayout.NodeLayout;
 import java.io.IOException;
 import java.io.PrintWriter;
 import java.io.UncheckedIOException;
-import java.nio.charset.StandardCharsets;
 import java.nio.file.Files;
 import java.nio.file.Path;
 import java.time.Duration;
 import java.util.Comparator;
-import java.util.concurrent.Callable;
 import java.util.concurrent.CountDownLatch;
+import java.util.function.ToIntFunction;
 import java.util.stream.Stream;
-import org.jspecify.annotations.Nullable;
-import picocli.CommandLine.Command;
-import picocli.CommandLine.ExitCode;
-import picocli.CommandLine.Model.CommandSpec;
-import picocli.CommandLine.Option;
-import picocli.CommandLine.Spec;
 
 /** Everything on one machine: Kafka, three nodes with gateways, and a word-count application. */
-@Command(
-        name = "quickstart",
-        footer = {"%nExamples:", "  muster quickstart", "  muster quickstart --no-demo --port 19092"},
-        description =
-                "Runs Apache Kafka, three Muster nodes and a word-count application on this machine, and kills the leader once.")
-public final class QuickstartCommand implements Callable<Integer> {
+public final class Quickstart {
     private static final Duration ROUND = Duration.ofSeconds(1);
     private static final Duration ROUND_LIMIT = Duration.ofSeconds(5);
     private static final Duration WAIT_LIMIT = Duration.ofMinutes(5);
 
-    @Option(
-            names = "--port",
-            defaultValue = "9092",
-            description =
-                    "Bootstrap port of the first gateway, which also uses the next port. The other two follow in steps of ten. Default: ${DEFAULT-VALUE}")
-    private int port;
-
-    @Option(
-            names = "--data",
-            description = "Directory to keep everything in. Default: a temporary one, removed at the end.")
-    private @Nullable Path data;
-
-    @Option(
-            names = "--kafka",
-            description = "Version of the broker: 4.4, or 3.9, which Maven fetches (45 MB). Default: ${DEFAULT-VALUE}")
-    private KafkaRelease release = KafkaRelease.V4_4;
-
-    @Option(names = "--no-demo", description = "Leave the word-count application out, and kill no node.")
-    private boolean noDemo;
-
-    @Option(
-            names = "--secure",
-            description = "Make a private CA, and use TLS for clients and mutual TLS for nodes and admin commands.")
-    private boolean secure;
-
-    @Option(
-            names = "--once",
-            description = "End after the demo; with 1 if the counts are wrong or the application noticed the kill.")
-    private boolean once;
-
-    @Spec
-    private @Nullable CommandSpec spec;
-
+    private final QuickstartOptions options;
+    private final PrintWriter out;
+    private final ToIntFunction<String[]> commands;
     private final CountDownLatch stopRequested = new CountDownLatch(1);
     private final CountDownLatch stopped = new CountDownLatch(1);
     private final Waiter waiter = new Waiter(this::isStopRequested, WAIT_LIMIT);
 
-    @Override
-    public Integer call() throws IOException, InterruptedException {
-        if (once && noDemo) {
-            err().println("muster quickstart: --once runs the demo, so it cannot be combined with --no-demo");
-            return ExitCode.USAGE;
-        }
+    /** @param commands runs a {@code muster} command, and returns its exit code */
+    public Quickstart(QuickstartOptions options, PrintWriter out, ToIntFunction<String[]> commands) {
+        this.options = options;
+        this.out = out;
+        this.commands = commands;
+    }
+
+    /** Runs until the process is stopped, or the demo ends it; returns the exit code. */
+    public int run(PrintWriter err) throws IOException, InterruptedException {
         Path directory = directory();
         Thread hook = new Thread(this::stopAndWait, "quickstart-shutdown");
         Runtime.getRuntime().addShutdownHook(hook);
         try {
-            run(directory);
+            runIn(directory);
             return 0;
         } catch (QuickstartException e) {
-            err().println("muster quickstart: " + e.getMessage());
+            err.println("muster quickstart: " + e.getMessage());
             return 1;
         } finally {
-            if (data == null) {
+            if (!options.keepsData()) {
                 deleteTree(directory);
             }
             stopped.countDown();
@@ -91,7 +52,7 @@ public final class QuickstartCommand implements Callable<Integer> {
     }
 
     private Path directory() throws IOException {
-        Path directory = data == null ? Files.createTempDirectory("muster-quickstart") : data;
+        Path directory = options.data() == null ? Files.createTempDirectory("muster-quickstart") : options.data();
         Files.createDirectories(directory);
         return directory.toAbsolutePath();
     }
@@ -110,25 +71,24 @@ public final class QuickstartCommand implements Callable<Integer> {
         return stopRequested.getCount() == 0;
     }
 
-    private void run(Path directory) throws QuickstartException, IOException, InterruptedException {
-        QuickstartLayout layout = QuickstartLayout.of(directory, port, secure);
+    private void runIn(Path directory) throws QuickstartException, IOException, InterruptedException {
+        QuickstartLayout layout = QuickstartLayout.of(directory, options.port(), options.secure());
         QuickstartFile.forget(directory);
         layout.security().prepare(layout.nodes());
-        QuickstartMode mode = new QuickstartMode(data != null, !noDemo);
-        out().println("Starting Apache Kafka " + release + " and three Muster nodes in " + directory + " ...");
-        out().flush();
+        out.println("Starting Apache Kafka " + options.release() + " and three Muster nodes in " + directory + " ...");
+        out.flush();
         try (QuickstartKafka kafka = QuickstartKafka.start(
-                        release, directory.resolve("kafka"), layout.kafkaPort(), layout.controllerPort(), mode);
-                QuickstartNodes nodes = QuickstartNodes.start(layout, kafka.bootstrap(), mode);
+                        directory.resolve("kafka"), layout.kafkaPort(), layout.controllerPort(), options);
+                QuickstartNodes nodes = QuickstartNodes.start(layout, kafka.bootstrap(), options);
                 QuickstartAdmin admin = new QuickstartAdmin(layout)) {
             kafka.awaitReady(waiter);
             nodes.awaitReady(waiter);
             QuickstartCluster cluster = new QuickstartCluster(layout, kafka, nodes, admin);
-            if (noDemo) {
+            if (options.demo()) {
+                runDemo(cluster);
+            } else {
                 announce(cluster);
                 stopRequested.await();
-            } else {
-                runDemo(cluster);
             }
         }
     }
@@ -138,18 +98,18 @@ public final class QuickstartCommand implements Callable<Integer> {
         try (WordCountDemo demo =
                 new WordCountDemo(layout.clientProperties(), layout.directory().resolve("streams"))) {
             demo.start();
-            QuickstartTour tour = new QuickstartTour(cluster, demo, waiter, out());
-            if (once) {
+            QuickstartTour tour = new QuickstartTour(cluster, demo, waiter, out, commands);
+            if (options.once()) {
                 QuickstartFile.of(layout, cluster.kafka(), cluster.nodes()).write(layout.directory());
-                if (!tour.run(release)) {
+                if (!tour.run(options.release())) {
                     throw new QuickstartException("the demo found a problem; see above");
                 }
-                out().printf("%nStopping. The first run after a build also saves its classes for quicker starts.%n");
-                out().flush();
+                out.printf("%nStopping. The first run after a build also saves its classes for quicker starts.%n");
+                out.flush();
             } else {
-                tour.run(release);
-                out().println();
-                cluster.nodes().restartEnded(out());
+                tour.run(options.release());
+                out.println();
+                cluster.nodes().restartEnded(out);
                 cluster.nodes().awaitReady(waiter);
                 announce(cluster);
                 runUntilStopped(cluster.nodes(), demo);
@@ -175,11 +135,11 @@ public final class QuickstartCommand implements Callable<Integer> {
                             demo.streamsState(),
                             nodes.aliveCount(),
                             QuickstartLayout.NODES);
-            out().printf(lineFormat, progress);
-            out().flush();
+            out.printf(lineFormat, progress);
+            out.flush();
         }
-        out().println();
-        out().flush();
+        out.println();
+        out.flush();
     }
 
     @SuppressWarnings("SystemConsoleNull") // Console.isTerminal needs Java 22
@@ -197,39 +157,27 @@ public final class QuickstartCommand implements Callable<Integer> {
         NodeLayout leader = waiter.untilPresent(
                 "a leader", () -> cluster.admin().leaderSeenBy(layout.nodes().get(0)));
         QuickstartFile.of(layout, cluster.kafka(), cluster.nodes()).write(layout.directory());
-        out().println("Ready. Clients connect with bootstrap.servers=" + layout.bootstrap());
-        if (secure) {
-            out().println("They also need the TLS settings in "
-                    + layout.security().clientFile());
+        out.println("Ready. Clients connect with bootstrap.servers=" + layout.bootstrap());
+        if (options.secure()) {
+            out.println(
+                    "They also need the TLS settings in " + layout.security().clientFile());
         }
         // The leader is offered for killing below.
-        out().println("The console is at " + layout.console(layout.otherThan(leader))
-                + (secure ? " (docs/security.md says how a browser gets the certificate)" : ""));
-        out().println("Addresses and process ids are in " + layout.directory().resolve("quickstart.json"));
-        out().println("Stop with Ctrl-C. Until then, try in another terminal:");
+        out.println("The console is at " + layout.console(layout.otherThan(leader))
+                + (options.secure() ? " (docs/security.md says how a browser gets the certificate)" : ""));
+        out.println("Addresses and process ids are in " + layout.directory().resolve("quickstart.json"));
+        out.println("Stop with Ctrl-C. Until then, try in another terminal:");
         String home = System.getProperty("muster.home");
         if (home != null) {
-            out().println("  export PATH=\"" + home + "/bin:$PATH\"");
+            out.println("  export PATH=\"" + home + "/bin:$PATH\"");
         }
-        out().println("  export MUSTER_ADMIN=" + layout.admin());
-        out().println("  export " + layout.security().adminVariable());
-        out().println("  muster cluster status");
-        out().println(noDemo ? "  muster groups list" : "  muster groups describe " + WordCount.GROUP);
-        out().println("  kill -9 " + cluster.nodes().process(leader).pid() + "    # " + leader.name()
+        out.println("  export MUSTER_ADMIN=" + layout.admin());
+        out.println("  export " + layout.security().adminVariable());
+        out.println("  muster cluster status");
+        out.println(options.demo() ? "  muster groups describe " + WordCount.GROUP : "  muster groups list");
+        out.println("  kill -9 " + cluster.nodes().process(leader).pid() + "    # " + leader.name()
                 + ", the leader; the other two go on");
-        out().flush();
-    }
-
-    private PrintWriter out() {
-        return spec == null
-                ? new PrintWriter(System.out, true, StandardCharsets.UTF_8)
-                : spec.commandLine().getOut();
-    }
-
-    private PrintWriter err() {
-        return spec == null
-                ? new PrintWriter(System.err, true, StandardCharsets.UTF_8)
-                : spec.commandLine().getErr();
+        out.flush();
     }
 
     private static void deleteTree(Path tree) throws IOException {

@@ -1,0 +1,68 @@
+package io.muster.cli;
+
+import io.muster.cli.quickstart.KafkaRelease;
+import io.muster.cli.quickstart.Quickstart;
+import io.muster.cli.quickstart.QuickstartOptions;
+import java.io.IOException;
+import java.io.PrintWriter;
+import java.nio.file.Path;
+import java.util.concurrent.Callable;
+import org.jspecify.annotations.Nullable;
+import picocli.CommandLine.Command;
+import picocli.CommandLine.ExitCode;
+import picocli.CommandLine.Model.CommandSpec;
+import picocli.CommandLine.Option;
+import picocli.CommandLine.Spec;
+
+/** {@code muster quickstart}. */
+@Command(
+        name = "quickstart",
+        footer = {"%nExamples:", "  muster quickstart", "  muster quickstart --no-demo --port 19092"},
+        description =
+                "Runs Apache Kafka, three Muster nodes and a word-count application on this machine, and kills the leader once.")
+@SuppressWarnings("NullAway.Init") // picocli sets the fields
+final class QuickstartCommand implements Callable<Integer> {
+    @Option(
+            names = "--port",
+            defaultValue = "9092",
+            description =
+                    "Bootstrap port of the first gateway, which also uses the next port. The other two follow in steps of ten. Default: ${DEFAULT-VALUE}")
+    private int port;
+
+    @Option(
+            names = "--data",
+            description = "Directory to keep everything in. Default: a temporary one, removed at the end.")
+    private @Nullable Path data;
+
+    @Option(
+            names = "--kafka",
+            description = "Version of the broker: 4.4, or 3.9, which Maven fetches (45 MB). Default: ${DEFAULT-VALUE}")
+    private KafkaRelease release = KafkaRelease.V4_4;
+
+    @Option(names = "--no-demo", description = "Leave the word-count application out, and kill no node.")
+    private boolean noDemo;
+
+    @Option(
+            names = "--secure",
+            description = "Make a private CA, and use TLS for clients and mutual TLS for nodes and admin commands.")
+    private boolean secure;
+
+    @Option(
+            names = "--once",
+            description = "End after the demo; with 1 if the counts are wrong or the application noticed the kill.")
+    private boolean once;
+
+    @Spec
+    private CommandSpec spec;
+
+    @Override
+    public Integer call() throws IOException, InterruptedException {
+        PrintWriter err = spec.commandLine().getErr();
+        if (once && noDemo) {
+            err.println("muster quickstart: --once runs the demo, so it cannot be combined with --no-demo");
+            return ExitCode.USAGE;
+        }
+        QuickstartOptions options = new QuickstartOptions(port, data, release, !noDemo, secure, once);
+        return new Quickstart(options, spec.commandLine().getOut(), Main::execute).run(err);
+    }
+}
