@@ -82,7 +82,7 @@ public final class ChildProcess implements AutoCloseable {
 
         command.addAll(jvmOptions);
         command.addAll(archive.options(classListBeside(log)));
-        command.add(TetheredMain.class.getName());
+        command.add(MovedClasses.nameIn(classPath, TetheredMain.class));
         command.addAll(mainAndArgs);
         return new ChildProcess(name, log, spawn(command, surroundings, log), archive);
     }
