@@ -36,6 +36,7 @@ import io.muster.session.ConnectedGateways;
 import io.muster.session.LocalShards;
 import io.muster.session.ShardLeadership;
 import io.muster.support.DaemonThreads;
+import io.muster.support.Scheduler;
 import java.io.IOException;
 import java.io.OutputStream;
 import java.time.InstantSource;
@@ -74,8 +75,7 @@ public final class NodeShards implements LocalShards, LocalNode, AutoCloseable {
     private final ShardRouter router;
     private final ConnectedGateways gateways;
     private final ExecutorService aside = Executors.newFixedThreadPool(2, DaemonThreads.named("shard-aside"));
-    private final ScheduledExecutorService timer =
-            Executors.newSingleThreadScheduledExecutor(DaemonThreads.named("rpc-timer"));
+    private final Scheduler timer = new Scheduler("rpc-timer");
     private final ScheduledExecutorService ticker =
             Executors.newSingleThreadScheduledExecutor(DaemonThreads.named("shard-ticker"));
     private final List<ShardThread> threads = new ArrayList<>();

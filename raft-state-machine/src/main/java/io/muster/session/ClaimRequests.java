@@ -7,6 +7,7 @@ import io.muster.core.ObservedGroup;
 import io.muster.runtime.ShardRouter;
 import io.muster.runtime.UpstreamClaims;
 import io.muster.session.ConnectedGateway.RequestedClaim;
+import io.muster.support.Timers;
 import java.util.Comparator;
 import java.util.HashMap;
 import java.util.LinkedHashMap;
@@ -15,8 +16,7 @@ import java.util.Map;
 import java.util.Objects;
 import java.util.Optional;
 import java.util.concurrent.CompletableFuture;
-import java.util.concurrent.ScheduledExecutorService;
-import java.util.concurrent.ScheduledFuture;
+import java.util.concurrent.Future;
 import java.util.concurrent.TimeUnit;
 import java.util.function.Consumer;
 import org.slf4j.Logger;
@@ -40,20 +40,20 @@ final class ClaimRequests implements UpstreamClaims {
     private static final ClaimOutcome TOO_LATE = new ClaimOutcome.Unavailable("the gateway did not report in time");
 
     private final List<ConnectedGateway> gateways;
-    private final ScheduledExecutorService timer;
+    private final Timers timer;
     private final LocalShards shards;
     private final Map<ConnectedGateway, Operations> pending = new HashMap<>();
     private long lastOperationId;
-    private long conclusiveFromNanos = System.nanoTime();
+    private long conclusiveFromNanos;
 
-    ClaimRequests(List<ConnectedGateway> gateways, ScheduledExecutorService timer, LocalShards shards) {
+    ClaimRequests(List<ConnectedGateway> gateways, Timers timer, LocalShards shards) {
         this.gateways = gateways;
         this.shards = shards;
         this.timer = timer;
+        this.conclusiveFromNanos = timer.nanoTime();
     }
 
-    private record Pending(
-            String groupId, long startedNanos, Consumer<ClaimOutcome> report, ScheduledFuture<?> deadline) {}
+    private record Pending(String groupId, long startedNanos, Consumer<ClaimOutcome> report, Future<?> deadline) {}
 
     /** What one gateway has not reported yet, by operation id. Choosing a gateway must not cost more when these are thousands. */
     private static final class Operations {
@@ -80,9 +80,9 @@ final class ClaimRequests implements UpstreamClaims {
             quick.remove(operationId);
         }
 
-        boolean isSlow() {
+        boolean isSlow(long nowNanos) {
             return !quick.isEmpty()
-                    && System.nanoTime() - quick.values().iterator().next().startedNanos() > SLOW_NANOS;
+                    && nowNanos - quick.values().iterator().next().startedNanos() > SLOW_NANOS;
         }
     }
 
@@ -129,7 +129,7 @@ final class ClaimRequests implements UpstreamClaims {
         synchronized (this) {
             lost = List.copyOf(operationsOf(gateway).all.values());
             pending.remove(gateway);
-            conclusiveFromNanos = System.nanoTime() + RECONNECT_NANOS;
+            conclusiveFromNanos = timer.nanoTime() + RECONNECT_NANOS;
         }
         lost.forEach(asked -> asked.deadline().cancel(false));
         lost.forEach(asked -> asked.report().accept(new ClaimOutcome.Unavailable("the gateway disconnected")));
@@ -143,7 +143,7 @@ final class ClaimRequests implements UpstreamClaims {
 
     /** What all gateways together have seen of a classic group. */
     private synchronized CompletableFuture<ObservedGroup> askAll(String groupId, ClaimOperation question) {
-        boolean conclusive = !gateways.isEmpty() && System.nanoTime() - conclusiveFromNanos >= 0;
+        boolean conclusive = !gateways.isEmpty() && timer.nanoTime() - conclusiveFromNanos >= 0;
         CompletableFuture<ObservedGroup> all =
                 CompletableFuture.completedFuture(conclusive ? ObservedGroup.NOTHING : ObservedGroup.UNKNOWN);
         for (ConnectedGateway gateway : gateways) {
@@ -166,10 +166,9 @@ final class ClaimRequests implements UpstreamClaims {
         ClaimMarks marks = shards.claimMarks(shardOf(groupId));
         RequestedClaim task = new RequestedClaim(
                 operationId, groupId, termOf(groupId), patienceMillis - AHEAD_MILLIS, operation, marks);
-        ScheduledFuture<?> deadline =
-                timer.schedule(() -> reported(gateway, operationId, TOO_LATE), patienceMillis, TimeUnit.MILLISECONDS);
+        Future<?> deadline = timer.after(patienceMillis, () -> reported(gateway, operationId, TOO_LATE));
         pending.computeIfAbsent(gateway, none -> new Operations())
-                .add(task, new Pending(groupId, System.nanoTime(), report, deadline));
+                .add(task, new Pending(groupId, timer.nanoTime(), report, deadline));
         gateway.claim(task);
     }
 
@@ -206,7 +205,7 @@ final class ClaimRequests implements UpstreamClaims {
     }
 
     private boolean isSlow(ConnectedGateway gateway) {
-        return operationsOf(gateway).isSlow();
+        return operationsOf(gateway).isSlow(timer.nanoTime());
     }
 
     private int load(ConnectedGateway gateway) {

@@ -4,6 +4,7 @@ import io.muster.core.ShardTime;
 import io.muster.runtime.ShardAnnouncements;
 import io.muster.runtime.TopicWatch;
 import io.muster.runtime.UpstreamClaims;
+import io.muster.support.Timers;
 import java.util.List;
 import java.util.Map;
 import java.util.Set;
@@ -11,7 +12,6 @@ import java.util.SortedSet;
 import java.util.TreeMap;
 import java.util.concurrent.ConcurrentHashMap;
 import java.util.concurrent.CopyOnWriteArrayList;
-import java.util.concurrent.ScheduledExecutorService;
 import org.slf4j.Logger;
 import org.slf4j.LoggerFactory;
 
@@ -31,15 +31,16 @@ public final class ConnectedGateways implements ShardAnnouncements {
 
     private final RefusalTable refusals = new RefusalTable();
     private final LocalShards shards;
-    private final ScheduledExecutorService timer;
+    private final Timers timer;
     private final OwnedGroups owned;
     private final ClaimRequests claims;
     private final TopicLeases topics;
-    private final GatewayDirectory directory = new GatewayDirectory(System::nanoTime);
+    private final GatewayDirectory directory;
 
-    public ConnectedGateways(LocalShards shards, ScheduledExecutorService timer) {
+    public ConnectedGateways(LocalShards shards, Timers timer) {
         this.shards = shards;
         this.timer = timer;
+        this.directory = new GatewayDirectory(timer::nanoTime);
         this.owned = new OwnedGroups();
         this.claims = new ClaimRequests(connected, timer, shards);
         this.topics = new TopicLeases(connected, shards);

@@ -1,8 +1,7 @@
 package io.muster.session;
 
-import java.util.concurrent.ScheduledExecutorService;
-import java.util.concurrent.ScheduledFuture;
-import java.util.concurrent.TimeUnit;
+import io.muster.support.Timers;
+import java.util.concurrent.Future;
 import java.util.concurrent.atomic.AtomicInteger;
 import org.jspecify.annotations.Nullable;
 
@@ -19,13 +18,13 @@ public final class GatewaySilence implements AutoCloseable {
     /** 5 s. */
     static final int LOST_TICKS = 40;
 
-    private final ScheduledExecutorService timer;
+    private final Timers timer;
     private final Runnable whenLost;
     private final AtomicInteger ticks = new AtomicInteger();
-    private @Nullable ScheduledFuture<?> ticking;
+    private @Nullable Future<?> ticking;
     private boolean closed;
 
-    GatewaySilence(ScheduledExecutorService timer, Runnable whenLost) {
+    GatewaySilence(Timers timer, Runnable whenLost) {
         this.timer = timer;
         this.whenLost = whenLost;
     }
@@ -33,7 +32,7 @@ public final class GatewaySilence implements AutoCloseable {
     /** Begins to measure, because the gateway has shown that it sends something every {@link GatewayPresence#INTERVAL}. Older ones may not. */
     public synchronized void expectPulses() {
         if (ticking == null && !closed) {
-            ticking = timer.scheduleWithFixedDelay(this::tick, TICK_MILLIS, TICK_MILLIS, TimeUnit.MILLISECONDS);
+            ticking = timer.every(TICK_MILLIS, this::tick);
         }
     }
 

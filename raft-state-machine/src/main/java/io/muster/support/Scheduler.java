@@ -16,7 +16,7 @@ import org.slf4j.event.Level;
  * Runs delayed and periodic tasks on daemon threads. The JDK's scheduler hides what a task throws, and never repeats that task again.
  * This one logs it, and goes on. Once it is shut down, {@link #after} and {@link #every} drop their tasks.
  */
-public final class Scheduler extends ScheduledThreadPoolExecutor implements AutoCloseable {
+public final class Scheduler extends ScheduledThreadPoolExecutor implements Timers, AutoCloseable {
     private static final Logger LOG = LoggerFactory.getLogger(Scheduler.class);
 
     private final LogThrottle failures = new LogThrottle(10, Duration.ofMinutes(1), System::nanoTime);
@@ -36,14 +36,12 @@ public final class Scheduler extends ScheduledThreadPoolExecutor implements Auto
         super.execute(logged(task));
     }
 
-    /** Runs a task once; the result can cancel it. */
-    @CanIgnoreReturnValue
+    @Override
     public Future<?> after(long delayMillis, Runnable task) {
         return unlessShutDown(() -> schedule(logged(task), delayMillis, TimeUnit.MILLISECONDS));
     }
 
-    /** Repeats a task with this pause before each run; the result can cancel it. */
-    @CanIgnoreReturnValue
+    @Override
     public Future<?> every(long periodMillis, Runnable task) {
         return every(periodMillis, periodMillis, task);
     }

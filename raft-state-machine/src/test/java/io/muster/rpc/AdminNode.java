@@ -30,6 +30,7 @@ import io.muster.session.ConnectedGateways;
 import io.muster.session.NodeIdentity;
 import io.muster.session.OneShard;
 import io.muster.session.ShardLeadership;
+import io.muster.support.Scheduler;
 import java.io.IOException;
 import java.io.OutputStream;
 import java.util.List;
@@ -39,8 +40,6 @@ import java.util.TreeMap;
 import java.util.concurrent.CompletableFuture;
 import java.util.concurrent.ConcurrentSkipListMap;
 import java.util.concurrent.CopyOnWriteArrayList;
-import java.util.concurrent.Executors;
-import java.util.concurrent.ScheduledExecutorService;
 import java.util.concurrent.TimeUnit;
 import java.util.concurrent.atomic.AtomicLong;
 
@@ -58,7 +57,7 @@ final class AdminNode extends OneShard implements LocalNode, AutoCloseable {
     volatile String leaderId;
 
     private final String id;
-    private final ScheduledExecutorService timer = Executors.newSingleThreadScheduledExecutor();
+    private final Scheduler timer = new Scheduler("timer");
     private final AdminService service;
     private final RpcServer server;
     private final ManagedChannel channel;

@@ -15,6 +15,7 @@ import io.muster.core.TopicInfo;
 import io.muster.rpc.proto.Wire;
 import io.muster.session.ConnectedGateways;
 import io.muster.session.OneShard;
+import io.muster.support.Scheduler;
 import io.muster.wire.ClaimCodec;
 import io.muster.wire.CommandCodec;
 import io.muster.wire.MutatedBytes;
@@ -24,8 +25,6 @@ import java.util.HexFormat;
 import java.util.List;
 import java.util.Random;
 import java.util.Set;
-import java.util.concurrent.Executors;
-import java.util.concurrent.ScheduledExecutorService;
 import net.jqwik.api.Arbitraries;
 import net.jqwik.api.Arbitrary;
 import net.jqwik.api.Example;
@@ -45,7 +44,7 @@ class GatewayStreamFuzzTest {
             List.of(ConsumerHeartbeat.class, StreamsHeartbeat.class, GroupCommand.class, CommitCommand.class);
     private static final long FIRST = 1;
 
-    private final ScheduledExecutorService timer = Executors.newSingleThreadScheduledExecutor();
+    private final Scheduler timer = new Scheduler("timer");
 
     @AfterProperty
     void stop() {

@@ -10,18 +10,18 @@ import io.muster.rpc.proto.Wire;
 import io.muster.session.ConnectedGateway.OwnedChange;
 import io.muster.session.ConnectedGateways;
 import io.muster.session.OneShard;
+import io.muster.support.Scheduler;
 import io.muster.wire.CommandCodec;
 import io.muster.wire.NodeFrames;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.concurrent.CompletableFuture;
-import java.util.concurrent.ScheduledThreadPoolExecutor;
 import org.junit.jupiter.api.AfterEach;
 import org.junit.jupiter.api.Test;
 
 /** How a node batches what it sends to a gateway. */
 final class GatewayStreamTest {
-    private final ScheduledThreadPoolExecutor timer = new ScheduledThreadPoolExecutor(1);
+    private final Scheduler timer = new Scheduler("timer");
     private final OneShard shard = new OneShard();
     private final RecordedFrames out = new RecordedFrames();
     private final List<Runnable> sender = new ArrayList<>();

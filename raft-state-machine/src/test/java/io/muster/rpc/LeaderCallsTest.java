@@ -27,6 +27,7 @@ import io.muster.session.LocalShards;
 import io.muster.session.NodeIdentity;
 import io.muster.session.OneShard;
 import io.muster.session.ShardLeadership;
+import io.muster.support.Scheduler;
 import java.io.IOException;
 import java.io.OutputStream;
 import java.util.ArrayList;
@@ -34,8 +35,6 @@ import java.util.List;
 import java.util.Optional;
 import java.util.concurrent.CompletableFuture;
 import java.util.concurrent.CopyOnWriteArrayList;
-import java.util.concurrent.Executors;
-import java.util.concurrent.ScheduledExecutorService;
 import org.junit.jupiter.api.AfterEach;
 import org.junit.jupiter.api.Test;
 
@@ -43,7 +42,7 @@ import org.junit.jupiter.api.Test;
 final class LeaderCallsTest {
     private static final String DELETED = "payments";
 
-    private final ScheduledExecutorService timer = Executors.newSingleThreadScheduledExecutor();
+    private final Scheduler timer = new Scheduler("timer");
     private final List<AutoCloseable> opened = new ArrayList<>();
     private final List<String> submitted = new CopyOnWriteArrayList<>();
 

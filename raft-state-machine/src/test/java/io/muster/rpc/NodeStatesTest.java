@@ -14,6 +14,7 @@ import io.muster.runtime.NodeDirectory;
 import io.muster.runtime.ShardHealth;
 import io.muster.session.ConnectedGateways;
 import io.muster.session.OneShard;
+import io.muster.support.Scheduler;
 import java.io.IOException;
 import java.io.OutputStream;
 import java.net.ConnectException;
@@ -21,9 +22,7 @@ import java.util.List;
 import java.util.Optional;
 import java.util.concurrent.CompletableFuture;
 import java.util.concurrent.CountDownLatch;
-import java.util.concurrent.Executors;
 import java.util.concurrent.ForkJoinPool;
-import java.util.concurrent.ScheduledExecutorService;
 import java.util.concurrent.TimeUnit;
 import org.junit.jupiter.api.AfterEach;
 import org.junit.jupiter.api.Test;
@@ -31,7 +30,7 @@ import org.junit.jupiter.api.Test;
 /** What one node says of itself. */
 class NodeStatesTest {
     private final CountDownLatch digested = new CountDownLatch(1);
-    private final ScheduledExecutorService timer = Executors.newSingleThreadScheduledExecutor();
+    private final Scheduler timer = new Scheduler("timer");
     private final ConnectedGateways gateways = new ConnectedGateways(new OneShard(), timer);
     private final CompletableFuture<Optional<ClaimCounts>> claims = new CompletableFuture<>();
     private final NodeStates states = new NodeStates(

@@ -8,19 +8,19 @@ import io.muster.core.ClaimOutcome;
 import io.muster.core.OffsetsDigest;
 import io.muster.rpc.RecordedFrames;
 import io.muster.rpc.proto.Wire;
+import io.muster.support.Scheduler;
 import io.muster.wire.RandomValues;
 import java.time.Duration;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.concurrent.CopyOnWriteArrayList;
-import java.util.concurrent.ScheduledThreadPoolExecutor;
 import org.jspecify.annotations.Nullable;
 import org.junit.jupiter.api.AfterEach;
 import org.junit.jupiter.api.Test;
 
 /** How claim operations go to gateways, and what comes back. */
 class ClaimRequestsTest {
-    private final ScheduledThreadPoolExecutor timer = new ScheduledThreadPoolExecutor(1);
+    private final Scheduler timer = new Scheduler("timer");
     private final List<ConnectedGateway> streams = new CopyOnWriteArrayList<>();
     private final FailingMarks shard = new FailingMarks();
     private final ClaimRequests claims = new ClaimRequests(streams, timer, shard);
@@ -103,7 +103,7 @@ class ClaimRequestsTest {
 
         // Then
         assertThat(reported).containsExactly(new ClaimOutcome.Locked(), new ClaimOutcome.Unavailable("no"));
-        assertThat(timer.getQueue()).allMatch(task -> ((java.util.concurrent.Future<?>) task).isCancelled());
+        assertThat(timer.getQueue()).isEmpty();
     }
 
     @Test

@@ -3,11 +3,10 @@ package io.muster.session;
 import static org.assertj.core.api.Assertions.assertThat;
 
 import io.muster.rpc.RecordedFrames;
+import io.muster.support.Scheduler;
 import io.muster.wire.PresenceCodec;
 import java.util.List;
 import java.util.Set;
-import java.util.concurrent.Executors;
-import java.util.concurrent.ScheduledExecutorService;
 import org.junit.jupiter.api.AfterEach;
 import org.junit.jupiter.api.BeforeEach;
 import org.junit.jupiter.api.Test;
@@ -16,7 +15,7 @@ class GatewayDirectoryTest {
     private static final GatewayPresence A = new GatewayPresence("a", 100, Set.of(1, 2), false);
     private static final GatewayPresence B = new GatewayPresence("b", 200, Set.of(1), true);
 
-    private final ScheduledExecutorService timer = Executors.newSingleThreadScheduledExecutor();
+    private final Scheduler timer = new Scheduler("timer");
     private final RecordedFrames toA = new RecordedFrames();
     private final ConnectedGateway a = gateway(toA);
     private final ConnectedGateway b = gateway(new RecordedFrames());

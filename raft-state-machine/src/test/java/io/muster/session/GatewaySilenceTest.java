@@ -6,14 +6,13 @@ import io.muster.core.ClaimOperation;
 import io.muster.core.ClaimOutcome;
 import io.muster.rpc.RecordedFrames;
 import io.muster.rpc.proto.Wire;
+import io.muster.support.Timers;
 import io.muster.wire.PresenceCodec;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.Set;
-import java.util.concurrent.ScheduledFuture;
-import java.util.concurrent.ScheduledThreadPoolExecutor;
-import java.util.concurrent.TimeUnit;
-import org.junit.jupiter.api.AfterEach;
+import java.util.concurrent.CompletableFuture;
+import java.util.concurrent.Future;
 import org.junit.jupiter.api.Test;
 
 /** Two gateways, of which the first by id stops with its stream open. */
@@ -28,11 +27,16 @@ class GatewaySilenceTest {
     private static final ClaimOperation JOIN = new ClaimOperation.Join(1_000, true);
 
     private final List<Runnable> tickers = new ArrayList<>();
-    private final ScheduledThreadPoolExecutor timer = new ScheduledThreadPoolExecutor(1) {
+    private final Timers timer = new Timers() {
         @Override
-        public ScheduledFuture<?> scheduleWithFixedDelay(Runnable task, long first, long delay, TimeUnit unit) {
+        public Future<?> after(long delayMillis, Runnable task) {
+            return new CompletableFuture<>();
+        }
+
+        @Override
+        public Future<?> every(long periodMillis, Runnable task) {
             tickers.add(task);
-            return schedule(() -> {}, 1, TimeUnit.DAYS);
+            return new CompletableFuture<>();
         }
     };
     private final OneShard shard = new OneShard();
@@ -41,11 +45,6 @@ class GatewaySilenceTest {
     private final RecordedFrames live = new RecordedFrames();
     private final ConnectedGateway liveStream = live.gateway(gateways, shard, OneShard.hello("b"), PULSE);
     private final List<ClaimOutcome> reported = new ArrayList<>();
-
-    @AfterEach
-    void stop() {
-        timer.shutdownNow();
-    }
 
     @Test
     void quietGateway_getsNoNewWork() {

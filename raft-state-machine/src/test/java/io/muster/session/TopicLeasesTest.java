@@ -9,17 +9,16 @@ import io.muster.rpc.RecordedFrames;
 import io.muster.rpc.proto.Wire;
 import io.muster.runtime.GroupSummary;
 import io.muster.runtime.TopicReport;
+import io.muster.support.Scheduler;
 import java.util.List;
 import java.util.Set;
 import java.util.concurrent.CompletableFuture;
-import java.util.concurrent.Executors;
-import java.util.concurrent.ScheduledExecutorService;
 import org.junit.jupiter.api.AfterEach;
 import org.junit.jupiter.api.Test;
 
 class TopicLeasesTest {
     private final RecordedFrames gateway = new RecordedFrames();
-    private final ScheduledExecutorService timer = Executors.newSingleThreadScheduledExecutor();
+    private final Scheduler timer = new Scheduler("timer");
     private final NoShards shards = new NoShards();
     private final ConnectedGateway holder = gateway.gateway(new ConnectedGateways(shards, timer), shards);
     private final TopicLeases leases = new TopicLeases(List.of(holder), shards);

@@ -11,7 +11,6 @@ import io.muster.core.ObservedGroup;
 import io.muster.core.Response;
 import io.muster.core.ShardTime;
 import io.muster.gateway.coordinator.PendingRequest.Question;
-import io.muster.rpc.transport.RpcLoop;
 import io.muster.runtime.GroupSummary;
 import io.muster.runtime.KnownNodes;
 import io.muster.runtime.NodeDirectory;
@@ -23,44 +22,33 @@ import io.muster.session.CoordinatorAnswer;
 import io.muster.session.GatewayPresence;
 import io.muster.session.LocalCoordinator;
 import io.muster.session.ShardLeadership;
-import io.muster.support.DaemonThreads;
+import io.muster.support.Timers;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.Optional;
 import java.util.Set;
 import java.util.concurrent.CompletableFuture;
-import java.util.concurrent.Executors;
-import java.util.concurrent.RejectedExecutionException;
-import java.util.concurrent.ScheduledExecutorService;
 import java.util.concurrent.TimeUnit;
 import java.util.concurrent.atomic.AtomicLong;
 import java.util.function.BooleanSupplier;
 import java.util.function.Consumer;
-import org.slf4j.Logger;
-import org.slf4j.LoggerFactory;
 
 /** Talks to the coordinator nodes: calls the one of its own process directly, and all others over gRPC. */
 public final class ClusterCoordinator implements Coordinator, AutoCloseable {
-    private static final Logger LOG = LoggerFactory.getLogger(ClusterCoordinator.class);
     private static final long TICK_MILLIS = 50;
-    private static final long NUDGE_MILLIS = 250;
 
     private final CoordinatorClientConfig config;
     private final ClaimExecutor claims;
     private final LeasedTopics topics;
     private final ShardRouting routing = new ShardRouting();
     private final OwnedGroupIds owned = new OwnedGroupIds();
-    private final ObservedGroups observed = new ObservedGroups(System::nanoTime);
+    private final ObservedGroups observed;
     private final HeardTimes times = new HeardTimes();
-    private final PresenceExchange presences = new PresenceExchange(routing::hasAllLeaders, System::nanoTime);
+    private final PresenceExchange presences;
     private final AtomicLong lastNumber = new AtomicLong();
-    private final RpcLoop loop = new RpcLoop("coordinator-io");
-    private final ScheduledExecutorService timer =
-            Executors.newSingleThreadScheduledExecutor(DaemonThreads.named("coordinator-timer"));
+    private final NodeTransport transport;
+    private final Timers timer;
     private final RefusalReports refusals;
-    private final Optional<LocalSession> local;
-    private final NodeLinks links;
-    private final KnownNodes nodes;
     private volatile List<String> warnings = List.of();
 
     /**
@@ -72,26 +60,22 @@ public final class ClusterCoordinator implements Coordinator, AutoCloseable {
      */
     public ClusterCoordinator(
             CoordinatorClientConfig config, Optional<LocalCoordinator> own, ClaimExecutor claims, TopicWatcher topics) {
+        this(config, new NodeLinks(config, own), claims, topics);
+    }
+
+    ClusterCoordinator(
+            CoordinatorClientConfig config, NodeTransport transport, ClaimExecutor claims, TopicWatcher topics) {
         this.config = config;
+        this.transport = transport;
+        this.timer = transport.timers();
         this.claims = claims;
         this.topics = new LeasedTopics(topics);
-        this.refusals = new RefusalReports(config.gatewayId(), this::later);
-        NodeSession.Events events = new Heard();
-        KnownCluster cluster = new KnownCluster(
-                config.cluster(),
-                () -> own.map(node -> node.node().cluster().incarnation()).orElse(""));
-        this.local = own.map(node -> new LocalSession(config.gatewayId(), node, events));
-        this.nodes = new KnownNodes(NodeDirectory.NONE, cluster::incarnation, unsaved -> {});
-        this.links = new NodeLinks(
-                own.map(node -> node.node().nodeId()).orElse(""),
-                node -> new NodeLink(node, config, cluster, events, new NodeLink.Threads(timer, loop)));
-        local.ifPresent(LocalSession::open);
-        links.follow(config.nodes());
-        nodes.follow(this::relink);
-        own.ifPresent(node -> node.node().nodes().follow(nodes::offer));
-        every(TICK_MILLIS, () -> routing.expire(System.nanoTime()));
-        every(NUDGE_MILLIS, () -> links.forEach(NodeLink::nudge));
-        every(GatewayPresence.INTERVAL.toMillis(), presences::announce);
+        this.observed = new ObservedGroups(timer::nanoTime);
+        this.presences = new PresenceExchange(routing::hasAllLeaders, timer::nanoTime);
+        this.refusals = new RefusalReports(config.gatewayId(), (step, delayMillis) -> timer.after(delayMillis, step));
+        transport.connect(new Heard());
+        timer.every(TICK_MILLIS, () -> routing.expire(timer.nanoTime()));
+        timer.every(GatewayPresence.INTERVAL.toMillis(), presences::announce);
     }
 
     @Override
@@ -102,14 +86,14 @@ public final class ClusterCoordinator implements Coordinator, AutoCloseable {
     @Override
     public CompletableFuture<Response> submit(Command command, BooleanSupplier wanted) {
         CompletableFuture<Response> decided = new CompletableFuture<>();
-        long deadlineNanos = System.nanoTime() + config.answerPatience().toNanos();
-        Question.Decide question = new Question.Decide(forItsShard(command), wanted);
+        long deadlineNanos = timer.nanoTime() + config.answerPatience().toNanos();
+        Question.Decide question = new Question.Decide(forItsShard(command), wanted, timer::nanoTime);
         ask(question, deadlineNanos, answer -> {
             Response response = responseOf(answer);
             if (lostItsLeader(response)
                     && question.toSend() instanceof MemberHeartbeat heartbeat
                     && heartbeat.isKeepAlive()
-                    && System.nanoTime() - deadlineNanos < 0) {
+                    && timer.nanoTime() - deadlineNanos < 0) {
                 repeat(heartbeat, wanted, response, deadlineNanos, decided);
             } else {
                 complete(command, response, decided);
@@ -137,7 +121,7 @@ public final class ClusterCoordinator implements Coordinator, AutoCloseable {
             Response lost,
             long deadlineNanos,
             CompletableFuture<Response> decided) {
-        ask(new Question.Decide(keepAlive.asRepeatedKeepAlive(), wanted), deadlineNanos, answer -> {
+        ask(new Question.Decide(keepAlive.asRepeatedKeepAlive(), wanted, timer::nanoTime), deadlineNanos, answer -> {
             Response response = responseOf(answer);
             complete(keepAlive, response instanceof Response.Refused ? lost : response, decided);
         });
@@ -209,7 +193,7 @@ public final class ClusterCoordinator implements Coordinator, AutoCloseable {
             CompletableFuture<CoordinatorAnswer> answer = new CompletableFuture<>();
             ask(
                     new Question.ListGroups(shard),
-                    System.nanoTime() + config.answerPatience().toNanos(),
+                    timer.nanoTime() + config.answerPatience().toNanos(),
                     answer::complete);
             all = all.thenCombine(answer, ClusterCoordinator::merge);
         }
@@ -218,26 +202,18 @@ public final class ClusterCoordinator implements Coordinator, AutoCloseable {
 
     @Override
     public void topicsTouched(Set<String> names, Set<String> deleted) {
-        sessions().forEach(session -> session.topicsTouched(names, deleted));
+        transport.sessions().forEach(session -> session.topicsTouched(names, deleted));
     }
 
     @Override
     public void troubles(List<String> lines) {
         warnings = List.copyOf(lines);
-        sessions().forEach(session -> session.troubles(lines));
+        transport.sessions().forEach(session -> session.troubles(lines));
     }
 
     @Override
     public void refused(ClientRefusal refusal) {
         refusals.add(refusal, owns(refusal.groupId()));
-    }
-
-    private void later(Runnable step, long delayMillis) {
-        try {
-            var unused = timer.schedule(step, delayMillis, TimeUnit.MILLISECONDS);
-        } catch (RejectedExecutionException e) {
-            LOG.debug("the gateway is closed", e);
-        }
     }
 
     @Override
@@ -247,26 +223,13 @@ public final class ClusterCoordinator implements Coordinator, AutoCloseable {
 
     @Override
     public void close() {
-        timer.shutdownNow();
         routing.close();
-        local.ifPresent(LocalSession::close);
-        links.close();
-        loop.close();
+        transport.close();
     }
 
     /** The newest directory of nodes that any node has told this gateway. */
     public KnownNodes nodes() {
-        return nodes;
-    }
-
-    private void relink(NodeDirectory directory) {
-        try {
-            if (directory.isStored()) {
-                timer.execute(() -> links.follow(CoordinatorClientConfig.NodeAddress.of(directory)));
-            }
-        } catch (RejectedExecutionException e) {
-            LOG.debug("the gateway is closed", e);
-        }
+        return transport.nodes();
     }
 
     /** 0 if no leader is known. */
@@ -274,30 +237,11 @@ public final class ClusterCoordinator implements Coordinator, AutoCloseable {
         return routing.shards() == 0 ? 0 : routing.leaderTerm(routing.shardOf(groupId));
     }
 
-    private List<NodeSession> sessions() {
-        List<NodeSession> sessions = new ArrayList<>();
-        local.ifPresent(sessions::add);
-        links.forEach(link -> link.session().ifPresent(sessions::add));
-        return sessions;
-    }
-
-    /** Repeats the task even after a failure, which would otherwise end the schedule in silence. */
-    private void every(long intervalMillis, Runnable task) {
-        Runnable guarded = () -> {
-            try {
-                task.run();
-            } catch (RuntimeException e) {
-                LOG.warn("a periodic task failed", e);
-            }
-        };
-        var unused = timer.scheduleWithFixedDelay(guarded, intervalMillis, intervalMillis, TimeUnit.MILLISECONDS);
-    }
-
     private void ask(Question question, long deadlineNanos, Consumer<CoordinatorAnswer> answer) {
         routing.submit(new PendingRequest(
                 lastNumber.incrementAndGet(),
                 question,
-                System.nanoTime() + config.failoverPatience().toNanos(),
+                timer.nanoTime() + config.failoverPatience().toNanos(),
                 deadlineNanos,
                 answer));
     }
@@ -357,13 +301,13 @@ public final class ClusterCoordinator implements Coordinator, AutoCloseable {
                 session.claimReported(task.operationId(), new ClaimOutcome.Observed(observe(task.groupId(), asked)));
                 return;
             }
-            long startedNanos = System.nanoTime();
+            long startedNanos = timer.nanoTime();
             long patienceNanos = TimeUnit.MILLISECONDS.toNanos(task.patienceMillis());
             // A later leader knows nothing of this operation: a deferred join would leave a claim without an owner.
             claims.start(
                     new ClaimExecutor.Task(task.groupId(), task.operation(), task.marks()),
                     () -> session.hasEnded()
-                            || System.nanoTime() - startedNanos > patienceNanos
+                            || timer.nanoTime() - startedNanos > patienceNanos
                             || leaderTermOf(task.groupId()) > task.term(),
                     outcome -> session.claimReported(task.operationId(), outcome));
         }
@@ -385,7 +329,7 @@ public final class ClusterCoordinator implements Coordinator, AutoCloseable {
 
         @Override
         public void nodes(NodeDirectory directory) {
-            nodes.offer(directory);
+            transport.nodes().offer(directory);
         }
 
         @Override

@@ -3,15 +3,17 @@ package io.muster.gateway.coordinator;
 import io.muster.core.GroupError;
 import io.muster.core.Response;
 import io.muster.session.CoordinatorAnswer;
-import java.util.ArrayList;
-import java.util.List;
+import java.util.Map;
+import java.util.TreeMap;
 
-/** Refusals that are collected under a lock and delivered after its release. */
+/** Refusals that are collected under a lock and delivered after its release, in the order of their requests. */
 final class LateAnswers {
-    private final List<Runnable> answers = new ArrayList<>();
+    private final Map<Long, Runnable> answers = new TreeMap<>();
 
     void refuse(PendingRequest request, GroupError error, String message) {
-        answers.add(() -> request.answer().accept(new CoordinatorAnswer.Decided(new Response.Refused(error, message))));
+        answers.put(
+                request.number(),
+                () -> request.answer().accept(new CoordinatorAnswer.Decided(new Response.Refused(error, message))));
     }
 
     /** A request that was sent but not answered has an unknown outcome. */
@@ -20,6 +22,6 @@ final class LateAnswers {
     }
 
     void give() {
-        answers.forEach(Runnable::run);
+        answers.values().forEach(Runnable::run);
     }
 }

@@ -6,12 +6,13 @@ import io.muster.session.CoordinatorAnswer;
 import java.util.concurrent.TimeUnit;
 import java.util.function.BooleanSupplier;
 import java.util.function.Consumer;
+import java.util.function.LongSupplier;
 
 /**
  * A request on its way to a shard's leader.
  *
  * @param number rises with each request; also its correlation id
- * @param waitUntilNanos until when it may wait for a leader, {@link System#nanoTime()}
+ * @param waitUntilNanos until when it may wait for a leader
  * @param answerUntilNanos until when its answer may take
  * @param answer called once, on any thread; never with {@link CoordinatorAnswer.NotLeader}
  */
@@ -29,16 +30,17 @@ record PendingRequest(
         /**
          * That a command is decided, if it is still wanted when its turn comes.
          *
-         * @param askedNanos when it was submitted, {@link System#nanoTime()}
+         * @param askedNanos when it was submitted
          */
-        record Decide(Command command, BooleanSupplier wanted, long askedNanos) implements Question {
-            Decide(Command command, BooleanSupplier wanted) {
-                this(command, wanted, System.nanoTime());
+        record Decide(Command command, BooleanSupplier wanted, LongSupplier nanoClock, long askedNanos)
+                implements Question {
+            Decide(Command command, BooleanSupplier wanted, LongSupplier nanoClock) {
+                this(command, wanted, nanoClock, nanoClock.getAsLong());
             }
 
             /** The command as it is sent now: a connection must not look younger because its request has waited for a leader. */
             Command toSend() {
-                long waitedMillis = TimeUnit.NANOSECONDS.toMillis(System.nanoTime() - askedNanos);
+                long waitedMillis = TimeUnit.NANOSECONDS.toMillis(nanoClock.getAsLong() - askedNanos);
                 return waitedMillis > 0
                                 && command instanceof MemberRequest request
                                 && request.connection().isKnown()

@@ -2,7 +2,7 @@ package io.muster.gateway.coordinator;
 
 import io.muster.session.GatewayPresence;
 import java.time.Duration;
-import java.util.HashMap;
+import java.util.LinkedHashMap;
 import java.util.List;
 import java.util.Map;
 import java.util.TreeMap;
@@ -20,7 +20,7 @@ final class PresenceExchange {
 
     private final BooleanSupplier hasAllLeaders;
     private final LongSupplier nanoClock;
-    private final Map<NodeSession, NodeAnswer> answers = new HashMap<>();
+    private final Map<NodeSession, NodeAnswer> answers = new LinkedHashMap<>();
     private List<GatewayPresence> published = List.of();
     private @Nullable AdvertisedGateway own;
     private long cutOffAtNanos;

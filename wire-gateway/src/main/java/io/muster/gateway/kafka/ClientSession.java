@@ -5,9 +5,9 @@ import io.muster.core.Command;
 import io.muster.core.Response;
 import io.muster.gateway.kafka.offsets.ClientUpstream;
 import io.muster.gateway.kafka.offsets.OffsetRequests;
+import io.muster.gateway.kafka.order.ConnectionThread;
 import io.muster.gateway.kafka.permissions.Permissions;
 import java.util.concurrent.CompletableFuture;
-import java.util.concurrent.Executor;
 import org.apache.kafka.common.message.SaslAuthenticateResponseData;
 
 /** One client connection, as the APIs see it. */
@@ -41,7 +41,7 @@ public interface ClientSession {
     void authenticated(SaslAuthenticateResponseData answer);
 
     /** The connection's thread, on which answers are processed. */
-    Executor thread();
+    ConnectionThread thread();
 
     /** The client's own connection to that broker. */
     ClientUpstream upstream();

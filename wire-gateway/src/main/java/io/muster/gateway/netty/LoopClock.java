@@ -1,7 +1,7 @@
 package io.muster.gateway.netty;
 
 import java.time.Duration;
-import java.util.HashSet;
+import java.util.LinkedHashSet;
 import java.util.List;
 import java.util.Set;
 import java.util.function.LongSupplier;
@@ -17,7 +17,7 @@ final class LoopClock {
 
     private final LongSupplier nanoClock;
     private final long boundNanos;
-    private final Set<Runnable> pauseListeners = new HashSet<>();
+    private final Set<Runnable> pauseListeners = new LinkedHashSet<>();
     private long checkedNanos;
     /** Follows {@link #checkedNanos} once the listeners have run. */
     private volatile long awakeNanos;

@@ -4,6 +4,7 @@ import io.muster.gateway.kafka.order.ConnectionThread;
 import io.netty.channel.EventLoop;
 import java.time.Duration;
 import java.util.concurrent.TimeUnit;
+import org.apache.kafka.common.Uuid;
 
 /** A connection's event loop. */
 record LoopThread(EventLoop loop) implements ConnectionThread {
@@ -16,6 +17,11 @@ record LoopThread(EventLoop loop) implements ConnectionThread {
     @Override
     public long nanoTime() {
         return System.nanoTime();
+    }
+
+    @Override
+    public String newId() {
+        return Uuid.randomUuid().toString();
     }
 
     @Override

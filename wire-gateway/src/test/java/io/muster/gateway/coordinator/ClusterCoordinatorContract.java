@@ -20,6 +20,7 @@ import io.muster.gateway.coordinator.CoordinatorClientConfig.NodeAddress;
 import io.muster.runtime.TopicReport;
 import io.muster.session.LocalCoordinator;
 import io.muster.session.ShardLeadership;
+import io.muster.support.Scheduler;
 import java.time.Duration;
 import java.util.ArrayList;
 import java.util.List;
@@ -28,8 +29,6 @@ import java.util.Set;
 import java.util.TreeSet;
 import java.util.concurrent.CompletableFuture;
 import java.util.concurrent.CopyOnWriteArrayList;
-import java.util.concurrent.Executors;
-import java.util.concurrent.ScheduledExecutorService;
 import java.util.stream.IntStream;
 import org.junit.jupiter.api.AfterEach;
 import org.junit.jupiter.api.BeforeEach;
@@ -43,7 +42,7 @@ abstract class ClusterCoordinatorContract {
     static final Duration PATIENCE = Duration.ofSeconds(10);
     private static final Duration LONG_PATIENCE = Duration.ofMinutes(2);
 
-    private final ScheduledExecutorService timer = Executors.newSingleThreadScheduledExecutor();
+    private final Scheduler timer = new Scheduler("timer");
     final ClaimRecorder claims = new ClaimRecorder();
     private final WatcherRecorder watcher = new WatcherRecorder();
     ScriptedNode one = new ScriptedNode("one", timer);

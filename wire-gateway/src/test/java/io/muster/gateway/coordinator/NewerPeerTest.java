@@ -14,6 +14,7 @@ import io.muster.core.Response;
 import io.muster.gateway.coordinator.CoordinatorClientConfig.NodeAddress;
 import io.muster.rpc.CoordinatorService;
 import io.muster.rpc.proto.Wire;
+import io.muster.support.Scheduler;
 import io.muster.version.MusterVersion;
 import java.time.Duration;
 import java.util.List;
@@ -21,8 +22,6 @@ import java.util.Map;
 import java.util.Optional;
 import java.util.concurrent.CompletableFuture;
 import java.util.concurrent.CopyOnWriteArrayList;
-import java.util.concurrent.Executors;
-import java.util.concurrent.ScheduledExecutorService;
 import java.util.stream.Stream;
 import org.junit.jupiter.api.AfterEach;
 import org.junit.jupiter.api.BeforeEach;
@@ -32,7 +31,7 @@ import org.junit.jupiter.api.Test;
 class NewerPeerTest {
     private static final Duration PATIENCE = Duration.ofSeconds(20);
 
-    private final ScheduledExecutorService timer = Executors.newSingleThreadScheduledExecutor();
+    private final Scheduler timer = new Scheduler("timer");
     private final ScriptedNode node = new ScriptedNode("one", timer);
     private final NewerRelease newer = new NewerRelease();
     private final ClaimRecorder claims = new ClaimRecorder();

@@ -14,12 +14,12 @@ import io.muster.session.ConnectedGateways;
 import io.muster.session.LocalShards;
 import io.muster.session.NodeIdentity;
 import io.muster.session.ShardLeadership;
+import io.muster.support.Scheduler;
 import java.io.IOException;
 import java.io.UncheckedIOException;
 import java.util.List;
 import java.util.concurrent.CompletableFuture;
 import java.util.concurrent.CopyOnWriteArrayList;
-import java.util.concurrent.ScheduledExecutorService;
 import java.util.concurrent.atomic.AtomicInteger;
 
 /** A node with a real gRPC server and one shard, whose leadership and answers the test controls. */
@@ -40,11 +40,11 @@ final class ScriptedNode implements LocalShards {
     final AtomicInteger asked = new AtomicInteger();
     volatile ShardLeadership leadership = new ShardLeadership(0, 0, "", false);
 
-    ScriptedNode(String id, ScheduledExecutorService timer) {
+    ScriptedNode(String id, Scheduler timer) {
         this(id, timer, 0, "first");
     }
 
-    ScriptedNode(String id, ScheduledExecutorService timer, int port, String incarnation) {
+    ScriptedNode(String id, Scheduler timer, int port, String incarnation) {
         this.id = id;
         this.gateways = new ConnectedGateways(this, timer);
         this.identity = new NodeIdentity(id, CLUSTER, () -> asked(incarnation), false);

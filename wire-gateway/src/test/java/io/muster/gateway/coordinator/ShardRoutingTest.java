@@ -66,7 +66,7 @@ class ShardRoutingTest {
     void request_givenUpWhileItWaitsForALeader_isNotSent() {
         // Given
         AtomicBoolean wanted = new AtomicBoolean(true);
-        put(1, new Question.Decide(new GroupCommand.Delete("g"), wanted::get));
+        put(1, new Question.Decide(new GroupCommand.Delete("g"), wanted::get, System::nanoTime));
         submit(2, 3, 4);
 
         // When
@@ -282,7 +282,7 @@ class ShardRoutingTest {
             clients.execute(() -> LongStream.range(first, first + each)
                     .forEach(number -> routing.submit(new PendingRequest(
                             number,
-                            new Question.Decide(new GroupCommand.Delete("g"), () -> true),
+                            new Question.Decide(new GroupCommand.Delete("g"), () -> true, System::nanoTime),
                             Long.MAX_VALUE / 2,
                             Long.MAX_VALUE / 2,
                             answer -> done.countDown()))));
@@ -298,7 +298,7 @@ class ShardRoutingTest {
 
     private void submit(long... numbers) {
         for (long number : numbers) {
-            put(number, new Question.Decide(new GroupCommand.Delete("g"), () -> true));
+            put(number, new Question.Decide(new GroupCommand.Delete("g"), () -> true, System::nanoTime));
         }
     }
 

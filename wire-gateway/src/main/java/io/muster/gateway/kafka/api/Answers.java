@@ -3,11 +3,11 @@ package io.muster.gateway.kafka.api;
 import io.muster.core.GroupError;
 import io.muster.core.Response;
 import io.muster.gateway.kafka.ClientSession;
+import java.time.Duration;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.concurrent.CompletableFuture;
 import java.util.concurrent.Executor;
-import java.util.concurrent.TimeUnit;
 import java.util.function.Function;
 import java.util.function.Supplier;
 import org.apache.kafka.common.protocol.ApiMessage;
@@ -16,7 +16,7 @@ import org.apache.kafka.common.protocol.Errors;
 /** Answers that come from the coordinator. */
 final class Answers {
     /** The timeout of a permission check; shorter than any session. */
-    static final long PERMISSION_MILLIS = 3_000;
+    static final Duration PERMISSION_TIMEOUT = Duration.ofSeconds(3);
 
     private static final int ITEMS_PER_TURN = 2_000;
 
@@ -40,10 +40,11 @@ final class Answers {
             String groupId,
             Supplier<CompletableFuture<ApiMessage>> answer,
             Function<Errors, ApiMessage> refusal) {
-        return session.permissions()
+        CompletableFuture<Errors> checked = session.permissions()
                 .mayRead(groupId)
-                .thenApply(may -> may ? Errors.NONE : Errors.GROUP_AUTHORIZATION_FAILED)
-                .orTimeout(PERMISSION_MILLIS, TimeUnit.MILLISECONDS)
+                .thenApply(may -> may ? Errors.NONE : Errors.GROUP_AUTHORIZATION_FAILED);
+        return session.thread()
+                .orTimeout(checked, PERMISSION_TIMEOUT)
                 .exceptionally(unknown -> Errors.COORDINATOR_NOT_AVAILABLE)
                 .thenCompose(error ->
                         error == Errors.NONE ? answer.get() : CompletableFuture.completedFuture(refusal.apply(error)));

@@ -5,7 +5,6 @@ import io.muster.gateway.kafka.ClientSession;
 import io.muster.gateway.kafka.permissions.RememberedMembers;
 import java.util.Set;
 import java.util.concurrent.CompletableFuture;
-import java.util.concurrent.TimeUnit;
 import org.apache.kafka.common.protocol.Errors;
 
 /**
@@ -49,11 +48,12 @@ final class HeartbeatAdmission {
 
     /** Asks the broker, with a fallback if it does not answer. Never completes exceptionally. */
     CompletableFuture<Verdict> judge(ClientSession session, GroupHeartbeat heartbeat) {
-        return session.permissions()
+        CompletableFuture<Verdict> verdict = session.permissions()
                 .mayRead(heartbeat.command().groupId())
                 .thenCombine(
-                        session.permissions().undescribableAsKnown(heartbeat.topics()), HeartbeatAdmission::verdict)
-                .orTimeout(Answers.PERMISSION_MILLIS, TimeUnit.MILLISECONDS)
+                        session.permissions().undescribableAsKnown(heartbeat.topics()), HeartbeatAdmission::verdict);
+        return session.thread()
+                .orTimeout(verdict, Answers.PERMISSION_TIMEOUT)
                 .exceptionally(
                         unknown -> new Verdict(Errors.COORDINATOR_NOT_AVAILABLE, isKnownMember(session, heartbeat)));
     }

@@ -20,7 +20,6 @@ import java.util.TreeSet;
 import java.util.concurrent.CompletableFuture;
 import java.util.concurrent.CompletionException;
 import java.util.concurrent.Executor;
-import java.util.concurrent.TimeUnit;
 import java.util.stream.Collectors;
 import org.apache.kafka.common.message.CreateTopicsRequestData;
 import org.apache.kafka.common.message.CreateTopicsRequestData.CreatableTopic;
@@ -59,8 +58,7 @@ final class InternalTopicCreation {
             return CompletableFuture.completedFuture(answer);
         }
         Set<String> names = topics.stream().map(InternalTopic::name).collect(Collectors.toSet());
-        var asked =
-                session.permissions().uncreatable(names).orTimeout(Answers.PERMISSION_MILLIS, TimeUnit.MILLISECONDS);
+        var asked = session.thread().orTimeout(session.permissions().uncreatable(names), Answers.PERMISSION_TIMEOUT);
         return asked.handle((denied, failure) -> {
             if (failure != null || denied.isEmpty()) {
                 create(

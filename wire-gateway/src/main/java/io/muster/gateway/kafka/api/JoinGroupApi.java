@@ -14,7 +14,6 @@ import io.muster.gateway.kafka.Route;
 import io.muster.gateway.kafka.order.Concern;
 import java.util.Set;
 import java.util.concurrent.CompletableFuture;
-import org.apache.kafka.common.Uuid;
 import org.apache.kafka.common.message.JoinGroupRequestData;
 import org.apache.kafka.common.message.JoinGroupRequestData.JoinGroupRequestProtocolCollection;
 import org.apache.kafka.common.message.JoinGroupResponseData;
@@ -96,7 +95,7 @@ final class JoinGroupApi implements Api {
             ClassicCommand.Join command = new ClassicCommand.Join(
                     new ClassicCommand.Sender(
                             asked.groupId(),
-                            isNew() ? Uuid.randomUuid().toString() : asked.memberId(),
+                            isNew() ? session.thread().newId() : asked.memberId(),
                             asked.groupInstanceId()),
                     isNew(),
                     request.version() >= FIRST_THAT_LEARNS_ID,

@@ -118,7 +118,7 @@ final class OffsetDeleteApi implements Api {
         if (!Ownership.mayBeOwned(coordinator, request.groupId())) {
             return byBroker(session.offsets(), request);
         }
-        String admissionId = OffsetRequests.freshAdmissionId();
+        String admissionId = session.offsets().freshAdmissionId();
         Set<String> topics =
                 request.topics().stream().map(OffsetDeleteRequestTopic::name).collect(Collectors.toSet());
         return session.offsets()

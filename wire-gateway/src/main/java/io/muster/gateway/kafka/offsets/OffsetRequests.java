@@ -8,7 +8,6 @@ import io.muster.gateway.kafka.order.ConnectionThread;
 import java.util.HashMap;
 import java.util.Map;
 import java.util.Set;
-import java.util.UUID;
 import java.util.concurrent.CompletableFuture;
 import java.util.concurrent.atomic.AtomicLong;
 import java.util.function.BooleanSupplier;
@@ -23,9 +22,8 @@ import org.apache.kafka.common.protocol.Errors;
 
 /** The offset requests of one client connection about groups that Muster owns. Commits belong to the connection's thread. */
 public final class OffsetRequests {
-    private static final String ID_PREFIX = UUID.randomUUID() + "-";
-    private static final AtomicLong IDS = new AtomicLong();
-
+    private final String connectionId;
+    private final AtomicLong lastAdmission = new AtomicLong();
     private final PatientCoordinator coordinator;
     private final ClientUpstream upstream;
     private final TopicNames names;
@@ -34,12 +32,13 @@ public final class OffsetRequests {
 
     public OffsetRequests(
             GroupCoordinator coordinator, ClientUpstream upstream, TopicNames names, ConnectionThread thread) {
+        this.connectionId = thread.newId();
         this.coordinator = new PatientCoordinator(coordinator, thread);
         this.admissions = new ConnectionAdmissions(
                 this.coordinator,
                 thread,
-                OffsetRequests::freshAdmissionId,
-                new MemberRequest.Connection(freshAdmissionId(), 0, coordinator.heardTimes()));
+                this::freshAdmissionId,
+                new MemberRequest.Connection(connectionId, 0, coordinator.heardTimes()));
         this.upstream = upstream;
         this.names = names;
     }
@@ -84,8 +83,8 @@ public final class OffsetRequests {
     }
 
     /** An id that no other admission of any gateway ever had. */
-    public static String freshAdmissionId() {
-        return ID_PREFIX + IDS.incrementAndGet();
+    public String freshAdmissionId() {
+        return connectionId + "-" + lastAdmission.incrementAndGet();
     }
 
     /**

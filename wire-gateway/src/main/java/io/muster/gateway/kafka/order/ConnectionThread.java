@@ -1,7 +1,9 @@
 package io.muster.gateway.kafka.order;
 
 import java.time.Duration;
+import java.util.concurrent.CompletableFuture;
 import java.util.concurrent.Executor;
+import java.util.concurrent.TimeoutException;
 
 /** The one thread that handles a connection, and its clock. */
 public interface ConnectionThread extends Executor {
@@ -14,4 +16,16 @@ public interface ConnectionThread extends Executor {
 
     /** A clock that only goes forward, in nanoseconds from an arbitrary point. */
     long nanoTime();
+
+    /** An id that no gateway has ever made before. */
+    String newId();
+
+    /** As {@link CompletableFuture#orTimeout}, by this clock. */
+    default <T> CompletableFuture<T> orTimeout(CompletableFuture<T> future, Duration timeout) {
+        if (!future.isDone()) {
+            Runnable cancel = schedule(timeout, () -> future.completeExceptionally(new TimeoutException()));
+            var unused = future.whenComplete((value, failure) -> cancel.run());
+        }
+        return future;
+    }
 }

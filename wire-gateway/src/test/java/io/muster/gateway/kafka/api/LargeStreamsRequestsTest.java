@@ -19,7 +19,6 @@ import java.util.List;
 import java.util.Map;
 import java.util.TreeMap;
 import java.util.concurrent.CompletableFuture;
-import java.util.concurrent.Executor;
 import java.util.stream.Stream;
 import org.apache.kafka.common.message.CreateTopicsRequestData;
 import org.apache.kafka.common.message.CreateTopicsResponseData;
@@ -48,11 +47,6 @@ class LargeStreamsRequestsTest {
         @Override
         public CompletableFuture<ApiMessage> call(ApiKeys api, short version, ApiMessage request) {
             throw new AssertionError("The client's broker was asked: " + api);
-        }
-
-        @Override
-        public Executor thread() {
-            return Runnable::run;
         }
     }
 

@@ -11,13 +11,13 @@ import io.muster.gateway.kafka.VirtualBrokers;
 import io.muster.gateway.kafka.offsets.ClientUpstream;
 import io.muster.gateway.kafka.offsets.OffsetRequests;
 import io.muster.gateway.kafka.offsets.TopicNames;
+import io.muster.gateway.kafka.order.ConnectionThread;
 import io.muster.gateway.kafka.order.VirtualThread;
 import io.muster.gateway.kafka.permissions.PermissionRefresh;
 import io.muster.gateway.kafka.permissions.Permissions;
 import java.nio.ByteBuffer;
 import java.time.Duration;
 import java.util.concurrent.CompletableFuture;
-import java.util.concurrent.Executor;
 import org.apache.kafka.common.message.SaslAuthenticateResponseData;
 import org.apache.kafka.common.protocol.ApiKeys;
 import org.apache.kafka.common.protocol.ApiMessage;
@@ -79,7 +79,7 @@ public abstract class OpenSession implements ClientSession, ClientUpstream {
     public void authenticated(SaslAuthenticateResponseData answer) {}
 
     @Override
-    public Executor thread() {
+    public ConnectionThread thread() {
         return thread;
     }
 

@@ -5,6 +5,7 @@ import java.util.ArrayDeque;
 import java.util.Deque;
 import java.util.Map;
 import java.util.TreeMap;
+import java.util.UUID;
 
 /** A connection's thread in virtual time: what it is told to run, it runs at once. */
 public final class VirtualThread implements ConnectionThread {
@@ -26,6 +27,11 @@ public final class VirtualThread implements ConnectionThread {
     @Override
     public long nanoTime() {
         return nowNanos;
+    }
+
+    @Override
+    public String newId() {
+        return UUID.randomUUID().toString();
     }
 
     /** Lets the time pass, and what is due in it happen. */
