@@ -2,9 +2,9 @@
 <configuration>
   <appender name="stdout" class="ch.qos.logback.core.ConsoleAppender">
     <target>${muster.logtarget:-System.out}</target>
-    <filter class="io.muster.cli.monitoring.DeadFollowerFilter"/>
+    <filter class="io.muster.server.monitoring.DeadFollowerFilter"/>
     <encoder class="ch.qos.logback.core.encoder.LayoutWrappingEncoder">
-      <layout class="io.muster.cli.monitoring.TextLogLayout">
+      <layout class="io.muster.server.monitoring.TextLogLayout">
         <pattern>%d{yyyy-MM-dd'T'HH:mm:ss.SSSX} %-5level [%thread] %logger{20} %msg %kvp</pattern>
       </layout>
     </encoder>
@@ -19,7 +19,7 @@
   <logger name="org.apache.kafka.clients.admin.internals.ListConsumerGroupOffsetsHandler" level="ERROR"/>
   <logger name="io.grpc" level="WARN"/>
   <logger name="io.netty" level="WARN"/>
-  <logger name="io.muster.gateway.netty.ConnectionLog" level="${muster.loglevel.connections:-INHERITED}"/>
+  <logger name="io.muster.gateway.ConnectionLog" level="${muster.loglevel.connections:-INHERITED}"/>
   <root level="${muster.loglevel:-INFO}">
     <appender-ref ref="stdout"/>
   </root>

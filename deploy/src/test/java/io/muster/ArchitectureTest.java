@@ -6,118 +6,194 @@ import static com.tngtech.archunit.core.domain.JavaClass.Predicates.type;
 import static com.tngtech.archunit.lang.syntax.ArchRuleDefinition.classes;
 import static com.tngtech.archunit.lang.syntax.ArchRuleDefinition.noClasses;
 import static com.tngtech.archunit.library.dependencies.SlicesRuleDefinition.slices;
+import static org.assertj.core.api.Assertions.assertThat;
 
 import com.tngtech.archunit.base.DescribedPredicate;
 import com.tngtech.archunit.core.domain.JavaAccess;
 import com.tngtech.archunit.core.domain.JavaClass;
+import com.tngtech.archunit.core.domain.JavaClasses;
 import com.tngtech.archunit.core.importer.ImportOption;
 import com.tngtech.archunit.junit.AnalyzeClasses;
 import com.tngtech.archunit.junit.ArchTest;
 import com.tngtech.archunit.lang.ArchRule;
 import com.tngtech.archunit.lang.conditions.ArchConditions;
 import io.muster.codec.ValueCodec;
-import io.muster.core.Copies;
-import io.muster.core.DecisionClock;
-import io.muster.core.DecisionContext;
-import io.muster.rpc.transport.RpcLoop;
+import io.muster.core.collection.Copies;
+import io.muster.core.state.DecisionClock;
+import io.muster.core.state.DecisionContext;
+import io.muster.support.Backoff;
+import java.util.List;
 import java.util.Random;
+import java.util.stream.IntStream;
+import java.util.stream.Stream;
 
-/** Holds the arrows between the packages, and each foreign library to the one package that may know it. */
+/** Says which package may import which, and holds each library to the packages that may know it. */
 @AnalyzeClasses(packages = "io.muster", importOptions = ImportOption.DoNotIncludeTests.class)
 final class ArchitectureTest {
     private static final String CORE = "io.muster.core..";
-    private static final String STORAGE = "io.muster.storage..";
-    private static final String RUNTIME = "io.muster.runtime..";
-    private static final String CODEC = "io.muster.codec..";
-    private static final String WIRE = "io.muster.wire..";
-    private static final String RAFT = "io.muster.raft..";
-    private static final String RPC = "io.muster.rpc..";
-    private static final String SESSION = "io.muster.session..";
-    private static final String NODE = "io.muster.node..";
-    private static final String GATEWAY = "io.muster.gateway..";
-    private static final String CLI = "io.muster.cli..";
+
+    /** Every package. One may import those in the lines before its own, and the generated messages. */
+    private static final List<String> LAYERS = List.of(
+            // Values, and tools without a subject.
+            "support",
+            "core.collection core.limit",
+            "core.value",
+            // The core: what is said, what is kept, and the rules.
+            "core.assignor.partition core.assignor.task core.message",
+            "core.state",
+            "core.group core.topology",
+            "core.migration",
+            "core.claim core.consumer core.streams",
+            "core",
+            // A shard's leader, which knows neither disk nor network.
+            "cluster capacity security",
+            "runtime.log",
+            "runtime.port",
+            "runtime.query",
+            "runtime.timer",
+            "runtime.mailbox",
+            "runtime.budget runtime.topic",
+            "runtime session",
+            // Bytes.
+            "storage",
+            "codec",
+            "backup wire",
+            // The node's port.
+            "rpc.transport",
+            "rpc rpc.client admin.doctor admin.explain",
+            "admin",
+            // Replication.
+            "raft.config",
+            "raft.files",
+            "raft.apply raft.peer",
+            "raft.join",
+            "raft.election",
+            "raft formatone",
+            "node",
+            "node.data",
+            // The gateway.
+            "gateway.kafka.message gateway.kafka.order gateway.metrics",
+            "gateway.channel gateway.kafka.offsets",
+            "gateway.kafka.permissions",
+            "gateway.kafka",
+            "gateway.config gateway.coordinator",
+            "gateway.broker gateway.kafka.api.common",
+            "gateway.broker.claim gateway.broker.metadata gateway.proxy",
+            "gateway.check gateway.tls",
+            "gateway.kafka.api.classic gateway.kafka.api.configs gateway.kafka.api.heartbeat",
+            "gateway.kafka.api.groups gateway.kafka.api.offsets gateway.kafka.api.proxy",
+            "gateway.kafka.api",
+            "gateway.frame",
+            "gateway.connection",
+            "gateway",
+            // The process, and the commands.
+            "server.config.yaml",
+            "server.config server.monitoring",
+            "server.console certs",
+            "server",
+            "cli.client quickstart",
+            "cli.cluster",
+            "cli.groups",
+            "cli");
 
     @ArchTest
-    static final ArchRule records_haveAtMostEightComponents = classes()
-            .that()
-            .areRecords()
-            .should(ArchConditions.have(DescribedPredicate.describe(
-                    "at most eight components",
-                    (JavaClass record) -> record.reflect().getRecordComponents().length <= 8)));
+    static void packages_importEarlierLayersOnly(JavaClasses classes) {
+        assertThat(classes.stream()
+                        .flatMap(each -> each.getDirectDependenciesFromSelf().stream())
+                        .filter(use -> isWritten(use.getOriginClass()) && isWritten(use.getTargetClass()))
+                        .filter(use -> !use.getOriginClass()
+                                .getPackageName()
+                                .equals(use.getTargetClass().getPackageName()))
+                        .filter(use -> layerOf(use.getTargetClass()) >= layerOf(use.getOriginClass())))
+                .isEmpty();
+    }
 
     @ArchTest
-    static final ArchRule clientsKeys_areNeverProbedLinearly = noClasses()
+    static void layers_nameEveryPackageOnce(JavaClasses classes) {
+        assertThat(LAYERS.stream().flatMap(ArchitectureTest::packagesOf))
+                .containsExactlyInAnyOrderElementsOf(classes.stream()
+                        .filter(ArchitectureTest::isWritten)
+                        .map(JavaClass::getPackageName)
+                        .distinct()
+                        .toList());
+    }
+
+    @ArchTest
+    static final ArchRule packages_formNoCycle =
+            slices().matching("io.muster.(**)").should().beFreeOfCycles();
+
+    @ArchTest
+    static final ArchRule gateway_reachesTheNodesByTheirSessionsOnly = noClasses()
             .that()
-            .resideOutsideOfPackages("io.muster.cli.config", "io.muster.cli.quickstart", "io.muster.cli.server")
-            .and()
-            .doNotBelongToAnyOf(Copies.class)
+            .resideInAPackage("io.muster.gateway..")
             .should()
-            .accessTargetWhere(
-                    DescribedPredicate.describe(
-                            "it copies into the JDK's immutable set or map",
-                            (JavaAccess<?> access) -> access.getTarget()
-                                    .getFullName()
-                                    .matches(
-                                            "java\\.util\\.((Set|Map)\\.copyOf|stream\\.Collectors\\.toUnmodifiable(Set|Map))\\(.*")))
-            .because("they take quadratic time for numbered names; use Copies");
+            .dependOnClassesThat(
+                    resideInAnyPackage(packages("storage codec backup rpc admin.. raft.. formatone node.. runtime"))
+                            .and(not(type(ValueCodec.class))));
+
+    @ArchTest
+    static void libraries_areKnownInTheirPackagesOnly(JavaClasses classes) {
+        checkUsers(classes, "org.rocksdb..", "storage");
+        checkUsers(classes, "org.apache.ratis..", "raft..");
+        checkUsers(classes, "org.apache.kafka..", "gateway.. quickstart");
+        checkUsers(classes, "io.grpc..", "rpc.. admin gateway.coordinator server.. cli.. quickstart");
+        checkUsers(classes, "io.micrometer..", "gateway gateway.metrics gateway.connection server.monitoring");
+        checkUsers(
+                classes,
+                "io.netty..",
+                "rpc.transport gateway gateway.channel gateway.connection gateway.frame gateway.proxy gateway.tls");
+        checkUsers(classes, "picocli..", "cli..");
+    }
+
+    @ArchTest
+    static final ArchRule bouncyCastle_isKnownToTheAuthorityOnly = noClasses()
+            .that()
+            .doNotHaveSimpleName("CertificateAuthority")
+            .should()
+            .dependOnClassesThat()
+            .resideInAPackage("org.bouncycastle..")
+            .because("it is not on a node's class path");
+
+    @ArchTest
+    static final ArchRule formatOne_isKnownToDataFormatOnly = noClasses()
+            .that()
+            .resideOutsideOfPackage("io.muster.formatone")
+            .and()
+            .doNotHaveFullyQualifiedName("io.muster.node.data.DataFormat")
+            .should()
+            .dependOnClassesThat()
+            .resideInAPackage("io.muster.formatone");
+
+    @ArchTest
+    static final ArchRule credentials_knowTheJdkOnly = classes()
+            .that()
+            .resideInAPackage("io.muster.security")
+            .should()
+            .onlyDependOnClassesThat()
+            .resideInAnyPackage(
+                    "io.muster.security",
+                    "io.muster.support",
+                    "java..",
+                    "javax..",
+                    "org.jspecify..",
+                    "org.slf4j..",
+                    "com.google.errorprone.annotations..");
 
     @ArchTest
     static final ArchRule core_knowsJdkValuesOnly = classes()
             .that()
             .resideInAPackage(CORE)
             .should()
-            .onlyDependOnClassesThat()
-            .resideInAnyPackage(
-                    CORE,
-                    "java.lang..",
-                    "java.util",
-                    "java.util.function",
-                    "java.util.stream",
-                    "java.util.regex",
-                    "org.jspecify..",
-                    "com.google.re2j");
-
-    @ArchTest
-    static final ArchRule decisions_readTheTimeFromTheirClock = noClasses()
-            .that()
-            .doNotBelongToAnyOf(DecisionClock.class)
-            .should()
-            .callMethod(DecisionContext.class, "nowMillis")
-            .orShould()
-            .callMethod(DecisionContext.class, "wallMillis")
-            .because("the clock knows how long a reply can be reused");
-
-    @ArchTest
-    static final ArchRule core_itself_knowsNoneOfItsParts = noClasses()
-            .that()
-            .resideInAPackage("io.muster.core")
-            .should()
-            .dependOnClassesThat()
-            .resideInAnyPackage("io.muster.core.*");
-
-    @ArchTest
-    static final ArchRule whatGroupTypesShare_knowsNone = noClasses()
-            .that()
-            .resideInAPackage("io.muster.core.group")
-            .should()
-            .dependOnClassesThat()
-            .resideInAnyPackage("io.muster.core.consumer", "io.muster.core.streams", "io.muster.core.claim");
-
-    @ArchTest
-    static final ArchRule consumerGroups_knowNothingOfStreamsGroups = noClasses()
-            .that()
-            .resideInAPackage("io.muster.core.consumer")
-            .should()
-            .dependOnClassesThat()
-            .resideInAPackage("io.muster.core.streams");
-
-    @ArchTest
-    static final ArchRule streamsGroups_knowNothingOfConsumerGroups = noClasses()
-            .that()
-            .resideInAPackage("io.muster.core.streams")
-            .should()
-            .dependOnClassesThat()
-            .resideInAPackage("io.muster.core.consumer");
+            .onlyDependOnClassesThat(resideInAnyPackage(
+                            CORE,
+                            "java.lang..",
+                            "java.util",
+                            "java.util.function",
+                            "java.util.stream",
+                            "java.util.regex",
+                            "org.jspecify..",
+                            "com.google.re2j")
+                    .or(type(Backoff.class)));
 
     @ArchTest
     static final ArchRule core_readsNoClockAndNoRandom = noClasses()
@@ -134,147 +210,67 @@ final class ArchitectureTest {
             .areAssignableTo(Random.class);
 
     @ArchTest
-    static final ArchRule storage_knowsNothingElseOfMuster = noClasses()
+    static final ArchRule decisions_readTheTimeFromTheirClock = noClasses()
             .that()
-            .resideInAPackage(STORAGE)
+            .doNotBelongToAnyOf(DecisionClock.class)
             .should()
-            .dependOnClassesThat()
-            .resideInAnyPackage(CORE, RUNTIME, CODEC, WIRE, RAFT, SESSION, RPC, NODE, GATEWAY, CLI);
+            .callMethod(DecisionContext.class, "nowMillis")
+            .orShould()
+            .callMethod(DecisionContext.class, "wallMillis")
+            .because("the clock knows how long a reply can be reused");
 
     @ArchTest
-    static final ArchRule runtime_knowsTheCoreOnly = noClasses()
+    static final ArchRule records_haveAtMostEightComponents = classes()
             .that()
-            .resideInAPackage(RUNTIME)
-            .should()
-            .dependOnClassesThat()
-            .resideInAnyPackage(STORAGE, CODEC, WIRE, RAFT, SESSION, RPC, NODE, GATEWAY, CLI);
+            .areRecords()
+            .should(ArchConditions.have(DescribedPredicate.describe(
+                    "at most eight components",
+                    (JavaClass record) -> record.reflect().getRecordComponents().length <= 8)));
 
     @ArchTest
-    static final ArchRule sessions_knowNoTransport = noClasses()
+    static final ArchRule clientsKeys_areNeverProbedLinearly = noClasses()
             .that()
-            .resideInAPackage(SESSION)
-            .should()
-            .dependOnClassesThat()
-            .resideInAnyPackage(STORAGE, CODEC, WIRE, RAFT, RPC, NODE);
-
-    @ArchTest
-    static final ArchRule servers_areKnownToTheNodeAndTheCliOnly = noClasses()
-            .that()
-            .resideOutsideOfPackages("io.muster.rpc", NODE, CLI)
-            .should()
-            .dependOnClassesThat()
-            .resideInAPackage("io.muster.rpc");
-
-    @ArchTest
-    static final ArchRule formatOne_isKnownToDataFormatOnly = noClasses()
-            .that()
-            .resideOutsideOfPackage("io.muster.formatone")
+            .resideOutsideOfPackages(packages("server server.config.. quickstart"))
             .and()
-            .doNotHaveFullyQualifiedName("io.muster.node.DataFormat")
+            .doNotBelongToAnyOf(Copies.class)
             .should()
-            .dependOnClassesThat()
-            .resideInAPackage("io.muster.formatone");
+            .accessTargetWhere(
+                    DescribedPredicate.describe(
+                            "it copies into the JDK's immutable set or map",
+                            (JavaAccess<?> access) -> access.getTarget()
+                                    .getFullName()
+                                    .matches(
+                                            "java\\.util\\.((Set|Map)\\.copyOf|stream\\.Collectors\\.toUnmodifiable(Set|Map))\\(.*")))
+            .because("they take quadratic time for numbered names; use Copies");
 
-    @ArchTest
-    static final ArchRule wire_translatesOnly = noClasses()
-            .that()
-            .resideInAPackage(WIRE)
-            .should()
-            .dependOnClassesThat()
-            .resideInAnyPackage(STORAGE, RAFT, "io.muster.rpc", NODE, GATEWAY, CLI);
+    private static void checkUsers(JavaClasses classes, String library, String users) {
+        noClasses()
+                .that()
+                .resideOutsideOfPackages(packages(users))
+                .should()
+                .dependOnClassesThat()
+                .resideInAPackage(library)
+                .check(classes);
+    }
 
-    @ArchTest
-    static final ArchRule stateMachine_doesNotKnowGatewayAndCli = noClasses()
-            .that()
-            .resideInAnyPackage(CORE, RUNTIME, CODEC, WIRE, RAFT, SESSION, RPC, NODE, STORAGE)
-            .should()
-            .dependOnClassesThat()
-            .resideInAnyPackage(GATEWAY, CLI);
+    /** Whether the class is the project's own, and not generated from a proto file. */
+    private static boolean isWritten(JavaClass type) {
+        return type.getPackageName().startsWith("io.muster.")
+                && !type.getPackageName().endsWith(".proto");
+    }
 
-    @ArchTest
-    static final ArchRule servicesAndRaft_doNotKnowTheNode = noClasses()
-            .that()
-            .resideInAnyPackage(CODEC, WIRE, RAFT, RPC)
-            .should()
-            .dependOnClassesThat()
-            .resideInAPackage(NODE);
+    private static int layerOf(JavaClass type) {
+        return IntStream.range(0, LAYERS.size())
+                .filter(layer -> packagesOf(LAYERS.get(layer)).anyMatch(type.getPackageName()::equals))
+                .findFirst()
+                .orElseThrow(() -> new AssertionError("give " + type.getPackageName() + " its place in LAYERS"));
+    }
 
-    @ArchTest
-    static final ArchRule gateway_reachesTheClusterByRpcOnly = noClasses()
-            .that()
-            .resideInAPackage(GATEWAY)
-            .should()
-            .dependOnClassesThat(resideInAnyPackage(STORAGE, RAFT, "io.muster.codec", NODE, CLI)
-                    .and(not(type(ValueCodec.class))));
+    private static String[] packages(String names) {
+        return packagesOf(names).toArray(String[]::new);
+    }
 
-    @ArchTest
-    static final ArchRule gatewayPackages_formNoCircle =
-            slices().matching("io.muster.gateway.(**)").should().beFreeOfCycles();
-
-    @ArchTest
-    static final ArchRule credentials_knowTheJdkOnly = classes()
-            .that()
-            .resideInAPackage("io.muster.security")
-            .should()
-            .onlyDependOnClassesThat()
-            .resideInAnyPackage("io.muster.security", "java..", "javax..", "org.jspecify..", "org.slf4j..");
-
-    @ArchTest
-    static final ArchRule bouncyCastle_isKnownToTheAuthorityOnly = noClasses()
-            .that()
-            .doNotHaveSimpleName("CertificateAuthority")
-            .should()
-            .dependOnClassesThat()
-            .resideInAPackage("org.bouncycastle..")
-            .because("it is not on a node's class path");
-
-    @ArchTest
-    static final ArchRule micrometer_isKnownWhereMetersAreDeclaredOnly = noClasses()
-            .that()
-            .resideOutsideOfPackages("io.muster.gateway.metrics", "io.muster.gateway.netty", "io.muster.cli.monitoring")
-            .should()
-            .dependOnClassesThat()
-            .resideInAPackage("io.micrometer..");
-
-    @ArchTest
-    static final ArchRule rocksDb_isKnownInStorageOnly = noClasses()
-            .that()
-            .resideOutsideOfPackage(STORAGE)
-            .should()
-            .dependOnClassesThat()
-            .resideInAPackage("org.rocksdb..");
-
-    @ArchTest
-    static final ArchRule ratis_isKnownInRaftOnly = noClasses()
-            .that()
-            .resideOutsideOfPackage(RAFT)
-            .should()
-            .dependOnClassesThat()
-            .resideInAPackage("org.apache.ratis..");
-
-    @ArchTest
-    static final ArchRule netty_isKnownInItsPackagesOnly = noClasses()
-            .that()
-            .resideOutsideOfPackages("io.muster.gateway.netty..", "io.muster.gateway.upstream..")
-            .and()
-            .areNotAssignableTo(RpcLoop.class)
-            .should()
-            .dependOnClassesThat()
-            .resideInAPackage("io.netty..");
-
-    @ArchTest
-    static final ArchRule grpc_isKnownAtItsEndsOnly = noClasses()
-            .that()
-            .resideOutsideOfPackages(RPC, "io.muster.gateway.coordinator..", CLI)
-            .should()
-            .dependOnClassesThat()
-            .resideInAPackage("io.grpc..");
-
-    @ArchTest
-    static final ArchRule kafkaMessages_areKnownInTheGatewayAndQuickstartOnly = noClasses()
-            .that()
-            .resideOutsideOfPackages("io.muster.gateway..", "io.muster.cli.quickstart..")
-            .should()
-            .dependOnClassesThat()
-            .resideInAPackage("org.apache.kafka..");
+    private static Stream<String> packagesOf(String names) {
+        return Stream.of(names.split(" ")).map(name -> "io.muster." + name);
+    }
 }

@@ -1,17 +1,15 @@
 package io.muster.cli;
 
-import io.muster.cli.admin.BackupCommand;
-import io.muster.cli.admin.CheckBrokerCommand;
-import io.muster.cli.admin.CheckConfigCommand;
-import io.muster.cli.admin.ClusterCommand;
-import io.muster.cli.admin.DoctorCommand;
-import io.muster.cli.admin.GroupsCommand;
-import io.muster.cli.admin.MembersCommand;
-import io.muster.cli.admin.NodesCommand;
-import io.muster.cli.admin.RestoreCommand;
-import io.muster.cli.certs.CertsCommand;
-import io.muster.cli.server.ServerCommand;
-import io.muster.version.MusterVersion;
+import io.muster.cli.cluster.BackupCommand;
+import io.muster.cli.cluster.CheckBrokerCommand;
+import io.muster.cli.cluster.CheckConfigCommand;
+import io.muster.cli.cluster.ClusterCommand;
+import io.muster.cli.cluster.DoctorCommand;
+import io.muster.cli.cluster.NodesCommand;
+import io.muster.cli.cluster.RestoreCommand;
+import io.muster.cli.groups.GroupsCommand;
+import io.muster.cli.groups.MembersCommand;
+import io.muster.support.MusterVersion;
 import java.io.PrintWriter;
 import picocli.CommandLine;
 import picocli.CommandLine.Command;

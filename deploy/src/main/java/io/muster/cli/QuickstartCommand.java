@@ -1,8 +1,8 @@
 package io.muster.cli;
 
-import io.muster.cli.quickstart.KafkaRelease;
-import io.muster.cli.quickstart.Quickstart;
-import io.muster.cli.quickstart.QuickstartOptions;
+import io.muster.quickstart.KafkaRelease;
+import io.muster.quickstart.Quickstart;
+import io.muster.quickstart.QuickstartOptions;
 import java.io.IOException;
 import java.io.PrintWriter;
 import java.nio.file.Path;

@@ -1,7 +1,6 @@
 /**
- * The {@code muster} command: what users and operators type. The parts that it puts together lie in the packages below.
- *
- * <p>May depend on everything.
+ * The {@code muster} command. Main lists the commands; this package and those below it only parse options and print
+ * results.
  */
 @NullMarked
 package io.muster.cli;

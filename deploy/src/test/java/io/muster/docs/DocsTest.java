@@ -2,7 +2,7 @@ package io.muster.docs;
 
 import static org.assertj.core.api.Assertions.assertThat;
 
-import io.muster.core.ClientLimit;
+import io.muster.core.limit.ClientLimit;
 import java.io.IOException;
 import java.nio.file.Files;
 import java.nio.file.Path;

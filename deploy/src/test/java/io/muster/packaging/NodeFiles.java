@@ -1,9 +1,9 @@
 package io.muster.packaging;
 
 import io.muster.cli.CommandRun;
-import io.muster.cli.config.ConfigException;
-import io.muster.cli.config.ConfigFile;
-import io.muster.cli.config.MusterConfig;
+import io.muster.server.config.ConfigFile;
+import io.muster.server.config.MusterConfig;
+import io.muster.server.config.yaml.ConfigException;
 import java.io.IOException;
 import java.nio.file.Files;
 import java.nio.file.Path;

@@ -1,17 +1,17 @@
 package io.muster.bench;
 
-import io.muster.core.ClientInfo;
-import io.muster.core.ConsumerHeartbeat;
-import io.muster.core.GroupConfigs;
-import io.muster.core.GroupState;
-import io.muster.core.MemberHeartbeat;
-import io.muster.core.MeteredGroup;
-import io.muster.core.Partitions;
-import io.muster.core.Response;
-import io.muster.core.TopicPattern;
-import io.muster.core.Topology;
+import io.muster.core.collection.Partitions;
+import io.muster.core.limit.TopicPattern;
+import io.muster.core.message.ConsumerHeartbeat;
+import io.muster.core.message.MemberHeartbeat;
+import io.muster.core.message.MeteredGroup;
+import io.muster.core.message.Response;
+import io.muster.core.state.GroupConfigs;
 import io.muster.core.streams.StreamsApplication;
 import io.muster.core.streams.TopologyShape;
+import io.muster.core.value.ClientInfo;
+import io.muster.core.value.GroupState;
+import io.muster.core.value.Topology;
 import java.lang.management.ManagementFactory;
 import java.util.Arrays;
 import java.util.List;

@@ -1,8 +1,8 @@
 package io.muster.bench;
 
-import io.muster.core.Partitions;
-import io.muster.core.assignor.PartitionAssignor;
-import io.muster.core.assignor.PartitionAssignors;
+import io.muster.core.assignor.partition.PartitionAssignor;
+import io.muster.core.assignor.partition.PartitionAssignors;
+import io.muster.core.collection.Partitions;
 import java.util.ArrayList;
 import java.util.Collections;
 import java.util.HashMap;

@@ -1,14 +1,14 @@
 package io.muster.bench;
 
-import io.muster.core.Partitions;
-import io.muster.core.TaskAssignment;
-import io.muster.core.assignor.TaskAssignor;
-import io.muster.core.assignor.TaskAssignor.Copies;
-import io.muster.core.assignor.TaskAssignor.LocalState;
-import io.muster.core.assignor.TaskAssignor.Member;
-import io.muster.core.assignor.TaskAssignor.Subtopology;
-import io.muster.core.assignor.TaskAssignor.Tasks;
-import io.muster.core.assignor.TaskAssignors;
+import io.muster.core.assignor.task.TaskAssignor;
+import io.muster.core.assignor.task.TaskAssignor.Copies;
+import io.muster.core.assignor.task.TaskAssignor.LocalState;
+import io.muster.core.assignor.task.TaskAssignor.Member;
+import io.muster.core.assignor.task.TaskAssignor.Subtopology;
+import io.muster.core.assignor.task.TaskAssignor.Tasks;
+import io.muster.core.assignor.task.TaskAssignors;
+import io.muster.core.collection.Partitions;
+import io.muster.core.value.TaskAssignment;
 import java.util.ArrayList;
 import java.util.HashMap;
 import java.util.List;

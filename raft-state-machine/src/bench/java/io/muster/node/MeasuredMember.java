@@ -1,15 +1,15 @@
 package io.muster.node;
 
-import io.muster.core.ClientInfo;
-import io.muster.core.Command;
-import io.muster.core.CommitCommand;
-import io.muster.core.ConsumerHeartbeat;
-import io.muster.core.GroupType;
-import io.muster.core.MemberHeartbeat;
-import io.muster.core.MemberRequest;
-import io.muster.core.Partitions;
-import io.muster.core.StreamsHeartbeat;
-import io.muster.core.Topology;
+import io.muster.core.collection.Partitions;
+import io.muster.core.message.Command;
+import io.muster.core.message.CommitCommand;
+import io.muster.core.message.ConsumerHeartbeat;
+import io.muster.core.message.MemberHeartbeat;
+import io.muster.core.message.MemberRequest;
+import io.muster.core.message.StreamsHeartbeat;
+import io.muster.core.value.ClientInfo;
+import io.muster.core.value.GroupType;
+import io.muster.core.value.Topology;
 import java.util.List;
 import java.util.Set;
 import java.util.UUID;

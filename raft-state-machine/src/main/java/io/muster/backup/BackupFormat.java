@@ -1,6 +1,6 @@
 package io.muster.backup;
 
-import io.muster.core.Limits;
+import io.muster.core.limit.Limits;
 import java.security.MessageDigest;
 import java.security.NoSuchAlgorithmException;
 

@@ -3,7 +3,7 @@ package io.muster.backup;
 import com.google.protobuf.InvalidProtocolBufferException;
 import io.muster.backup.proto.BackupWire;
 import io.muster.codec.RestoredRecords;
-import io.muster.core.FeatureLevel;
+import io.muster.core.message.FeatureLevel;
 import io.muster.storage.AppliedIndex;
 import java.io.BufferedInputStream;
 import java.io.DataInputStream;

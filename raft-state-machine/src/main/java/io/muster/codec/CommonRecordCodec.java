@@ -1,16 +1,16 @@
 package io.muster.codec;
 
 import io.muster.codec.proto.Records;
-import io.muster.core.Claim;
-import io.muster.core.CommonRecord;
-import io.muster.core.ConnectionUse;
-import io.muster.core.FreezeState;
-import io.muster.core.HistoryEntry;
-import io.muster.core.MemberOrigin;
-import io.muster.core.RecordedConnection;
-import io.muster.core.RecordedConnections;
-import io.muster.core.ShardTime;
-import io.muster.core.TopicInfo;
+import io.muster.core.message.CommonRecord;
+import io.muster.core.value.Claim;
+import io.muster.core.value.ConnectionUse;
+import io.muster.core.value.FreezeState;
+import io.muster.core.value.HistoryEntry;
+import io.muster.core.value.MemberOrigin;
+import io.muster.core.value.RecordedConnection;
+import io.muster.core.value.RecordedConnections;
+import io.muster.core.value.ShardTime;
+import io.muster.core.value.TopicInfo;
 import io.muster.storage.StoreBatch;
 import java.util.SortedMap;
 import java.util.TreeMap;

@@ -1,10 +1,10 @@
 package io.muster.codec;
 
 import io.muster.codec.proto.Records;
-import io.muster.core.ConsumerGroupRecord;
-import io.muster.core.MemberProfile;
-import io.muster.core.Migration;
-import io.muster.core.Partitions;
+import io.muster.core.collection.Partitions;
+import io.muster.core.message.ConsumerGroupRecord;
+import io.muster.core.message.MemberProfile;
+import io.muster.core.value.Migration;
 import io.muster.storage.StoreBatch;
 import java.util.TreeMap;
 import java.util.UUID;

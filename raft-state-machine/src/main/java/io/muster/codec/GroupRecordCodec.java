@@ -2,10 +2,10 @@ package io.muster.codec;
 
 import com.google.protobuf.InvalidProtocolBufferException;
 import io.muster.codec.proto.Records;
-import io.muster.core.CommonRecord;
-import io.muster.core.ConsumerGroupRecord;
-import io.muster.core.GroupRecord;
-import io.muster.core.StreamsGroupRecord;
+import io.muster.core.message.CommonRecord;
+import io.muster.core.message.ConsumerGroupRecord;
+import io.muster.core.message.GroupRecord;
+import io.muster.core.message.StreamsGroupRecord;
 import io.muster.storage.StoreBatch;
 import java.util.TreeSet;
 

@@ -1,11 +1,11 @@
 package io.muster.codec;
 
-import io.muster.core.CommonRecord.HistoryAppended;
-import io.muster.core.GroupRecord;
-import io.muster.core.HistoryEntry;
-import io.muster.core.StreamsGroupRecord.TopologySet;
-import io.muster.runtime.AppliedGroups.StoredGroup;
-import io.muster.runtime.Token;
+import io.muster.core.message.CommonRecord.HistoryAppended;
+import io.muster.core.message.GroupRecord;
+import io.muster.core.message.StreamsGroupRecord.TopologySet;
+import io.muster.core.value.HistoryEntry;
+import io.muster.runtime.log.AppliedGroups.StoredGroup;
+import io.muster.runtime.log.Token;
 import io.muster.storage.ShardStore;
 import java.util.ArrayList;
 import java.util.Arrays;

@@ -3,14 +3,14 @@ package io.muster.codec;
 import com.google.protobuf.ByteString;
 import com.google.protobuf.InvalidProtocolBufferException;
 import com.google.protobuf.UnsafeByteOperations;
+import io.muster.cluster.NodeDirectory;
 import io.muster.codec.WrittenEntry.WrittenBatch;
 import io.muster.codec.proto.Records;
-import io.muster.core.FeatureLevel;
-import io.muster.runtime.LogEntry;
-import io.muster.runtime.NodeDirectory;
-import io.muster.runtime.RecordBatch;
-import io.muster.runtime.ShardChange;
-import io.muster.runtime.Token;
+import io.muster.core.message.FeatureLevel;
+import io.muster.runtime.log.LogEntry;
+import io.muster.runtime.log.RecordBatch;
+import io.muster.runtime.log.ShardChange;
+import io.muster.runtime.log.Token;
 import io.muster.storage.StoreBatch;
 
 /** Encodes a leader's decisions as a log entry, and decodes an entry into store writes. Only the leader encodes records. */

@@ -1,10 +1,10 @@
 package io.muster.codec;
 
 import com.google.protobuf.InvalidProtocolBufferException;
+import io.muster.cluster.NodeDirectory;
+import io.muster.cluster.NodeDirectory.Node;
+import io.muster.cluster.NodeDirectory.State;
 import io.muster.codec.proto.Values;
-import io.muster.runtime.NodeDirectory;
-import io.muster.runtime.NodeDirectory.Node;
-import io.muster.runtime.NodeDirectory.State;
 
 /** Translates the directory of nodes, which has one form in the log, in the store and on the wire. */
 public final class NodeDirectoryCodec {

@@ -1,13 +1,13 @@
 package io.muster.codec;
 
-import io.muster.core.ClaimLineage;
-import io.muster.core.CommonRecord;
-import io.muster.core.ConsumerGroupRecord;
-import io.muster.core.GroupRecord;
-import io.muster.core.HistoryEntry;
-import io.muster.core.StreamsGroupRecord;
-import io.muster.runtime.ClusterIdentity;
-import io.muster.runtime.Token;
+import io.muster.cluster.ClusterIdentity;
+import io.muster.core.message.CommonRecord;
+import io.muster.core.message.ConsumerGroupRecord;
+import io.muster.core.message.GroupRecord;
+import io.muster.core.message.StreamsGroupRecord;
+import io.muster.core.value.ClaimLineage;
+import io.muster.core.value.HistoryEntry;
+import io.muster.runtime.log.Token;
 import io.muster.storage.ShardStore;
 import io.muster.storage.StoreBatch;
 import java.nio.ByteBuffer;

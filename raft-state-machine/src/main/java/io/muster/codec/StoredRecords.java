@@ -1,16 +1,16 @@
 package io.muster.codec;
 
 import com.google.protobuf.InvalidProtocolBufferException;
+import io.muster.cluster.ClusterIdentity;
+import io.muster.cluster.NodeDirectory;
 import io.muster.codec.proto.Records;
 import io.muster.codec.proto.Values;
-import io.muster.core.Claim;
-import io.muster.core.CommonRecord;
-import io.muster.core.FeatureLevel;
-import io.muster.core.HistoryEntry;
-import io.muster.runtime.AppliedGroups.StoredGroup;
-import io.muster.runtime.ClusterIdentity;
-import io.muster.runtime.NodeDirectory;
-import io.muster.runtime.Token;
+import io.muster.core.message.CommonRecord;
+import io.muster.core.message.FeatureLevel;
+import io.muster.core.value.Claim;
+import io.muster.core.value.HistoryEntry;
+import io.muster.runtime.log.AppliedGroups.StoredGroup;
+import io.muster.runtime.log.Token;
 import io.muster.storage.ShardStore;
 import io.muster.storage.StoreBatch;
 import java.util.ArrayList;
@@ -127,7 +127,7 @@ public final class StoredRecords {
         }
     }
 
-    /** A group's records in replay order. Of a long history only what decisions need is read, see {@link io.muster.core.HistoryTail}. */
+    /** A group's records in replay order. Of a long history only what decisions need is read, see {@link io.muster.core.state.HistoryTail}. */
     public static StoredGroup load(ShardStore store, String groupId) {
         return new GroupScan(store, groupId).read();
     }

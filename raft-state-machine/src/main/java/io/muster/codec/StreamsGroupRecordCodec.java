@@ -1,10 +1,10 @@
 package io.muster.codec;
 
 import io.muster.codec.proto.Records;
-import io.muster.core.FormerTasks;
-import io.muster.core.MemberProfile;
-import io.muster.core.Partitions;
-import io.muster.core.StreamsGroupRecord;
+import io.muster.core.collection.Partitions;
+import io.muster.core.message.MemberProfile;
+import io.muster.core.message.StreamsGroupRecord;
+import io.muster.core.value.FormerTasks;
 import io.muster.storage.StoreBatch;
 import java.util.List;
 import java.util.TreeMap;

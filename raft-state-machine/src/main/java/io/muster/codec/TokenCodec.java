@@ -2,7 +2,7 @@ package io.muster.codec;
 
 import com.google.protobuf.InvalidProtocolBufferException;
 import io.muster.codec.proto.Records;
-import io.muster.runtime.Token;
+import io.muster.runtime.log.Token;
 
 /** Translates tokens. */
 final class TokenCodec {

@@ -1,10 +1,10 @@
 package io.muster.codec;
 
 import io.muster.codec.proto.Values;
-import io.muster.core.Topology;
-import io.muster.core.Topology.CopartitionGroup;
-import io.muster.core.Topology.InternalTopic;
-import io.muster.core.Topology.Subtopology;
+import io.muster.core.value.Topology;
+import io.muster.core.value.Topology.CopartitionGroup;
+import io.muster.core.value.Topology.InternalTopic;
+import io.muster.core.value.Topology.Subtopology;
 import java.util.List;
 
 /** Translates Streams topologies. */

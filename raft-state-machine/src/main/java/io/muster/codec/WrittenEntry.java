@@ -1,7 +1,7 @@
 package io.muster.codec;
 
-import io.muster.runtime.ShardChange;
-import io.muster.runtime.Token;
+import io.muster.runtime.log.ShardChange;
+import io.muster.runtime.log.Token;
 import io.muster.storage.StoreBatch;
 import java.util.List;
 

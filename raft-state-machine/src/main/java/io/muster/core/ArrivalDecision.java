@@ -1,5 +1,17 @@
 package io.muster.core;
 
+import io.muster.core.group.GroupLogic;
+import io.muster.core.message.ClassicCommand;
+import io.muster.core.message.Command;
+import io.muster.core.message.CommitCommand;
+import io.muster.core.message.ConsumerCommand;
+import io.muster.core.message.GatewayReport;
+import io.muster.core.message.GroupCommand;
+import io.muster.core.message.InternalCommand;
+import io.muster.core.message.MemberHeartbeat;
+import io.muster.core.message.Response;
+import io.muster.core.message.StreamsCommand;
+import io.muster.core.state.ClaimRules;
 import java.util.Optional;
 
 /** Handles one arrival up to the point where it needs a new target. Returns the logic that must conclude the decision, if any. */

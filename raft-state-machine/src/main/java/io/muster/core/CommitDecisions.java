@@ -1,5 +1,11 @@
 package io.muster.core;
 
+import io.muster.core.group.GroupLogic;
+import io.muster.core.message.CommitCommand;
+import io.muster.core.message.Response;
+import io.muster.core.state.ClaimRules;
+import io.muster.core.state.TypedGroup;
+import io.muster.core.value.GroupError;
 import java.util.Optional;
 import java.util.TreeSet;
 import java.util.function.Function;

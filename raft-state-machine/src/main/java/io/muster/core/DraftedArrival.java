@@ -1,5 +1,12 @@
 package io.muster.core;
 
+import io.muster.core.message.Arrival;
+import io.muster.core.message.Response;
+import io.muster.core.state.Group;
+import io.muster.core.state.GroupDraft;
+import io.muster.core.value.GroupError;
+import io.muster.core.value.GroupType;
+
 /**
  * An arrival and the draft in which it is being decided.
  *

@@ -1,5 +1,12 @@
 package io.muster.core;
 
+import io.muster.core.message.Command;
+import io.muster.core.message.CommitCommand;
+import io.muster.core.message.ConsumerCommand;
+import io.muster.core.message.GroupCommand;
+import io.muster.core.message.InternalCommand;
+import io.muster.core.message.StreamsCommand;
+
 /** Selects the read-only commands that are answered last in a decision, so that they never see an intermediate state of the group. */
 final class FinalStateReads implements Command.Handler<Boolean>, GroupCommand.Handler<Boolean> {
     private static final FinalStateReads INSTANCE = new FinalStateReads();

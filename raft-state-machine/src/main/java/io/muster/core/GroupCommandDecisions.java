@@ -1,5 +1,16 @@
 package io.muster.core;
 
+import io.muster.core.group.GroupLogic;
+import io.muster.core.message.CommonRecord;
+import io.muster.core.message.GroupCommand;
+import io.muster.core.message.GroupInspection;
+import io.muster.core.message.Response;
+import io.muster.core.state.ClaimRules;
+import io.muster.core.state.DecisionContext;
+import io.muster.core.state.Group;
+import io.muster.core.state.GroupConfigs;
+import io.muster.core.state.GroupDraft;
+import io.muster.core.value.GroupError;
 import java.util.Optional;
 import java.util.SortedMap;
 import java.util.TreeMap;

@@ -1,5 +1,15 @@
 package io.muster.core;
 
+import io.muster.core.message.Arrival;
+import io.muster.core.message.GroupCommand;
+import io.muster.core.message.GroupInspection;
+import io.muster.core.message.Response;
+import io.muster.core.state.DecisionContext;
+import io.muster.core.state.Group;
+import io.muster.core.state.GroupConfigs;
+import io.muster.core.value.HistoryEntry;
+import io.muster.core.value.Hypothesis;
+import io.muster.core.value.TaskAssignment;
 import java.util.List;
 import java.util.Optional;
 import java.util.SortedMap;
@@ -25,7 +35,7 @@ public record GroupSnapshot(GroupEngine engine, Group group, DecisionContext con
         return GroupConfigs.effective(group, name, context.config());
     }
 
-    /** The target assignment that would follow, by member id and in the form of {@link MemberShares}. The group must have members. */
+    /** The target assignment that would follow, by member id and in the form of {@code MemberShares}. The group must have members. */
     public SortedMap<String, TaskAssignment> targetIf(Hypothesis hypothesis) {
         return engine.targetIf(group, context, hypothesis);
     }

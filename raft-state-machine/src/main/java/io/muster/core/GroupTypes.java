@@ -1,5 +1,12 @@
 package io.muster.core;
 
+import io.muster.core.group.GroupLogic;
+import io.muster.core.message.ConsumerCommand;
+import io.muster.core.message.ConsumerGroupRecord;
+import io.muster.core.message.StreamsCommand;
+import io.muster.core.message.StreamsGroupRecord;
+import io.muster.core.state.Group;
+import io.muster.core.value.GroupType;
 import java.util.Optional;
 
 /** The logic of each group type. */

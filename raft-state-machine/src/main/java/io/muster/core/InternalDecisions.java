@@ -1,5 +1,13 @@
 package io.muster.core;
 
+import io.muster.core.group.GroupLogic;
+import io.muster.core.message.CommonRecord;
+import io.muster.core.message.InternalCommand;
+import io.muster.core.state.ClaimRules;
+import io.muster.core.state.DecisionContext;
+import io.muster.core.state.Group;
+import io.muster.core.value.Claim;
+import io.muster.core.value.HistoryEntry;
 import java.util.Optional;
 import java.util.function.Consumer;
 

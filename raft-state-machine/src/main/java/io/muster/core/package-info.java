@@ -1,7 +1,6 @@
 /**
- * The language of the domain: commands, groups, records, responses, and the engine that decides and evolves.
- *
- * <p>Pure values and functions: no clock, no randomness, no logging, no I/O. May depend only on JDK values and RE2/J.
+ * Decides for one group: commands in, records and responses out. Start with GroupEngine, which passes each command to
+ * the rules in the packages below. All of the core is pure: no clock, randomness, logging or I/O.
  */
 @NullMarked
 package io.muster.core;

@@ -1,7 +1,7 @@
 package io.muster.formatone;
 
-import io.muster.raft.StoppedShard;
-import io.muster.runtime.ClusterIdentity;
+import io.muster.cluster.ClusterIdentity;
+import io.muster.raft.files.StoppedShard;
 import io.muster.support.AtomicFile;
 import io.muster.support.FileTrees;
 import java.io.IOException;

@@ -1,9 +1,9 @@
 package io.muster.node;
 
 import io.muster.raft.RatisNode;
-import io.muster.runtime.LogEntry;
-import io.muster.runtime.ProposalOutcome;
-import io.muster.runtime.ReplicatedLog;
+import io.muster.runtime.log.LogEntry;
+import io.muster.runtime.log.ProposalOutcome;
+import io.muster.runtime.log.ReplicatedLog;
 import java.util.Optional;
 import java.util.concurrent.CompletableFuture;
 import java.util.function.Supplier;

@@ -1,7 +1,7 @@
 package io.muster.node;
 
-import io.muster.core.CoordinatorConfig;
-import io.muster.runtime.ClusterIdentity;
+import io.muster.cluster.ClusterIdentity;
+import io.muster.core.value.CoordinatorConfig;
 
 /**
  * What the shards of a node need to know of its configuration.

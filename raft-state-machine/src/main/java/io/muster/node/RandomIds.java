@@ -1,6 +1,6 @@
 package io.muster.node;
 
-import io.muster.runtime.IdSource;
+import io.muster.runtime.port.IdSource;
 import java.nio.ByteBuffer;
 import java.util.Base64;
 import java.util.UUID;

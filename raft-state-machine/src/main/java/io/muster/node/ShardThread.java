@@ -1,7 +1,7 @@
 package io.muster.node;
 
-import io.muster.raft.FatalHandler;
-import io.muster.runtime.TimerService;
+import io.muster.raft.apply.FatalHandler;
+import io.muster.runtime.port.TimerService;
 import io.muster.support.DaemonThreads;
 import java.util.concurrent.ExecutorService;
 import java.util.concurrent.RejectedExecutionException;

@@ -1,8 +1,8 @@
 package io.muster.node;
 
-import io.muster.raft.LeaderTransfers;
 import io.muster.raft.RatisNode;
-import io.muster.runtime.StuckThreadWatch;
+import io.muster.raft.election.LeaderTransfers;
+import io.muster.runtime.timer.StuckThreadWatch;
 import io.muster.support.DaemonThreads;
 import java.io.IOException;
 import java.time.Duration;

@@ -1,6 +1,6 @@
 package io.muster.node;
 
-import io.muster.runtime.Clock;
+import io.muster.runtime.port.Clock;
 import java.time.InstantSource;
 import java.util.concurrent.TimeUnit;
 

@@ -1,12 +1,12 @@
 package io.muster.node;
 
-import io.muster.core.ClientInfo;
-import io.muster.core.ConsumerHeartbeat;
-import io.muster.core.MemberHeartbeat;
-import io.muster.core.Partitions;
-import io.muster.core.Response;
-import io.muster.core.StreamsHeartbeat;
-import io.muster.core.Topology;
+import io.muster.core.collection.Partitions;
+import io.muster.core.message.ConsumerHeartbeat;
+import io.muster.core.message.MemberHeartbeat;
+import io.muster.core.message.Response;
+import io.muster.core.message.StreamsHeartbeat;
+import io.muster.core.value.ClientInfo;
+import io.muster.core.value.Topology;
 import io.muster.support.DaemonThreads;
 import io.muster.wire.CommandCodec;
 import io.muster.wire.ResponseCodec;

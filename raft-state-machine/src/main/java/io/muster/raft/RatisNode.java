@@ -1,12 +1,46 @@
 package io.muster.raft;
 
-import io.muster.disk.ShardSizes;
-import io.muster.runtime.AppliedGroups;
-import io.muster.runtime.ClusterIdentity;
-import io.muster.runtime.KnownNodes;
-import io.muster.runtime.LeadershipListener;
-import io.muster.runtime.NodeDirectory;
-import io.muster.runtime.ReplicatedLog;
+import io.muster.capacity.ShardSizes;
+import io.muster.cluster.ClusterIdentity;
+import io.muster.cluster.KnownNodes;
+import io.muster.cluster.NodeDirectory;
+import io.muster.raft.apply.EntryAdmission;
+import io.muster.raft.apply.FatalHandler;
+import io.muster.raft.apply.RatisReplicatedLog;
+import io.muster.raft.apply.ShardStateMachine;
+import io.muster.raft.apply.StoredGroups;
+import io.muster.raft.config.RaftConfig;
+import io.muster.raft.config.RaftMember;
+import io.muster.raft.config.RaftSettings;
+import io.muster.raft.election.Candidacies;
+import io.muster.raft.election.FastFailover;
+import io.muster.raft.election.LeaderStreams;
+import io.muster.raft.election.LeaderTransfers;
+import io.muster.raft.files.LogTrimmer;
+import io.muster.raft.files.NodesFile;
+import io.muster.raft.files.ShardFiles;
+import io.muster.raft.files.ShardPlace;
+import io.muster.raft.files.StoreFactory;
+import io.muster.raft.join.CatchUp;
+import io.muster.raft.join.Joining;
+import io.muster.raft.join.LeaderComparison;
+import io.muster.raft.join.NodeChanges;
+import io.muster.raft.join.OwnMember;
+import io.muster.raft.join.ShardRecovery;
+import io.muster.raft.join.ShardVoters;
+import io.muster.raft.peer.Agreement;
+import io.muster.raft.peer.JoinService;
+import io.muster.raft.peer.MemberGuard;
+import io.muster.raft.peer.MemberView;
+import io.muster.raft.peer.NodesView;
+import io.muster.raft.peer.RaftPeers;
+import io.muster.raft.peer.RaftPortGuard;
+import io.muster.raft.peer.RaftServices;
+import io.muster.raft.peer.RatisReplies;
+import io.muster.raft.peer.Standing;
+import io.muster.runtime.log.AppliedGroups;
+import io.muster.runtime.log.LeadershipListener;
+import io.muster.runtime.log.ReplicatedLog;
 import io.muster.storage.AppliedIndex;
 import io.muster.storage.ShardStore;
 import io.muster.support.FileTrees;
@@ -192,7 +226,8 @@ public final class RatisNode implements AutoCloseable {
         return start(config, StoreFactory.rocksDb(config.memory()), fatalHandler);
     }
 
-    static RatisNode start(RaftConfig config, StoreFactory stores, FatalHandler fatalHandler) throws IOException {
+    public static RatisNode start(RaftConfig config, StoreFactory stores, FatalHandler fatalHandler)
+            throws IOException {
         NodesFile file = new NodesFile(config.self().directory());
         NodeDirectory first =
                 file.read().orElse(RaftMember.directoryOf(config.cluster().members()));
@@ -491,7 +526,7 @@ public final class RatisNode implements AutoCloseable {
         return machine;
     }
 
-    RaftServer.Division division(int shard) {
+    public RaftServer.Division division(int shard) {
         try {
             return server.getDivision(groupOf(shard));
         } catch (IOException e) {

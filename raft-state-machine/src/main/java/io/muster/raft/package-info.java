@@ -1,10 +1,6 @@
 /**
- * The shard's log and state machine over Apache Ratis.
- *
- * <p>May depend on Ratis (nothing else in Muster may), on {@code io.muster.runtime} whose ports it implements, on {@code
- * io.muster.codec}, {@code io.muster.security} and {@code io.muster.storage}.
- * {@link io.muster.raft.EntryApplier} and {@link io.muster.raft.StoredGroups} know
- * nothing of Ratis, so that the simulation runs them as they are.
+ * One node of the Raft cluster over Apache Ratis; a reader starts at {@code RatisNode}. Only this package and those
+ * below it may depend on Ratis.
  */
 @NullMarked
 package io.muster.raft;

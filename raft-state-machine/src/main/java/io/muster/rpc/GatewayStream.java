@@ -3,17 +3,17 @@ package io.muster.rpc;
 import io.grpc.Status;
 import io.grpc.stub.ServerCallStreamObserver;
 import io.grpc.stub.StreamObserver;
+import io.muster.cluster.NodeDirectory;
 import io.muster.codec.ValueCodec;
-import io.muster.core.ClaimOutcome;
-import io.muster.core.Command;
-import io.muster.core.Copies;
-import io.muster.core.GroupError;
-import io.muster.core.Limits;
-import io.muster.core.Response;
+import io.muster.core.collection.Copies;
+import io.muster.core.limit.Limits;
+import io.muster.core.message.ClaimOutcome;
+import io.muster.core.message.Command;
+import io.muster.core.message.Response;
+import io.muster.core.value.GroupError;
 import io.muster.rpc.proto.Wire;
 import io.muster.rpc.transport.SendQueue;
-import io.muster.runtime.NodeDirectory;
-import io.muster.runtime.TopicReport;
+import io.muster.runtime.port.TopicReport;
 import io.muster.security.RefusalLog;
 import io.muster.session.ConnectedGateway;
 import io.muster.session.ConnectedGateways;
@@ -44,7 +44,7 @@ import org.slf4j.LoggerFactory;
  * The node's end of a gateway's stream. Decodes requests for its {@link CoordinatorSession}, and batches replies into frames. Reading
  * pauses while the gateway is slow or has too many requests in flight, which bounds memory on both sides.
  */
-final class GatewayStream implements StreamObserver<Wire.GatewayFrame>, ConnectedGateway {
+public final class GatewayStream implements StreamObserver<Wire.GatewayFrame>, ConnectedGateway {
     /** Extra capacity for reports, so they never queue behind requests that wait for them. */
     private static final int REPORTS_AHEAD = 256;
 
@@ -84,7 +84,7 @@ final class GatewayStream implements StreamObserver<Wire.GatewayFrame>, Connecte
     private record Answered(long correlationId, CoordinatorAnswer answer) {}
 
     /** @param sender sends the replies */
-    GatewayStream(
+    public GatewayStream(
             ServerCallStreamObserver<Wire.NodeFrame> out,
             ConnectedGateways gateways,
             LocalShards shards,

@@ -9,7 +9,7 @@ import io.grpc.ServerInterceptor;
 import io.grpc.health.v1.HealthCheckResponse.ServingStatus;
 import io.grpc.protobuf.services.HealthStatusManager;
 import io.grpc.protobuf.services.ProtoReflectionServiceV1;
-import io.muster.core.Limits;
+import io.muster.core.limit.Limits;
 import io.muster.rpc.proto.CoordinatorServiceGrpc;
 import io.muster.rpc.transport.RpcLoop;
 import io.muster.security.ClusterCredentials;

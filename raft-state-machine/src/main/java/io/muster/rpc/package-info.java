@@ -1,10 +1,4 @@
-/**
- * The gRPC servers of a node: the coordinator stream for gateways, the admin service for people and greetings between nodes.
- * Every caller must present the cluster's credentials ({@code io.muster.security}).
- *
- * <p>May depend on its subpackages, {@code io.muster.core}, {@code io.muster.session}, {@code io.muster.wire}, the ports of
- * {@code io.muster.runtime} and gRPC.
- */
+/** A node's gRPC port: the server, who may call what, the gateways' streams and the greeting of other nodes. */
 @NullMarked
 package io.muster.rpc;
 

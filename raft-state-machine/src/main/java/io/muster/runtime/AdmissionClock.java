@@ -1,8 +1,9 @@
 package io.muster.runtime;
 
-import io.muster.core.KnownConnections;
-import io.muster.core.MemberRequest;
-import io.muster.core.ShardTime;
+import io.muster.core.message.MemberRequest;
+import io.muster.core.state.KnownConnections;
+import io.muster.core.value.ShardTime;
+import io.muster.runtime.mailbox.PendingCommand;
 import java.util.List;
 import java.util.function.Consumer;
 

@@ -1,8 +1,8 @@
 package io.muster.runtime;
 
-import io.muster.core.CommonRecord;
-import io.muster.core.Decision;
-import io.muster.core.HistoryEntry;
+import io.muster.core.message.CommonRecord;
+import io.muster.core.state.Decision;
+import io.muster.core.value.HistoryEntry;
 import org.slf4j.Logger;
 import org.slf4j.LoggerFactory;
 import org.slf4j.event.Level;

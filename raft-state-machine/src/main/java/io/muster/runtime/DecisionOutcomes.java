@@ -1,13 +1,17 @@
 package io.muster.runtime;
 
-import io.muster.core.ClaimOutcome.Unavailable;
-import io.muster.core.Decision;
-import io.muster.core.GroupError;
-import io.muster.core.InternalCommand;
-import io.muster.core.InternalCommand.ClaimReported;
-import io.muster.core.InternalCommand.TargetComputed;
-import io.muster.core.TimerChange;
-import io.muster.runtime.ProposalOutcome.TooLarge;
+import io.muster.core.message.ClaimOutcome.Unavailable;
+import io.muster.core.message.InternalCommand;
+import io.muster.core.message.InternalCommand.ClaimReported;
+import io.muster.core.message.InternalCommand.TargetComputed;
+import io.muster.core.state.Decision;
+import io.muster.core.value.GroupError;
+import io.muster.core.value.TimerChange;
+import io.muster.runtime.log.ProposalOutcome.TooLarge;
+import io.muster.runtime.log.Token;
+import io.muster.runtime.mailbox.GroupMailbox;
+import io.muster.runtime.mailbox.PendingCommand;
+import io.muster.runtime.mailbox.PendingReplies;
 import java.util.List;
 import java.util.Optional;
 import org.slf4j.Logger;

@@ -1,8 +1,13 @@
 package io.muster.runtime;
 
-import io.muster.core.Decision;
-import io.muster.core.LeaderMemory;
+import io.muster.core.state.Decision;
+import io.muster.core.state.LeaderMemory;
 import io.muster.runtime.Proposals.Proposed;
+import io.muster.runtime.budget.StateBudget;
+import io.muster.runtime.log.RecordBatch;
+import io.muster.runtime.mailbox.GroupMailbox;
+import io.muster.runtime.mailbox.PendingCommand;
+import io.muster.runtime.mailbox.PendingReplies;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.concurrent.CompletableFuture;
@@ -11,12 +16,12 @@ import java.util.concurrent.CompletableFuture;
  * Decides on groups in rounds. Each round proposes one entry for all changes, and confirms the leadership once for all other replies
  * that are awaited. Confined to the shard's thread.
  */
-final class DecisionRounds {
+public final class DecisionRounds {
     /** A keep-alive waits for the decisions of at most this many groups. */
     static final int MOST_GROUPS = 128;
 
     /** No further decision begins once the decisions since the last keep-alives have taken this long. */
-    static final long MAX_TURN_MILLIS = 100;
+    public static final long MAX_TURN_MILLIS = 100;
 
     private final ShardParts parts;
     private final GroupDecider decider;

@@ -1,5 +1,8 @@
 package io.muster.runtime;
 
+import io.muster.runtime.port.Clock;
+import io.muster.runtime.query.ShardCounters;
+import io.muster.runtime.query.ShardHealth;
 import java.util.List;
 import java.util.Map;
 import java.util.TreeMap;

@@ -1,21 +1,26 @@
 package io.muster.runtime;
 
-import io.muster.core.Claim;
-import io.muster.core.ClaimStatus;
-import io.muster.core.CoordinatorConfig;
-import io.muster.core.Decision;
-import io.muster.core.DecisionContext;
-import io.muster.core.FeatureLevel;
-import io.muster.core.Group;
 import io.muster.core.GroupEngine;
-import io.muster.core.GroupError;
 import io.muster.core.GroupSnapshot;
-import io.muster.core.HistoryEntry;
-import io.muster.core.InternalCommand;
-import io.muster.core.LeaderMemory;
-import io.muster.core.Response;
-import io.muster.core.ShardTime;
-import io.muster.core.TimerKey;
+import io.muster.core.claim.ClaimStatus;
+import io.muster.core.message.FeatureLevel;
+import io.muster.core.message.InternalCommand;
+import io.muster.core.message.Response;
+import io.muster.core.state.Decision;
+import io.muster.core.state.DecisionContext;
+import io.muster.core.state.Group;
+import io.muster.core.state.LeaderMemory;
+import io.muster.core.value.Claim;
+import io.muster.core.value.CoordinatorConfig;
+import io.muster.core.value.GroupError;
+import io.muster.core.value.HistoryEntry;
+import io.muster.core.value.ShardTime;
+import io.muster.core.value.TimerKey;
+import io.muster.runtime.log.AppliedGroups;
+import io.muster.runtime.mailbox.GroupMailbox;
+import io.muster.runtime.mailbox.PendingCommand;
+import io.muster.runtime.port.Clock;
+import io.muster.runtime.query.LeaderSnapshot;
 import java.util.List;
 import java.util.Optional;
 
@@ -94,7 +99,7 @@ final class GroupDecider {
                 time);
     }
 
-    /** @param history the answer to {@link io.muster.core.GroupCommand.History}, which has loaded the group and confirmed the leadership */
+    /** @param history the answer to {@link io.muster.core.message.GroupCommand.History}, which has loaded the group and confirmed the leadership */
     Optional<LeaderSnapshot> snapshot(String groupId, Response history) {
         if (history instanceof Response.Refused refused && refused.error() != GroupError.GROUP_ID_NOT_FOUND) {
             return Optional.empty();

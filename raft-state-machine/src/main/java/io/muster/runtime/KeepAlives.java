@@ -1,9 +1,14 @@
 package io.muster.runtime;
 
-import io.muster.core.Decision;
-import io.muster.core.MemberHeartbeat;
-import io.muster.core.MemberRequest.Connection;
-import io.muster.core.Response;
+import io.muster.core.message.MemberHeartbeat;
+import io.muster.core.message.MemberRequest.Connection;
+import io.muster.core.message.Response;
+import io.muster.core.state.Decision;
+import io.muster.runtime.mailbox.CachedKeepAlive;
+import io.muster.runtime.mailbox.GroupMailbox;
+import io.muster.runtime.mailbox.PendingCommand;
+import io.muster.runtime.mailbox.PendingReplies;
+import io.muster.runtime.timer.ShardTimers;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.concurrent.CompletableFuture;

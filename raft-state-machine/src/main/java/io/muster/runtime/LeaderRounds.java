@@ -1,7 +1,9 @@
 package io.muster.runtime;
 
-import io.muster.core.CoordinatorConfig;
-import io.muster.core.InternalCommand;
+import io.muster.core.message.InternalCommand;
+import io.muster.core.value.CoordinatorConfig;
+import io.muster.runtime.port.ShardPorts;
+import io.muster.runtime.query.StoredGroupReader;
 import java.util.Iterator;
 import java.util.SortedSet;
 import java.util.concurrent.Executor;

@@ -1,5 +1,7 @@
 package io.muster.runtime;
 
+import io.muster.runtime.mailbox.GroupMailbox;
+import io.muster.runtime.port.ShardAnnouncements;
 import java.util.Collection;
 import java.util.HashMap;
 import java.util.Map;

@@ -1,10 +1,20 @@
 package io.muster.runtime;
 
-import io.muster.runtime.ProposalOutcome.Judged;
-import io.muster.runtime.ProposalOutcome.TooLarge;
-import io.muster.runtime.ProposalOutcome.Unknown;
-import io.muster.runtime.ProposalOutcome.Unwritable;
-import io.muster.runtime.ProposalOutcome.Verdict;
+import io.muster.runtime.log.LogEntry;
+import io.muster.runtime.log.ProposalOutcome;
+import io.muster.runtime.log.ProposalOutcome.Judged;
+import io.muster.runtime.log.ProposalOutcome.TooLarge;
+import io.muster.runtime.log.ProposalOutcome.Unknown;
+import io.muster.runtime.log.ProposalOutcome.Unwritable;
+import io.muster.runtime.log.ProposalOutcome.Verdict;
+import io.muster.runtime.log.RecordBatch;
+import io.muster.runtime.log.ShardChange;
+import io.muster.runtime.log.Token;
+import io.muster.runtime.mailbox.GroupMailbox;
+import io.muster.runtime.mailbox.PendingCommand;
+import io.muster.runtime.mailbox.PendingReplies;
+import io.muster.runtime.port.ShardPorts;
+import io.muster.runtime.query.ShardCounters;
 import java.util.List;
 import java.util.concurrent.CompletableFuture;
 import java.util.concurrent.Executor;

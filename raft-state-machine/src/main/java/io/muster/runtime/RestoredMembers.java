@@ -1,9 +1,11 @@
 package io.muster.runtime;
 
-import io.muster.core.ClaimLineage;
-import io.muster.core.GroupError;
-import io.muster.core.MemberHeartbeat;
-import io.muster.core.Response;
+import io.muster.core.message.MemberHeartbeat;
+import io.muster.core.message.Response;
+import io.muster.core.value.ClaimLineage;
+import io.muster.core.value.GroupError;
+import io.muster.runtime.mailbox.PendingCommand;
+import io.muster.runtime.port.Clock;
 import java.util.concurrent.CompletableFuture;
 import java.util.concurrent.TimeUnit;
 

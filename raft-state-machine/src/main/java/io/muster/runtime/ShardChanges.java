@@ -1,8 +1,10 @@
 package io.muster.runtime;
 
-import io.muster.core.FeatureLevel;
-import io.muster.core.GroupError;
-import io.muster.core.Response;
+import io.muster.core.message.FeatureLevel;
+import io.muster.core.message.Response;
+import io.muster.core.value.GroupError;
+import io.muster.runtime.log.AppliedGroups;
+import io.muster.runtime.log.ShardChange;
 import java.util.concurrent.CompletableFuture;
 
 /** Proposes changes to the shard's own metadata, and caches its feature level. Confined to the shard's thread. */

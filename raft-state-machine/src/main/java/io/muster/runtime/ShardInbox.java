@@ -1,5 +1,8 @@
 package io.muster.runtime;
 
+import io.muster.runtime.port.TimerService;
+import io.muster.runtime.query.ShardCounters;
+import io.muster.runtime.timer.StuckThreadWatch;
 import java.util.Queue;
 import java.util.concurrent.ConcurrentLinkedQueue;
 import java.util.concurrent.atomic.AtomicBoolean;

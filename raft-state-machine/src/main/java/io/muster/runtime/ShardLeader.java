@@ -1,19 +1,42 @@
 package io.muster.runtime;
 
-import io.muster.core.ClaimLineage;
-import io.muster.core.ClaimStatus;
-import io.muster.core.Command;
-import io.muster.core.CoordinatorConfig;
-import io.muster.core.FeatureLevel;
-import io.muster.core.Group;
-import io.muster.core.GroupCommand;
 import io.muster.core.GroupEngine;
-import io.muster.core.GroupError;
-import io.muster.core.GroupWeight;
-import io.muster.core.InternalCommand;
-import io.muster.core.MemberHeartbeat;
-import io.muster.core.Response;
-import io.muster.core.TimerKey;
+import io.muster.core.claim.ClaimStatus;
+import io.muster.core.message.Command;
+import io.muster.core.message.FeatureLevel;
+import io.muster.core.message.GroupCommand;
+import io.muster.core.message.InternalCommand;
+import io.muster.core.message.MemberHeartbeat;
+import io.muster.core.message.Response;
+import io.muster.core.state.Group;
+import io.muster.core.state.GroupWeight;
+import io.muster.core.value.ClaimLineage;
+import io.muster.core.value.CoordinatorConfig;
+import io.muster.core.value.GroupError;
+import io.muster.core.value.TimerKey;
+import io.muster.runtime.budget.NewGroupGate;
+import io.muster.runtime.budget.QueuedCommands;
+import io.muster.runtime.budget.ShardMemory;
+import io.muster.runtime.budget.StateBudget;
+import io.muster.runtime.budget.StoreScale;
+import io.muster.runtime.log.LeadershipListener;
+import io.muster.runtime.log.ShardChange;
+import io.muster.runtime.mailbox.GroupMailbox;
+import io.muster.runtime.mailbox.PendingCommand;
+import io.muster.runtime.mailbox.PendingReplies;
+import io.muster.runtime.port.ShardPorts;
+import io.muster.runtime.port.TopicReport;
+import io.muster.runtime.query.ClaimCounts;
+import io.muster.runtime.query.GroupCensus;
+import io.muster.runtime.query.GroupObservation;
+import io.muster.runtime.query.GroupQueries;
+import io.muster.runtime.query.GroupSelection;
+import io.muster.runtime.query.GroupSummary;
+import io.muster.runtime.query.LeaderSnapshot;
+import io.muster.runtime.query.ShardCounters;
+import io.muster.runtime.query.ShardHealth;
+import io.muster.runtime.timer.ShardTimers;
+import io.muster.runtime.timer.StuckThreadWatch;
 import java.util.List;
 import java.util.Optional;
 import java.util.Set;
@@ -237,7 +260,7 @@ public final class ShardLeader implements LeadershipListener, GroupQueries {
     }
 
     /** The in-memory group; empty if it is not loaded or a change is in flight. On the shard's thread. */
-    Optional<Group> settledGroup(String groupId) {
+    public Optional<Group> settledGroup(String groupId) {
         return parts.mailboxes()
                 .find(groupId)
                 .filter(mailbox -> mailbox.isLoaded() && !mailbox.isInFlight())

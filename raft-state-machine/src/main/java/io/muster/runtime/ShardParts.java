@@ -1,7 +1,15 @@
 package io.muster.runtime;
 
 import io.muster.core.GroupEngine;
-import io.muster.core.InternalCommand;
+import io.muster.core.message.InternalCommand;
+import io.muster.runtime.mailbox.GroupMailbox;
+import io.muster.runtime.mailbox.GroupMailboxes;
+import io.muster.runtime.mailbox.PendingCommand;
+import io.muster.runtime.port.ShardPorts;
+import io.muster.runtime.query.ShardCounters;
+import io.muster.runtime.query.StoredGroupReader;
+import io.muster.runtime.timer.GroupTimers;
+import io.muster.runtime.topic.ShardTopics;
 import java.util.concurrent.CompletableFuture;
 
 /** The state shared by the parts of a shard's leader. Confined to the shard's thread, except for the ports and counters. */

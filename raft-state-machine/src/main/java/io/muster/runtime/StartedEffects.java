@@ -1,10 +1,11 @@
 package io.muster.runtime;
 
-import io.muster.core.ClaimOutcome;
-import io.muster.core.Effect;
-import io.muster.core.InternalCommand;
-import io.muster.core.TargetComputation;
-import io.muster.core.TargetComputation.ComputedTarget;
+import io.muster.core.message.ClaimOutcome;
+import io.muster.core.message.Effect;
+import io.muster.core.message.InternalCommand;
+import io.muster.core.message.TargetComputation;
+import io.muster.core.message.TargetComputation.ComputedTarget;
+import io.muster.runtime.port.ShardPorts;
 import java.util.Optional;
 import java.util.function.Consumer;
 

@@ -1,7 +1,6 @@
 /**
- * Runs the core: one decision thread per shard, one mailbox per group, and the ports to the log, the store and the gateways.
- *
- * <p>May depend on {@code io.muster.core} and on nothing else of Muster.
+ * Runs the core on a shard's leader: {@code ShardLeader} takes commands, and one {@code Leadership} per term decides,
+ * proposes and answers. One thread per shard.
  */
 @NullMarked
 package io.muster.runtime;

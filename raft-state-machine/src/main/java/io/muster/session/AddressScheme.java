@@ -1,6 +1,6 @@
 package io.muster.session;
 
-import io.muster.core.Copies;
+import io.muster.core.collection.Copies;
 import java.util.Map;
 
 /**

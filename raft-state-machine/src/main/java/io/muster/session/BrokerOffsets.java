@@ -1,6 +1,6 @@
 package io.muster.session;
 
-import io.muster.core.Partitions;
+import io.muster.core.collection.Partitions;
 import java.util.List;
 import java.util.Optional;
 import java.util.OptionalLong;

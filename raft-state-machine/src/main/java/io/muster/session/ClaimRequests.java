@@ -1,11 +1,11 @@
 package io.muster.session;
 
-import io.muster.core.ClaimMarks;
-import io.muster.core.ClaimOperation;
-import io.muster.core.ClaimOutcome;
-import io.muster.core.ObservedGroup;
-import io.muster.runtime.ShardRouter;
-import io.muster.runtime.UpstreamClaims;
+import io.muster.cluster.ShardRouter;
+import io.muster.core.message.ClaimOperation;
+import io.muster.core.message.ClaimOutcome;
+import io.muster.core.message.ObservedGroup;
+import io.muster.core.value.ClaimMarks;
+import io.muster.runtime.port.UpstreamClaims;
 import io.muster.session.ConnectedGateway.RequestedClaim;
 import io.muster.support.Timers;
 import java.util.Comparator;

@@ -1,10 +1,10 @@
 package io.muster.session;
 
-import io.muster.core.ClaimMarks;
-import io.muster.core.ClaimOperation;
-import io.muster.core.Copies;
-import io.muster.core.FeatureLevel;
-import io.muster.version.MusterVersion;
+import io.muster.core.collection.Copies;
+import io.muster.core.message.ClaimOperation;
+import io.muster.core.message.FeatureLevel;
+import io.muster.core.value.ClaimMarks;
+import io.muster.support.MusterVersion;
 import java.util.List;
 import java.util.Set;
 

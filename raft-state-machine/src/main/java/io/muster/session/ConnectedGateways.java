@@ -1,9 +1,9 @@
 package io.muster.session;
 
-import io.muster.core.ShardTime;
-import io.muster.runtime.ShardAnnouncements;
-import io.muster.runtime.TopicWatch;
-import io.muster.runtime.UpstreamClaims;
+import io.muster.core.value.ShardTime;
+import io.muster.runtime.port.ShardAnnouncements;
+import io.muster.runtime.port.TopicWatch;
+import io.muster.runtime.port.UpstreamClaims;
 import io.muster.support.Timers;
 import java.util.List;
 import java.util.Map;

@@ -1,7 +1,7 @@
 package io.muster.session;
 
-import io.muster.core.Response;
-import io.muster.runtime.GroupSummary;
+import io.muster.core.message.Response;
+import io.muster.runtime.query.GroupSummary;
 import java.util.List;
 
 /** A node's answer to a gateway. */

@@ -1,11 +1,11 @@
 package io.muster.session;
 
-import io.muster.core.ClaimOutcome;
-import io.muster.core.Command;
-import io.muster.core.GroupError;
-import io.muster.core.Response;
-import io.muster.runtime.ShardRouter;
-import io.muster.runtime.TopicReport;
+import io.muster.cluster.ShardRouter;
+import io.muster.core.message.ClaimOutcome;
+import io.muster.core.message.Command;
+import io.muster.core.message.Response;
+import io.muster.core.value.GroupError;
+import io.muster.runtime.port.TopicReport;
 import java.util.List;
 import java.util.Set;
 import java.util.function.Consumer;

@@ -1,10 +1,10 @@
 package io.muster.session;
 
-import io.muster.core.ClaimMarks;
-import io.muster.core.Command;
-import io.muster.core.Response;
-import io.muster.runtime.GroupSummary;
-import io.muster.runtime.TopicReport;
+import io.muster.core.message.Command;
+import io.muster.core.message.Response;
+import io.muster.core.value.ClaimMarks;
+import io.muster.runtime.port.TopicReport;
+import io.muster.runtime.query.GroupSummary;
 import java.util.List;
 import java.util.concurrent.CompletableFuture;
 

@@ -1,8 +1,8 @@
 package io.muster.session;
 
-import io.muster.runtime.ClusterIdentity;
-import io.muster.runtime.KnownNodes;
-import io.muster.runtime.NodeDirectory;
+import io.muster.cluster.ClusterIdentity;
+import io.muster.cluster.KnownNodes;
+import io.muster.cluster.NodeDirectory;
 import java.util.function.Supplier;
 
 /**

@@ -1,8 +1,8 @@
 package io.muster.session;
 
-import static io.muster.core.Utf8.truncate;
+import static io.muster.core.limit.Utf8.truncate;
 
-import io.muster.core.ClientInfo;
+import io.muster.core.value.ClientInfo;
 import java.util.Comparator;
 import java.util.LinkedHashMap;
 import java.util.List;

@@ -1,6 +1,6 @@
 package io.muster.session;
 
-import io.muster.core.ShardTime;
+import io.muster.core.value.ShardTime;
 import java.util.Optional;
 
 /**

@@ -1,8 +1,8 @@
 package io.muster.session;
 
-import io.muster.core.Copies;
-import io.muster.core.NameSet;
-import io.muster.runtime.TopicReport;
+import io.muster.core.collection.Copies;
+import io.muster.core.collection.NameSet;
+import io.muster.runtime.port.TopicReport;
 import io.muster.session.ConnectedGateway.LeasedWatch;
 import io.muster.session.ConnectedGateway.TopicLook;
 import java.util.Comparator;

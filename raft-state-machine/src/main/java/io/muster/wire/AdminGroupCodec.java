@@ -1,17 +1,17 @@
 package io.muster.wire;
 
-import io.muster.core.ClaimStatus;
-import io.muster.core.GroupDescription;
-import io.muster.core.GroupInspection;
-import io.muster.core.GroupType;
-import io.muster.core.HistoryEntry;
-import io.muster.core.Partitions;
-import io.muster.core.TaskAssignment;
-import io.muster.core.Topology;
+import io.muster.core.claim.ClaimStatus;
+import io.muster.core.collection.Partitions;
+import io.muster.core.message.GroupDescription;
+import io.muster.core.message.GroupInspection;
+import io.muster.core.value.GroupType;
+import io.muster.core.value.HistoryEntry;
+import io.muster.core.value.TaskAssignment;
+import io.muster.core.value.Topology;
 import io.muster.rpc.proto.AdminWire;
 import io.muster.rpc.proto.AdminWire.GroupDetails;
-import io.muster.runtime.GroupObservation;
-import io.muster.runtime.GroupSummary;
+import io.muster.runtime.query.GroupObservation;
+import io.muster.runtime.query.GroupSummary;
 import java.util.List;
 import java.util.Map;
 import java.util.Optional;
@@ -159,7 +159,7 @@ public final class AdminGroupCodec {
         return assignment.build();
     }
 
-    /** Encodes an assignment that has the form of {@link io.muster.core.MemberShares}. */
+    /** Encodes an assignment that has the form of {@link io.muster.core.value.MemberShares}. */
     public static GroupDetails.Assignment encode(GroupType type, TaskAssignment share) {
         if (type == GroupType.STREAMS) {
             return assignment(share);

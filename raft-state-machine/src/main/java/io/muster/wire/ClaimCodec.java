@@ -1,10 +1,10 @@
 package io.muster.wire;
 
 import io.muster.codec.ValueCodec;
-import io.muster.core.ClaimMarks;
-import io.muster.core.ClaimOperation;
-import io.muster.core.ClaimOutcome;
-import io.muster.core.OffsetsDigest;
+import io.muster.core.message.ClaimOperation;
+import io.muster.core.message.ClaimOutcome;
+import io.muster.core.value.ClaimMarks;
+import io.muster.core.value.OffsetsDigest;
 import io.muster.rpc.proto.Wire;
 import java.util.TreeMap;
 

@@ -1,10 +1,10 @@
 package io.muster.wire;
 
 import io.muster.codec.ValueCodec;
-import io.muster.core.ClassicCommand;
-import io.muster.core.ClassicGroup;
-import io.muster.core.ClassicSubscription;
-import io.muster.core.ObservedGroup;
+import io.muster.core.message.ClassicCommand;
+import io.muster.core.message.ObservedGroup;
+import io.muster.core.value.ClassicGroup;
+import io.muster.core.value.ClassicSubscription;
 import io.muster.rpc.proto.Wire;
 import java.util.Optional;
 

@@ -1,13 +1,13 @@
 package io.muster.wire;
 
 import io.muster.codec.ValueCodec;
-import io.muster.core.Command;
-import io.muster.core.CommitCommand;
-import io.muster.core.ConsumerCommand;
-import io.muster.core.GroupCommand;
-import io.muster.core.MemberRequest;
-import io.muster.core.MemberRequest.Connection;
-import io.muster.core.StreamsCommand;
+import io.muster.core.message.Command;
+import io.muster.core.message.CommitCommand;
+import io.muster.core.message.ConsumerCommand;
+import io.muster.core.message.GroupCommand;
+import io.muster.core.message.MemberRequest;
+import io.muster.core.message.MemberRequest.Connection;
+import io.muster.core.message.StreamsCommand;
 import io.muster.rpc.proto.Wire;
 import java.util.Optional;
 import java.util.SortedMap;

@@ -1,9 +1,9 @@
 package io.muster.wire;
 
-import io.muster.disk.ByteSizes;
-import io.muster.disk.DiskReading;
-import io.muster.disk.DiskState;
+import io.muster.capacity.DiskReading;
+import io.muster.capacity.DiskState;
 import io.muster.rpc.proto.AdminWire;
+import io.muster.support.ByteSizes;
 
 /** Translates the state of a disk for the admin service. */
 public final class DiskCodec {

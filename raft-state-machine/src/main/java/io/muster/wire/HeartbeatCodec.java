@@ -3,12 +3,12 @@ package io.muster.wire;
 import io.muster.codec.TopologyCodec;
 import io.muster.codec.ValueCodec;
 import io.muster.codec.proto.Values;
-import io.muster.core.ConsumerHeartbeat;
-import io.muster.core.MemberHeartbeat.Delivery;
-import io.muster.core.MemberHeartbeat.Sender;
-import io.muster.core.MemberRequest.Connection;
-import io.muster.core.StreamsHeartbeat;
-import io.muster.core.StreamsHeartbeat.OwnedTasks;
+import io.muster.core.message.ConsumerHeartbeat;
+import io.muster.core.message.MemberHeartbeat.Delivery;
+import io.muster.core.message.MemberHeartbeat.Sender;
+import io.muster.core.message.MemberRequest.Connection;
+import io.muster.core.message.StreamsHeartbeat;
+import io.muster.core.message.StreamsHeartbeat.OwnedTasks;
 import io.muster.rpc.proto.Wire;
 
 /** Translates heartbeats; a field that a client left out stays left out. */

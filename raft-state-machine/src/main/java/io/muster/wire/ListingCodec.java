@@ -1,7 +1,7 @@
 package io.muster.wire;
 
 import io.muster.rpc.proto.Wire;
-import io.muster.runtime.GroupSummary;
+import io.muster.runtime.query.GroupSummary;
 import java.util.List;
 
 /** Translates lists of groups. */

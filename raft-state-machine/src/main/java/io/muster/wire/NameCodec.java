@@ -1,8 +1,8 @@
 package io.muster.wire;
 
-import io.muster.core.GroupError;
-import io.muster.core.GroupState;
-import io.muster.core.GroupType;
+import io.muster.core.value.GroupError;
+import io.muster.core.value.GroupState;
+import io.muster.core.value.GroupType;
 import io.muster.rpc.proto.Wire;
 
 /** Translates enum values. */

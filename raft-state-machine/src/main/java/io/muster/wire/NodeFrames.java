@@ -1,12 +1,12 @@
 package io.muster.wire;
 
+import io.muster.cluster.NodeDirectory;
 import io.muster.codec.NodeDirectoryCodec;
 import io.muster.codec.UnknownRecordException;
 import io.muster.codec.ValueCodec;
 import io.muster.codec.proto.Values;
-import io.muster.core.Copies;
+import io.muster.core.collection.Copies;
 import io.muster.rpc.proto.Wire;
-import io.muster.runtime.NodeDirectory;
 import io.muster.session.ConnectedGateway.LeasedWatch;
 import io.muster.session.ConnectedGateway.OwnedChange;
 import io.muster.session.ConnectedGateway.RequestedClaim;

@@ -1,6 +1,6 @@
 package io.muster.wire;
 
-import io.muster.core.Copies;
+import io.muster.core.collection.Copies;
 import io.muster.rpc.proto.Wire;
 import io.muster.session.GatewayPresence;
 import java.util.List;

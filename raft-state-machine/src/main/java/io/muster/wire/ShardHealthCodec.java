@@ -1,7 +1,7 @@
 package io.muster.wire;
 
 import io.muster.rpc.proto.AdminWire;
-import io.muster.runtime.ShardHealth;
+import io.muster.runtime.query.ShardHealth;
 
 /** Translates a shard's health for the admin API. */
 public final class ShardHealthCodec {

@@ -4,7 +4,7 @@ import static org.assertj.core.api.Assertions.assertThat;
 import static org.assertj.core.api.Assertions.assertThatThrownBy;
 
 import io.muster.codec.StoredRecords;
-import io.muster.core.FeatureLevel;
+import io.muster.core.message.FeatureLevel;
 import io.muster.storage.AppliedIndex;
 import io.muster.storage.InMemoryShardStore;
 import io.muster.storage.ShardStore;

@@ -2,13 +2,13 @@ package io.muster.codec;
 
 import static org.assertj.core.api.Assertions.assertThat;
 
-import io.muster.core.FeatureLevel;
-import io.muster.core.GroupRecord;
-import io.muster.raft.EntryApplier;
-import io.muster.runtime.LogEntry;
-import io.muster.runtime.RecordBatch;
-import io.muster.runtime.ShardChange;
-import io.muster.runtime.Token;
+import io.muster.core.message.FeatureLevel;
+import io.muster.core.message.GroupRecord;
+import io.muster.raft.apply.EntryApplier;
+import io.muster.runtime.log.LogEntry;
+import io.muster.runtime.log.RecordBatch;
+import io.muster.runtime.log.ShardChange;
+import io.muster.runtime.log.Token;
 import io.muster.storage.AppliedIndex;
 import io.muster.storage.InMemoryShardStore;
 import io.muster.wire.MutatedBytes;

@@ -6,7 +6,7 @@ import static org.assertj.core.api.Assertions.assertThatThrownBy;
 
 import com.google.protobuf.ByteString;
 import io.muster.codec.proto.Records;
-import io.muster.core.FeatureLevel;
+import io.muster.core.message.FeatureLevel;
 import org.junit.jupiter.api.Test;
 
 /** What is not appended, though it is an entry: that nobody could read what it writes would show only when a leader loads the group. */

@@ -2,8 +2,8 @@ package io.muster.codec;
 
 import static org.assertj.core.api.Assertions.assertThat;
 
-import io.muster.runtime.ClusterIdentity;
-import io.muster.runtime.NodeDirectory;
+import io.muster.cluster.ClusterIdentity;
+import io.muster.cluster.NodeDirectory;
 import io.muster.storage.AppliedIndex;
 import io.muster.storage.InMemoryShardStore;
 import io.muster.storage.ShardStore;

@@ -3,9 +3,9 @@ package io.muster.formatone;
 import static java.nio.charset.StandardCharsets.UTF_8;
 
 import com.google.protobuf.TextFormat;
+import io.muster.cluster.ClusterIdentity;
 import io.muster.codec.proto.Records;
-import io.muster.raft.RaftMember;
-import io.muster.runtime.ClusterIdentity;
+import io.muster.raft.config.RaftMember;
 import io.muster.storage.AppliedIndex;
 import io.muster.storage.RocksShardStore;
 import io.muster.storage.ShardStore;

@@ -7,10 +7,10 @@ import java.nio.file.Path;
 import java.util.Optional;
 
 /** A store that does what another one does; tests change one thing about it. */
-class DelegatingStore implements ShardStore {
+public class DelegatingStore implements ShardStore {
     private final ShardStore store;
 
-    DelegatingStore(ShardStore store) {
+    public DelegatingStore(ShardStore store) {
         this.store = store;
     }
 

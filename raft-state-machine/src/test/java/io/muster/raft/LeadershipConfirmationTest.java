@@ -2,8 +2,8 @@ package io.muster.raft;
 
 import static org.assertj.core.api.Assertions.assertThat;
 
-import io.muster.runtime.LogEntry;
-import io.muster.runtime.ReplicatedLog;
+import io.muster.runtime.log.LogEntry;
+import io.muster.runtime.log.ReplicatedLog;
 import java.io.IOException;
 import java.nio.file.Path;
 import java.time.Duration;

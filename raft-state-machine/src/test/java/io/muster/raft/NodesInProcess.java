@@ -3,15 +3,18 @@ package io.muster.raft;
 import static org.assertj.core.api.Assertions.assertThat;
 import static org.awaitility.Awaitility.await;
 
-import io.muster.core.ConsumerGroupRecord;
-import io.muster.core.GroupRecord;
-import io.muster.runtime.LeadershipListener;
-import io.muster.runtime.LogEntry;
-import io.muster.runtime.ProposalOutcome;
-import io.muster.runtime.ProposalOutcome.Judged;
-import io.muster.runtime.ProposalOutcome.Verdict;
-import io.muster.runtime.RecordBatch;
-import io.muster.runtime.Token;
+import io.muster.core.message.ConsumerGroupRecord;
+import io.muster.core.message.GroupRecord;
+import io.muster.raft.config.RaftConfig;
+import io.muster.raft.config.RaftMember;
+import io.muster.raft.files.StoreThatIsKilled;
+import io.muster.runtime.log.LeadershipListener;
+import io.muster.runtime.log.LogEntry;
+import io.muster.runtime.log.ProposalOutcome;
+import io.muster.runtime.log.ProposalOutcome.Judged;
+import io.muster.runtime.log.ProposalOutcome.Verdict;
+import io.muster.runtime.log.RecordBatch;
+import io.muster.runtime.log.Token;
 import io.muster.security.ClusterSecret;
 import io.muster.storage.AppliedIndex;
 import io.muster.storage.ShardStore;
@@ -41,7 +44,7 @@ import java.util.function.Consumer;
 import java.util.stream.Stream;
 
 /** Nodes in this process, on real disks and real sockets, with one shard whose group {@code g} is written to. */
-final class NodesInProcess implements AutoCloseable {
+public final class NodesInProcess implements AutoCloseable {
     private static final Duration PATIENCE = Duration.ofSeconds(30);
     private static final ClusterSecret SECRET = new ClusterSecret("known to this cluster only");
 
@@ -68,14 +71,15 @@ final class NodesInProcess implements AutoCloseable {
     }
 
     /** Founds a cluster of nodes {@code n1} and so on, each with a directory of its name. */
-    static NodesInProcess found(Path dir, int count) throws IOException {
+    public static NodesInProcess found(Path dir, int count) throws IOException {
         NodesInProcess all = layOut(dir, count, false);
         all.startAll();
         return all;
     }
 
     /** Founds a cluster whose Raft group no other test has. */
-    static NodesInProcess found(Path dir, int count, String clusterName, RaftConfig.Pace pace) throws IOException {
+    public static NodesInProcess found(Path dir, int count, String clusterName, RaftConfig.Pace pace)
+            throws IOException {
         NodesInProcess all = layOut(dir, count, false);
         all.clusterName = clusterName;
         all.pace = pace;
@@ -89,7 +93,7 @@ final class NodesInProcess implements AutoCloseable {
     }
 
     /** Founds a cluster of three whose connections can be {@linkplain #refuse refused}. */
-    static NodesInProcess foundWithLinks(Path dir, RaftConfig.Pace pace) throws IOException {
+    public static NodesInProcess foundWithLinks(Path dir, RaftConfig.Pace pace) throws IOException {
         NodesInProcess all = layOut(dir, 3, true);
         all.pace = pace;
         all.startAll();
@@ -141,7 +145,7 @@ final class NodesInProcess implements AutoCloseable {
     }
 
     /** Ends the connections that one node has opened to another, and refuses new ones. */
-    void refuse(String from, String to) throws IOException {
+    public void refuse(String from, String to) throws IOException {
         Optional.ofNullable(links.get(List.of(from, to))).orElseThrow().close();
     }
 
@@ -158,11 +162,11 @@ final class NodesInProcess implements AutoCloseable {
                 .orTimeout(PATIENCE.toSeconds(), TimeUnit.SECONDS);
     }
 
-    List<String> ids() {
+    public List<String> ids() {
         return members.stream().map(RaftMember::id).toList();
     }
 
-    RatisNode node(String id) {
+    public RatisNode node(String id) {
         return Optional.ofNullable(nodes.get(id)).orElseThrow();
     }
 
@@ -170,7 +174,7 @@ final class NodesInProcess implements AutoCloseable {
         return members.get(ids().indexOf(id)).address();
     }
 
-    Path directory(String id) {
+    public Path directory(String id) {
         return dir.resolve(id);
     }
 
@@ -179,12 +183,12 @@ final class NodesInProcess implements AutoCloseable {
     }
 
     /** The term that a node leads in, 0 if it does not lead. */
-    long term(String id) {
+    public long term(String id) {
         return Optional.ofNullable(terms.get(id)).orElseThrow().get();
     }
 
     /** What ended nodes against their will, as it was said. */
-    List<String> fatal() {
+    public List<String> fatal() {
         return List.copyOf(fatal);
     }
 
@@ -195,16 +199,16 @@ final class NodesInProcess implements AutoCloseable {
         return taken;
     }
 
-    List<GroupRecord> records(String id) {
+    public List<GroupRecord> records(String id) {
         return node(id).appliedGroups(0).load("g").records();
     }
 
     /** The token of what the leader has applied last. */
-    Token token() {
+    public Token token() {
         return node(leader()).appliedGroups(0).load("g").token();
     }
 
-    void start(String id) {
+    public void start(String id) {
         try {
             startOne(id);
         } catch (IOException e) {
@@ -259,19 +263,19 @@ final class NodesInProcess implements AutoCloseable {
         };
     }
 
-    void stop(String id) throws IOException {
+    public void stop(String id) throws IOException {
         nodes.remove(id).close();
         terms.get(id).set(0);
     }
 
     /** Stops a node whose store has been flushed, without the snapshot that a clean stop takes. */
-    void kill(String id) throws IOException {
+    public void kill(String id) throws IOException {
         killed = true;
         stop(id);
         killed = false;
     }
 
-    String leader() {
+    public String leader() {
         return await().atMost(PATIENCE)
                 .pollInterval(Duration.ofMillis(20))
                 .until(
@@ -284,7 +288,7 @@ final class NodesInProcess implements AutoCloseable {
                         id -> !id.isEmpty());
     }
 
-    String follower() {
+    public String follower() {
         String leader = leader();
         return nodes.keySet().stream()
                 .filter(id -> !id.equals(leader))
@@ -293,7 +297,7 @@ final class NodesInProcess implements AutoCloseable {
     }
 
     /** Writes until the guard says that it is applied. */
-    void write(int groupEpoch) {
+    public void write(int groupEpoch) {
         write(epoch(groupEpoch));
     }
 
@@ -309,7 +313,7 @@ final class NodesInProcess implements AutoCloseable {
         });
     }
 
-    void awaitEqualStores() {
+    public void awaitEqualStores() {
         await().atMost(PATIENCE)
                 .pollInterval(Duration.ofMillis(50))
                 .ignoreException(IllegalStateException.class) // no store while a snapshot is being installed
@@ -319,7 +323,7 @@ final class NodesInProcess implements AutoCloseable {
                         .hasSize(1));
     }
 
-    static GroupRecord epoch(int groupEpoch) {
+    public static GroupRecord epoch(int groupEpoch) {
         return new ConsumerGroupRecord.GroupSet(groupEpoch, groupEpoch, 0);
     }
 

@@ -3,12 +3,12 @@ package io.muster.raft;
 import static org.assertj.core.api.Assertions.assertThat;
 import static org.awaitility.Awaitility.await;
 
-import io.muster.core.CommonRecord;
-import io.muster.disk.DiskLimits;
-import io.muster.runtime.LogEntry;
-import io.muster.runtime.ProposalOutcome.Judged;
-import io.muster.runtime.ProposalOutcome.Verdict;
-import io.muster.runtime.RecordBatch;
+import io.muster.capacity.DiskLimits;
+import io.muster.core.message.CommonRecord;
+import io.muster.runtime.log.LogEntry;
+import io.muster.runtime.log.ProposalOutcome.Judged;
+import io.muster.runtime.log.ProposalOutcome.Verdict;
+import io.muster.runtime.log.RecordBatch;
 import io.muster.support.FileTrees;
 import java.io.IOException;
 import java.nio.file.Files;

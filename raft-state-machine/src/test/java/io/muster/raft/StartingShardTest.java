@@ -2,6 +2,7 @@ package io.muster.raft;
 
 import static org.assertj.core.api.Assertions.assertThat;
 
+import io.muster.raft.peer.RaftMessages;
 import io.muster.support.FileTrees;
 import java.io.IOException;
 import java.nio.file.Path;

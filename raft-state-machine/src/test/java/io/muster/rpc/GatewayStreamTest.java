@@ -2,10 +2,10 @@ package io.muster.rpc;
 
 import static org.assertj.core.api.Assertions.assertThat;
 
-import io.muster.core.Command;
-import io.muster.core.GroupCommand;
-import io.muster.core.GroupError;
-import io.muster.core.Response;
+import io.muster.core.message.Command;
+import io.muster.core.message.GroupCommand;
+import io.muster.core.message.Response;
+import io.muster.core.value.GroupError;
 import io.muster.rpc.proto.Wire;
 import io.muster.session.ConnectedGateway.OwnedChange;
 import io.muster.session.ConnectedGateways;

@@ -2,12 +2,13 @@ package io.muster.runtime;
 
 import static org.assertj.core.api.Assertions.assertThat;
 
-import io.muster.core.CommitCommand;
-import io.muster.core.CommitCommand.Kind;
-import io.muster.core.KnownConnections;
-import io.muster.core.MemberRequest;
-import io.muster.core.PersistentMap;
-import io.muster.core.ShardTime;
+import io.muster.core.collection.PersistentMap;
+import io.muster.core.message.CommitCommand;
+import io.muster.core.message.CommitCommand.Kind;
+import io.muster.core.message.MemberRequest;
+import io.muster.core.state.KnownConnections;
+import io.muster.core.value.ShardTime;
+import io.muster.runtime.mailbox.PendingCommand;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.Set;

@@ -3,7 +3,8 @@ package io.muster.runtime;
 import static io.muster.runtime.SampleHeartbeats.beat;
 import static org.assertj.core.api.Assertions.assertThat;
 
-import io.muster.core.Partitions;
+import io.muster.core.collection.Partitions;
+import io.muster.runtime.log.ShardFixture;
 import java.util.stream.IntStream;
 import org.junit.jupiter.api.BeforeEach;
 import org.junit.jupiter.api.Test;

@@ -1,15 +1,15 @@
 package io.muster.runtime;
 
-import io.muster.core.Arrival;
-import io.muster.core.ClaimRules;
-import io.muster.core.Command;
-import io.muster.core.ConsumerCommand;
-import io.muster.core.ConsumerGroupRecord;
 import io.muster.core.GroupEngine;
-import io.muster.core.GroupLogic;
-import io.muster.core.GroupRecord;
 import io.muster.core.claim.ClaimLogic;
 import io.muster.core.consumer.ConsumerGroupLogic;
+import io.muster.core.group.GroupLogic;
+import io.muster.core.message.Arrival;
+import io.muster.core.message.Command;
+import io.muster.core.message.ConsumerCommand;
+import io.muster.core.message.ConsumerGroupRecord;
+import io.muster.core.message.GroupRecord;
+import io.muster.core.state.ClaimRules;
 import io.muster.core.streams.StreamsGroupLogic;
 import java.lang.reflect.InvocationTargetException;
 import java.lang.reflect.Proxy;
@@ -18,7 +18,7 @@ import java.util.Map;
 import java.util.function.Predicate;
 
 /** The real rules for consumer groups and claims, which overflow the stack where a test says so. */
-final class Defects {
+public final class Defects {
     private Predicate<List<Command>> inDecision = commands -> false;
     private Predicate<GroupRecord> inEncoding = record -> false;
     private boolean present;
@@ -28,7 +28,7 @@ final class Defects {
         failOnBatch(commands -> commands.stream().anyMatch(command));
     }
 
-    void failOnBatch(Predicate<List<Command>> commands) {
+    public void failOnBatch(Predicate<List<Command>> commands) {
         inDecision = commands;
         present = true;
     }
@@ -41,13 +41,14 @@ final class Defects {
         present = false;
     }
 
-    void encoding(GroupRecord record) {
+    public void encoding(GroupRecord record) {
         if (inEncoding.test(record)) {
             throw new StackOverflowError("made to fail");
         }
     }
 
-    @SuppressWarnings("unchecked") // a class literal has no type arguments
+    @SuppressWarnings("unchecked")
+    public // a class literal has no type arguments
     GroupEngine engine() {
         ClaimLogic claims = new ClaimLogic();
         GroupLogic<ConsumerCommand, ConsumerGroupRecord> consumer =

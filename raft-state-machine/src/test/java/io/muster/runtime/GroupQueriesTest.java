@@ -2,12 +2,17 @@ package io.muster.runtime;
 
 import static org.assertj.core.api.Assertions.assertThat;
 
-import io.muster.core.ClaimStatus;
-import io.muster.core.Group;
-import io.muster.core.GroupCommand;
-import io.muster.core.GroupState;
-import io.muster.core.GroupType;
-import io.muster.core.TypedGroup;
+import io.muster.core.claim.ClaimStatus;
+import io.muster.core.message.GroupCommand;
+import io.muster.core.state.Group;
+import io.muster.core.state.TypedGroup;
+import io.muster.core.value.GroupState;
+import io.muster.core.value.GroupType;
+import io.muster.runtime.log.ShardFixture;
+import io.muster.runtime.query.GroupDirectory;
+import io.muster.runtime.query.GroupObservation;
+import io.muster.runtime.query.GroupSelection;
+import io.muster.runtime.query.GroupSummary;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.Set;

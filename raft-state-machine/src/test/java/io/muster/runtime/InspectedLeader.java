@@ -1,7 +1,7 @@
 package io.muster.runtime;
 
-import io.muster.core.Group;
-import io.muster.core.GroupWeight;
+import io.muster.core.state.Group;
+import io.muster.core.state.GroupWeight;
 import java.util.Optional;
 
 /** Looks into a leader's memory, for the simulation. */

@@ -3,12 +3,13 @@ package io.muster.runtime;
 import static io.muster.runtime.SampleHeartbeats.join;
 import static org.assertj.core.api.Assertions.assertThat;
 
-import io.muster.core.CoordinatorConfig;
-import io.muster.core.GroupError;
-import io.muster.core.Response;
-import io.muster.core.Response.ConsumerHeartbeatAnswer;
-import io.muster.core.Response.Refused;
-import io.muster.runtime.ProposalOutcome.Unknown;
+import io.muster.core.message.Response;
+import io.muster.core.message.Response.ConsumerHeartbeatAnswer;
+import io.muster.core.message.Response.Refused;
+import io.muster.core.value.CoordinatorConfig;
+import io.muster.core.value.GroupError;
+import io.muster.runtime.log.ProposalOutcome.Unknown;
+import io.muster.runtime.log.ShardFixture;
 import java.util.concurrent.CompletableFuture;
 import org.junit.jupiter.api.Test;
 

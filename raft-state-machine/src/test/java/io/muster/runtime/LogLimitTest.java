@@ -4,11 +4,12 @@ import static io.muster.runtime.SampleHeartbeats.beat;
 import static io.muster.runtime.SampleHeartbeats.join;
 import static org.assertj.core.api.Assertions.assertThat;
 
-import io.muster.core.CoordinatorConfig;
-import io.muster.core.GroupError;
-import io.muster.core.Response;
-import io.muster.core.Response.ConsumerHeartbeatAnswer;
-import io.muster.core.Response.Refused;
+import io.muster.core.message.Response;
+import io.muster.core.message.Response.ConsumerHeartbeatAnswer;
+import io.muster.core.message.Response.Refused;
+import io.muster.core.value.CoordinatorConfig;
+import io.muster.core.value.GroupError;
+import io.muster.runtime.log.ShardFixture;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.concurrent.CompletableFuture;

@@ -2,8 +2,9 @@ package io.muster.runtime;
 
 import static org.assertj.core.api.Assertions.assertThat;
 
-import io.muster.core.GroupError;
-import io.muster.core.Response;
+import io.muster.core.message.Response;
+import io.muster.core.value.GroupError;
+import io.muster.runtime.log.ShardFixture;
 import org.junit.jupiter.api.Test;
 
 final class NewGroupGateTest {

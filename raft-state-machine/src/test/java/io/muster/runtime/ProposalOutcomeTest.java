@@ -4,14 +4,15 @@ import static io.muster.runtime.SampleHeartbeats.beat;
 import static io.muster.runtime.SampleHeartbeats.join;
 import static org.assertj.core.api.Assertions.assertThat;
 
-import io.muster.core.ConsumerHeartbeat;
-import io.muster.core.GroupCommand;
-import io.muster.core.GroupError;
-import io.muster.core.Response;
-import io.muster.core.Response.ConsumerHeartbeatAnswer;
-import io.muster.core.Response.Refused;
-import io.muster.runtime.ProposalOutcome.Unknown;
-import io.muster.runtime.ProposalOutcome.Verdict;
+import io.muster.core.message.ConsumerHeartbeat;
+import io.muster.core.message.GroupCommand;
+import io.muster.core.message.Response;
+import io.muster.core.message.Response.ConsumerHeartbeatAnswer;
+import io.muster.core.message.Response.Refused;
+import io.muster.core.value.GroupError;
+import io.muster.runtime.log.ProposalOutcome.Unknown;
+import io.muster.runtime.log.ProposalOutcome.Verdict;
+import io.muster.runtime.log.ShardFixture;
 import java.util.concurrent.CompletableFuture;
 import org.junit.jupiter.api.Test;
 

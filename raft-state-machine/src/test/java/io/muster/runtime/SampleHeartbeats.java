@@ -1,22 +1,22 @@
 package io.muster.runtime;
 
-import io.muster.core.ClientInfo;
-import io.muster.core.ConsumerHeartbeat;
-import io.muster.core.MemberHeartbeat;
-import io.muster.core.MemberHeartbeat.Sender;
-import io.muster.core.Partitions;
-import io.muster.core.StreamsHeartbeat;
-import io.muster.core.Topology;
+import io.muster.core.collection.Partitions;
+import io.muster.core.message.ConsumerHeartbeat;
+import io.muster.core.message.MemberHeartbeat;
+import io.muster.core.message.MemberHeartbeat.Sender;
+import io.muster.core.message.StreamsHeartbeat;
+import io.muster.core.value.ClientInfo;
+import io.muster.core.value.Topology;
 import java.util.List;
 import java.util.UUID;
 import java.util.stream.IntStream;
 import org.jspecify.annotations.Nullable;
 
 /** The heartbeats that the tests of a shard's leader send. */
-final class SampleHeartbeats {
+public final class SampleHeartbeats {
     private SampleHeartbeats() {}
 
-    static ConsumerHeartbeat join(String groupId, String memberId) {
+    public static ConsumerHeartbeat join(String groupId, String memberId) {
         return heartbeat(groupId, memberId, 0, List.of("orders"), Partitions.none());
     }
 
@@ -28,7 +28,7 @@ final class SampleHeartbeats {
     }
 
     /** A heartbeat of a Streams member that reads one topic and owns no tasks. */
-    static StreamsHeartbeat streams(String groupId, String memberId, int epoch, String topic) {
+    public static StreamsHeartbeat streams(String groupId, String memberId, int epoch, String topic) {
         Topology.Subtopology subtopology =
                 new Topology.Subtopology("0", List.of(topic), List.of(), List.of(), List.of(), List.of(), List.of());
         return new StreamsHeartbeat(
@@ -41,12 +41,12 @@ final class SampleHeartbeats {
                 false);
     }
 
-    static ConsumerHeartbeat beat(String groupId, String memberId, int epoch) {
+    public static ConsumerHeartbeat beat(String groupId, String memberId, int epoch) {
         return heartbeat(groupId, memberId, epoch, null, null);
     }
 
     /** The same heartbeat from a static member. */
-    static MemberHeartbeat ofInstance(MemberHeartbeat heartbeat, String instanceId) {
+    public static MemberHeartbeat ofInstance(MemberHeartbeat heartbeat, String instanceId) {
         return heartbeat.withSender(new Sender(
                 heartbeat.groupId(),
                 heartbeat.memberId(),

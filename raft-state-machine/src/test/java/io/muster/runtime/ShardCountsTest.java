@@ -2,10 +2,12 @@ package io.muster.runtime;
 
 import static org.assertj.core.api.Assertions.assertThat;
 
-import io.muster.core.CoordinatorConfig;
-import io.muster.core.GroupState;
-import io.muster.core.GroupType;
-import io.muster.core.HistoryEntry;
+import io.muster.core.value.CoordinatorConfig;
+import io.muster.core.value.GroupState;
+import io.muster.core.value.GroupType;
+import io.muster.core.value.HistoryEntry;
+import io.muster.runtime.log.ShardFixture;
+import io.muster.runtime.query.ClaimCounts;
 import org.junit.jupiter.api.BeforeEach;
 import org.junit.jupiter.api.Test;
 

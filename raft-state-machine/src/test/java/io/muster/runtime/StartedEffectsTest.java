@@ -2,10 +2,15 @@ package io.muster.runtime;
 
 import static org.assertj.core.api.Assertions.assertThat;
 
-import io.muster.core.ClaimOperation;
-import io.muster.core.ClaimOutcome;
-import io.muster.core.Effect;
-import io.muster.core.InternalCommand;
+import io.muster.cluster.ClusterIdentity;
+import io.muster.core.message.ClaimOperation;
+import io.muster.core.message.ClaimOutcome;
+import io.muster.core.message.Effect;
+import io.muster.core.message.InternalCommand;
+import io.muster.runtime.log.ShardFixture;
+import io.muster.runtime.port.ShardPorts;
+import io.muster.runtime.query.ShardCounters;
+import io.muster.runtime.query.ShardHealth;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.Optional;

@@ -1,13 +1,17 @@
 package io.muster.runtime;
 
 import static io.muster.runtime.SampleHeartbeats.join;
-import static io.muster.runtime.StuckThreadWatch.TICKS_UNTIL_STUCK;
-import static io.muster.runtime.StuckThreadWatch.TICKS_UNTIL_TRUSTED;
-import static io.muster.runtime.StuckThreadWatch.TICK_MILLIS;
+import static io.muster.runtime.timer.StuckThreadWatch.TICKS_UNTIL_STUCK;
+import static io.muster.runtime.timer.StuckThreadWatch.TICKS_UNTIL_TRUSTED;
+import static io.muster.runtime.timer.StuckThreadWatch.TICK_MILLIS;
 import static org.assertj.core.api.Assertions.assertThat;
 
-import io.muster.core.CoordinatorConfig;
-import io.muster.core.Response;
+import io.muster.core.message.Response;
+import io.muster.core.value.CoordinatorConfig;
+import io.muster.runtime.log.ShardFixture;
+import io.muster.runtime.mailbox.PendingReplies;
+import io.muster.runtime.query.ShardHealth;
+import io.muster.runtime.timer.StuckThreadWatch;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.Optional;

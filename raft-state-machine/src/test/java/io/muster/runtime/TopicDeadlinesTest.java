@@ -2,13 +2,14 @@ package io.muster.runtime;
 
 import static io.muster.runtime.SampleHeartbeats.beat;
 import static io.muster.runtime.SampleHeartbeats.join;
-import static io.muster.runtime.TopicDeadlines.FIRST_REPORT_MILLIS;
-import static io.muster.runtime.TopicDeadlines.NEXT_REPORT_MILLIS;
+import static io.muster.runtime.topic.TopicDeadlines.FIRST_REPORT_MILLIS;
+import static io.muster.runtime.topic.TopicDeadlines.NEXT_REPORT_MILLIS;
 import static org.assertj.core.api.Assertions.assertThat;
 
-import io.muster.core.Response;
-import io.muster.core.Response.ConsumerHeartbeatAnswer;
-import io.muster.runtime.ShardHealth.OverdueTopics;
+import io.muster.core.message.Response;
+import io.muster.core.message.Response.ConsumerHeartbeatAnswer;
+import io.muster.runtime.log.ShardFixture;
+import io.muster.runtime.query.ShardHealth.OverdueTopics;
 import java.util.Optional;
 import java.util.concurrent.CompletableFuture;
 import org.junit.jupiter.api.Test;

@@ -2,10 +2,10 @@ package io.muster.session;
 
 import static org.assertj.core.api.Assertions.assertThat;
 
-import io.muster.core.ClaimMarks;
-import io.muster.core.ClaimOperation;
-import io.muster.core.ClaimOutcome;
-import io.muster.core.OffsetsDigest;
+import io.muster.core.message.ClaimOperation;
+import io.muster.core.message.ClaimOutcome;
+import io.muster.core.value.ClaimMarks;
+import io.muster.core.value.OffsetsDigest;
 import io.muster.rpc.RecordedFrames;
 import io.muster.rpc.proto.Wire;
 import io.muster.support.Scheduler;

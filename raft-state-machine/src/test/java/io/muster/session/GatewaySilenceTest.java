@@ -2,8 +2,8 @@ package io.muster.session;
 
 import static org.assertj.core.api.Assertions.assertThat;
 
-import io.muster.core.ClaimOperation;
-import io.muster.core.ClaimOutcome;
+import io.muster.core.message.ClaimOperation;
+import io.muster.core.message.ClaimOutcome;
 import io.muster.rpc.RecordedFrames;
 import io.muster.rpc.proto.Wire;
 import io.muster.support.Timers;

@@ -1,14 +1,14 @@
 package io.muster.session;
 
+import io.muster.cluster.ClusterIdentity;
 import io.muster.codec.ValueCodec;
-import io.muster.core.ClaimMarks;
-import io.muster.core.Command;
-import io.muster.core.GroupError;
-import io.muster.core.Response;
+import io.muster.core.message.Command;
+import io.muster.core.message.Response;
+import io.muster.core.value.ClaimMarks;
+import io.muster.core.value.GroupError;
 import io.muster.rpc.proto.Wire;
-import io.muster.runtime.ClusterIdentity;
-import io.muster.runtime.GroupSummary;
-import io.muster.runtime.TopicReport;
+import io.muster.runtime.port.TopicReport;
+import io.muster.runtime.query.GroupSummary;
 import java.util.List;
 import java.util.concurrent.CompletableFuture;
 

@@ -2,13 +2,13 @@ package io.muster.session;
 
 import static org.assertj.core.api.Assertions.assertThat;
 
-import io.muster.core.ClaimMarks;
-import io.muster.core.Command;
-import io.muster.core.Response;
+import io.muster.core.message.Command;
+import io.muster.core.message.Response;
+import io.muster.core.value.ClaimMarks;
 import io.muster.rpc.RecordedFrames;
 import io.muster.rpc.proto.Wire;
-import io.muster.runtime.GroupSummary;
-import io.muster.runtime.TopicReport;
+import io.muster.runtime.port.TopicReport;
+import io.muster.runtime.query.GroupSummary;
 import io.muster.support.Scheduler;
 import java.util.List;
 import java.util.Set;

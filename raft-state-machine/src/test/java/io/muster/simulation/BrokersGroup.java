@@ -1,8 +1,8 @@
 package io.muster.simulation;
 
-import io.muster.core.ClaimIdentity;
-import io.muster.core.CommitCommand.TopicPartition;
-import io.muster.core.OffsetsDigest;
+import io.muster.core.message.CommitCommand.TopicPartition;
+import io.muster.core.value.ClaimIdentity;
+import io.muster.core.value.OffsetsDigest;
 import io.muster.simulation.ClaimChecks.JoinStage;
 import java.util.HashMap;
 import java.util.Map;

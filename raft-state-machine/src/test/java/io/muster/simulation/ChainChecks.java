@@ -2,11 +2,11 @@ package io.muster.simulation;
 
 import static org.assertj.core.api.Assertions.assertThat;
 
-import io.muster.core.CommonRecord;
-import io.muster.core.ConsumerGroupRecord;
-import io.muster.core.GroupRecord;
-import io.muster.runtime.ProposalOutcome.Verdict;
-import io.muster.runtime.RecordBatch;
+import io.muster.core.message.CommonRecord;
+import io.muster.core.message.ConsumerGroupRecord;
+import io.muster.core.message.GroupRecord;
+import io.muster.runtime.log.ProposalOutcome.Verdict;
+import io.muster.runtime.log.RecordBatch;
 import java.util.HashMap;
 import java.util.HashSet;
 import java.util.List;

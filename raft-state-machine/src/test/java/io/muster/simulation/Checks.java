@@ -1,9 +1,9 @@
 package io.muster.simulation;
 
-import io.muster.runtime.LogEntry;
-import io.muster.runtime.ProposalOutcome;
-import io.muster.runtime.ProposalOutcome.Judged;
-import io.muster.runtime.ProposalOutcome.Verdict;
+import io.muster.runtime.log.LogEntry;
+import io.muster.runtime.log.ProposalOutcome;
+import io.muster.runtime.log.ProposalOutcome.Judged;
+import io.muster.runtime.log.ProposalOutcome.Verdict;
 import io.muster.simulation.RaftDisk.Entry;
 import java.util.HashMap;
 import java.util.List;

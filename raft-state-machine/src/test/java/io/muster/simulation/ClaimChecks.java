@@ -2,15 +2,15 @@ package io.muster.simulation;
 
 import static org.assertj.core.api.Assertions.assertThat;
 
-import io.muster.core.Claim;
-import io.muster.core.ClaimIdentity;
-import io.muster.core.CommitCommand;
-import io.muster.core.CommonRecord;
-import io.muster.core.ConsumerGroupRecord;
-import io.muster.core.GroupError;
-import io.muster.core.GroupRecord;
-import io.muster.core.Response;
-import io.muster.core.StreamsGroupRecord;
+import io.muster.core.message.CommitCommand;
+import io.muster.core.message.CommonRecord;
+import io.muster.core.message.ConsumerGroupRecord;
+import io.muster.core.message.GroupRecord;
+import io.muster.core.message.Response;
+import io.muster.core.message.StreamsGroupRecord;
+import io.muster.core.value.Claim;
+import io.muster.core.value.ClaimIdentity;
+import io.muster.core.value.GroupError;
 import java.util.HashMap;
 import java.util.HashSet;
 import java.util.Locale;

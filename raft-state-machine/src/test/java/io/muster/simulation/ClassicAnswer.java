@@ -1,7 +1,7 @@
 package io.muster.simulation;
 
-import io.muster.core.GroupError;
-import io.muster.core.Response;
+import io.muster.core.message.Response;
+import io.muster.core.value.GroupError;
 
 /**
  * What a classic member hears, from a broker or from Muster.

@@ -1,12 +1,12 @@
 package io.muster.simulation;
 
-import io.muster.core.ClassicCommand;
-import io.muster.core.ClassicProfile;
-import io.muster.core.ClassicSubscription;
-import io.muster.core.ClientInfo;
-import io.muster.core.CommitCommand.TopicPartition;
-import io.muster.core.Partitions;
-import io.muster.core.Response;
+import io.muster.core.collection.Partitions;
+import io.muster.core.message.ClassicCommand;
+import io.muster.core.message.CommitCommand.TopicPartition;
+import io.muster.core.message.Response;
+import io.muster.core.value.ClassicProfile;
+import io.muster.core.value.ClassicSubscription;
+import io.muster.core.value.ClientInfo;
 import java.util.List;
 import java.util.Set;
 import java.util.TreeSet;

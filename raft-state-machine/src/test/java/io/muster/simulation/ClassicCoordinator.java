@@ -1,13 +1,13 @@
 package io.muster.simulation;
 
-import io.muster.core.ClassicCommand;
-import io.muster.core.ClassicSubscription;
-import io.muster.core.CommitCommand;
-import io.muster.core.CommitCommand.TopicPartition;
-import io.muster.core.GroupCommand.MemberKey;
-import io.muster.core.GroupError;
-import io.muster.core.Partitions;
-import io.muster.core.Response;
+import io.muster.core.collection.Partitions;
+import io.muster.core.message.ClassicCommand;
+import io.muster.core.message.CommitCommand;
+import io.muster.core.message.CommitCommand.TopicPartition;
+import io.muster.core.message.GroupCommand.MemberKey;
+import io.muster.core.message.Response;
+import io.muster.core.value.ClassicSubscription;
+import io.muster.core.value.GroupError;
 import io.muster.simulation.BrokersGroup.State;
 import java.util.ArrayList;
 import java.util.List;

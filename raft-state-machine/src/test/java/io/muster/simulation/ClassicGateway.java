@@ -1,12 +1,12 @@
 package io.muster.simulation;
 
-import io.muster.core.ClaimOperation;
-import io.muster.core.ClassicCommand;
-import io.muster.core.GroupCommand;
-import io.muster.core.GroupCommand.MemberKey;
-import io.muster.core.GroupError;
-import io.muster.core.ObservedGroup;
-import io.muster.core.Response;
+import io.muster.core.message.ClaimOperation;
+import io.muster.core.message.ClassicCommand;
+import io.muster.core.message.GroupCommand;
+import io.muster.core.message.GroupCommand.MemberKey;
+import io.muster.core.message.ObservedGroup;
+import io.muster.core.message.Response;
+import io.muster.core.value.GroupError;
 import java.util.ArrayDeque;
 import java.util.Deque;
 import java.util.HashMap;

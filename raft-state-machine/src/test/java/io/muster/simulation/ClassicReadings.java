@@ -1,10 +1,10 @@
 package io.muster.simulation;
 
-import io.muster.core.ClaimOperation;
-import io.muster.core.ClaimOutcome;
-import io.muster.core.ClassicGroup;
-import io.muster.core.ClientInfo;
-import io.muster.core.ObservedGroup;
+import io.muster.core.message.ClaimOperation;
+import io.muster.core.message.ClaimOutcome;
+import io.muster.core.message.ObservedGroup;
+import io.muster.core.value.ClassicGroup;
+import io.muster.core.value.ClientInfo;
 import java.util.HashMap;
 import java.util.List;
 import java.util.Map;

@@ -1,13 +1,13 @@
 package io.muster.simulation;
 
-import io.muster.core.ClientInfo;
-import io.muster.core.CommitCommand.TopicPartition;
-import io.muster.core.ConsumerHeartbeat;
-import io.muster.core.GroupError;
-import io.muster.core.MemberHeartbeat.Sender;
-import io.muster.core.Partitions;
-import io.muster.core.Response;
-import io.muster.core.Response.ConsumerHeartbeatAnswer;
+import io.muster.core.collection.Partitions;
+import io.muster.core.message.CommitCommand.TopicPartition;
+import io.muster.core.message.ConsumerHeartbeat;
+import io.muster.core.message.MemberHeartbeat.Sender;
+import io.muster.core.message.Response;
+import io.muster.core.message.Response.ConsumerHeartbeatAnswer;
+import io.muster.core.value.ClientInfo;
+import io.muster.core.value.GroupError;
 import java.util.List;
 import java.util.Set;
 import java.util.UUID;

@@ -1,6 +1,6 @@
 package io.muster.simulation;
 
-import io.muster.core.CommitCommand.TopicPartition;
+import io.muster.core.message.CommitCommand.TopicPartition;
 import java.util.List;
 import java.util.Set;
 import java.util.function.Supplier;

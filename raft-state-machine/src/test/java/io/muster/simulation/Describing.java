@@ -1,16 +1,16 @@
 package io.muster.simulation;
 
-import io.muster.core.CoordinatorConfig;
-import io.muster.core.DecisionContext;
-import io.muster.core.Group;
-import io.muster.core.GroupDescription;
-import io.muster.core.GroupLogic;
-import io.muster.core.GroupType;
-import io.muster.core.LeaderMemory;
-import io.muster.core.TopicCatalogue;
 import io.muster.core.claim.ClaimLogic;
 import io.muster.core.consumer.ConsumerGroupLogic;
+import io.muster.core.group.GroupLogic;
+import io.muster.core.message.GroupDescription;
+import io.muster.core.state.DecisionContext;
+import io.muster.core.state.Group;
+import io.muster.core.state.LeaderMemory;
 import io.muster.core.streams.StreamsGroupLogic;
+import io.muster.core.value.CoordinatorConfig;
+import io.muster.core.value.GroupType;
+import io.muster.core.value.TopicCatalogue;
 
 /** Describes a group as the product would. */
 final class Describing {

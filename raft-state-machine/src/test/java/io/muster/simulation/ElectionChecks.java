@@ -2,10 +2,10 @@ package io.muster.simulation;
 
 import static org.assertj.core.api.Assertions.assertThat;
 
-import io.muster.core.Response;
-import io.muster.core.Response.ConsumerHeartbeatAnswer;
-import io.muster.core.Response.StreamsHeartbeatAnswer;
-import io.muster.raft.DrivenSuccession.View;
+import io.muster.core.message.Response;
+import io.muster.core.message.Response.ConsumerHeartbeatAnswer;
+import io.muster.core.message.Response.StreamsHeartbeatAnswer;
+import io.muster.raft.election.DrivenSuccession.View;
 import java.util.HashMap;
 import java.util.HashSet;
 import java.util.List;

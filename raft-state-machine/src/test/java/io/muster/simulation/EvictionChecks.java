@@ -2,7 +2,7 @@ package io.muster.simulation;
 
 import static org.assertj.core.api.Assertions.assertThat;
 
-import io.muster.core.Group;
+import io.muster.core.state.Group;
 import io.muster.runtime.InspectedLeader;
 import java.util.HashMap;
 import java.util.Map;

@@ -2,15 +2,15 @@ package io.muster.simulation;
 
 import static org.assertj.core.api.Assertions.assertThat;
 
-import io.muster.core.CommitCommand.TopicPartition;
-import io.muster.core.CommonRecord;
-import io.muster.core.ConsumerGroupRecord;
-import io.muster.core.Group;
-import io.muster.core.GroupDescription;
-import io.muster.core.GroupRecord;
-import io.muster.core.Migration;
-import io.muster.core.StreamsGroupRecord;
-import io.muster.runtime.RecordBatch;
+import io.muster.core.message.CommitCommand.TopicPartition;
+import io.muster.core.message.CommonRecord;
+import io.muster.core.message.ConsumerGroupRecord;
+import io.muster.core.message.GroupDescription;
+import io.muster.core.message.GroupRecord;
+import io.muster.core.message.StreamsGroupRecord;
+import io.muster.core.state.Group;
+import io.muster.core.value.Migration;
+import io.muster.runtime.log.RecordBatch;
 import java.util.ArrayList;
 import java.util.HashMap;
 import java.util.HashSet;
@@ -139,7 +139,7 @@ final class GroupChecks {
             neverFalls(groupId, set.groupEpoch());
         } else if (record instanceof CommonRecord.HistoryAppended appended
                 && !appended.entry().endsRebalance()
-                && appended.entry().reason() == io.muster.core.HistoryEntry.Reason.SESSION_EXPIRED) {
+                && appended.entry().reason() == io.muster.core.value.HistoryEntry.Reason.SESSION_EXPIRED) {
             expirations++;
         }
     }

@@ -1,10 +1,10 @@
 package io.muster.simulation;
 
-import io.muster.runtime.LogEntry;
-import io.muster.runtime.ProposalOutcome;
-import io.muster.runtime.ProposalOutcome.Judged;
-import io.muster.runtime.ProposalOutcome.Unknown;
-import io.muster.runtime.ProposalOutcome.Verdict;
+import io.muster.runtime.log.LogEntry;
+import io.muster.runtime.log.ProposalOutcome;
+import io.muster.runtime.log.ProposalOutcome.Judged;
+import io.muster.runtime.log.ProposalOutcome.Unknown;
+import io.muster.runtime.log.ProposalOutcome.Verdict;
 import io.muster.storage.AppliedIndex;
 import io.muster.storage.InMemoryShardStore;
 import io.muster.storage.ShardStore;

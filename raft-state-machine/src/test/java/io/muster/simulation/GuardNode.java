@@ -1,11 +1,11 @@
 package io.muster.simulation;
 
 import io.muster.codec.StoredRecords;
-import io.muster.core.ConsumerGroupRecord;
-import io.muster.core.GroupRecord;
-import io.muster.runtime.LogEntry;
-import io.muster.runtime.ProposalOutcome.Verdict;
-import io.muster.runtime.Token;
+import io.muster.core.message.ConsumerGroupRecord;
+import io.muster.core.message.GroupRecord;
+import io.muster.runtime.log.LogEntry;
+import io.muster.runtime.log.ProposalOutcome.Verdict;
+import io.muster.runtime.log.Token;
 import io.muster.storage.InMemoryShardStore;
 import java.util.HexFormat;
 import java.util.List;

@@ -2,10 +2,10 @@ package io.muster.simulation;
 
 import static org.assertj.core.api.Assertions.assertThat;
 
-import io.muster.core.GroupError;
-import io.muster.core.MemberHeartbeat;
-import io.muster.core.MemberRequest;
-import io.muster.core.Response;
+import io.muster.core.message.MemberHeartbeat;
+import io.muster.core.message.MemberRequest;
+import io.muster.core.message.Response;
+import io.muster.core.value.GroupError;
 import java.util.function.BiConsumer;
 import org.jspecify.annotations.Nullable;
 

@@ -1,6 +1,6 @@
 package io.muster.simulation;
 
-import io.muster.raft.DrivenJoin;
+import io.muster.raft.peer.DrivenJoin;
 import io.muster.storage.AppliedIndex;
 import java.nio.file.Path;
 import java.util.Optional;

@@ -1,12 +1,12 @@
 package io.muster.simulation;
 
-import io.muster.core.ClientInfo;
-import io.muster.core.Command;
-import io.muster.core.ConsumerHeartbeat;
-import io.muster.core.MemberHeartbeat.Sender;
-import io.muster.core.Partitions;
-import io.muster.core.StreamsHeartbeat;
-import io.muster.core.StreamsHeartbeat.OwnedTasks;
+import io.muster.core.collection.Partitions;
+import io.muster.core.message.Command;
+import io.muster.core.message.ConsumerHeartbeat;
+import io.muster.core.message.MemberHeartbeat.Sender;
+import io.muster.core.message.StreamsHeartbeat;
+import io.muster.core.message.StreamsHeartbeat.OwnedTasks;
+import io.muster.core.value.ClientInfo;
 import java.util.List;
 import java.util.TreeMap;
 import java.util.stream.IntStream;

@@ -2,8 +2,8 @@ package io.muster.simulation;
 
 import static org.assertj.core.api.Assertions.assertThat;
 
-import io.muster.runtime.ProposalOutcome.Verdict;
-import io.muster.runtime.RecordBatch;
+import io.muster.runtime.log.ProposalOutcome.Verdict;
+import io.muster.runtime.log.RecordBatch;
 import io.muster.simulation.RaftDisk.Entry;
 import java.util.HashMap;
 import java.util.HashSet;

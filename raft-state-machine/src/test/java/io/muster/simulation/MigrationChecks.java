@@ -2,13 +2,13 @@ package io.muster.simulation;
 
 import static org.assertj.core.api.Assertions.assertThat;
 
-import io.muster.core.ClaimOperation;
-import io.muster.core.CommonRecord;
-import io.muster.core.ConsumerGroupRecord;
-import io.muster.core.GroupError;
-import io.muster.core.GroupRecord;
-import io.muster.core.Migration;
-import io.muster.core.Response;
+import io.muster.core.message.ClaimOperation;
+import io.muster.core.message.CommonRecord;
+import io.muster.core.message.ConsumerGroupRecord;
+import io.muster.core.message.GroupRecord;
+import io.muster.core.message.Response;
+import io.muster.core.value.GroupError;
+import io.muster.core.value.Migration;
 import java.util.HashMap;
 import java.util.Locale;
 import java.util.Map;

@@ -2,11 +2,11 @@ package io.muster.simulation;
 
 import static org.assertj.core.api.Assertions.assertThat;
 
-import io.muster.core.Claim;
-import io.muster.core.Group;
-import io.muster.core.GroupCommand;
-import io.muster.core.Migration;
-import io.muster.raft.DrivenStateMachine;
+import io.muster.core.message.GroupCommand;
+import io.muster.core.state.Group;
+import io.muster.core.value.Claim;
+import io.muster.core.value.Migration;
+import io.muster.raft.apply.DrivenStateMachine;
 import io.muster.simulation.ConsumerInstance.Protocol;
 import java.io.IOException;
 import java.io.UncheckedIOException;

@@ -1,6 +1,6 @@
 package io.muster.simulation;
 
-import io.muster.runtime.Clock;
+import io.muster.runtime.port.Clock;
 
 /**
  * The clocks of one node: its wall clock is minutes off and jumps, its monotonic clock begins somewhere. Both go on while the node

@@ -2,7 +2,7 @@ package io.muster.simulation;
 
 import static org.assertj.core.api.Assertions.assertThat;
 
-import io.muster.core.CommitCommand.TopicPartition;
+import io.muster.core.message.CommitCommand.TopicPartition;
 import io.muster.simulation.BrokersGroup.Offset;
 import io.muster.simulation.BrokersGroup.Stored;
 import java.util.HashMap;

@@ -1,7 +1,7 @@
 package io.muster.simulation;
 
-import io.muster.core.CommitCommand;
-import io.muster.core.CommitCommand.TopicPartition;
+import io.muster.core.message.CommitCommand;
+import io.muster.core.message.CommitCommand.TopicPartition;
 import io.muster.simulation.BrokersGroup.Offset;
 import java.util.HashMap;
 import java.util.HashSet;

@@ -1,13 +1,13 @@
 package io.muster.simulation;
 
-import io.muster.core.CommonRecord;
-import io.muster.core.ConsumerGroupRecord;
-import io.muster.core.GroupRecord;
-import io.muster.runtime.LogEntry;
-import io.muster.runtime.ProposalOutcome;
-import io.muster.runtime.ProposalOutcome.Judged;
-import io.muster.runtime.RecordBatch;
-import io.muster.runtime.Token;
+import io.muster.core.message.CommonRecord;
+import io.muster.core.message.ConsumerGroupRecord;
+import io.muster.core.message.GroupRecord;
+import io.muster.runtime.log.LogEntry;
+import io.muster.runtime.log.ProposalOutcome;
+import io.muster.runtime.log.ProposalOutcome.Judged;
+import io.muster.runtime.log.RecordBatch;
+import io.muster.runtime.log.Token;
 import java.util.List;
 import java.util.concurrent.CompletableFuture;
 import java.util.concurrent.atomic.AtomicInteger;

@@ -1,7 +1,7 @@
 package io.muster.simulation;
 
-import io.muster.core.Bytes;
-import io.muster.runtime.LogEntry;
+import io.muster.core.value.Bytes;
+import io.muster.runtime.log.LogEntry;
 import io.muster.storage.AppliedIndex;
 import java.util.ArrayList;
 import java.util.List;

@@ -1,8 +1,8 @@
 package io.muster.simulation;
 
-import io.muster.runtime.ProposalOutcome;
-import io.muster.runtime.ProposalOutcome.Judged;
-import io.muster.runtime.ProposalOutcome.Unknown;
+import io.muster.runtime.log.ProposalOutcome;
+import io.muster.runtime.log.ProposalOutcome.Judged;
+import io.muster.runtime.log.ProposalOutcome.Unknown;
 import io.muster.simulation.RaftDisk.Entry;
 import java.util.HashMap;
 import java.util.List;

@@ -2,14 +2,14 @@ package io.muster.simulation;
 
 import static org.assertj.core.api.Assertions.assertThat;
 
-import io.muster.core.Command;
-import io.muster.core.GroupCommand;
-import io.muster.core.GroupError;
-import io.muster.core.Response;
-import io.muster.core.Response.Refused;
-import io.muster.runtime.LogEntry;
-import io.muster.runtime.RecordBatch;
-import io.muster.runtime.Token;
+import io.muster.core.message.Command;
+import io.muster.core.message.GroupCommand;
+import io.muster.core.message.Response;
+import io.muster.core.message.Response.Refused;
+import io.muster.core.value.GroupError;
+import io.muster.runtime.log.LogEntry;
+import io.muster.runtime.log.RecordBatch;
+import io.muster.runtime.log.Token;
 import java.util.ArrayDeque;
 import java.util.ArrayList;
 import java.util.Deque;

@@ -2,8 +2,8 @@ package io.muster.simulation;
 
 import static org.assertj.core.api.Assertions.assertThat;
 
-import io.muster.core.Claim;
-import io.muster.raft.DrivenStateMachine;
+import io.muster.core.value.Claim;
+import io.muster.raft.apply.DrivenStateMachine;
 import java.io.IOException;
 import java.io.UncheckedIOException;
 import java.nio.file.Files;

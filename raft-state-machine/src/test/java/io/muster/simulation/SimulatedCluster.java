@@ -1,18 +1,18 @@
 package io.muster.simulation;
 
-import io.muster.core.ClaimOperation;
-import io.muster.core.ClaimOutcome;
-import io.muster.core.Command;
-import io.muster.core.CoordinatorConfig;
-import io.muster.core.Group;
 import io.muster.core.GroupEngine;
-import io.muster.core.GroupError;
-import io.muster.core.GroupWeight;
-import io.muster.core.Response;
-import io.muster.core.ShardTime;
 import io.muster.core.claim.ClaimLogic;
 import io.muster.core.consumer.ConsumerGroupLogic;
+import io.muster.core.message.ClaimOperation;
+import io.muster.core.message.ClaimOutcome;
+import io.muster.core.message.Command;
+import io.muster.core.message.Response;
+import io.muster.core.state.Group;
+import io.muster.core.state.GroupWeight;
 import io.muster.core.streams.StreamsGroupLogic;
+import io.muster.core.value.CoordinatorConfig;
+import io.muster.core.value.GroupError;
+import io.muster.core.value.ShardTime;
 import io.muster.runtime.InspectedLeader;
 import java.nio.file.Path;
 import java.util.ArrayList;

@@ -1,7 +1,7 @@
 package io.muster.simulation;
 
-import io.muster.core.CoordinatorConfig;
-import io.muster.core.CoordinatorConfig.TypeDefaults;
+import io.muster.core.value.CoordinatorConfig;
+import io.muster.core.value.CoordinatorConfig.TypeDefaults;
 import java.util.List;
 
 /** The cluster's configuration: Kafka's, with times that pass within a short life. */

@@ -1,7 +1,7 @@
 package io.muster.simulation;
 
-import io.muster.raft.DrivenSuccession;
-import io.muster.raft.DrivenSuccession.View;
+import io.muster.raft.election.DrivenSuccession;
+import io.muster.raft.election.DrivenSuccession.View;
 import java.util.List;
 import java.util.concurrent.atomic.AtomicBoolean;
 import java.util.function.Consumer;

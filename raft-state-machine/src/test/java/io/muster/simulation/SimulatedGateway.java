@@ -1,11 +1,11 @@
 package io.muster.simulation;
 
-import io.muster.core.ClaimIdentity;
-import io.muster.core.CommitCommand;
-import io.muster.core.GroupError;
-import io.muster.core.MemberRequest;
-import io.muster.core.Response;
-import io.muster.core.ShardTime;
+import io.muster.core.message.CommitCommand;
+import io.muster.core.message.MemberRequest;
+import io.muster.core.message.Response;
+import io.muster.core.value.ClaimIdentity;
+import io.muster.core.value.GroupError;
+import io.muster.core.value.ShardTime;
 import io.muster.simulation.ClaimChecks.JoinStage;
 import java.util.ArrayDeque;
 import java.util.Deque;
@@ -261,8 +261,8 @@ final class SimulatedGateway {
                 return refused.claimed() && refused.error() == GroupError.COORDINATOR_NOT_AVAILABLE;
             }
             return response instanceof Response.Refused refused
-                    && (refused.error() == io.muster.core.GroupError.NOT_COORDINATOR
-                            || refused.error() == io.muster.core.GroupError.COORDINATOR_NOT_AVAILABLE);
+                    && (refused.error() == io.muster.core.value.GroupError.NOT_COORDINATOR
+                            || refused.error() == io.muster.core.value.GroupError.COORDINATOR_NOT_AVAILABLE);
         }
     }
 }

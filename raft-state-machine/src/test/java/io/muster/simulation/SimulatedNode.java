@@ -1,11 +1,11 @@
 package io.muster.simulation;
 
-import io.muster.core.Command;
-import io.muster.core.Group;
-import io.muster.core.GroupError;
-import io.muster.core.Response;
-import io.muster.raft.DrivenJoin;
-import io.muster.raft.DrivenStateMachine;
+import io.muster.core.message.Command;
+import io.muster.core.message.Response;
+import io.muster.core.state.Group;
+import io.muster.core.value.GroupError;
+import io.muster.raft.apply.DrivenStateMachine;
+import io.muster.raft.peer.DrivenJoin;
 import java.nio.file.Path;
 import java.util.Optional;
 import java.util.concurrent.CompletableFuture;

@@ -1,8 +1,8 @@
 package io.muster.simulation;
 
-import io.muster.core.GroupCommand;
-import io.muster.core.GroupCommand.MemberKey;
-import io.muster.core.Response;
+import io.muster.core.message.GroupCommand;
+import io.muster.core.message.GroupCommand.MemberKey;
+import io.muster.core.message.Response;
 import java.util.List;
 import java.util.concurrent.CompletableFuture;
 

@@ -1,9 +1,9 @@
 package io.muster.simulation;
 
-import io.muster.core.CommitCommand.TopicPartition;
-import io.muster.core.Partitions;
-import io.muster.core.TopicInfo;
-import io.muster.runtime.TopicReport;
+import io.muster.core.collection.Partitions;
+import io.muster.core.message.CommitCommand.TopicPartition;
+import io.muster.core.value.TopicInfo;
+import io.muster.runtime.port.TopicReport;
 import java.nio.charset.StandardCharsets;
 import java.util.ArrayList;
 import java.util.HashMap;

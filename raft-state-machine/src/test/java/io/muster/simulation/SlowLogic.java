@@ -1,8 +1,8 @@
 package io.muster.simulation;
 
-import io.muster.core.Command;
-import io.muster.core.GroupLogic;
-import io.muster.core.GroupRecord;
+import io.muster.core.group.GroupLogic;
+import io.muster.core.message.Command;
+import io.muster.core.message.GroupRecord;
 import java.lang.reflect.InvocationTargetException;
 import java.lang.reflect.Proxy;
 

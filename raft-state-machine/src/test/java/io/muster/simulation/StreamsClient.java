@@ -1,16 +1,16 @@
 package io.muster.simulation;
 
-import io.muster.core.ClientInfo;
-import io.muster.core.GroupError;
-import io.muster.core.MemberHeartbeat.Sender;
-import io.muster.core.Partitions;
-import io.muster.core.Response;
-import io.muster.core.Response.StreamsHeartbeatAnswer;
-import io.muster.core.StreamsHeartbeat;
-import io.muster.core.StreamsHeartbeat.OwnedTasks;
-import io.muster.core.TaskAssignment;
-import io.muster.core.Topology;
-import io.muster.core.Topology.Subtopology;
+import io.muster.core.collection.Partitions;
+import io.muster.core.message.MemberHeartbeat.Sender;
+import io.muster.core.message.Response;
+import io.muster.core.message.Response.StreamsHeartbeatAnswer;
+import io.muster.core.message.StreamsHeartbeat;
+import io.muster.core.message.StreamsHeartbeat.OwnedTasks;
+import io.muster.core.value.ClientInfo;
+import io.muster.core.value.GroupError;
+import io.muster.core.value.TaskAssignment;
+import io.muster.core.value.Topology;
+import io.muster.core.value.Topology.Subtopology;
 import java.util.List;
 import java.util.Set;
 import java.util.TreeMap;

@@ -1,13 +1,13 @@
 package io.muster.simulation;
 
-import io.muster.core.ClaimIdentity;
-import io.muster.core.ClaimOperation;
-import io.muster.core.ClaimOutcome;
-import io.muster.core.ClassicCommand;
-import io.muster.core.CommitCommand;
-import io.muster.core.CommitCommand.TopicPartition;
-import io.muster.core.GroupError;
-import io.muster.core.OffsetsDigest;
+import io.muster.core.message.ClaimOperation;
+import io.muster.core.message.ClaimOutcome;
+import io.muster.core.message.ClassicCommand;
+import io.muster.core.message.CommitCommand;
+import io.muster.core.message.CommitCommand.TopicPartition;
+import io.muster.core.value.ClaimIdentity;
+import io.muster.core.value.GroupError;
+import io.muster.core.value.OffsetsDigest;
 import io.muster.simulation.BrokersGroup.Offset;
 import io.muster.simulation.BrokersGroup.State;
 import io.muster.simulation.BrokersGroup.Stored;

@@ -1,8 +1,8 @@
 package io.muster.wire;
 
-import io.muster.core.Bytes;
-import io.muster.core.PartitionRacks;
-import io.muster.core.Partitions;
+import io.muster.core.collection.Partitions;
+import io.muster.core.value.Bytes;
+import io.muster.core.value.PartitionRacks;
 import java.lang.reflect.AnnotatedType;
 import java.lang.reflect.Constructor;
 import java.lang.reflect.ParameterizedType;

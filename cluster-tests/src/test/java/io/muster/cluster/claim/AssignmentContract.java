@@ -3,9 +3,9 @@ package io.muster.cluster.claim;
 import static org.assertj.core.api.Assertions.assertThat;
 
 import io.muster.cluster.kafka.RawKafka;
-import io.muster.core.ClaimIdentity;
-import io.muster.core.ClaimOperation;
-import io.muster.core.ClaimOutcome;
+import io.muster.core.message.ClaimOperation;
+import io.muster.core.message.ClaimOutcome;
+import io.muster.core.value.ClaimIdentity;
 import org.apache.kafka.common.protocol.Errors;
 import org.junit.jupiter.api.Test;
 

@@ -11,7 +11,7 @@ import io.muster.cluster.kafka.Users;
 import io.muster.cluster.nodes.AdminRun;
 import io.muster.gateway.check.BrokerCheck;
 import io.muster.gateway.check.BrokerReport;
-import io.muster.gateway.upstream.UpstreamConfig;
+import io.muster.gateway.config.UpstreamConfig;
 import java.io.IOException;
 import java.nio.file.Files;
 import java.nio.file.Path;

@@ -5,7 +5,7 @@ import static org.assertj.core.api.Assertions.assertThat;
 import io.muster.cluster.kafka.KafkaBrokers;
 import io.muster.cluster.kafka.KafkaVersion;
 import io.muster.cluster.kafka.RawKafka;
-import io.muster.core.ClaimIdentity;
+import io.muster.core.value.ClaimIdentity;
 import java.io.IOException;
 import java.time.Duration;
 import java.util.Map;

@@ -1,12 +1,12 @@
 package io.muster.cluster.claim;
 
-import io.muster.core.ClaimIdentity;
-import io.muster.core.ClaimMarks;
-import io.muster.core.ClaimOperation;
-import io.muster.core.ClaimOutcome;
+import io.muster.core.message.ClaimOperation;
+import io.muster.core.message.ClaimOutcome;
+import io.muster.core.value.ClaimIdentity;
+import io.muster.core.value.ClaimMarks;
+import io.muster.gateway.broker.claim.UpstreamClaimExecutor;
+import io.muster.gateway.config.UpstreamConfig;
 import io.muster.gateway.coordinator.ClaimExecutor;
-import io.muster.gateway.upstream.UpstreamClaimExecutor;
-import io.muster.gateway.upstream.UpstreamConfig;
 import java.time.Duration;
 import java.util.List;
 import java.util.Map;

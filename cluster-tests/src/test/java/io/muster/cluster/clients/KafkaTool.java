@@ -38,7 +38,7 @@ enum KafkaTool {
                             "-Xmx128m",
                             "-XX:+UseSerialGC",
                             "-XX:TieredStopAtLevel=1",
-                            "-Dlogback.configurationFile=io/muster/cli/quickstart/logback-kafka.xml"),
+                            "-Dlogback.configurationFile=io/muster/quickstart/logback-kafka.xml"),
                     System.getProperty("java.class.path"),
                     command)) {
                 tool.awaitExit(LIMIT);

@@ -10,7 +10,7 @@ import io.muster.cluster.nodes.AdminRun;
 import io.muster.cluster.nodes.MusterCluster;
 import io.muster.cluster.nodes.MusterNode;
 import io.muster.cluster.nodes.PreviousRelease;
-import io.muster.core.FeatureLevel;
+import io.muster.core.message.FeatureLevel;
 import io.muster.rpc.proto.AdminWire.NodeStatusRequest;
 import io.muster.rpc.proto.AdminWire.ShardState;
 import java.nio.file.Path;

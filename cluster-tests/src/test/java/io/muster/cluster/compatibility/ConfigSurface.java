@@ -5,7 +5,7 @@ import static org.assertj.core.api.Assertions.assertThat;
 import com.fasterxml.jackson.databind.JsonNode;
 import com.fasterxml.jackson.databind.node.ObjectNode;
 import com.fasterxml.jackson.dataformat.yaml.YAMLMapper;
-import io.muster.cli.config.SecretFile;
+import io.muster.server.config.SecretFile;
 import java.io.IOException;
 import java.lang.reflect.InvocationTargetException;
 import java.nio.file.Files;
@@ -170,7 +170,7 @@ final class ConfigSurface {
     private Object parse(String text) throws Exception {
         if (!results.containsKey(text)) {
             Path file = Files.writeString(directory.resolve("probe.yaml"), text);
-            Class<?> parser = build.load("io.muster.cli.config.ConfigFile");
+            Class<?> parser = build.load("io.muster.server.config.ConfigFile");
             try {
                 results.put(
                         text,

@@ -38,8 +38,8 @@ final class DeclaredSurface {
         declared.addMatches("launcher reads", "\\$\\{?([A-Z][A-Z_]+)", "deploy/src/main/bin/muster");
         declared.addMatches("alerts", "- alert: (\\w+)", "deploy/monitoring/alerts.yaml");
         declared.addHelmValues();
-        declared.addRecord("io.muster.cli.quickstart.QuickstartFile", "");
-        declared.addRecord("io.muster.cli.quickstart.QuickstartFile$NodeEntry", "nodes[].");
+        declared.addRecord("io.muster.quickstart.QuickstartFile", "");
+        declared.addRecord("io.muster.quickstart.QuickstartFile$NodeEntry", "nodes[].");
     }
 
     /** {@code --to/1} is an option with one value. */

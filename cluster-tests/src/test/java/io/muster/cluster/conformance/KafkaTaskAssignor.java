@@ -1,8 +1,8 @@
 package io.muster.cluster.conformance;
 
-import io.muster.core.Partitions;
-import io.muster.core.TaskAssignment;
-import io.muster.core.assignor.TaskAssignor;
+import io.muster.core.assignor.task.TaskAssignor;
+import io.muster.core.collection.Partitions;
+import io.muster.core.value.TaskAssignment;
 import java.util.HashMap;
 import java.util.List;
 import java.util.Map;

@@ -1,15 +1,15 @@
 package io.muster.cluster.conformance;
 
-import io.muster.core.FormerTasks;
-import io.muster.core.Partitions;
-import io.muster.core.TaskAssignment;
-import io.muster.core.TaskOffset;
-import io.muster.core.Topology.TaskId;
-import io.muster.core.assignor.TaskAssignor.Copies;
-import io.muster.core.assignor.TaskAssignor.LocalState;
-import io.muster.core.assignor.TaskAssignor.Member;
-import io.muster.core.assignor.TaskAssignor.Subtopology;
-import io.muster.core.assignor.TaskAssignor.Tasks;
+import io.muster.core.assignor.task.TaskAssignor.Copies;
+import io.muster.core.assignor.task.TaskAssignor.LocalState;
+import io.muster.core.assignor.task.TaskAssignor.Member;
+import io.muster.core.assignor.task.TaskAssignor.Subtopology;
+import io.muster.core.assignor.task.TaskAssignor.Tasks;
+import io.muster.core.collection.Partitions;
+import io.muster.core.value.FormerTasks;
+import io.muster.core.value.TaskAssignment;
+import io.muster.core.value.TaskOffset;
+import io.muster.core.value.Topology.TaskId;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.Map;

@@ -4,11 +4,11 @@ import static org.assertj.core.api.Assertions.assertThat;
 
 import io.muster.cluster.conformance.SimulatedApplication.Change;
 import io.muster.cluster.conformance.SimulatedApplication.Cost;
-import io.muster.core.TaskAssignment;
-import io.muster.core.assignor.HighlyAvailableTaskAssignor;
-import io.muster.core.assignor.StickyTaskAssignor;
-import io.muster.core.assignor.TaskAssignor;
-import io.muster.core.assignor.TaskAssignor.Tasks;
+import io.muster.core.assignor.task.HighlyAvailableTaskAssignor;
+import io.muster.core.assignor.task.StickyTaskAssignor;
+import io.muster.core.assignor.task.TaskAssignor;
+import io.muster.core.assignor.task.TaskAssignor.Tasks;
+import io.muster.core.value.TaskAssignment;
 import java.util.IntSummaryStatistics;
 import java.util.Random;
 import java.util.SortedMap;

@@ -5,10 +5,10 @@ import static org.assertj.core.api.Assertions.assertThat;
 import io.muster.cluster.kafka.KafkaSetup;
 import io.muster.cluster.kafka.KafkaVersion;
 import io.muster.cluster.kafka.SharedKafka;
-import io.muster.core.CoordinatorConfig;
-import io.muster.gateway.netty.Gateway;
-import io.muster.gateway.netty.GatewayConfig;
-import io.muster.gateway.upstream.UpstreamConfig;
+import io.muster.core.value.CoordinatorConfig;
+import io.muster.gateway.Gateway;
+import io.muster.gateway.config.GatewayConfig;
+import io.muster.gateway.config.UpstreamConfig;
 import io.muster.testing.TestPorts;
 import java.io.IOException;
 import java.net.InetAddress;
@@ -179,7 +179,7 @@ class GatewayBeforeKafkaTest {
     }
 
     private static byte[] request(ApiKeys api, int version, int correlationId, ApiMessage body) {
-        return io.muster.gateway.kafka.KafkaFrames.request(api, (short) version, "raw", correlationId, body)
+        return io.muster.gateway.kafka.message.KafkaFrames.request(api, (short) version, "raw", correlationId, body)
                 .array();
     }
 

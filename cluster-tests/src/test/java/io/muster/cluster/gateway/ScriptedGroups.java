@@ -1,16 +1,16 @@
 package io.muster.cluster.gateway;
 
-import io.muster.core.Command;
-import io.muster.core.ConsumerHeartbeat;
-import io.muster.core.GroupError;
-import io.muster.core.GroupState;
-import io.muster.core.GroupType;
-import io.muster.core.Partitions;
-import io.muster.core.Response;
-import io.muster.core.StreamsHeartbeat;
-import io.muster.core.Topology.InternalTopic;
+import io.muster.core.collection.Partitions;
+import io.muster.core.message.Command;
+import io.muster.core.message.ConsumerHeartbeat;
+import io.muster.core.message.Response;
+import io.muster.core.message.StreamsHeartbeat;
+import io.muster.core.value.GroupError;
+import io.muster.core.value.GroupState;
+import io.muster.core.value.GroupType;
+import io.muster.core.value.Topology.InternalTopic;
 import io.muster.gateway.coordinator.Coordinator;
-import io.muster.runtime.GroupSummary;
+import io.muster.runtime.query.GroupSummary;
 import java.util.Collections;
 import java.util.List;
 import java.util.Set;

@@ -8,7 +8,7 @@ import static org.awaitility.Awaitility.await;
 
 import io.muster.cluster.gateway.SecuredKafka.Listener;
 import io.muster.cluster.kafka.RawKafka;
-import io.muster.gateway.upstream.UpstreamConfig.SharedRight;
+import io.muster.gateway.config.UpstreamConfig.SharedRight;
 import java.nio.charset.StandardCharsets;
 import java.util.List;
 import java.util.Map;

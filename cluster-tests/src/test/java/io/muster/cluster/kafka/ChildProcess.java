@@ -1,6 +1,6 @@
 package io.muster.cluster.kafka;
 
-import io.muster.cli.quickstart.TetheredMain;
+import io.muster.quickstart.TetheredMain;
 import java.io.IOException;
 import java.io.UncheckedIOException;
 import java.nio.file.Files;

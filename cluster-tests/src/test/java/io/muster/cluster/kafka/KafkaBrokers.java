@@ -279,7 +279,7 @@ public final class KafkaBrokers implements AutoCloseable {
                         ? Benchmark.BROKER_OPTIONS
                         : List.of(heap, "-XX:+UseSerialGC", "-XX:TieredStopAtLevel=1"));
         options.add("-Dorg.slf4j.simpleLogger.defaultLogLevel=warn");
-        options.add("-Dlogback.configurationFile=io/muster/cli/quickstart/logback-kafka.xml");
+        options.add("-Dlogback.configurationFile=io/muster/quickstart/logback-kafka.xml");
         return ChildProcess.start(name, log, options, setup.version().classPath(), mainAndArgs);
     }
 

@@ -1,7 +1,7 @@
 package io.muster.cluster.kafka;
 
-import io.muster.cli.quickstart.KafkaJars;
-import io.muster.cli.quickstart.TetheredMain;
+import io.muster.quickstart.KafkaJars;
+import io.muster.quickstart.TetheredMain;
 import java.io.File;
 import java.io.IOException;
 import java.io.UncheckedIOException;

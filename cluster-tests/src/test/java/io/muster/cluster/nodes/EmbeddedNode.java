@@ -2,10 +2,10 @@ package io.muster.cluster.nodes;
 
 import static org.assertj.core.api.Assertions.assertThat;
 
-import io.muster.cli.config.ConfigException;
-import io.muster.cli.config.ConfigFile;
-import io.muster.cli.server.MusterServer;
-import io.muster.node.StartException;
+import io.muster.node.data.StartException;
+import io.muster.server.MusterServer;
+import io.muster.server.config.ConfigFile;
+import io.muster.server.config.yaml.ConfigException;
 import java.nio.file.Path;
 import java.time.InstantSource;
 import java.util.List;

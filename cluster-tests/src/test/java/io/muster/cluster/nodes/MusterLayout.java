@@ -1,12 +1,12 @@
 package io.muster.cluster.nodes;
 
 import io.muster.cli.Main;
-import io.muster.cli.config.ConfigException;
-import io.muster.cli.config.TlsDirectory;
 import io.muster.cluster.kafka.Benchmark;
 import io.muster.cluster.kafka.KafkaBrokers;
 import io.muster.security.ClusterCredentials;
 import io.muster.security.ClusterSecret;
+import io.muster.server.config.TlsDirectory;
+import io.muster.server.config.yaml.ConfigException;
 import io.muster.testing.TestPorts;
 import java.io.IOException;
 import java.io.UncheckedIOException;

@@ -3,11 +3,11 @@ package io.muster.cluster.nodes;
 import static org.assertj.core.api.Assertions.assertThat;
 
 import io.muster.cli.Main;
-import io.muster.cli.config.TlsDirectory;
 import io.muster.cluster.kafka.KafkaSetup;
 import io.muster.cluster.kafka.KafkaVersion;
 import io.muster.cluster.kafka.RawKafka;
 import io.muster.cluster.kafka.SharedKafka;
+import io.muster.server.config.TlsDirectory;
 import java.io.IOException;
 import java.io.PrintWriter;
 import java.io.StringWriter;

@@ -4,7 +4,7 @@ import static org.assertj.core.api.Assertions.assertThat;
 import static org.awaitility.Awaitility.await;
 
 import io.muster.codec.StoredRecords;
-import io.muster.core.FeatureLevel;
+import io.muster.core.message.FeatureLevel;
 import io.muster.storage.RocksShardStore;
 import io.muster.storage.StoreBatch;
 import io.muster.testing.TestPorts;

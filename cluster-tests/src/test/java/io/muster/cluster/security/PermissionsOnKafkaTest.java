@@ -10,7 +10,7 @@ import io.muster.cluster.kafka.RawKafka;
 import io.muster.cluster.kafka.Users;
 import io.muster.cluster.nodes.MusterCluster;
 import io.muster.cluster.nodes.MusterNode;
-import io.muster.core.CoordinatorConfig;
+import io.muster.core.value.CoordinatorConfig;
 import io.muster.gateway.kafka.Api;
 import io.muster.gateway.kafka.VirtualBrokers;
 import io.muster.gateway.kafka.api.ApiRegistry;

@@ -1,17 +1,16 @@
 package io.muster.core.claim;
 
-import io.muster.core.Claim;
-import io.muster.core.ClaimIdentity;
-import io.muster.core.ClaimOperation;
-import io.muster.core.ClaimOutcome.Occupants;
-import io.muster.core.ClaimStatus;
-import io.muster.core.Command;
-import io.muster.core.FeatureLevel;
-import io.muster.core.Group;
-import io.muster.core.GroupDraft;
-import io.muster.core.LeaderMemory;
-import io.muster.core.LeaderMemory.ClaimProgress;
-import io.muster.core.StreamsHeartbeat;
+import io.muster.core.message.ClaimOperation;
+import io.muster.core.message.ClaimOutcome.Occupants;
+import io.muster.core.message.Command;
+import io.muster.core.message.FeatureLevel;
+import io.muster.core.message.StreamsHeartbeat;
+import io.muster.core.state.Group;
+import io.muster.core.state.GroupDraft;
+import io.muster.core.state.LeaderMemory;
+import io.muster.core.state.LeaderMemory.ClaimProgress;
+import io.muster.core.value.Claim;
+import io.muster.core.value.ClaimIdentity;
 
 /** The claim in words for people. */
 final class ClaimMessages {

@@ -1,15 +1,16 @@
 package io.muster.core.claim;
 
-import io.muster.core.Claim;
-import io.muster.core.ClaimIdentity;
-import io.muster.core.ClaimOperation;
-import io.muster.core.ClaimOutcome;
-import io.muster.core.CommonRecord;
-import io.muster.core.GroupDraft;
-import io.muster.core.InternalCommand;
-import io.muster.core.LeaderMemory.ClaimProgress.Wanted;
-import io.muster.core.LeaderMemory.ClaimTrouble;
-import io.muster.core.LeaderMemory.FirstJoin.Stage;
+import io.muster.core.message.ClaimOperation;
+import io.muster.core.message.ClaimOutcome;
+import io.muster.core.message.CommonRecord;
+import io.muster.core.message.InternalCommand;
+import io.muster.core.migration.Upgrade;
+import io.muster.core.state.GroupDraft;
+import io.muster.core.state.LeaderMemory.ClaimProgress.Wanted;
+import io.muster.core.state.LeaderMemory.ClaimTrouble;
+import io.muster.core.state.LeaderMemory.FirstJoin.Stage;
+import io.muster.core.value.Claim;
+import io.muster.core.value.ClaimIdentity;
 import java.util.Optional;
 
 /** Applies the outcomes of claim operations to a group. */

@@ -1,13 +1,13 @@
 package io.muster.core.claim;
 
-import io.muster.core.Claim;
-import io.muster.core.ClaimOperation;
-import io.muster.core.ClaimOutcome;
-import io.muster.core.Effect;
-import io.muster.core.GroupDraft;
-import io.muster.core.LeaderMemory.FirstJoin;
-import io.muster.core.LeaderMemory.FirstJoin.Stage;
-import io.muster.core.OffsetsDigest;
+import io.muster.core.message.ClaimOperation;
+import io.muster.core.message.ClaimOutcome;
+import io.muster.core.message.Effect;
+import io.muster.core.state.GroupDraft;
+import io.muster.core.state.LeaderMemory.FirstJoin;
+import io.muster.core.state.LeaderMemory.FirstJoin.Stage;
+import io.muster.core.value.Claim;
+import io.muster.core.value.OffsetsDigest;
 
 /**
  * Serves the members of a group that was found vacant upstream while its claim waits for its turn (ADR 5). They get

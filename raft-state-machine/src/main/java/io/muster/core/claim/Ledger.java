@@ -1,10 +1,10 @@
 package io.muster.core.claim;
 
-import io.muster.core.CommitCommand;
-import io.muster.core.CommitCommand.TopicPartition;
-import io.muster.core.CommitLedger;
-import io.muster.core.CommitLedger.Admission;
-import io.muster.core.GroupDraft;
+import io.muster.core.message.CommitCommand;
+import io.muster.core.message.CommitCommand.TopicPartition;
+import io.muster.core.state.CommitLedger;
+import io.muster.core.state.CommitLedger.Admission;
+import io.muster.core.state.GroupDraft;
 import java.util.List;
 import java.util.OptionalLong;
 import java.util.Set;

@@ -1,13 +1,13 @@
 package io.muster.core.claim;
 
-import io.muster.core.Claim;
-import io.muster.core.ClaimOperation;
-import io.muster.core.ClaimOutcome;
-import io.muster.core.Group;
-import io.muster.core.GroupDraft;
-import io.muster.core.LeaderMemory.ClaimListing;
-import io.muster.core.LeaderMemory.ClaimListing.Update;
-import io.muster.core.TopicInfo;
+import io.muster.core.message.ClaimOperation;
+import io.muster.core.message.ClaimOutcome;
+import io.muster.core.state.Group;
+import io.muster.core.state.GroupDraft;
+import io.muster.core.state.LeaderMemory.ClaimListing;
+import io.muster.core.state.LeaderMemory.ClaimListing.Update;
+import io.muster.core.value.Claim;
+import io.muster.core.value.TopicInfo;
 import java.util.SortedMap;
 import java.util.TreeMap;
 

@@ -1,14 +1,14 @@
 package io.muster.core.claim;
 
-import io.muster.core.Claim;
-import io.muster.core.ClaimOperation;
-import io.muster.core.ClaimOutcome;
-import io.muster.core.Effect;
-import io.muster.core.GroupDraft;
-import io.muster.core.LeaderMemory.ClaimProgress;
-import io.muster.core.LeaderMemory.ClaimProgress.Wanted;
-import io.muster.core.LeaderMemory.ClaimTrouble;
-import io.muster.core.TimerKey;
+import io.muster.core.message.ClaimOperation;
+import io.muster.core.message.ClaimOutcome;
+import io.muster.core.message.Effect;
+import io.muster.core.state.GroupDraft;
+import io.muster.core.state.LeaderMemory.ClaimProgress;
+import io.muster.core.state.LeaderMemory.ClaimProgress.Wanted;
+import io.muster.core.state.LeaderMemory.ClaimTrouble;
+import io.muster.core.value.Claim;
+import io.muster.core.value.TimerKey;
 import java.util.Optional;
 import java.util.function.UnaryOperator;
 

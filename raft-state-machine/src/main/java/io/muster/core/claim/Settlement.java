@@ -1,9 +1,9 @@
 package io.muster.core.claim;
 
-import io.muster.core.Claim;
-import io.muster.core.GroupDraft;
-import io.muster.core.LeaderMemory.ClaimProgress.Wanted;
-import io.muster.core.TimerKey;
+import io.muster.core.state.GroupDraft;
+import io.muster.core.state.LeaderMemory.ClaimProgress.Wanted;
+import io.muster.core.value.Claim;
+import io.muster.core.value.TimerKey;
 import java.util.OptionalLong;
 
 /**

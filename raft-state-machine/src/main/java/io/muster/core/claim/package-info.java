@@ -1,8 +1,6 @@
 /**
- * The claim's life: how Muster becomes a group's only member upstream, stays it, replaces its identity to fence late commits,
- * and gives the group up; and what it lets through meanwhile.
- *
- * <p>Pure. May depend on {@code io.muster.core} only.
+ * The claim: how Muster becomes a group's only member at the brokers, fences late commits and gives the group up, and
+ * what it admits meanwhile (ADR 3).
  */
 @NullMarked
 package io.muster.core.claim;

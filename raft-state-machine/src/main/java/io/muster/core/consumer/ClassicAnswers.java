@@ -1,17 +1,18 @@
 package io.muster.core.consumer;
 
-import io.muster.core.Arrival;
-import io.muster.core.ClassicCommand;
-import io.muster.core.GroupDraft;
-import io.muster.core.GroupError;
-import io.muster.core.GroupMember;
-import io.muster.core.KnownTopics;
-import io.muster.core.Partitions;
-import io.muster.core.Response;
-import io.muster.core.TimerKey;
+import io.muster.core.collection.Partitions;
 import io.muster.core.group.GroupValidation;
 import io.muster.core.group.MemberRemoval;
 import io.muster.core.group.MemberTimers;
+import io.muster.core.message.Arrival;
+import io.muster.core.message.ClassicCommand;
+import io.muster.core.message.Response;
+import io.muster.core.migration.Downgrade;
+import io.muster.core.state.GroupDraft;
+import io.muster.core.state.GroupMember;
+import io.muster.core.state.KnownTopics;
+import io.muster.core.value.GroupError;
+import io.muster.core.value.TimerKey;
 import java.util.Map;
 import java.util.Optional;
 import java.util.SortedSet;

@@ -1,7 +1,7 @@
 package io.muster.core.consumer;
 
-import io.muster.core.ClassicProfile;
 import io.muster.core.group.Counts;
+import io.muster.core.value.ClassicProfile;
 import java.util.List;
 import org.jspecify.annotations.Nullable;
 

@@ -1,22 +1,23 @@
 package io.muster.core.consumer;
 
-import io.muster.core.Arrival;
-import io.muster.core.ClaimOperation;
-import io.muster.core.ClaimRules;
-import io.muster.core.ClassicCommand;
-import io.muster.core.ClassicSubscription;
-import io.muster.core.ConsumerHeartbeat;
-import io.muster.core.GroupDraft;
-import io.muster.core.GroupError;
-import io.muster.core.GroupMember;
-import io.muster.core.GroupType;
-import io.muster.core.MemberHeartbeat;
-import io.muster.core.Response;
-import io.muster.core.TimerKey;
-import io.muster.core.TypedGroup;
 import io.muster.core.group.GroupValidation;
 import io.muster.core.group.MemberRemoval;
 import io.muster.core.group.MemberTimers;
+import io.muster.core.message.Arrival;
+import io.muster.core.message.ClaimOperation;
+import io.muster.core.message.ClassicCommand;
+import io.muster.core.message.ConsumerHeartbeat;
+import io.muster.core.message.MemberHeartbeat;
+import io.muster.core.message.Response;
+import io.muster.core.migration.Downgrade;
+import io.muster.core.state.ClaimRules;
+import io.muster.core.state.GroupDraft;
+import io.muster.core.state.GroupMember;
+import io.muster.core.state.TypedGroup;
+import io.muster.core.value.ClassicSubscription;
+import io.muster.core.value.GroupError;
+import io.muster.core.value.GroupType;
+import io.muster.core.value.TimerKey;
 import java.util.Optional;
 
 /** Validates the requests of classic members, renews their sessions and applies their joins. {@link ClassicAnswers} answers them later. */

@@ -1,15 +1,16 @@
 package io.muster.core.consumer;
 
-import io.muster.core.ClassicCommand;
-import io.muster.core.FeatureLevel;
-import io.muster.core.GroupConfigs;
-import io.muster.core.GroupDraft;
-import io.muster.core.GroupError;
-import io.muster.core.GroupType;
-import io.muster.core.MigrationPolicy;
-import io.muster.core.Response.Refused;
-import io.muster.core.TypedGroup;
 import io.muster.core.group.GroupValidation;
+import io.muster.core.message.ClassicCommand;
+import io.muster.core.message.FeatureLevel;
+import io.muster.core.message.Response.Refused;
+import io.muster.core.migration.Downgrade;
+import io.muster.core.state.GroupConfigs;
+import io.muster.core.state.GroupDraft;
+import io.muster.core.state.TypedGroup;
+import io.muster.core.value.GroupError;
+import io.muster.core.value.GroupType;
+import io.muster.core.value.MigrationPolicy;
 import java.util.List;
 import java.util.Optional;
 

@@ -1,12 +1,12 @@
 package io.muster.core.consumer;
 
-import io.muster.core.CommitCommand.Admit;
-import io.muster.core.CommitCommand.TopicPartition;
-import io.muster.core.Group;
-import io.muster.core.GroupError;
-import io.muster.core.Migration;
-import io.muster.core.TopicInfo;
 import io.muster.core.group.CommitJudgement;
+import io.muster.core.message.CommitCommand.Admit;
+import io.muster.core.message.CommitCommand.TopicPartition;
+import io.muster.core.state.Group;
+import io.muster.core.value.GroupError;
+import io.muster.core.value.Migration;
+import io.muster.core.value.TopicInfo;
 import java.util.Optional;
 import java.util.OptionalInt;
 

@@ -1,10 +1,10 @@
 package io.muster.core.consumer;
 
-import io.muster.core.ConsumerGroupRecord.MemberSet;
-import io.muster.core.Group;
-import io.muster.core.GroupDescription;
-import io.muster.core.TopicCatalogue;
-import io.muster.core.TopicInfo;
+import io.muster.core.message.ConsumerGroupRecord.MemberSet;
+import io.muster.core.message.GroupDescription;
+import io.muster.core.state.Group;
+import io.muster.core.value.TopicCatalogue;
+import io.muster.core.value.TopicInfo;
 import java.util.HashSet;
 import java.util.Set;
 import java.util.SortedMap;

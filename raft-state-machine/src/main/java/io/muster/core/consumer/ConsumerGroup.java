@@ -1,15 +1,15 @@
 package io.muster.core.consumer;
 
-import io.muster.core.ConsumerGroupRecord.GroupSet;
-import io.muster.core.ConsumerGroupRecord.MigrationSet;
-import io.muster.core.ConsumerGroupRecord.PatternResolved;
-import io.muster.core.Group;
-import io.muster.core.GroupDraft;
-import io.muster.core.GroupRecord;
-import io.muster.core.GroupState;
-import io.muster.core.GroupType;
-import io.muster.core.Migration;
-import io.muster.core.TypedGroup;
+import io.muster.core.message.ConsumerGroupRecord.GroupSet;
+import io.muster.core.message.ConsumerGroupRecord.MigrationSet;
+import io.muster.core.message.ConsumerGroupRecord.PatternResolved;
+import io.muster.core.message.GroupRecord;
+import io.muster.core.state.Group;
+import io.muster.core.state.GroupDraft;
+import io.muster.core.state.TypedGroup;
+import io.muster.core.value.GroupState;
+import io.muster.core.value.GroupType;
+import io.muster.core.value.Migration;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.Optional;

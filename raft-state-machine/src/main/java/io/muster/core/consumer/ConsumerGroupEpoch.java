@@ -1,14 +1,14 @@
 package io.muster.core.consumer;
 
-import io.muster.core.ConsumerGroupRecord.GroupSet;
-import io.muster.core.Derivation;
-import io.muster.core.GroupDraft;
-import io.muster.core.HistoryEntry.Reason;
-import io.muster.core.HistoryMessages;
-import io.muster.core.KnownTopics;
-import io.muster.core.TopicInfo;
 import io.muster.core.group.EpochRecords;
 import io.muster.core.group.MemberRemoval;
+import io.muster.core.message.ConsumerGroupRecord.GroupSet;
+import io.muster.core.state.Derivation;
+import io.muster.core.state.GroupDraft;
+import io.muster.core.state.HistoryMessages;
+import io.muster.core.state.KnownTopics;
+import io.muster.core.value.HistoryEntry.Reason;
+import io.muster.core.value.TopicInfo;
 import java.util.Optional;
 import java.util.SortedMap;
 import java.util.SortedSet;

@@ -1,6 +1,6 @@
 package io.muster.core.consumer;
 
-import io.muster.core.ConsumerGroupRecord;
+import io.muster.core.message.ConsumerGroupRecord;
 
 /** Applies the facts about consumer groups. */
 record ConsumerGroupEvolver(ConsumerGroup group) implements ConsumerGroupRecord.Handler<ConsumerGroup> {

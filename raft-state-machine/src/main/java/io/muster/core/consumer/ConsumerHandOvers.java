@@ -1,10 +1,10 @@
 package io.muster.core.consumer;
 
-import io.muster.core.ClaimRules;
-import io.muster.core.CommitCommand.TopicPartition;
-import io.muster.core.Derivation;
-import io.muster.core.GroupDraft;
-import io.muster.core.TopicInfo;
+import io.muster.core.message.CommitCommand.TopicPartition;
+import io.muster.core.state.ClaimRules;
+import io.muster.core.state.Derivation;
+import io.muster.core.state.GroupDraft;
+import io.muster.core.value.TopicInfo;
 import java.util.Map;
 import java.util.UUID;
 import java.util.function.BiPredicate;

@@ -1,13 +1,13 @@
 package io.muster.core.consumer;
 
-import io.muster.core.Arrival;
-import io.muster.core.ConsumerGroupRecord.CurrentSet;
-import io.muster.core.ConsumerHeartbeat;
-import io.muster.core.GroupConfigs;
-import io.muster.core.GroupDraft;
-import io.muster.core.Response.ConsumerHeartbeatAnswer;
 import io.muster.core.group.GroupValidation;
 import io.muster.core.group.MemberSteps;
+import io.muster.core.message.Arrival;
+import io.muster.core.message.ConsumerGroupRecord.CurrentSet;
+import io.muster.core.message.ConsumerHeartbeat;
+import io.muster.core.message.Response.ConsumerHeartbeatAnswer;
+import io.muster.core.state.GroupConfigs;
+import io.muster.core.state.GroupDraft;
 import java.util.Optional;
 
 /** Moves members that sent heartbeats towards their targets, and answers them. */

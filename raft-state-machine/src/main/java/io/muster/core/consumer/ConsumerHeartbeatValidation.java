@@ -2,11 +2,11 @@ package io.muster.core.consumer;
 
 import static io.muster.core.group.HeartbeatValidation.unless;
 
-import io.muster.core.ConsumerHeartbeat;
-import io.muster.core.GroupError;
-import io.muster.core.Response.Refused;
-import io.muster.core.assignor.PartitionAssignors;
+import io.muster.core.assignor.partition.PartitionAssignors;
 import io.muster.core.group.HeartbeatValidation;
+import io.muster.core.message.ConsumerHeartbeat;
+import io.muster.core.message.Response.Refused;
+import io.muster.core.value.GroupError;
 import java.util.Optional;
 import org.jspecify.annotations.Nullable;
 

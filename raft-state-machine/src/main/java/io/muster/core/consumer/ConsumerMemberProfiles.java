@@ -1,10 +1,10 @@
 package io.muster.core.consumer;
 
-import io.muster.core.ClassicProfile;
-import io.muster.core.ConsumerGroupRecord.MemberSet;
-import io.muster.core.ConsumerHeartbeat;
-import io.muster.core.MemberProfile;
-import io.muster.core.MemberProfile.Details;
+import io.muster.core.message.ConsumerGroupRecord.MemberSet;
+import io.muster.core.message.ConsumerHeartbeat;
+import io.muster.core.message.MemberProfile;
+import io.muster.core.message.MemberProfile.Details;
+import io.muster.core.value.ClassicProfile;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.function.Predicate;

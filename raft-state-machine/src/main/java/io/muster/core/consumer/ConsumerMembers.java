@@ -1,14 +1,14 @@
 package io.muster.core.consumer;
 
-import io.muster.core.ConsumerGroupRecord.CurrentSet;
-import io.muster.core.ConsumerGroupRecord.MemberSet;
-import io.muster.core.Copies;
-import io.muster.core.GroupMembers;
-import io.muster.core.Partitions;
-import io.muster.core.PersistentMap;
+import io.muster.core.collection.Copies;
+import io.muster.core.collection.Partitions;
+import io.muster.core.collection.PersistentMap;
 import io.muster.core.group.Counts;
 import io.muster.core.group.MemberIndex;
 import io.muster.core.group.MemberIndex.Parts;
+import io.muster.core.message.ConsumerGroupRecord.CurrentSet;
+import io.muster.core.message.ConsumerGroupRecord.MemberSet;
+import io.muster.core.state.GroupMembers;
 import java.util.ArrayList;
 import java.util.Collections;
 import java.util.List;

@@ -1,8 +1,9 @@
 package io.muster.core.consumer;
 
-import io.muster.core.ClaimRules;
-import io.muster.core.GroupDraft;
-import io.muster.core.Partitions;
+import io.muster.core.collection.Partitions;
+import io.muster.core.migration.Downgrade;
+import io.muster.core.state.ClaimRules;
+import io.muster.core.state.GroupDraft;
 import java.util.Map;
 import java.util.UUID;
 import java.util.function.Predicate;

@@ -1,14 +1,14 @@
 package io.muster.core.consumer;
 
-import io.muster.core.ConsumerGroupRecord.MemberSet;
-import io.muster.core.Group;
-import io.muster.core.Partitions;
-import io.muster.core.TargetComputation;
-import io.muster.core.TargetComputation.ComputedTarget;
-import io.muster.core.TopicInfo;
-import io.muster.core.assignor.PartitionAssignor;
+import io.muster.core.assignor.partition.PartitionAssignor;
+import io.muster.core.collection.Partitions;
 import io.muster.core.group.FrozenTarget;
 import io.muster.core.group.LargeTargets;
+import io.muster.core.message.ConsumerGroupRecord.MemberSet;
+import io.muster.core.message.TargetComputation;
+import io.muster.core.message.TargetComputation.ComputedTarget;
+import io.muster.core.state.Group;
+import io.muster.core.value.TopicInfo;
 import java.util.HashMap;
 import java.util.List;
 import java.util.Map;

@@ -1,9 +1,9 @@
 package io.muster.core.consumer;
 
-import io.muster.core.Group;
-import io.muster.core.Partitions;
-import io.muster.core.TaskAssignment;
-import io.muster.core.TopicInfo;
+import io.muster.core.collection.Partitions;
+import io.muster.core.state.Group;
+import io.muster.core.value.TaskAssignment;
+import io.muster.core.value.TopicInfo;
 import java.util.HashMap;
 import java.util.Map;
 import java.util.Objects;
@@ -11,7 +11,7 @@ import java.util.SortedSet;
 import java.util.TreeMap;
 import java.util.UUID;
 
-/** Translates partitions between topic ids and the form of {@link io.muster.core.MemberShares}. */
+/** Translates partitions between topic ids and the form of {@link io.muster.core.value.MemberShares}. */
 record NamedPartitions(Map<String, TopicInfo> basis, Map<UUID, String> names) {
     static NamedPartitions of(Group group) {
         Map<UUID, String> names = new HashMap<>();

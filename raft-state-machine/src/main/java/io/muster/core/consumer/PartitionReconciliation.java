@@ -1,7 +1,7 @@
 package io.muster.core.consumer;
 
-import io.muster.core.ConsumerGroupRecord.CurrentSet;
-import io.muster.core.Partitions;
+import io.muster.core.collection.Partitions;
+import io.muster.core.message.ConsumerGroupRecord.CurrentSet;
 import java.util.SortedMap;
 import java.util.TreeMap;
 import java.util.UUID;

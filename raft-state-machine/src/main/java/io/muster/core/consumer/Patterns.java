@@ -1,16 +1,16 @@
 package io.muster.core.consumer;
 
-import io.muster.core.ClientLimit;
-import io.muster.core.ConsumerCommand.PatternsResolved;
-import io.muster.core.ConsumerGroupRecord.PatternForgotten;
-import io.muster.core.ConsumerGroupRecord.PatternResolved;
-import io.muster.core.DecisionClock;
-import io.muster.core.GroupDraft;
-import io.muster.core.GroupError;
-import io.muster.core.HistoryEntry.Reason;
-import io.muster.core.KnownTopics;
-import io.muster.core.LeaderMemory.PatternLookUp;
-import io.muster.core.Response;
+import io.muster.core.limit.ClientLimit;
+import io.muster.core.message.ConsumerCommand.PatternsResolved;
+import io.muster.core.message.ConsumerGroupRecord.PatternForgotten;
+import io.muster.core.message.ConsumerGroupRecord.PatternResolved;
+import io.muster.core.message.Response;
+import io.muster.core.state.DecisionClock;
+import io.muster.core.state.GroupDraft;
+import io.muster.core.state.KnownTopics;
+import io.muster.core.state.LeaderMemory.PatternLookUp;
+import io.muster.core.value.GroupError;
+import io.muster.core.value.HistoryEntry.Reason;
 import java.util.ArrayList;
 import java.util.Collections;
 import java.util.List;

@@ -1,6 +1,6 @@
 package io.muster.core.consumer;
 
-import io.muster.core.Copies;
+import io.muster.core.collection.Copies;
 import io.muster.core.group.Counts;
 import java.util.ArrayList;
 import java.util.Collection;

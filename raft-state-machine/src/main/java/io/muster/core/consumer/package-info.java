@@ -1,8 +1,4 @@
-/**
- * Consumer groups (KIP-848): the group, its members, what is decided for it and how it evolves.
- *
- * <p>May depend on {@code io.muster.core}, {@code io.muster.core.group}, {@code io.muster.core.assignor} and RE2/J.
- */
+/** The rules of consumer groups (KIP-848), including their members of the classic protocol. */
 @NullMarked
 package io.muster.core.consumer;
 

@@ -1,11 +1,11 @@
 package io.muster.core.group;
 
-import io.muster.core.CommitCommand.Admit;
-import io.muster.core.CommitCommand.AdmitFetch;
-import io.muster.core.CommitCommand.Kind;
-import io.muster.core.GroupError;
-import io.muster.core.GroupMember;
-import io.muster.core.TypedGroup;
+import io.muster.core.message.CommitCommand.Admit;
+import io.muster.core.message.CommitCommand.AdmitFetch;
+import io.muster.core.message.CommitCommand.Kind;
+import io.muster.core.state.GroupMember;
+import io.muster.core.state.TypedGroup;
+import io.muster.core.value.GroupError;
 import java.util.Optional;
 import java.util.function.BooleanSupplier;
 

@@ -1,6 +1,6 @@
 package io.muster.core.group;
 
-import io.muster.core.PersistentMap;
+import io.muster.core.collection.PersistentMap;
 import java.util.Collection;
 
 /** Counts members by key, for example by subscribed topic. Keys with a count of zero are dropped. */

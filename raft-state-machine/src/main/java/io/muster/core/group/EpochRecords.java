@@ -1,12 +1,12 @@
 package io.muster.core.group;
 
-import io.muster.core.CommonRecord;
-import io.muster.core.FeatureLevel;
-import io.muster.core.GroupDraft;
-import io.muster.core.GroupMember;
-import io.muster.core.HistoryEntry.Reason;
-import io.muster.core.HistoryMessages;
-import io.muster.core.TopicInfo;
+import io.muster.core.message.CommonRecord;
+import io.muster.core.message.FeatureLevel;
+import io.muster.core.state.GroupDraft;
+import io.muster.core.state.GroupMember;
+import io.muster.core.state.HistoryMessages;
+import io.muster.core.value.HistoryEntry.Reason;
+import io.muster.core.value.TopicInfo;
 import java.util.Optional;
 import java.util.SortedMap;
 

@@ -1,10 +1,10 @@
 package io.muster.core.group;
 
-import io.muster.core.FreezeState;
-import io.muster.core.FreezeState.Vacancy;
-import io.muster.core.MemberOrigin;
-import io.muster.core.Partitions;
-import io.muster.core.TaskAssignment;
+import io.muster.core.collection.Partitions;
+import io.muster.core.value.FreezeState;
+import io.muster.core.value.FreezeState.Vacancy;
+import io.muster.core.value.MemberOrigin;
+import io.muster.core.value.TaskAssignment;
 import java.util.BitSet;
 import java.util.HashMap;
 import java.util.List;
@@ -17,7 +17,7 @@ import java.util.stream.Stream;
 /**
  * The target assignment of a frozen group: members keep what they have, and newcomers fill vacancies.
  *
- * @param byMember in the form of {@link io.muster.core.MemberShares}
+ * @param byMember in the form of {@link io.muster.core.value.MemberShares}
  */
 public record FrozenTarget(SortedMap<String, TaskAssignment> byMember, Filled filled) {
     /**

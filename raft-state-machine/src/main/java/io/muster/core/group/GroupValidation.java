@@ -1,15 +1,15 @@
 package io.muster.core.group;
 
-import io.muster.core.CurrentAssignment;
-import io.muster.core.GroupDraft;
-import io.muster.core.GroupError;
-import io.muster.core.GroupMember;
-import io.muster.core.GroupMembers;
-import io.muster.core.GroupType;
-import io.muster.core.MemberHeartbeat;
-import io.muster.core.NoGroup;
-import io.muster.core.Response.Refused;
-import io.muster.core.TypedGroup;
+import io.muster.core.message.CurrentAssignment;
+import io.muster.core.message.MemberHeartbeat;
+import io.muster.core.message.Response.Refused;
+import io.muster.core.state.GroupDraft;
+import io.muster.core.state.GroupMember;
+import io.muster.core.state.GroupMembers;
+import io.muster.core.state.NoGroup;
+import io.muster.core.state.TypedGroup;
+import io.muster.core.value.GroupError;
+import io.muster.core.value.GroupType;
 import java.util.Optional;
 import org.jspecify.annotations.Nullable;
 

@@ -1,10 +1,10 @@
 package io.muster.core.group;
 
-import io.muster.core.ClientLimit;
-import io.muster.core.GroupError;
-import io.muster.core.MemberHeartbeat;
-import io.muster.core.Response.Refused;
-import io.muster.core.Utf8;
+import io.muster.core.limit.ClientLimit;
+import io.muster.core.limit.Utf8;
+import io.muster.core.message.MemberHeartbeat;
+import io.muster.core.message.Response.Refused;
+import io.muster.core.value.GroupError;
 import java.util.Arrays;
 import java.util.Collection;
 import java.util.Optional;

@@ -1,15 +1,15 @@
 package io.muster.core.group;
 
-import io.muster.core.CoordinatorConfig;
-import io.muster.core.Effect;
-import io.muster.core.GroupConfigs;
-import io.muster.core.GroupDraft;
-import io.muster.core.GroupMember;
-import io.muster.core.InternalCommand;
-import io.muster.core.LeaderMemory.LargeTarget;
-import io.muster.core.TargetComputation;
-import io.muster.core.TargetComputation.ComputedTarget;
-import io.muster.core.TypedGroup;
+import io.muster.core.message.Effect;
+import io.muster.core.message.InternalCommand;
+import io.muster.core.message.TargetComputation;
+import io.muster.core.message.TargetComputation.ComputedTarget;
+import io.muster.core.state.GroupConfigs;
+import io.muster.core.state.GroupDraft;
+import io.muster.core.state.GroupMember;
+import io.muster.core.state.LeaderMemory.LargeTarget;
+import io.muster.core.state.TypedGroup;
+import io.muster.core.value.CoordinatorConfig;
 import java.util.Map;
 import java.util.Optional;
 import java.util.SortedMap;

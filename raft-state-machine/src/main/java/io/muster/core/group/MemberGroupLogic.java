@@ -1,19 +1,18 @@
 package io.muster.core.group;
 
-import io.muster.core.Arrival;
-import io.muster.core.Command;
-import io.muster.core.CommitCommand.AdmitFetch;
-import io.muster.core.Group;
-import io.muster.core.GroupCommand;
-import io.muster.core.GroupCommand.RemoveMembers;
-import io.muster.core.GroupCommand.ShortenSession;
-import io.muster.core.GroupDraft;
-import io.muster.core.GroupError;
-import io.muster.core.GroupLogic;
-import io.muster.core.GroupRecord;
-import io.muster.core.GroupType;
-import io.muster.core.InternalCommand.MemberSilent;
-import io.muster.core.Response;
+import io.muster.core.message.Arrival;
+import io.muster.core.message.Command;
+import io.muster.core.message.CommitCommand.AdmitFetch;
+import io.muster.core.message.GroupCommand;
+import io.muster.core.message.GroupCommand.RemoveMembers;
+import io.muster.core.message.GroupCommand.ShortenSession;
+import io.muster.core.message.GroupRecord;
+import io.muster.core.message.InternalCommand.MemberSilent;
+import io.muster.core.message.Response;
+import io.muster.core.state.Group;
+import io.muster.core.state.GroupDraft;
+import io.muster.core.value.GroupError;
+import io.muster.core.value.GroupType;
 import java.util.Optional;
 import java.util.SortedMap;
 

@@ -1,8 +1,8 @@
 package io.muster.core.group;
 
-import io.muster.core.CurrentAssignment;
-import io.muster.core.MemberProfile;
-import io.muster.core.PersistentMap;
+import io.muster.core.collection.PersistentMap;
+import io.muster.core.message.CurrentAssignment;
+import io.muster.core.message.MemberProfile;
 import java.util.List;
 import java.util.Optional;
 import org.jspecify.annotations.Nullable;

@@ -1,11 +1,11 @@
 package io.muster.core.group;
 
-import io.muster.core.CurrentAssignment;
-import io.muster.core.GroupDraft;
-import io.muster.core.GroupMember;
-import io.muster.core.GroupRecord;
-import io.muster.core.MemberHeartbeat;
-import io.muster.core.TimerKey;
+import io.muster.core.message.CurrentAssignment;
+import io.muster.core.message.GroupRecord;
+import io.muster.core.message.MemberHeartbeat;
+import io.muster.core.state.GroupDraft;
+import io.muster.core.state.GroupMember;
+import io.muster.core.value.TimerKey;
 
 /** Records reconciliation steps and updates the members' timers. */
 public final class MemberSteps {

@@ -1,17 +1,17 @@
 package io.muster.core.group;
 
-import io.muster.core.CommonRecord.SessionRemainderSet;
-import io.muster.core.CurrentAssignment;
-import io.muster.core.FeatureLevel;
-import io.muster.core.GroupCommand.ShortenSession;
-import io.muster.core.GroupConfigs;
-import io.muster.core.GroupDraft;
-import io.muster.core.GroupMember;
-import io.muster.core.GroupType;
-import io.muster.core.InternalCommand.MemberSilent;
-import io.muster.core.Response;
-import io.muster.core.TimerKey;
-import io.muster.core.TypedGroup;
+import io.muster.core.message.CommonRecord.SessionRemainderSet;
+import io.muster.core.message.CurrentAssignment;
+import io.muster.core.message.FeatureLevel;
+import io.muster.core.message.GroupCommand.ShortenSession;
+import io.muster.core.message.InternalCommand.MemberSilent;
+import io.muster.core.message.Response;
+import io.muster.core.state.GroupConfigs;
+import io.muster.core.state.GroupDraft;
+import io.muster.core.state.GroupMember;
+import io.muster.core.state.TypedGroup;
+import io.muster.core.value.GroupType;
+import io.muster.core.value.TimerKey;
 import java.util.Optional;
 
 /** The session and rebalance timeouts of members. */

@@ -1,9 +1,9 @@
 package io.muster.core.group;
 
-import io.muster.core.Arrival;
-import io.muster.core.ClassicCommand;
-import io.muster.core.GroupDraft;
-import io.muster.core.MemberHeartbeat;
+import io.muster.core.message.Arrival;
+import io.muster.core.message.ClassicCommand;
+import io.muster.core.message.MemberHeartbeat;
+import io.muster.core.state.GroupDraft;
 import java.util.SortedMap;
 import java.util.TreeMap;
 

@@ -1,11 +1,11 @@
 package io.muster.core.group;
 
-import io.muster.core.FreezeState.Vacancy;
-import io.muster.core.MemberOrigin;
-import io.muster.core.PersistentMap;
-import io.muster.core.TaskAssignment;
-import io.muster.core.Topology.TaskId;
+import io.muster.core.collection.PersistentMap;
 import io.muster.core.group.FrozenTarget.Holder;
+import io.muster.core.value.FreezeState.Vacancy;
+import io.muster.core.value.MemberOrigin;
+import io.muster.core.value.TaskAssignment;
+import io.muster.core.value.Topology.TaskId;
 import java.util.ArrayDeque;
 import java.util.Comparator;
 import java.util.Deque;

@@ -1,10 +1,10 @@
 package io.muster.core.group;
 
-import io.muster.core.ClientLimit;
-import io.muster.core.GroupDraft;
-import io.muster.core.GroupError;
-import io.muster.core.KnownTopics;
-import io.muster.core.Response.Refused;
+import io.muster.core.limit.ClientLimit;
+import io.muster.core.message.Response.Refused;
+import io.muster.core.state.GroupDraft;
+import io.muster.core.state.KnownTopics;
+import io.muster.core.value.GroupError;
 import java.util.Collection;
 import java.util.Optional;
 import java.util.function.Supplier;

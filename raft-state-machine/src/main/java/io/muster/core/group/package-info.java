@@ -1,8 +1,6 @@
 /**
- * What the group types share: the member index, timers, removal, the judgement of commits, validation, the
- * adoption of a target, and the skeleton of their logic.
- *
- * <p>May depend on {@code io.muster.core}.
+ * What the group types share: the skeleton of their logic, the member index, validation, timers, removal, freezes and
+ * the adoption of a target assignment.
  */
 @NullMarked
 package io.muster.core.group;

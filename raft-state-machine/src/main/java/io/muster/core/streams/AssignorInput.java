@@ -1,9 +1,10 @@
 package io.muster.core.streams;
 
-import io.muster.core.GroupConfigs;
-import io.muster.core.GroupDraft;
-import io.muster.core.TaskAssignment;
-import io.muster.core.assignor.TaskAssignor;
+import io.muster.core.assignor.task.TaskAssignor;
+import io.muster.core.state.GroupConfigs;
+import io.muster.core.state.GroupDraft;
+import io.muster.core.topology.ConfiguredTopology;
+import io.muster.core.value.TaskAssignment;
 import java.util.List;
 import java.util.TreeMap;
 

@@ -1,15 +1,15 @@
 package io.muster.core.streams;
 
-import io.muster.core.ClientLimit;
-import io.muster.core.FeatureLevel;
-import io.muster.core.FormerTasks;
-import io.muster.core.GroupDraft;
-import io.muster.core.GroupMember;
-import io.muster.core.HeapBytes;
-import io.muster.core.PersistentMap;
-import io.muster.core.StreamsGroupRecord.FormerProcessForgotten;
-import io.muster.core.StreamsGroupRecord.FormerProcessSet;
-import io.muster.core.TaskAssignment;
+import io.muster.core.collection.PersistentMap;
+import io.muster.core.limit.ClientLimit;
+import io.muster.core.message.FeatureLevel;
+import io.muster.core.message.StreamsGroupRecord.FormerProcessForgotten;
+import io.muster.core.message.StreamsGroupRecord.FormerProcessSet;
+import io.muster.core.state.GroupDraft;
+import io.muster.core.state.GroupMember;
+import io.muster.core.state.HeapBytes;
+import io.muster.core.value.FormerTasks;
+import io.muster.core.value.TaskAssignment;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.Optional;

@@ -1,11 +1,12 @@
 package io.muster.core.streams;
 
-import io.muster.core.Derivation;
-import io.muster.core.GroupConfigs;
-import io.muster.core.GroupDraft;
-import io.muster.core.Response.StreamsStatus;
-import io.muster.core.Response.StreamsStatus.Code;
-import io.muster.core.StreamsHeartbeat;
+import io.muster.core.message.Response.StreamsStatus;
+import io.muster.core.message.Response.StreamsStatus.Code;
+import io.muster.core.message.StreamsHeartbeat;
+import io.muster.core.state.Derivation;
+import io.muster.core.state.GroupConfigs;
+import io.muster.core.state.GroupDraft;
+import io.muster.core.topology.ConfiguredTopology;
 import java.util.ArrayList;
 import java.util.Comparator;
 import java.util.List;

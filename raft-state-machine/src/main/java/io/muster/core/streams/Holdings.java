@@ -1,10 +1,11 @@
 package io.muster.core.streams;
 
-import io.muster.core.PersistentMap;
-import io.muster.core.StreamsGroupRecord.MemberSet;
-import io.muster.core.Topology;
-import io.muster.core.Topology.Subtopology;
-import io.muster.core.Topology.TaskId;
+import io.muster.core.collection.PersistentMap;
+import io.muster.core.message.StreamsGroupRecord.MemberSet;
+import io.muster.core.topology.IndexedTopology;
+import io.muster.core.value.Topology;
+import io.muster.core.value.Topology.Subtopology;
+import io.muster.core.value.Topology.TaskId;
 import java.util.Comparator;
 import java.util.HashMap;
 import java.util.List;

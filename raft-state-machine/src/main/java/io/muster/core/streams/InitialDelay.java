@@ -1,9 +1,9 @@
 package io.muster.core.streams;
 
-import io.muster.core.GroupConfigs;
-import io.muster.core.GroupDraft;
-import io.muster.core.LeaderMemory;
-import io.muster.core.TimerKey;
+import io.muster.core.state.GroupConfigs;
+import io.muster.core.state.GroupDraft;
+import io.muster.core.state.LeaderMemory;
+import io.muster.core.value.TimerKey;
 
 /** The time that a group which was empty waits for more members before its first target. */
 final class InitialDelay {

@@ -1,12 +1,13 @@
 package io.muster.core.streams;
 
-import io.muster.core.GroupDraft;
-import io.muster.core.LeaderMemory;
-import io.muster.core.LeaderMemory.TopicCreation;
-import io.muster.core.StreamsCommand.InternalTopicsReported;
-import io.muster.core.TimerKey;
-import io.muster.core.Topology.InternalTopic;
-import io.muster.core.Utf8;
+import io.muster.core.limit.Utf8;
+import io.muster.core.message.StreamsCommand.InternalTopicsReported;
+import io.muster.core.state.GroupDraft;
+import io.muster.core.state.LeaderMemory;
+import io.muster.core.state.LeaderMemory.TopicCreation;
+import io.muster.core.topology.ConfiguredTopology;
+import io.muster.core.value.TimerKey;
+import io.muster.core.value.Topology.InternalTopic;
 import java.util.List;
 import java.util.Map;
 import java.util.SortedMap;

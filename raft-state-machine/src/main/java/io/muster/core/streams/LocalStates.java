@@ -1,12 +1,12 @@
 package io.muster.core.streams;
 
-import io.muster.core.GroupConfigs;
-import io.muster.core.GroupDraft;
-import io.muster.core.Partitions;
-import io.muster.core.PersistentMap;
-import io.muster.core.TaskOffset;
-import io.muster.core.Topology.TaskId;
-import io.muster.core.assignor.TaskAssignor.LocalState;
+import io.muster.core.assignor.task.TaskAssignor.LocalState;
+import io.muster.core.collection.Partitions;
+import io.muster.core.collection.PersistentMap;
+import io.muster.core.state.GroupConfigs;
+import io.muster.core.state.GroupDraft;
+import io.muster.core.value.TaskOffset;
+import io.muster.core.value.Topology.TaskId;
 import java.util.ArrayList;
 import java.util.Collection;
 import java.util.Collections;

@@ -1,15 +1,15 @@
 package io.muster.core.streams;
 
-import io.muster.core.Derivation;
-import io.muster.core.Endpoint;
-import io.muster.core.GroupDraft;
-import io.muster.core.KnownTopics;
-import io.muster.core.Partitions;
-import io.muster.core.Response.EndpointInformation;
-import io.muster.core.Response.EndpointPartitions;
-import io.muster.core.TaskAssignment;
-import io.muster.core.Topology;
-import io.muster.core.Topology.Subtopology;
+import io.muster.core.collection.Partitions;
+import io.muster.core.message.Response.EndpointInformation;
+import io.muster.core.message.Response.EndpointPartitions;
+import io.muster.core.state.Derivation;
+import io.muster.core.state.GroupDraft;
+import io.muster.core.state.KnownTopics;
+import io.muster.core.value.Endpoint;
+import io.muster.core.value.TaskAssignment;
+import io.muster.core.value.Topology;
+import io.muster.core.value.Topology.Subtopology;
 import java.util.ArrayList;
 import java.util.Collections;
 import java.util.List;

@@ -1,8 +1,9 @@
 package io.muster.core.streams;
 
-import io.muster.core.GroupDraft;
-import io.muster.core.HistoryEntry;
-import io.muster.core.HistoryEntry.Reason;
+import io.muster.core.state.GroupDraft;
+import io.muster.core.topology.ConfiguredTopology;
+import io.muster.core.value.HistoryEntry;
+import io.muster.core.value.HistoryEntry.Reason;
 import java.util.BitSet;
 import java.util.Collection;
 import java.util.HashMap;

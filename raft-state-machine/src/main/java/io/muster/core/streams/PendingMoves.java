@@ -1,16 +1,16 @@
 package io.muster.core.streams;
 
-import io.muster.core.GroupDraft;
-import io.muster.core.HistoryEntry.Reason;
-import io.muster.core.HistoryMessages;
-import io.muster.core.LeaderMemory.CopyProgress;
-import io.muster.core.Partitions;
-import io.muster.core.PersistentMap;
-import io.muster.core.StreamsGroupRecord.TaskOffsetsSet;
-import io.muster.core.StreamsHeartbeat;
-import io.muster.core.TaskOffset;
-import io.muster.core.TimerKey;
-import io.muster.core.Topology.TaskId;
+import io.muster.core.collection.Partitions;
+import io.muster.core.collection.PersistentMap;
+import io.muster.core.message.StreamsGroupRecord.TaskOffsetsSet;
+import io.muster.core.message.StreamsHeartbeat;
+import io.muster.core.state.GroupDraft;
+import io.muster.core.state.HistoryMessages;
+import io.muster.core.state.LeaderMemory.CopyProgress;
+import io.muster.core.value.HistoryEntry.Reason;
+import io.muster.core.value.TaskOffset;
+import io.muster.core.value.TimerKey;
+import io.muster.core.value.Topology.TaskId;
 import java.util.IntSummaryStatistics;
 import java.util.List;
 import java.util.Set;

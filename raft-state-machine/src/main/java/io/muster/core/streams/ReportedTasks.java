@@ -1,9 +1,9 @@
 package io.muster.core.streams;
 
-import io.muster.core.PersistentMap;
-import io.muster.core.StreamsGroupRecord.TaskOffsetsSet;
-import io.muster.core.TaskOffset;
-import io.muster.core.Topology.TaskId;
+import io.muster.core.collection.PersistentMap;
+import io.muster.core.message.StreamsGroupRecord.TaskOffsetsSet;
+import io.muster.core.value.TaskOffset;
+import io.muster.core.value.Topology.TaskId;
 import java.util.HashMap;
 import java.util.LinkedHashMap;
 import java.util.List;

@@ -1,10 +1,11 @@
 package io.muster.core.streams;
 
-import io.muster.core.CommitCommand.Admit;
-import io.muster.core.CommitCommand.TopicPartition;
-import io.muster.core.GroupError;
-import io.muster.core.Partitions;
+import io.muster.core.collection.Partitions;
 import io.muster.core.group.CommitJudgement;
+import io.muster.core.message.CommitCommand.Admit;
+import io.muster.core.message.CommitCommand.TopicPartition;
+import io.muster.core.topology.IndexedTopology;
+import io.muster.core.value.GroupError;
 import java.util.HashMap;
 import java.util.List;
 import java.util.Map;

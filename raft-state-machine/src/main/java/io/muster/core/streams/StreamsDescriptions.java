@@ -1,12 +1,13 @@
 package io.muster.core.streams;
 
-import io.muster.core.Bytes;
-import io.muster.core.DecisionContext;
-import io.muster.core.Group;
-import io.muster.core.GroupDescription;
-import io.muster.core.KnownTopics;
-import io.muster.core.StreamsGroupRecord.MemberSet;
-import io.muster.core.Topology;
+import io.muster.core.message.GroupDescription;
+import io.muster.core.message.StreamsGroupRecord.MemberSet;
+import io.muster.core.state.DecisionContext;
+import io.muster.core.state.Group;
+import io.muster.core.state.KnownTopics;
+import io.muster.core.topology.ConfiguredTopology;
+import io.muster.core.value.Bytes;
+import io.muster.core.value.Topology;
 import org.jspecify.annotations.Nullable;
 
 /** Describes Streams groups. */

@@ -1,6 +1,6 @@
 package io.muster.core.streams;
 
-import io.muster.core.StreamsGroupRecord;
+import io.muster.core.message.StreamsGroupRecord;
 
 /** Applies the facts about Streams groups. */
 record StreamsGroupEvolver(StreamsGroup group) implements StreamsGroupRecord.Handler<StreamsGroup> {

@@ -1,16 +1,18 @@
 package io.muster.core.streams;
 
-import io.muster.core.ClientLimit;
-import io.muster.core.GroupDraft;
-import io.muster.core.GroupError;
-import io.muster.core.Partitions;
-import io.muster.core.Response.Refused;
-import io.muster.core.StreamsHeartbeat;
-import io.muster.core.TaskAssignment;
-import io.muster.core.TaskOffset;
-import io.muster.core.Topology;
+import io.muster.core.collection.Partitions;
 import io.muster.core.group.Counts;
 import io.muster.core.group.GroupValidation;
+import io.muster.core.limit.ClientLimit;
+import io.muster.core.message.Response.Refused;
+import io.muster.core.message.StreamsHeartbeat;
+import io.muster.core.state.GroupDraft;
+import io.muster.core.topology.ConfiguredTopology;
+import io.muster.core.topology.TopologyValidation;
+import io.muster.core.value.GroupError;
+import io.muster.core.value.TaskAssignment;
+import io.muster.core.value.TaskOffset;
+import io.muster.core.value.Topology;
 import java.util.HashSet;
 import java.util.List;
 import java.util.Objects;

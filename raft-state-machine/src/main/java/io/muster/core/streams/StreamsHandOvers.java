@@ -1,10 +1,10 @@
 package io.muster.core.streams;
 
-import io.muster.core.ClaimRules;
-import io.muster.core.CommitCommand.TopicPartition;
-import io.muster.core.GroupDraft;
-import io.muster.core.Topology;
-import io.muster.core.Topology.Subtopology;
+import io.muster.core.message.CommitCommand.TopicPartition;
+import io.muster.core.state.ClaimRules;
+import io.muster.core.state.GroupDraft;
+import io.muster.core.value.Topology;
+import io.muster.core.value.Topology.Subtopology;
 import java.util.HashMap;
 import java.util.List;
 import java.util.Map;

@@ -2,13 +2,15 @@ package io.muster.core.streams;
 
 import static io.muster.core.group.HeartbeatValidation.unless;
 
-import io.muster.core.Partitions;
-import io.muster.core.Response.Refused;
-import io.muster.core.StreamsHeartbeat;
-import io.muster.core.StreamsHeartbeat.OwnedTasks;
-import io.muster.core.StreamsLimits;
-import io.muster.core.Topology;
+import io.muster.core.collection.Partitions;
 import io.muster.core.group.HeartbeatValidation;
+import io.muster.core.message.Response.Refused;
+import io.muster.core.message.StreamsHeartbeat;
+import io.muster.core.message.StreamsHeartbeat.OwnedTasks;
+import io.muster.core.message.StreamsLimits;
+import io.muster.core.topology.Topologies;
+import io.muster.core.topology.TopologyValidation;
+import io.muster.core.value.Topology;
 import java.util.Optional;
 import java.util.stream.Stream;
 import org.jspecify.annotations.Nullable;

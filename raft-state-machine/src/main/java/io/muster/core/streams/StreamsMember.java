@@ -1,17 +1,17 @@
 package io.muster.core.streams;
 
-import io.muster.core.Group;
-import io.muster.core.GroupMember;
-import io.muster.core.GroupRecord;
-import io.muster.core.MemberHeartbeat;
-import io.muster.core.MemberShares;
-import io.muster.core.StreamsGroupRecord.CurrentSet;
-import io.muster.core.StreamsGroupRecord.MemberRemoved;
-import io.muster.core.StreamsGroupRecord.MemberSet;
-import io.muster.core.StreamsGroupRecord.TargetSet;
-import io.muster.core.StreamsGroupRecord.TaskOffsetsSet;
-import io.muster.core.StreamsHeartbeat;
-import io.muster.core.TaskAssignment;
+import io.muster.core.message.GroupRecord;
+import io.muster.core.message.MemberHeartbeat;
+import io.muster.core.message.StreamsGroupRecord.CurrentSet;
+import io.muster.core.message.StreamsGroupRecord.MemberRemoved;
+import io.muster.core.message.StreamsGroupRecord.MemberSet;
+import io.muster.core.message.StreamsGroupRecord.TargetSet;
+import io.muster.core.message.StreamsGroupRecord.TaskOffsetsSet;
+import io.muster.core.message.StreamsHeartbeat;
+import io.muster.core.state.Group;
+import io.muster.core.state.GroupMember;
+import io.muster.core.value.MemberShares;
+import io.muster.core.value.TaskAssignment;
 import java.util.List;
 import java.util.Optional;
 

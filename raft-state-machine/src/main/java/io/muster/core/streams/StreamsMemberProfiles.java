@@ -1,13 +1,13 @@
 package io.muster.core.streams;
 
-import io.muster.core.ClientInfo;
-import io.muster.core.Endpoint;
-import io.muster.core.MemberProfile;
-import io.muster.core.MemberProfile.Details;
-import io.muster.core.StreamsGroupRecord.MemberSet;
-import io.muster.core.StreamsHeartbeat;
-import io.muster.core.StreamsHeartbeat.ProcessDetails;
-import io.muster.core.Topology;
+import io.muster.core.message.MemberProfile;
+import io.muster.core.message.MemberProfile.Details;
+import io.muster.core.message.StreamsGroupRecord.MemberSet;
+import io.muster.core.message.StreamsHeartbeat;
+import io.muster.core.message.StreamsHeartbeat.ProcessDetails;
+import io.muster.core.value.ClientInfo;
+import io.muster.core.value.Endpoint;
+import io.muster.core.value.Topology;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.Objects;

@@ -1,15 +1,15 @@
 package io.muster.core.streams;
 
-import io.muster.core.Endpoint;
-import io.muster.core.GroupMembers;
-import io.muster.core.PersistentMap;
-import io.muster.core.StreamsGroupRecord.CurrentSet;
-import io.muster.core.StreamsGroupRecord.MemberSet;
-import io.muster.core.StreamsGroupRecord.TaskOffsetsSet;
-import io.muster.core.TaskAssignment;
+import io.muster.core.collection.PersistentMap;
 import io.muster.core.group.Counts;
 import io.muster.core.group.MemberIndex;
 import io.muster.core.group.MemberIndex.Parts;
+import io.muster.core.message.StreamsGroupRecord.CurrentSet;
+import io.muster.core.message.StreamsGroupRecord.MemberSet;
+import io.muster.core.message.StreamsGroupRecord.TaskOffsetsSet;
+import io.muster.core.state.GroupMembers;
+import io.muster.core.value.Endpoint;
+import io.muster.core.value.TaskAssignment;
 import java.util.List;
 import java.util.Objects;
 import java.util.Optional;

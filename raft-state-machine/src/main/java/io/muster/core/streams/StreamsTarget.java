@@ -1,12 +1,12 @@
 package io.muster.core.streams;
 
-import io.muster.core.FreezeState;
-import io.muster.core.TargetComputation;
-import io.muster.core.TargetComputation.ComputedTarget;
-import io.muster.core.TaskAssignment;
-import io.muster.core.assignor.TaskAssignor;
+import io.muster.core.assignor.task.TaskAssignor;
 import io.muster.core.group.FrozenTarget;
 import io.muster.core.group.LargeTargets;
+import io.muster.core.message.TargetComputation;
+import io.muster.core.message.TargetComputation.ComputedTarget;
+import io.muster.core.value.FreezeState;
+import io.muster.core.value.TaskAssignment;
 import java.util.List;
 import java.util.Map;
 import java.util.Optional;

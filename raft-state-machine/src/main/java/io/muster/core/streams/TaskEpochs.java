@@ -1,10 +1,10 @@
 package io.muster.core.streams;
 
-import io.muster.core.FeatureLevel;
-import io.muster.core.GroupDraft;
-import io.muster.core.Partitions;
-import io.muster.core.StreamsGroupRecord.CurrentSet;
-import io.muster.core.StreamsHeartbeat;
+import io.muster.core.collection.Partitions;
+import io.muster.core.message.FeatureLevel;
+import io.muster.core.message.StreamsGroupRecord.CurrentSet;
+import io.muster.core.message.StreamsHeartbeat;
+import io.muster.core.state.GroupDraft;
 import java.util.ArrayList;
 import java.util.Collection;
 import java.util.Collections;

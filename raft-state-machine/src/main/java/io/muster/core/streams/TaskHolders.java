@@ -1,9 +1,9 @@
 package io.muster.core.streams;
 
-import io.muster.core.Partitions;
-import io.muster.core.PersistentMap;
-import io.muster.core.TaskAssignment;
-import io.muster.core.Topology.TaskId;
+import io.muster.core.collection.Partitions;
+import io.muster.core.collection.PersistentMap;
+import io.muster.core.value.TaskAssignment;
+import io.muster.core.value.Topology.TaskId;
 import java.util.ArrayList;
 import java.util.List;
 import org.jspecify.annotations.Nullable;

@@ -1,15 +1,15 @@
 package io.muster.core.streams;
 
-import io.muster.core.ClientLimit;
-import io.muster.core.GroupDraft;
-import io.muster.core.HistoryEntry.Reason;
-import io.muster.core.HistoryMessages;
-import io.muster.core.Partitions;
-import io.muster.core.StreamsGroupRecord.TaskOffsetsSet;
-import io.muster.core.StreamsHeartbeat;
-import io.muster.core.TaskAssignment;
-import io.muster.core.Topology.TaskId;
+import io.muster.core.collection.Partitions;
 import io.muster.core.group.EpochRecords;
+import io.muster.core.limit.ClientLimit;
+import io.muster.core.message.StreamsGroupRecord.TaskOffsetsSet;
+import io.muster.core.message.StreamsHeartbeat;
+import io.muster.core.state.GroupDraft;
+import io.muster.core.state.HistoryMessages;
+import io.muster.core.value.HistoryEntry.Reason;
+import io.muster.core.value.TaskAssignment;
+import io.muster.core.value.Topology.TaskId;
 import java.util.Collection;
 import java.util.HashSet;
 import java.util.Map;

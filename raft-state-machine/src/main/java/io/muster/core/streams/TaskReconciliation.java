@@ -1,8 +1,8 @@
 package io.muster.core.streams;
 
-import io.muster.core.Partitions;
-import io.muster.core.StreamsGroupRecord.CurrentSet;
-import io.muster.core.TaskAssignment;
+import io.muster.core.collection.Partitions;
+import io.muster.core.message.StreamsGroupRecord.CurrentSet;
+import io.muster.core.value.TaskAssignment;
 import java.util.Optional;
 import java.util.function.BiPredicate;
 

@@ -1,17 +1,17 @@
 package io.muster.core.streams;
 
-import io.muster.core.Bytes;
-import io.muster.core.ClientLimit;
-import io.muster.core.GroupDraft;
-import io.muster.core.GroupError;
-import io.muster.core.GroupState;
-import io.muster.core.LeaderMemory.StreamsMemory;
-import io.muster.core.Response;
-import io.muster.core.StreamsCommand.UpdateTopologyDescription;
-import io.muster.core.StreamsGroupRecord.TopologyDescriptionSet;
-import io.muster.core.StreamsHeartbeat;
-import io.muster.core.Topology;
 import io.muster.core.group.GroupValidation;
+import io.muster.core.limit.ClientLimit;
+import io.muster.core.message.Response;
+import io.muster.core.message.StreamsCommand.UpdateTopologyDescription;
+import io.muster.core.message.StreamsGroupRecord.TopologyDescriptionSet;
+import io.muster.core.message.StreamsHeartbeat;
+import io.muster.core.state.GroupDraft;
+import io.muster.core.state.LeaderMemory.StreamsMemory;
+import io.muster.core.value.Bytes;
+import io.muster.core.value.GroupError;
+import io.muster.core.value.GroupState;
+import io.muster.core.value.Topology;
 import java.util.Optional;
 
 /** The textual topologies that members push (KIP-1331); one is kept for each topology epoch that the group has. */

@@ -1,9 +1,10 @@
 package io.muster.core.streams;
 
-import io.muster.core.GroupDraft;
-import io.muster.core.KnownTopics;
-import io.muster.core.LeaderMemory;
-import io.muster.core.Topology;
+import io.muster.core.state.GroupDraft;
+import io.muster.core.state.KnownTopics;
+import io.muster.core.state.LeaderMemory;
+import io.muster.core.topology.ConfiguredTopology;
+import io.muster.core.value.Topology;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.SortedSet;

@@ -1,15 +1,16 @@
 package io.muster.core.streams;
 
-import io.muster.core.GroupDraft;
-import io.muster.core.GroupError;
-import io.muster.core.HistoryEntry.Reason;
-import io.muster.core.KnownTopics;
-import io.muster.core.Response;
-import io.muster.core.StreamsGroupRecord.TopologyForgotten;
-import io.muster.core.StreamsGroupRecord.TopologySet;
-import io.muster.core.StreamsHeartbeat;
-import io.muster.core.TaskAssignment;
-import io.muster.core.Topology;
+import io.muster.core.message.Response;
+import io.muster.core.message.StreamsGroupRecord.TopologyForgotten;
+import io.muster.core.message.StreamsGroupRecord.TopologySet;
+import io.muster.core.message.StreamsHeartbeat;
+import io.muster.core.state.GroupDraft;
+import io.muster.core.state.KnownTopics;
+import io.muster.core.topology.TopologyConfiguration;
+import io.muster.core.value.GroupError;
+import io.muster.core.value.HistoryEntry.Reason;
+import io.muster.core.value.TaskAssignment;
+import io.muster.core.value.Topology;
 import java.util.List;
 import java.util.Map;
 import java.util.Objects;

@@ -1,9 +1,4 @@
-/**
- * Streams groups (KIP-1071): topology, tasks, members, and how a group moves from one assignment to the next.
- *
- * <p>Pure values and functions, like all of the core. May depend on {@code io.muster.core},
- * on {@code io.muster.core.group} and on the task assignors.
- */
+/** The rules of Streams groups (KIP-1071): members, task offsets, topology updates and reconciliation. */
 @NullMarked
 package io.muster.core.streams;
 

@@ -2,17 +2,17 @@ package io.muster.core.claim;
 
 import static org.assertj.core.api.Assertions.assertThat;
 
-import io.muster.core.Claim;
-import io.muster.core.ClaimIdentity;
-import io.muster.core.ClaimOperation;
-import io.muster.core.ClaimOutcome;
-import io.muster.core.CommitCommand;
-import io.muster.core.CommitCommand.TopicPartition;
-import io.muster.core.Decision;
-import io.muster.core.Group;
-import io.muster.core.LeaderMemory;
-import io.muster.core.Response;
-import io.muster.core.TimerKey;
+import io.muster.core.message.ClaimOperation;
+import io.muster.core.message.ClaimOutcome;
+import io.muster.core.message.CommitCommand;
+import io.muster.core.message.CommitCommand.TopicPartition;
+import io.muster.core.message.Response;
+import io.muster.core.state.Decision;
+import io.muster.core.state.Group;
+import io.muster.core.state.LeaderMemory;
+import io.muster.core.value.Claim;
+import io.muster.core.value.ClaimIdentity;
+import io.muster.core.value.TimerKey;
 import io.muster.testing.PropertySeeds;
 import java.util.ArrayList;
 import java.util.List;

@@ -5,17 +5,17 @@ import static io.muster.core.claim.ClaimStory.SESSION_MILLIS;
 import static io.muster.core.claim.ClaimStory.commit;
 import static org.assertj.core.api.Assertions.assertThat;
 
-import io.muster.core.Claim;
-import io.muster.core.ClaimIdentity;
-import io.muster.core.ClaimOperation;
-import io.muster.core.ClaimOutcome;
-import io.muster.core.CommitCommand;
-import io.muster.core.Decision;
-import io.muster.core.GroupCommand;
-import io.muster.core.GroupError;
-import io.muster.core.Response;
-import io.muster.core.TimerChange;
-import io.muster.core.TimerKey;
+import io.muster.core.message.ClaimOperation;
+import io.muster.core.message.ClaimOutcome;
+import io.muster.core.message.CommitCommand;
+import io.muster.core.message.GroupCommand;
+import io.muster.core.message.Response;
+import io.muster.core.state.Decision;
+import io.muster.core.value.Claim;
+import io.muster.core.value.ClaimIdentity;
+import io.muster.core.value.GroupError;
+import io.muster.core.value.TimerChange;
+import io.muster.core.value.TimerKey;
 import org.junit.jupiter.api.Test;
 
 /** What becomes of the claim and the group when the members are gone. */

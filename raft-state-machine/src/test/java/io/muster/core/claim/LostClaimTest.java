@@ -4,11 +4,11 @@ import static io.muster.core.claim.ClaimStory.P0;
 import static io.muster.core.claim.ClaimStory.SESSION_MILLIS;
 import static org.assertj.core.api.Assertions.assertThat;
 
-import io.muster.core.Claim;
-import io.muster.core.ClaimIdentity;
-import io.muster.core.ClaimOperation;
-import io.muster.core.ClaimOutcome;
-import io.muster.core.TimerKey;
+import io.muster.core.message.ClaimOperation;
+import io.muster.core.message.ClaimOutcome;
+import io.muster.core.value.Claim;
+import io.muster.core.value.ClaimIdentity;
+import io.muster.core.value.TimerKey;
 import org.junit.jupiter.api.Test;
 
 /** What becomes of members when the claim falls, or others may have had the group. */

@@ -1,12 +1,12 @@
 package io.muster.core.claim;
 
-import io.muster.core.ClientInfo;
-import io.muster.core.ConsumerGroupRecord.GroupSet;
-import io.muster.core.ConsumerGroupRecord.MemberSet;
-import io.muster.core.MemberProfile;
-import io.muster.core.NoGroup;
-import io.muster.core.TypedGroup;
 import io.muster.core.consumer.ConsumerGroupLogic;
+import io.muster.core.message.ConsumerGroupRecord.GroupSet;
+import io.muster.core.message.ConsumerGroupRecord.MemberSet;
+import io.muster.core.message.MemberProfile;
+import io.muster.core.state.NoGroup;
+import io.muster.core.state.TypedGroup;
+import io.muster.core.value.ClientInfo;
 import java.util.List;
 
 /** Groups of which the claim needs to know nothing but who their members are. */

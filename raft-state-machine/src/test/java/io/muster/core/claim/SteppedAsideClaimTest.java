@@ -5,11 +5,11 @@ import static io.muster.core.claim.ClaimStory.SESSION_MILLIS;
 import static io.muster.core.claim.ClaimStory.commit;
 import static org.assertj.core.api.Assertions.assertThat;
 
-import io.muster.core.ClaimIdentity;
-import io.muster.core.ClaimOperation;
-import io.muster.core.ClaimOutcome;
-import io.muster.core.CommitCommand;
-import io.muster.core.TimerKey;
+import io.muster.core.message.ClaimOperation;
+import io.muster.core.message.ClaimOutcome;
+import io.muster.core.message.CommitCommand;
+import io.muster.core.value.ClaimIdentity;
+import io.muster.core.value.TimerKey;
 import org.junit.jupiter.api.Test;
 
 /** The claim of a live group that has left for a moment, so that offsets can be deleted, and comes back. */

@@ -1,13 +1,13 @@
 package io.muster.core.consumer;
 
-import io.muster.core.ClassicCommand;
-import io.muster.core.ClassicGroup;
-import io.muster.core.ClassicProfile;
-import io.muster.core.ClassicSubscription;
-import io.muster.core.ClientInfo;
-import io.muster.core.Command;
-import io.muster.core.GroupStory;
-import io.muster.core.Partitions;
+import io.muster.core.collection.Partitions;
+import io.muster.core.message.ClassicCommand;
+import io.muster.core.message.Command;
+import io.muster.core.message.GroupStory;
+import io.muster.core.value.ClassicGroup;
+import io.muster.core.value.ClassicProfile;
+import io.muster.core.value.ClassicSubscription;
+import io.muster.core.value.ClientInfo;
 import java.util.List;
 import java.util.Map;
 import java.util.TreeMap;

@@ -2,8 +2,8 @@ package io.muster.core.consumer;
 
 import static org.assertj.core.api.Assertions.assertThat;
 
-import io.muster.core.ConsumerGroupRecord;
-import io.muster.core.GroupState;
+import io.muster.core.message.ConsumerGroupRecord;
+import io.muster.core.value.GroupState;
 import io.muster.testing.PropertySeeds;
 import java.util.ArrayList;
 import java.util.List;

@@ -2,14 +2,14 @@ package io.muster.core.consumer;
 
 import static org.assertj.core.api.Assertions.assertThat;
 
-import io.muster.core.ClientInfo;
-import io.muster.core.Command;
-import io.muster.core.ConsumerHeartbeat;
-import io.muster.core.Decision;
-import io.muster.core.GroupState;
-import io.muster.core.GroupStory;
-import io.muster.core.MemberHeartbeat.Sender;
-import io.muster.core.Partitions;
+import io.muster.core.collection.Partitions;
+import io.muster.core.message.Command;
+import io.muster.core.message.ConsumerHeartbeat;
+import io.muster.core.message.GroupStory;
+import io.muster.core.message.MemberHeartbeat.Sender;
+import io.muster.core.state.Decision;
+import io.muster.core.value.ClientInfo;
+import io.muster.core.value.GroupState;
 import java.time.Duration;
 import java.util.ArrayList;
 import java.util.List;

@@ -6,12 +6,12 @@ import static io.muster.core.consumer.MeteredConsumers.matches;
 import static io.muster.core.consumer.MeteredConsumers.sender;
 import static org.assertj.core.api.Assertions.assertThat;
 
-import io.muster.core.ClientLimit;
-import io.muster.core.Command;
-import io.muster.core.ConsumerHeartbeat;
-import io.muster.core.GroupError;
-import io.muster.core.Partitions;
-import io.muster.core.Response;
+import io.muster.core.collection.Partitions;
+import io.muster.core.limit.ClientLimit;
+import io.muster.core.message.Command;
+import io.muster.core.message.ConsumerHeartbeat;
+import io.muster.core.message.Response;
+import io.muster.core.value.GroupError;
 import java.util.List;
 import java.util.stream.IntStream;
 import org.junit.jupiter.api.Test;

@@ -2,11 +2,11 @@ package io.muster.core.streams;
 
 import static org.assertj.core.api.Assertions.assertThat;
 
-import io.muster.core.CommitCommand;
-import io.muster.core.CommitCommand.TopicPartition;
-import io.muster.core.MemberRequest;
-import io.muster.core.Partitions;
-import io.muster.core.Topology;
+import io.muster.core.collection.Partitions;
+import io.muster.core.message.CommitCommand;
+import io.muster.core.message.CommitCommand.TopicPartition;
+import io.muster.core.message.MemberRequest;
+import io.muster.core.value.Topology;
 import java.util.HashMap;
 import java.util.Map;
 import java.util.Set;

@@ -1,15 +1,15 @@
 package io.muster.core.streams;
 
-import io.muster.core.ClientInfo;
-import io.muster.core.GroupStory;
-import io.muster.core.MemberHeartbeat.Sender;
-import io.muster.core.Partitions;
-import io.muster.core.RandomLife;
-import io.muster.core.Response;
-import io.muster.core.StreamsHeartbeat;
-import io.muster.core.StreamsHeartbeat.OwnedTasks;
-import io.muster.core.TaskAssignment;
-import io.muster.core.Topology;
+import io.muster.core.collection.Partitions;
+import io.muster.core.message.GroupStory;
+import io.muster.core.message.MemberHeartbeat.Sender;
+import io.muster.core.message.RandomLife;
+import io.muster.core.message.Response;
+import io.muster.core.message.StreamsHeartbeat;
+import io.muster.core.message.StreamsHeartbeat.OwnedTasks;
+import io.muster.core.value.ClientInfo;
+import io.muster.core.value.TaskAssignment;
+import io.muster.core.value.Topology;
 import java.util.List;
 import java.util.Random;
 import java.util.Set;

@@ -2,10 +2,10 @@ package io.muster.core.streams;
 
 import static org.assertj.core.api.Assertions.assertThat;
 
-import io.muster.core.GroupState;
-import io.muster.core.GroupStory;
-import io.muster.core.StreamsGroupRecord;
-import io.muster.core.TaskAssignment;
+import io.muster.core.message.GroupStory;
+import io.muster.core.message.StreamsGroupRecord;
+import io.muster.core.value.GroupState;
+import io.muster.core.value.TaskAssignment;
 import io.muster.testing.PropertySeeds;
 import java.util.ArrayList;
 import java.util.HashSet;

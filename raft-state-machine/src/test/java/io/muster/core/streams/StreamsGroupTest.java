@@ -4,6 +4,7 @@ import static io.muster.core.streams.TopologyNotation.subtopology;
 import static io.muster.core.streams.TopologyNotation.topology;
 import static org.assertj.core.api.Assertions.assertThat;
 
+import io.muster.core.topology.Topologies;
 import org.junit.jupiter.api.Test;
 
 class StreamsGroupTest {

@@ -1,16 +1,16 @@
 package io.muster.core.streams;
 
-import io.muster.core.Bytes;
-import io.muster.core.Command;
-import io.muster.core.GroupDescription;
-import io.muster.core.GroupInspection;
-import io.muster.core.GroupRecord;
-import io.muster.core.Partitions;
-import io.muster.core.Response;
-import io.muster.core.StoryText;
-import io.muster.core.StreamsGroupRecord;
-import io.muster.core.StreamsHeartbeat;
-import io.muster.core.TaskAssignment;
+import io.muster.core.collection.Partitions;
+import io.muster.core.message.Command;
+import io.muster.core.message.GroupDescription;
+import io.muster.core.message.GroupInspection;
+import io.muster.core.message.GroupRecord;
+import io.muster.core.message.Response;
+import io.muster.core.message.StoryText;
+import io.muster.core.message.StreamsGroupRecord;
+import io.muster.core.message.StreamsHeartbeat;
+import io.muster.core.value.Bytes;
+import io.muster.core.value.TaskAssignment;
 import java.nio.charset.StandardCharsets;
 import java.util.Optional;
 import java.util.stream.Collectors;

@@ -2,9 +2,9 @@ package io.muster.core.streams;
 
 import static org.assertj.core.api.Assertions.assertThat;
 
-import io.muster.core.Partitions;
-import io.muster.core.StreamsGroupRecord.CurrentSet;
-import io.muster.core.TaskAssignment;
+import io.muster.core.collection.Partitions;
+import io.muster.core.message.StreamsGroupRecord.CurrentSet;
+import io.muster.core.value.TaskAssignment;
 import java.util.Optional;
 import org.junit.jupiter.api.Test;
 

@@ -1,26 +1,26 @@
 package io.muster.core.streams;
 
-import io.muster.core.Topology;
-import io.muster.core.Topology.CopartitionGroup;
-import io.muster.core.Topology.InternalTopic;
-import io.muster.core.Topology.Subtopology;
+import io.muster.core.value.Topology;
+import io.muster.core.value.Topology.CopartitionGroup;
+import io.muster.core.value.Topology.InternalTopic;
+import io.muster.core.value.Topology.Subtopology;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.TreeMap;
 
 /** Topologies in few words; see {@link StreamsStoryScript} for the notation. */
-final class TopologyNotation {
+public final class TopologyNotation {
     private TopologyNotation() {}
 
-    static Topology topology(int epoch, Subtopology... subtopologies) {
+    public static Topology topology(int epoch, Subtopology... subtopologies) {
         return new Topology(epoch, List.of(subtopologies));
     }
 
-    static Subtopology subtopology(String id, String... words) {
+    public static Subtopology subtopology(String id, String... words) {
         return subtopology(id, List.of(words));
     }
 
-    static Subtopology subtopology(String id, List<String> words) {
+    public static Subtopology subtopology(String id, List<String> words) {
         List<String> sources = new ArrayList<>();
         List<String> sinks = new ArrayList<>();
         List<InternalTopic> changelogs = new ArrayList<>();

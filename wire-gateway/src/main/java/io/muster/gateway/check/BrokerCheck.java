@@ -1,11 +1,11 @@
 package io.muster.gateway.check;
 
+import io.muster.gateway.broker.UpstreamProbe;
+import io.muster.gateway.broker.UpstreamProbe.BrokerAnswer;
 import io.muster.gateway.check.BrokerReport.Finding;
 import io.muster.gateway.check.BrokerReport.Verdict;
 import io.muster.gateway.check.ClaimRequirements.Requirement;
-import io.muster.gateway.upstream.UpstreamConfig;
-import io.muster.gateway.upstream.UpstreamProbe;
-import io.muster.gateway.upstream.UpstreamProbe.BrokerAnswer;
+import io.muster.gateway.config.UpstreamConfig;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.Objects;

@@ -1,10 +1,10 @@
 package io.muster.gateway.check;
 
-import io.muster.core.ClaimIdentity;
-import io.muster.core.ClaimMarks;
-import io.muster.core.ClaimOperation;
-import io.muster.core.ClaimOutcome;
-import io.muster.core.Durations;
+import io.muster.core.message.ClaimOperation;
+import io.muster.core.message.ClaimOutcome;
+import io.muster.core.value.ClaimIdentity;
+import io.muster.core.value.ClaimMarks;
+import io.muster.core.value.Durations;
 import io.muster.gateway.check.BrokerReport.Verdict;
 import io.muster.gateway.kafka.offsets.ClaimRefusals;
 import java.util.List;

@@ -1,9 +1,9 @@
 package io.muster.gateway.check;
 
-import io.muster.core.ClaimIdentity;
-import io.muster.core.ClassicCommand;
-import io.muster.gateway.upstream.CoordinatorCalls;
-import io.muster.gateway.upstream.UpstreamConfig;
+import io.muster.core.message.ClassicCommand;
+import io.muster.core.value.ClaimIdentity;
+import io.muster.gateway.broker.CoordinatorCalls;
+import io.muster.gateway.config.UpstreamConfig;
 import java.util.EnumSet;
 import java.util.HashMap;
 import java.util.List;

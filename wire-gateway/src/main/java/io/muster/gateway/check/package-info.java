@@ -1,7 +1,6 @@
 /**
- * Tries on a cluster what the claim relies on (ADR 3), for {@code muster check-broker} and for the tests against each Kafka release.
- *
- * <p>May depend on {@code io.muster.core}, the gateway's {@code coordinator}, {@code kafka} and {@code upstream} packages, and Kafka's client classes.
+ * Tries on a cluster what the claim relies on (ADR 3), for {@code muster check-broker} and for the tests against each
+ * Kafka release.
  */
 @NullMarked
 package io.muster.gateway.check;

@@ -1,8 +1,8 @@
 package io.muster.gateway.coordinator;
 
-import io.muster.core.ClaimMarks;
-import io.muster.core.ClaimOperation;
-import io.muster.core.ClaimOutcome;
+import io.muster.core.message.ClaimOperation;
+import io.muster.core.message.ClaimOutcome;
+import io.muster.core.value.ClaimMarks;
 import java.util.function.BooleanSupplier;
 import java.util.function.Consumer;
 

@@ -1,10 +1,10 @@
 package io.muster.gateway.coordinator;
 
-import io.muster.core.Command;
-import io.muster.core.GroupError;
-import io.muster.core.Response;
-import io.muster.core.ShardTime;
-import io.muster.runtime.GroupSummary;
+import io.muster.core.message.Command;
+import io.muster.core.message.Response;
+import io.muster.core.value.GroupError;
+import io.muster.core.value.ShardTime;
+import io.muster.runtime.query.GroupSummary;
 import java.util.List;
 import java.util.Set;
 import java.util.concurrent.CompletableFuture;

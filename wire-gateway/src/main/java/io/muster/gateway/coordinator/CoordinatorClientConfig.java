@@ -1,7 +1,7 @@
 package io.muster.gateway.coordinator;
 
-import io.muster.runtime.ClusterIdentity;
-import io.muster.runtime.NodeDirectory;
+import io.muster.cluster.ClusterIdentity;
+import io.muster.cluster.NodeDirectory;
 import io.muster.security.ClusterCredentials;
 import java.time.Duration;
 import java.util.List;

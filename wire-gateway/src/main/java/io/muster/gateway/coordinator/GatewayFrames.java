@@ -1,13 +1,13 @@
 package io.muster.gateway.coordinator;
 
 import io.muster.codec.ValueCodec;
-import io.muster.core.GroupError;
-import io.muster.core.Limits;
-import io.muster.core.Response;
-import io.muster.core.TopicInfo;
+import io.muster.core.limit.Limits;
+import io.muster.core.message.Response;
+import io.muster.core.value.GroupError;
+import io.muster.core.value.TopicInfo;
 import io.muster.gateway.coordinator.PendingRequest.Question;
 import io.muster.rpc.proto.Wire;
-import io.muster.runtime.TopicReport;
+import io.muster.runtime.port.TopicReport;
 import io.muster.session.CoordinatorAnswer;
 import io.muster.wire.CommandCodec;
 import io.muster.wire.InvalidFrameException;

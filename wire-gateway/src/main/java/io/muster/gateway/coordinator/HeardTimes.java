@@ -1,6 +1,6 @@
 package io.muster.gateway.coordinator;
 
-import io.muster.core.ShardTime;
+import io.muster.core.value.ShardTime;
 import java.util.List;
 import java.util.Map;
 import java.util.concurrent.ConcurrentHashMap;

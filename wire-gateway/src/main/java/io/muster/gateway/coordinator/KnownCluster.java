@@ -1,9 +1,9 @@
 package io.muster.gateway.coordinator;
 
+import io.muster.cluster.ClusterIdentity;
 import io.muster.codec.ValueCodec;
 import io.muster.codec.proto.Values;
 import io.muster.rpc.proto.Wire;
-import io.muster.runtime.ClusterIdentity;
 import java.util.Optional;
 import java.util.function.Supplier;
 

@@ -1,7 +1,7 @@
 package io.muster.gateway.coordinator;
 
-import io.muster.core.GroupError;
-import io.muster.core.Response;
+import io.muster.core.message.Response;
+import io.muster.core.value.GroupError;
 import io.muster.session.CoordinatorAnswer;
 import java.util.Map;
 import java.util.TreeMap;

@@ -1,6 +1,6 @@
 package io.muster.gateway.coordinator;
 
-import io.muster.core.NameSet;
+import io.muster.core.collection.NameSet;
 import io.muster.session.ConnectedGateway.LeasedWatch;
 import io.muster.session.ConnectedGateway.TopicLook;
 import java.util.HashMap;

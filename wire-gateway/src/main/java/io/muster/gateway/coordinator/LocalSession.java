@@ -1,8 +1,8 @@
 package io.muster.gateway.coordinator;
 
-import io.muster.core.ClaimOutcome;
+import io.muster.core.message.ClaimOutcome;
 import io.muster.gateway.coordinator.PendingRequest.Question;
-import io.muster.runtime.TopicReport;
+import io.muster.runtime.port.TopicReport;
 import io.muster.session.ConnectedGateway;
 import io.muster.session.CoordinatorAnswer;
 import io.muster.session.CoordinatorSession;

@@ -1,9 +1,9 @@
 package io.muster.gateway.coordinator;
 
+import io.muster.cluster.KnownNodes;
+import io.muster.cluster.NodeDirectory;
 import io.muster.gateway.coordinator.CoordinatorClientConfig.NodeAddress;
 import io.muster.rpc.transport.RpcLoop;
-import io.muster.runtime.KnownNodes;
-import io.muster.runtime.NodeDirectory;
 import io.muster.session.LocalCoordinator;
 import io.muster.support.Scheduler;
 import io.muster.support.Timers;

@@ -1,8 +1,8 @@
 package io.muster.gateway.coordinator;
 
-import io.muster.core.ClaimOutcome;
-import io.muster.runtime.NodeDirectory;
-import io.muster.runtime.TopicReport;
+import io.muster.cluster.NodeDirectory;
+import io.muster.core.message.ClaimOutcome;
+import io.muster.runtime.port.TopicReport;
 import io.muster.session.ConnectedGateway.LeasedWatch;
 import io.muster.session.ConnectedGateway.OwnedChange;
 import io.muster.session.ConnectedGateway.RequestedClaim;

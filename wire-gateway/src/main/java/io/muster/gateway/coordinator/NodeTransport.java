@@ -1,6 +1,6 @@
 package io.muster.gateway.coordinator;
 
-import io.muster.runtime.KnownNodes;
+import io.muster.cluster.KnownNodes;
 import io.muster.support.Timers;
 import java.util.List;
 

@@ -1,8 +1,8 @@
 package io.muster.gateway.coordinator;
 
-import io.muster.core.ClassicSubscription;
-import io.muster.core.ObservedGroup;
-import io.muster.core.Partitions;
+import io.muster.core.collection.Partitions;
+import io.muster.core.message.ObservedGroup;
+import io.muster.core.value.ClassicSubscription;
 import java.util.Arrays;
 import java.util.Collection;
 import java.util.HashMap;

@@ -1,7 +1,7 @@
 package io.muster.gateway.coordinator;
 
-import io.muster.core.Command;
-import io.muster.core.MemberRequest;
+import io.muster.core.message.Command;
+import io.muster.core.message.MemberRequest;
 import io.muster.session.CoordinatorAnswer;
 import java.util.concurrent.TimeUnit;
 import java.util.function.BooleanSupplier;

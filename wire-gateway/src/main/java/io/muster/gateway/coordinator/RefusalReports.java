@@ -1,6 +1,6 @@
 package io.muster.gateway.coordinator;
 
-import io.muster.core.Copies;
+import io.muster.core.collection.Copies;
 import io.muster.session.RefusalTable;
 import io.muster.session.RefusalTally;
 import java.util.HashMap;

@@ -1,6 +1,6 @@
 package io.muster.gateway.coordinator;
 
-import io.muster.core.GroupError;
+import io.muster.core.value.GroupError;
 import io.muster.session.ShardLeadership;
 import java.util.List;
 import java.util.SortedMap;

@@ -1,8 +1,8 @@
 package io.muster.gateway.coordinator;
 
-import io.muster.core.GroupError;
+import io.muster.cluster.ShardRouter;
+import io.muster.core.value.GroupError;
 import io.muster.gateway.coordinator.PendingRequest.Question;
-import io.muster.runtime.ShardRouter;
 import io.muster.session.CoordinatorAnswer;
 import io.muster.session.ShardLeadership;
 import java.util.ArrayList;

@@ -1,6 +1,6 @@
 package io.muster.gateway.coordinator;
 
-import io.muster.runtime.TopicReport;
+import io.muster.runtime.port.TopicReport;
 import java.util.Set;
 import java.util.function.Consumer;
 

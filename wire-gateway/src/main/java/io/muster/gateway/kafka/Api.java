@@ -1,5 +1,7 @@
 package io.muster.gateway.kafka;
 
+import io.muster.gateway.kafka.message.KafkaRequest;
+import io.muster.gateway.kafka.message.MalformedRequestException;
 import io.muster.gateway.kafka.order.Concern;
 import java.util.Optional;
 import org.apache.kafka.common.protocol.ApiKeys;

@@ -1,8 +1,9 @@
 package io.muster.gateway.kafka;
 
-import io.muster.core.ClientInfo;
-import io.muster.core.Command;
-import io.muster.core.Response;
+import io.muster.core.message.Command;
+import io.muster.core.message.Response;
+import io.muster.core.value.ClientInfo;
+import io.muster.gateway.kafka.message.KafkaRequest;
 import io.muster.gateway.kafka.offsets.ClientUpstream;
 import io.muster.gateway.kafka.offsets.OffsetRequests;
 import io.muster.gateway.kafka.order.ConnectionThread;

@@ -1,5 +1,6 @@
 package io.muster.gateway.kafka;
 
+import io.muster.gateway.kafka.message.PinnedVersions;
 import java.util.Map;
 import java.util.Optional;
 import java.util.concurrent.ConcurrentHashMap;

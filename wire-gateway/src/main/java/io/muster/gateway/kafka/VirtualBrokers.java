@@ -1,6 +1,6 @@
 package io.muster.gateway.kafka;
 
-import io.muster.core.Copies;
+import io.muster.core.collection.Copies;
 import io.muster.session.AddressScheme;
 import java.util.Collections;
 import java.util.Comparator;

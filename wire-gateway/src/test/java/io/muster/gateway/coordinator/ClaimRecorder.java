@@ -1,7 +1,7 @@
 package io.muster.gateway.coordinator;
 
-import io.muster.core.ClaimIdentity;
-import io.muster.core.ClaimOutcome;
+import io.muster.core.message.ClaimOutcome;
+import io.muster.core.value.ClaimIdentity;
 import java.util.List;
 import java.util.concurrent.CopyOnWriteArrayList;
 import java.util.function.BooleanSupplier;

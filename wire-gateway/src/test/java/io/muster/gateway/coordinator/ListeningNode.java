@@ -1,7 +1,7 @@
 package io.muster.gateway.coordinator;
 
-import io.muster.core.ClaimOutcome;
-import io.muster.runtime.TopicReport;
+import io.muster.core.message.ClaimOutcome;
+import io.muster.runtime.port.TopicReport;
 import io.muster.session.GatewayPresence;
 import io.muster.session.RefusalTally;
 import java.util.ArrayList;

@@ -2,11 +2,11 @@ package io.muster.gateway.coordinator;
 
 import static org.assertj.core.api.Assertions.assertThat;
 
-import io.muster.core.ClassicProfile;
-import io.muster.core.ClassicSubscription;
-import io.muster.core.ObservedGroup;
-import io.muster.core.ObservedGroup.Member;
-import io.muster.core.Partitions;
+import io.muster.core.collection.Partitions;
+import io.muster.core.message.ObservedGroup;
+import io.muster.core.message.ObservedGroup.Member;
+import io.muster.core.value.ClassicProfile;
+import io.muster.core.value.ClassicSubscription;
 import java.time.Duration;
 import java.util.List;
 import java.util.Map;

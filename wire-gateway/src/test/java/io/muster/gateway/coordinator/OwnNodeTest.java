@@ -3,11 +3,11 @@ package io.muster.gateway.coordinator;
 import static org.assertj.core.api.Assertions.assertThat;
 import static org.awaitility.Awaitility.await;
 
-import io.muster.core.ClientInfo;
-import io.muster.core.ConsumerHeartbeat;
-import io.muster.core.GroupCommand;
-import io.muster.core.MemberHeartbeat.Sender;
-import io.muster.core.Response;
+import io.muster.core.message.ConsumerHeartbeat;
+import io.muster.core.message.GroupCommand;
+import io.muster.core.message.MemberHeartbeat.Sender;
+import io.muster.core.message.Response;
+import io.muster.core.value.ClientInfo;
 import io.muster.session.CoordinatorSession;
 import io.muster.session.LocalCoordinator;
 import java.time.Duration;

@@ -3,12 +3,12 @@ package io.muster.gateway.coordinator;
 import static org.assertj.core.api.Assertions.assertThat;
 import static org.awaitility.Awaitility.await;
 
-import io.muster.core.ClaimOperation;
-import io.muster.core.Command;
-import io.muster.core.GroupCommand;
-import io.muster.core.GroupError;
-import io.muster.core.Limits;
-import io.muster.core.Response;
+import io.muster.core.limit.Limits;
+import io.muster.core.message.ClaimOperation;
+import io.muster.core.message.Command;
+import io.muster.core.message.GroupCommand;
+import io.muster.core.message.Response;
+import io.muster.core.value.GroupError;
 import io.muster.session.LocalCoordinator;
 import java.util.List;
 import java.util.Optional;

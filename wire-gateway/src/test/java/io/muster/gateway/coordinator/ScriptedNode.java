@@ -1,15 +1,15 @@
 package io.muster.gateway.coordinator;
 
-import io.muster.core.ClaimMarks;
-import io.muster.core.Command;
-import io.muster.core.GroupState;
-import io.muster.core.GroupType;
-import io.muster.core.Response;
+import io.muster.cluster.ClusterIdentity;
+import io.muster.core.message.Command;
+import io.muster.core.message.Response;
+import io.muster.core.value.ClaimMarks;
+import io.muster.core.value.GroupState;
+import io.muster.core.value.GroupType;
 import io.muster.rpc.CoordinatorService;
 import io.muster.rpc.RpcServer;
-import io.muster.runtime.ClusterIdentity;
-import io.muster.runtime.GroupSummary;
-import io.muster.runtime.TopicReport;
+import io.muster.runtime.port.TopicReport;
+import io.muster.runtime.query.GroupSummary;
 import io.muster.session.ConnectedGateways;
 import io.muster.session.LocalShards;
 import io.muster.session.NodeIdentity;

@@ -2,12 +2,12 @@ package io.muster.gateway.coordinator;
 
 import static org.assertj.core.api.Assertions.assertThat;
 
-import io.muster.core.ClaimOutcome;
-import io.muster.core.GroupCommand;
-import io.muster.core.GroupError;
-import io.muster.core.Response;
+import io.muster.core.message.ClaimOutcome;
+import io.muster.core.message.GroupCommand;
+import io.muster.core.message.Response;
+import io.muster.core.value.GroupError;
 import io.muster.gateway.coordinator.PendingRequest.Question;
-import io.muster.runtime.TopicReport;
+import io.muster.runtime.port.TopicReport;
 import io.muster.session.CoordinatorAnswer;
 import io.muster.session.GatewayPresence;
 import io.muster.session.RefusalTally;

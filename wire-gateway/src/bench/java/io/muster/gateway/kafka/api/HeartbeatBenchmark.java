@@ -1,18 +1,18 @@
 package io.muster.gateway.kafka.api;
 
-import io.muster.core.Command;
-import io.muster.core.ConsumerHeartbeat;
-import io.muster.core.CoordinatorConfig;
-import io.muster.core.Partitions;
-import io.muster.core.Response;
+import io.muster.core.collection.Partitions;
+import io.muster.core.message.Command;
+import io.muster.core.message.ConsumerHeartbeat;
+import io.muster.core.message.Response;
+import io.muster.core.value.CoordinatorConfig;
 import io.muster.gateway.coordinator.Coordinator;
 import io.muster.gateway.kafka.ApiDispatcher;
-import io.muster.gateway.kafka.KafkaFrames;
-import io.muster.gateway.kafka.KafkaRequest;
-import io.muster.gateway.kafka.MalformedRequestException;
 import io.muster.gateway.kafka.Route;
 import io.muster.gateway.kafka.UpstreamVersions;
 import io.muster.gateway.kafka.VirtualBrokers;
+import io.muster.gateway.kafka.message.KafkaFrames;
+import io.muster.gateway.kafka.message.KafkaRequest;
+import io.muster.gateway.kafka.message.MalformedRequestException;
 import io.muster.gateway.kafka.order.Concern;
 import io.muster.gateway.kafka.order.ConnectionThread;
 import io.muster.gateway.kafka.order.RequestOrder;

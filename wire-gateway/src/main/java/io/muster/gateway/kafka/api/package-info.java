@@ -1,7 +1,6 @@
 /**
- * One class per Kafka API that Muster answers, or checks before it goes upstream.
- *
- * <p>May depend on {@code io.muster.core}, the other packages of {@code io.muster.gateway.kafka} and Kafka's message classes.
+ * The registry of all Kafka APIs that Muster answers or rewrites. Each package below has one class per API, and lists
+ * its own.
  */
 @NullMarked
 package io.muster.gateway.kafka.api;

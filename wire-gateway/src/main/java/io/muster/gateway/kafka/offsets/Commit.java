@@ -1,9 +1,9 @@
 package io.muster.gateway.kafka.offsets;
 
-import io.muster.core.ClaimIdentity;
-import io.muster.core.CommitCommand;
-import io.muster.core.CommitCommand.TopicPartition;
-import io.muster.core.MemberRequest;
+import io.muster.core.message.CommitCommand;
+import io.muster.core.message.CommitCommand.TopicPartition;
+import io.muster.core.message.MemberRequest;
+import io.muster.core.value.ClaimIdentity;
 import java.util.ArrayList;
 import java.util.Collection;
 import java.util.LinkedHashMap;

@@ -1,7 +1,7 @@
 package io.muster.gateway.kafka.offsets;
 
-import io.muster.core.ClaimIdentity;
-import io.muster.core.CommitCommand;
+import io.muster.core.message.CommitCommand;
+import io.muster.core.value.ClaimIdentity;
 import java.util.Optional;
 
 /**

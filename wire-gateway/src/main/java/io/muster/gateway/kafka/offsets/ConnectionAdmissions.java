@@ -1,7 +1,7 @@
 package io.muster.gateway.kafka.offsets;
 
-import io.muster.core.MemberRequest;
-import io.muster.core.Response;
+import io.muster.core.message.MemberRequest;
+import io.muster.core.message.Response;
 import io.muster.gateway.kafka.order.ConnectionThread;
 import java.time.Duration;
 import java.util.HashMap;

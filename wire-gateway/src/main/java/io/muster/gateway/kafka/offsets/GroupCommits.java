@@ -1,8 +1,8 @@
 package io.muster.gateway.kafka.offsets;
 
-import io.muster.core.ClaimIdentity;
-import io.muster.core.GroupError;
-import io.muster.core.Response;
+import io.muster.core.message.Response;
+import io.muster.core.value.ClaimIdentity;
+import io.muster.core.value.GroupError;
 import java.util.ArrayList;
 import java.util.EnumSet;
 import java.util.List;

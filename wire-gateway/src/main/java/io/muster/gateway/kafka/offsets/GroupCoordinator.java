@@ -1,8 +1,8 @@
 package io.muster.gateway.kafka.offsets;
 
-import io.muster.core.Command;
-import io.muster.core.Response;
-import io.muster.core.ShardTime;
+import io.muster.core.message.Command;
+import io.muster.core.message.Response;
+import io.muster.core.value.ShardTime;
 import java.util.List;
 import java.util.concurrent.CompletableFuture;
 

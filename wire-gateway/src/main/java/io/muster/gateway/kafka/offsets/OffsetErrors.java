@@ -1,6 +1,6 @@
 package io.muster.gateway.kafka.offsets;
 
-import io.muster.core.GroupError;
+import io.muster.core.value.GroupError;
 import org.apache.kafka.common.protocol.Errors;
 
 /** The Kafka error of each refusal; the domain's errors carry Kafka's names. */

@@ -1,9 +1,9 @@
 package io.muster.gateway.kafka.offsets;
 
-import io.muster.core.Command;
-import io.muster.core.CommitCommand;
-import io.muster.core.GroupError;
-import io.muster.core.Response;
+import io.muster.core.message.Command;
+import io.muster.core.message.CommitCommand;
+import io.muster.core.message.Response;
+import io.muster.core.value.GroupError;
 import io.muster.gateway.kafka.order.ConnectionThread;
 import java.time.Duration;
 import java.util.EnumSet;

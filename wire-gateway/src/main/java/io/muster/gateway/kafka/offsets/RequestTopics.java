@@ -1,7 +1,7 @@
 package io.muster.gateway.kafka.offsets;
 
-import io.muster.core.CommitCommand.TopicPartition;
-import io.muster.core.Copies;
+import io.muster.core.collection.Copies;
+import io.muster.core.message.CommitCommand.TopicPartition;
 import java.util.HashMap;
 import java.util.HashSet;
 import java.util.Map;

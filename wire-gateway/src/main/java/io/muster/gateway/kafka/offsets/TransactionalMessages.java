@@ -1,6 +1,6 @@
 package io.muster.gateway.kafka.offsets;
 
-import io.muster.core.CommitCommand;
+import io.muster.core.message.CommitCommand;
 import org.apache.kafka.common.message.OffsetCommitRequestData;
 import org.apache.kafka.common.message.OffsetCommitRequestData.OffsetCommitRequestPartition;
 import org.apache.kafka.common.message.OffsetCommitRequestData.OffsetCommitRequestTopic;

@@ -1,6 +1,6 @@
 package io.muster.gateway.kafka.order;
 
-import io.muster.core.Copies;
+import io.muster.core.collection.Copies;
 import java.util.Collection;
 import java.util.Collections;
 import java.util.HashSet;

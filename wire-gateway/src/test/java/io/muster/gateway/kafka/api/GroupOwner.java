@@ -6,7 +6,7 @@ import java.util.Set;
 import java.util.concurrent.CompletableFuture;
 
 /** A coordinator that owns the group {@code g} only. */
-abstract class GroupOwner implements Coordinator {
+public abstract class GroupOwner implements Coordinator {
     @Override
     public boolean owns(String groupId) {
         return groupId.equals("g");

@@ -1,7 +1,7 @@
 package io.muster.gateway.kafka.api;
 
-import io.muster.core.Command;
-import io.muster.core.Response;
+import io.muster.core.message.Command;
+import io.muster.core.message.Response;
 import java.util.ArrayDeque;
 import java.util.ArrayList;
 import java.util.Deque;
@@ -9,16 +9,16 @@ import java.util.List;
 import java.util.concurrent.CompletableFuture;
 
 /** The owner of the group {@code g}, which gives its answers one after the other. */
-final class OneAfterAnother extends GroupOwner {
+public final class OneAfterAnother extends GroupOwner {
     private final Deque<Response> left = new ArrayDeque<>();
     private final List<Command> asked = new ArrayList<>();
 
-    void give(Response... responses) {
+    public void give(Response... responses) {
         left.addAll(List.of(responses));
     }
 
     /** Every command so far. */
-    List<Command> asked() {
+    public List<Command> asked() {
         return asked;
     }
 

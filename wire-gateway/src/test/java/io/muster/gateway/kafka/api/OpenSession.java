@@ -1,13 +1,13 @@
 package io.muster.gateway.kafka.api;
 
-import io.muster.core.ClientInfo;
+import io.muster.core.value.ClientInfo;
 import io.muster.gateway.coordinator.Coordinator;
 import io.muster.gateway.kafka.CachedCoordinators;
 import io.muster.gateway.kafka.ClientSession;
-import io.muster.gateway.kafka.KafkaFrames;
-import io.muster.gateway.kafka.KafkaRequest;
-import io.muster.gateway.kafka.MalformedRequestException;
 import io.muster.gateway.kafka.VirtualBrokers;
+import io.muster.gateway.kafka.message.KafkaFrames;
+import io.muster.gateway.kafka.message.KafkaRequest;
+import io.muster.gateway.kafka.message.MalformedRequestException;
 import io.muster.gateway.kafka.offsets.ClientUpstream;
 import io.muster.gateway.kafka.offsets.OffsetRequests;
 import io.muster.gateway.kafka.offsets.TopicNames;
@@ -24,7 +24,7 @@ import org.apache.kafka.common.protocol.ApiMessage;
 
 /** A client's connection, and the broker behind it, which knows all versions. */
 public abstract class OpenSession implements ClientSession, ClientUpstream {
-    protected final VirtualThread thread = new VirtualThread();
+    public final VirtualThread thread = new VirtualThread();
     private final OffsetRequests offsets;
     private final CachedCoordinators cachedCoordinators = new CachedCoordinators(System.nanoTime());
     private final Permissions permissions =
@@ -35,13 +35,13 @@ public abstract class OpenSession implements ClientSession, ClientUpstream {
     }
 
     /** A request as it arrives. */
-    static KafkaRequest request(ApiKeys api, int version, ApiMessage body) throws MalformedRequestException {
+    public static KafkaRequest request(ApiKeys api, int version, ApiMessage body) throws MalformedRequestException {
         ByteBuffer frame = KafkaFrames.request(api, (short) version, "client", 1, body);
         return KafkaRequest.parse(frame.position(frame.position() + KafkaFrames.LENGTH_BYTES));
     }
 
     /** Brokers with ids from 0, shown from {@code gateway:9000} on. */
-    static VirtualBrokers brokers(int count) {
+    public static VirtualBrokers brokers(int count) {
         VirtualBrokers brokers =
                 new VirtualBrokers("gateway", 9000, id -> CompletableFuture.completedFuture(null), troubles -> {});
         for (int id = 0; id < count; id++) {

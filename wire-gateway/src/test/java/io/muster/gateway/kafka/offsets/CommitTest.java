@@ -3,9 +3,9 @@ package io.muster.gateway.kafka.offsets;
 import static org.assertj.core.api.Assertions.assertThat;
 import static org.assertj.core.api.Assertions.tuple;
 
-import io.muster.core.ClaimIdentity;
-import io.muster.core.CommitCommand.TopicPartition;
-import io.muster.core.MemberRequest;
+import io.muster.core.message.CommitCommand.TopicPartition;
+import io.muster.core.message.MemberRequest;
+import io.muster.core.value.ClaimIdentity;
 import java.util.List;
 import java.util.Map;
 import java.util.concurrent.CompletableFuture;

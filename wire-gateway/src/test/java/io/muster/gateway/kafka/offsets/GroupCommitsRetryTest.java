@@ -2,8 +2,8 @@ package io.muster.gateway.kafka.offsets;
 
 import static org.assertj.core.api.Assertions.assertThat;
 
-import io.muster.core.CommitCommand;
-import io.muster.core.GroupError;
+import io.muster.core.message.CommitCommand;
+import io.muster.core.value.GroupError;
 import java.time.Duration;
 import java.util.concurrent.CompletableFuture;
 import org.apache.kafka.common.message.OffsetCommitResponseData;

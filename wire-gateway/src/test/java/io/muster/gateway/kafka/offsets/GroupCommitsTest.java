@@ -3,8 +3,8 @@ package io.muster.gateway.kafka.offsets;
 import static org.assertj.core.api.Assertions.assertThat;
 import static org.assertj.core.api.Assertions.tuple;
 
-import io.muster.core.CommitCommand;
-import io.muster.core.GroupError;
+import io.muster.core.message.CommitCommand;
+import io.muster.core.value.GroupError;
 import java.util.List;
 import java.util.Map;
 import java.util.concurrent.CompletableFuture;

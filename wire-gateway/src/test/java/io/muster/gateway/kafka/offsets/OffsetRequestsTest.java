@@ -2,10 +2,10 @@ package io.muster.gateway.kafka.offsets;
 
 import static org.assertj.core.api.Assertions.assertThat;
 
-import io.muster.core.ClaimIdentity;
-import io.muster.core.Command;
-import io.muster.core.CommitCommand;
-import io.muster.core.Response;
+import io.muster.core.message.Command;
+import io.muster.core.message.CommitCommand;
+import io.muster.core.message.Response;
+import io.muster.core.value.ClaimIdentity;
 import io.muster.gateway.kafka.order.VirtualThread;
 import java.time.Duration;
 import java.util.ArrayList;

@@ -1,10 +1,10 @@
 package io.muster.gateway.kafka.offsets;
 
-import io.muster.core.ClaimIdentity;
-import io.muster.core.Command;
-import io.muster.core.CommitCommand;
-import io.muster.core.GroupError;
-import io.muster.core.Response;
+import io.muster.core.message.Command;
+import io.muster.core.message.CommitCommand;
+import io.muster.core.message.Response;
+import io.muster.core.value.ClaimIdentity;
+import io.muster.core.value.GroupError;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.Set;

@@ -2,8 +2,8 @@ package io.muster.gateway.kafka.offsets;
 
 import static org.assertj.core.api.Assertions.assertThat;
 
-import io.muster.core.ClaimIdentity;
-import io.muster.core.CommitCommand.Settled;
+import io.muster.core.message.CommitCommand.Settled;
+import io.muster.core.value.ClaimIdentity;
 import io.muster.gateway.kafka.order.VirtualThread;
 import java.util.List;
 import java.util.Set;

@@ -1,0 +1,129 @@
+package io.muster.cli;
+
+import io.muster.certs.CertificateFiles;
+import io.muster.certs.CertificateHolder;
+import io.muster.security.ClusterRole;
+import io.muster.server.config.yaml.ConfigException;
+import java.io.IOException;
+import java.io.PrintWriter;
+import java.nio.file.Path;
+import java.security.GeneralSecurityException;
+import java.time.Duration;
+import java.time.Instant;
+import java.time.temporal.ChronoUnit;
+import java.util.ArrayList;
+import java.util.List;
+import java.util.concurrent.Callable;
+import org.jspecify.annotations.Nullable;
+import picocli.CommandLine.Command;
+import picocli.CommandLine.Model.CommandSpec;
+import picocli.CommandLine.Option;
+import picocli.CommandLine.ParameterException;
+import picocli.CommandLine.Spec;
+
+/** {@code muster certs}. */
+@Command(
+        name = "certs",
+        sortOptions = false,
+        description = "Makes a private CA and certificates for nodes, gateways and operators. Never overwrites.",
+        footer = {
+            "%nExample:",
+            "  muster certs --out certs --operator alice --node node1=muster1 \\",
+            "      --node node2=muster2 --node node3=muster3"
+        })
+@SuppressWarnings("NullAway.Init") // picocli sets the fields
+public final class CertsCommand implements Callable<Integer> {
+    private static final int MAX_DAYS = 3650;
+
+    @Spec
+    private CommandSpec spec;
+
+    @Option(names = "--out", required = true, paramLabel = "DIRECTORY", description = "Gets one directory per name.")
+    private Path directory;
+
+    @Option(
+            names = "--node",
+            paramLabel = "NAME=HOST[,HOST]",
+            description = "A node, with all names and addresses by which nodes, operators and clients reach it.")
+    private List<String> nodes = new ArrayList<>();
+
+    @Option(names = "--gateway", paramLabel = "NAME=HOST[,HOST]", description = "A gateway without a coordinator.")
+    private List<String> gateways = new ArrayList<>();
+
+    @Option(names = "--operator", paramLabel = "NAME", description = "Somebody who may use all admin commands.")
+    private List<String> operators = new ArrayList<>();
+
+    @Option(names = "--reader", paramLabel = "NAME", description = "Somebody who may use those that change nothing.")
+    private List<String> readers = new ArrayList<>();
+
+    @Option(names = "--ca", paramLabel = "DIRECTORY", description = "The CA of an earlier run. Default: a new one.")
+    private @Nullable Path authority;
+
+    @Option(
+            names = "--days",
+            defaultValue = "730",
+            paramLabel = "DAYS",
+            description = "How long the certificates are valid. 1 to 3650, default 730.")
+    private int days;
+
+    @Override
+    public Integer call() {
+        CertificateFiles files = new CertificateFiles(directory, holders(), expiry());
+        try {
+            if (authority == null) {
+                files.writeWithNewAuthority();
+            } else {
+                files.writeWithAuthority(authority);
+            }
+        } catch (ConfigException e) {
+            return fail(e.getMessage());
+        } catch (IOException | GeneralSecurityException e) {
+            return fail("the certificates cannot be written: " + e);
+        }
+        print(files, spec.commandLine().getOut());
+        return 0;
+    }
+
+    private List<CertificateHolder> holders() {
+        List<CertificateHolder> holders = new ArrayList<>();
+        try {
+            nodes.forEach(text -> holders.add(CertificateHolder.parse(text, ClusterRole.NODE)));
+            gateways.forEach(text -> holders.add(CertificateHolder.parse(text, ClusterRole.GATEWAY)));
+            operators.forEach(text -> holders.add(CertificateHolder.parse(text, ClusterRole.OPERATE)));
+            readers.forEach(text -> holders.add(CertificateHolder.parse(text, ClusterRole.READ)));
+        } catch (IllegalArgumentException e) {
+            throw new ParameterException(spec.commandLine(), e.getMessage(), e);
+        }
+        if (holders.isEmpty()) {
+            throw new ParameterException(spec.commandLine(), "name a --node, --gateway, --operator or --reader");
+        }
+        return holders;
+    }
+
+    private Instant expiry() {
+        if (days < 1 || days > MAX_DAYS) {
+            throw new ParameterException(
+                    spec.commandLine(), "--days must be between 1 and " + MAX_DAYS + ", but is " + days);
+        }
+        return Instant.now().truncatedTo(ChronoUnit.SECONDS).plus(Duration.ofDays(days));
+    }
+
+    private int fail(@Nullable String complaint) {
+        spec.commandLine().getErr().println("muster: " + complaint);
+        return 1;
+    }
+
+    private void print(CertificateFiles files, PrintWriter out) {
+        if (authority == null) {
+            out.println(directory.resolve(CertificateFiles.AUTHORITY_DIRECTORY)
+                    + ": the CA. Keep it safe and off the nodes; it issues further certificates (--ca).");
+        }
+        for (CertificateHolder holder : files.holders()) {
+            String use = holder.hosts().isEmpty()
+                    ? "Name it in --tls-directory or MUSTER_TLS_DIRECTORY."
+                    : "Copy it to " + holder.hosts().get(0) + " and name it in cluster.tlsDirectory.";
+            out.println(directory.resolve(holder.name()) + ": role " + holder.role() + ". " + use);
+        }
+        out.println("The certificates expire at " + files.expiry() + ".");
+    }
+}

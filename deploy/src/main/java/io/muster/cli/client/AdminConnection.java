@@ -1,0 +1,144 @@
+package io.muster.cli.client;
+
+import io.grpc.CallOptions;
+import io.grpc.Channel;
+import io.grpc.ClientCall;
+import io.grpc.ClientInterceptor;
+import io.grpc.ClientInterceptors;
+import io.grpc.Grpc;
+import io.grpc.ManagedChannel;
+import io.grpc.MethodDescriptor;
+import io.grpc.Status;
+import io.grpc.StatusRuntimeException;
+import io.muster.core.limit.Limits;
+import io.muster.rpc.client.SecretProved;
+import io.muster.rpc.proto.AdminServiceGrpc;
+import io.muster.rpc.proto.AdminServiceGrpc.AdminServiceBlockingStub;
+import io.muster.rpc.transport.ErrorDetails;
+import io.muster.rpc.transport.RpcCredentials;
+import io.muster.security.ClusterCredentials;
+import io.muster.security.ClusterTls;
+import io.muster.server.config.MusterConfig.Address;
+import java.io.IOException;
+import java.net.InetAddress;
+import java.net.InetSocketAddress;
+import java.net.Socket;
+import java.net.SocketTimeoutException;
+import java.net.UnknownHostException;
+import java.time.Duration;
+import java.util.List;
+import java.util.Optional;
+import java.util.Set;
+import java.util.concurrent.atomic.AtomicInteger;
+import org.jspecify.annotations.Nullable;
+
+/** One attempt of a command at one node. Knows whether a change may have been made, and puts failures into words. */
+final class AdminConnection implements ClientInterceptor, AutoCloseable {
+    private static final Set<String> NOTHING_DONE = Set.of(ErrorDetails.NO_LEADER, ErrorDetails.NODE_STARTING);
+
+    private final HandshakeWatch handshake = new HandshakeWatch();
+    private final AtomicInteger changesSent = new AtomicInteger();
+    private final Address address;
+    private final Settings settings;
+    private final ManagedChannel channel;
+
+    /** What the command line says about all connections. */
+    record Settings(@Nullable ClusterCredentials credentials, Duration connectTimeout, Duration timeout) {}
+
+    AdminConnection(Address address, Settings settings) {
+        this.address = address;
+        this.settings = settings;
+        this.channel = Grpc.newChannelBuilderForAddress(
+                        address.host(), address.port(), RpcCredentials.ofClient(settings.credentials()))
+                .intercept(new SecretProved(settings.credentials()))
+                .addTransportFilter(handshake)
+                .maxInboundMessageSize(Limits.DEFAULT.answerBytes())
+                .build();
+    }
+
+    /**
+     * Why the node cannot be asked; empty if it lives. The kernel accepts connections even for a stopped process, but only a live one reacts when
+     * they close. Unlike a timed handshake, this does not count the start of our own JVM against the node.
+     */
+    static Optional<String> probe(Address address, Duration timeout) {
+        String complaint = address + " cannot be reached";
+        int millis = (int) Math.min(timeout.toMillis(), Integer.MAX_VALUE);
+        for (InetAddress host : resolve(address)) {
+            Socket socket = new Socket();
+            try (socket) {
+                socket.connect(new InetSocketAddress(host, address.port()), millis);
+                socket.setSoTimeout(millis);
+                socket.shutdownOutput();
+                var unused = socket.getInputStream().read();
+                return Optional.empty();
+            } catch (SocketTimeoutException e) {
+                complaint = address + " did not answer within " + timeout.toSeconds() + " s (--connect-timeout)";
+            } catch (IOException e) {
+                if (socket.isConnected()) {
+                    return Optional.empty();
+                }
+            }
+        }
+        return Optional.of(complaint);
+    }
+
+    private static List<InetAddress> resolve(Address address) {
+        try {
+            return List.of(InetAddress.getAllByName(address.host()));
+        } catch (UnknownHostException e) {
+            return List.of();
+        }
+    }
+
+    AdminServiceBlockingStub stub() {
+        return AdminServiceGrpc.newBlockingStub(ClientInterceptors.intercept(channel, this));
+    }
+
+    @Override
+    public <Q, A> ClientCall<Q, A> interceptCall(MethodDescriptor<Q, A> method, CallOptions options, Channel next) {
+        if (!method.isSafe()) {
+            changesSent.incrementAndGet();
+        }
+        return next.newCall(method, options);
+    }
+
+    /** Whether it is certain that the attempt changed nothing. */
+    boolean changedNothing(StatusRuntimeException failure) {
+        return changesSent.get() == 0
+                || (changesSent.get() == 1 && NOTHING_DONE.contains(ErrorDetails.reasonOf(failure)));
+    }
+
+    /** Whether the node never completed a handshake, so that asking it again is pointless. */
+    boolean isUnusable() {
+        return !handshake.isCompleted();
+    }
+
+    String complaint(Status status) {
+        if (handshake.hasFailed(status)) {
+            return settings.credentials() instanceof ClusterTls
+                    ? "no TLS connection to " + address + ": " + HandshakeWatch.tlsReason(status)
+                    : address + " closed the connection; if it uses TLS, give --tls-directory or MUSTER_TLS_DIRECTORY";
+        }
+        String detail = status.getDescription() == null
+                ? status.getCode().name()
+                : status.getDescription().lines().findFirst().orElse("");
+        return switch (status.getCode()) {
+            case DEADLINE_EXCEEDED ->
+                address + " did not answer within " + settings.timeout().toSeconds() + " s";
+            case UNAUTHENTICATED ->
+                address + " wants the cluster's secret: --secret-file FILE or MUSTER_SECRET_FILE"
+                        + (status.getDescription() == null ? "" : " (" + detail + ")");
+            case UNAVAILABLE -> detail.startsWith("io exception") ? address + " cannot be reached" : detail;
+            case UNIMPLEMENTED ->
+                detail.startsWith("Method not found")
+                        ? address + " runs a version without this call; finish the upgrade"
+                        : detail;
+            default -> detail;
+        };
+    }
+
+    @Override
+    public void close() {
+        channel.shutdownNow();
+    }
+}

@@ -1,0 +1,201 @@
+package io.muster.cli.client;
+
+import io.muster.rpc.proto.AdminServiceGrpc.AdminServiceBlockingStub;
+import io.muster.security.ClusterCredentials;
+import io.muster.server.config.MusterConfig.Address;
+import io.muster.server.config.SecretFile;
+import io.muster.server.config.TlsDirectory;
+import io.muster.server.config.yaml.ConfigDurations;
+import io.muster.server.config.yaml.ConfigException;
+import io.muster.support.Printable;
+import java.net.URI;
+import java.net.URISyntaxException;
+import java.nio.file.Path;
+import java.time.Duration;
+import java.util.Iterator;
+import java.util.List;
+import java.util.function.BiFunction;
+import java.util.function.Function;
+import java.util.function.ToIntFunction;
+import java.util.logging.Level;
+import java.util.logging.Logger;
+import java.util.stream.Stream;
+import org.jspecify.annotations.Nullable;
+import picocli.CommandLine.Mixin;
+import picocli.CommandLine.Model.CommandSpec;
+import picocli.CommandLine.Option;
+import picocli.CommandLine.ParameterException;
+import picocli.CommandLine.ParseResult;
+import picocli.CommandLine.Spec;
+
+/** Options common to all admin commands: the node to ask and the output format. */
+@SuppressWarnings("NullAway.Init")
+public // picocli sets the fields
+final class AdminOptions {
+    /**
+     * Would log a stack trace for errors that the command prints in one line. Held here because java.util.logging drops unreferenced
+     * loggers.
+     */
+    private static final Logger GRPC_LOG = Logger.getLogger("io.grpc");
+
+    @Spec(Spec.Target.MIXEE)
+    private CommandSpec spec;
+
+    @Option(
+            names = "--admin",
+            split = ",",
+            defaultValue = "${env:MUSTER_ADMIN}",
+            paramLabel = "HOST:PORT",
+            description = "The rpc addresses of any nodes; the first that answers is used. Default: MUSTER_ADMIN.")
+    private @Nullable List<String> admin;
+
+    @Option(
+            names = "--secret-file",
+            paramLabel = "FILE",
+            defaultValue = "${env:MUSTER_SECRET_FILE}",
+            description = "The cluster's secret, if it has one. Default: the file that MUSTER_SECRET_FILE names.")
+    private @Nullable Path secretFile;
+
+    @Option(
+            names = "--tls-directory",
+            paramLabel = "DIRECTORY",
+            defaultValue = "${env:MUSTER_TLS_DIRECTORY}",
+            description = "Your directory from muster certs, if the cluster uses TLS. Default: MUSTER_TLS_DIRECTORY.")
+    private @Nullable Path tlsDirectory;
+
+    @Mixin
+    private OutputOptions output;
+
+    @Option(
+            names = "--timeout",
+            defaultValue = "20",
+            paramLabel = "SECONDS",
+            description = "How long to wait for the answer; also as 90s or 5m. Default 20.")
+    private String timeout;
+
+    @Option(
+            names = "--connect-timeout",
+            defaultValue = "${env:MUSTER_CONNECT_TIMEOUT:-1}",
+            paramLabel = "SECONDS",
+            description = "How long to wait for a node's first sign of life. Default: MUSTER_CONNECT_TIMEOUT, or 1.")
+    private String connectTimeout;
+
+    /** Sends a change request once and prints the answer with {@code show}; returns the exit code. */
+    public int ask(Function<AdminServiceBlockingStub, Shown> show) {
+        return run(nodes -> output.print(nodes.change(show)));
+    }
+
+    /** Sends a read-only request, retrying while there is no leader; returns the exit code. */
+    public int look(Function<AdminServiceBlockingStub, Shown> show) {
+        return run(nodes -> output.print(nodes.read(show)));
+    }
+
+    /**
+     * Repeats a change request that may safely be repeated until a leader takes it, and then {@code outcome} until it no longer fails with UNAVAILABLE; returns the exit code.
+     *
+     * @param change returns further addresses to ask, for a change that ends the node that was asked
+     */
+    public int askAndAwait(
+            Function<AdminServiceBlockingStub, List<String>> change,
+            Function<AdminServiceBlockingStub, Shown> outcome) {
+        return run(nodes -> {
+            List<String> further = nodes.read(change);
+            admin = Stream.concat(addresses().stream().map(Address::toString), further.stream())
+                    .toList();
+            return look(outcome);
+        });
+    }
+
+    /** Runs a command that makes its own calls, and prints its answer; returns the exit code. */
+    public int with(Function<AdminNodes, Shown> command) {
+        return run(nodes -> output.print(command.apply(nodes)));
+    }
+
+    /** Prints the updates of a stream until the process is stopped, the output is closed, or no node answers; returns the exit code. */
+    public <T> int watch(
+            Function<AdminServiceBlockingStub, Iterator<T>> open, BiFunction<AdminServiceBlockingStub, T, Shown> show) {
+        WatchOutput updates = output.watch();
+        return run(nodes -> {
+            nodes.follow(open, (stub, update) -> updates.print(show.apply(stub, update)));
+            return 0;
+        });
+    }
+
+    /** Prints a line to standard error, where it does not disturb JSON. */
+    public void progress(String line) {
+        output.progress(line);
+    }
+
+    /** The exception for wrong usage: its message is printed before the usage, and the exit code is 2. */
+    public ParameterException wrongUsage(String complaint) {
+        return new ParameterException(spec.commandLine(), complaint);
+    }
+
+    private int run(ToIntFunction<AdminNodes> command) {
+        GRPC_LOG.setLevel(Level.OFF);
+        AdminConnection.Settings settings = new AdminConnection.Settings(
+                credentials(), seconds("--connect-timeout", connectTimeout), seconds("--timeout", timeout));
+        try {
+            return command.applyAsInt(new AdminNodes(addresses(), settings));
+        } catch (AdminFailure e) {
+            return output.fail(e.getMessage());
+        }
+    }
+
+    /** A number without a unit counts as seconds. */
+    private Duration seconds(String option, String text) {
+        Duration time = ConfigDurations.parse(text)
+                .or(() -> ConfigDurations.parse(text + "s"))
+                .filter(given -> given.toMillisPart() == 0)
+                .orElseThrow(() ->
+                        wrongUsage(option + " must be whole seconds, such as 20, 90s or 5m, but is '" + text + "'"));
+        if (time.isZero()) {
+            throw wrongUsage(option + " must be 1 or more, but is " + text);
+        }
+        return time;
+    }
+
+    private List<Address> addresses() {
+        if (admin == null || admin.isEmpty()) {
+            throw wrongUsage("say which node to ask: --admin HOST:PORT or MUSTER_ADMIN");
+        }
+        return admin.stream().map(this::address).distinct().toList();
+    }
+
+    private Address address(String text) {
+        try {
+            Address address = Address.parse("--admin", text.strip());
+            var unused = new URI(null, null, address.host(), address.port(), null, null, null);
+            return address;
+        } catch (ConfigException | URISyntaxException e) {
+            throw wrongUsage("--admin must be HOST:PORT of a node's rpc address, but is '" + text + "'");
+        }
+    }
+
+    /** An option wins over the environment. Between equals, TLS wins. */
+    private @Nullable ClusterCredentials credentials() {
+        ParseResult given = spec.commandLine().getParseResult();
+        if (given.hasMatchedOption("--secret-file") && !given.hasMatchedOption("--tls-directory")) {
+            tlsDirectory = null;
+        }
+        try {
+            if (tlsDirectory != null) {
+                return TlsDirectory.read("--tls-directory", tlsDirectory);
+            }
+            return secretFile == null ? null : SecretFile.read("--secret-file", secretFile);
+        } catch (ConfigException e) {
+            throw wrongUsage(String.valueOf(e.getMessage()));
+        }
+    }
+
+    /** An answer in human-readable and machine-readable form. */
+    public record Shown(String text, String json, int exitCode) {
+        public Shown {
+            text = Printable.lines(text);
+        }
+
+        public Shown(String text, String json) {
+            this(text, json, 0);
+        }
+    }
+}

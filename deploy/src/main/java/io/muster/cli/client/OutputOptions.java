@@ -1,0 +1,58 @@
+package io.muster.cli.client;
+
+import io.muster.cli.client.AdminOptions.Shown;
+import io.muster.support.Printable;
+import java.io.PrintWriter;
+import org.jspecify.annotations.Nullable;
+import picocli.CommandLine.Model.CommandSpec;
+import picocli.CommandLine.Option;
+import picocli.CommandLine.Spec;
+
+/** The option {@code -o}, and the printing of answers and failures that goes with it. */
+@SuppressWarnings("NullAway.Init")
+public // picocli sets the fields
+final class OutputOptions {
+    private static final int FAILED = 1;
+
+    @Spec
+    private CommandSpec spec;
+
+    @Option(
+            names = {"-o", "--output"},
+            defaultValue = "table",
+            paramLabel = "FORMAT",
+            description = "table (default) or json.")
+    private Format format;
+
+    /** How an answer is shown. */
+    enum Format {
+        table,
+        json
+    }
+
+    /** Prints an answer in the chosen format; returns its exit code. */
+    public int print(Shown shown) {
+        PrintWriter out = spec.commandLine().getOut();
+        out.println(format == Format.json ? shown.json() : shown.text());
+        out.flush();
+        return shown.exitCode();
+    }
+
+    /** Prints why the command failed; returns the exit code. */
+    public int fail(@Nullable String reason) {
+        progress("muster: " + reason);
+        return FAILED;
+    }
+
+    /** Prints a line to standard error, where it does not disturb JSON. */
+    public void progress(String line) {
+        PrintWriter err = spec.commandLine().getErr();
+        err.println(Printable.lines(line));
+        err.flush();
+    }
+
+    /** A printer for the updates of one {@code --watch}. */
+    WatchOutput watch() {
+        return new WatchOutput(spec.commandLine().getOut(), format);
+    }
+}

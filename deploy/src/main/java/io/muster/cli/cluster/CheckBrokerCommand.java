@@ -1,0 +1,160 @@
+package io.muster.cli.cluster;
+
+import io.muster.cli.client.AdminOptions.Shown;
+import io.muster.cli.client.Json;
+import io.muster.cli.client.OutputOptions;
+import io.muster.cli.client.Table;
+import io.muster.gateway.check.BrokerCheck;
+import io.muster.gateway.check.BrokerReport;
+import io.muster.gateway.check.BrokerReport.Finding;
+import io.muster.gateway.check.BrokerReport.Verdict;
+import io.muster.gateway.check.CannotCheckException;
+import io.muster.gateway.config.UpstreamConfig;
+import io.muster.server.config.MusterConfig.Upstream;
+import io.muster.server.config.UpstreamSettings;
+import io.muster.server.config.yaml.ConfigException;
+import io.muster.support.Printable;
+import java.nio.file.Path;
+import java.util.List;
+import java.util.Locale;
+import java.util.concurrent.Callable;
+import java.util.concurrent.CompletableFuture;
+import java.util.concurrent.atomic.AtomicBoolean;
+import org.jspecify.annotations.Nullable;
+import picocli.CommandLine.Command;
+import picocli.CommandLine.Mixin;
+import picocli.CommandLine.Model.CommandSpec;
+import picocli.CommandLine.Option;
+import picocli.CommandLine.ParameterException;
+import picocli.CommandLine.Parameters;
+import picocli.CommandLine.Spec;
+
+/** {@code muster check-broker}. */
+@Command(
+        name = "check-broker",
+        description =
+                "Tries on a Kafka cluster what Muster's claim relies on, and says what holds. Creates one topic and"
+                        + " one group with a random name, deletes them again, and touches nothing else. Needs no running node.",
+        footer = {
+            "%nExamples:",
+            "  muster check-broker /etc/muster/muster.yaml",
+            "  muster check-broker --bootstrap-server kafka1:9092 \\",
+            "      --command-config client.properties"
+        },
+        exitCodeList = {
+            "0:Everything holds.",
+            "1:The checks could not run, for example for lack of a right.",
+            "2:Wrong usage.",
+            "3:A problem: do not use Muster with these brokers.",
+            "4:Warnings or skipped checks, and no problem."
+        })
+@SuppressWarnings("NullAway.Init") // picocli sets the fields
+public final class CheckBrokerCommand implements Callable<Integer> {
+    private static final int WARNINGS_EXIT = 4;
+    private static final String CLUSTER_NAME = "check";
+
+    @Spec
+    private CommandSpec spec;
+
+    @Parameters(
+            paramLabel = "FILE",
+            arity = "0..1",
+            description = "A node's configuration (YAML). Only its section upstream is read.")
+    private @Nullable Path file;
+
+    @Option(
+            names = "--bootstrap-server",
+            split = ",",
+            paramLabel = "HOST:PORT",
+            description = "The brokers, not Muster's gateways. Replaces upstream.bootstrapServers.")
+    private List<String> bootstrapServers = List.of();
+
+    @Option(
+            names = "--command-config",
+            paramLabel = "PROPERTIES",
+            description = "A file of Kafka client properties. Replaces upstream.properties.")
+    private @Nullable Path properties;
+
+    @Option(
+            names = "--prefix",
+            defaultValue = BrokerCheck.DEFAULT_PREFIX,
+            paramLabel = "TEXT",
+            description =
+                    "How the name of the scratch topic, group and transactional id begins. Default: ${DEFAULT-VALUE}")
+    private String prefix;
+
+    @Mixin
+    private OutputOptions output;
+
+    private record FindingJson(String check, String severity, String summary, String advice) {}
+
+    private record ReportJson(
+            String clusterId,
+            String scratchName,
+            long problems,
+            long warnings,
+            long skipped,
+            List<FindingJson> results) {}
+
+    @Override
+    public Integer call() {
+        if (file == null && bootstrapServers.isEmpty() && properties == null) {
+            throw new ParameterException(
+                    spec.commandLine(), "Give a node's configuration file, or --bootstrap-server.");
+        }
+        if (!prefix.matches("[A-Za-z0-9._-]{0,200}")) {
+            throw new ParameterException(
+                    spec.commandLine(),
+                    "--prefix may hold letters, digits, '.', '_' and '-' only, at most 200 of them.");
+        }
+        try {
+            Upstream upstream = UpstreamSettings.read(file, bootstrapServers, properties);
+            return run(new BrokerCheck(
+                    new UpstreamConfig(upstream.bootstrapServers(), CLUSTER_NAME, upstream.properties()), prefix));
+        } catch (ConfigException | CannotCheckException e) {
+            return output.fail(e.getMessage());
+        }
+    }
+
+    /** After Ctrl-C the process lives until the scratch topic and group are deleted. */
+    private int run(BrokerCheck check) throws CannotCheckException {
+        AtomicBoolean cancelled = new AtomicBoolean();
+        CompletableFuture<Boolean> ended = new CompletableFuture<>();
+        Runtime.getRuntime().addShutdownHook(new Thread(() -> {
+            cancelled.set(true);
+            ended.join();
+        }));
+        try {
+            output.progress("Checking with the scratch name " + check.scratchName());
+            return output.print(show(check.run(cancelled::get)));
+        } finally {
+            ended.complete(true);
+        }
+    }
+
+    private static Shown show(BrokerReport report) {
+        Table table = new Table("CHECK", "RESULT", "FINDING");
+        for (Finding finding : report.findings()) {
+            table.row(finding.check(), wordOf(finding), finding.summary());
+            if (!finding.advice().isEmpty()) {
+                table.row("", "", "-> " + finding.advice());
+            }
+        }
+        long problems = report.count(Verdict.PROBLEM);
+        long warnings = report.count(Verdict.WARNING);
+        long skipped = report.count(Verdict.SKIPPED);
+        List<FindingJson> results = report.findings().stream()
+                .map(each -> new FindingJson(each.check(), wordOf(each), each.summary(), each.advice()))
+                .toList();
+        return new Shown(
+                "%s%nKafka cluster %s: %s problem(s), %s warning(s), %s skipped"
+                        .formatted(table, Printable.line(report.clusterId()), problems, warnings, skipped),
+                Json.write(
+                        new ReportJson(report.clusterId(), report.scratchName(), problems, warnings, skipped, results)),
+                problems > 0 ? ClusterHealth.UNHEALTHY_EXIT : warnings + skipped > 0 ? WARNINGS_EXIT : 0);
+    }
+
+    private static String wordOf(Finding finding) {
+        return finding.verdict().name().toLowerCase(Locale.ROOT);
+    }
+}

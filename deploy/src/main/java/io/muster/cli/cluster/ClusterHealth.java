@@ -1,0 +1,99 @@
+package io.muster.cli.cluster;
+
+import io.muster.rpc.proto.AdminWire;
+import io.muster.session.ConnectedGateways;
+import java.util.ArrayList;
+import java.util.LinkedHashMap;
+import java.util.List;
+import java.util.Map;
+import java.util.Set;
+import java.util.stream.Collectors;
+import java.util.stream.IntStream;
+
+/**
+ * The verdict of {@code cluster status}.
+ *
+ * @param gateways the most gateways that any node is connected to
+ * @param gatewaysWithoutUpstream how many gateways say that no broker answers them
+ */
+record ClusterHealth(
+        List<String> nodesDown,
+        List<Integer> shardsWithoutLeader,
+        int gateways,
+        int gatewaysWithoutUpstream,
+        List<String> diskProblems,
+        List<String> stuckShards) {
+    /** 1 means that the node could not be asked, and 2 is wrong usage. */
+    static final int UNHEALTHY_EXIT = 3;
+
+    static ClusterHealth of(AdminWire.ClusterStatusResponse status) {
+        List<AdminWire.NodeState> nodes = status.getNodesList();
+        Set<Integer> led = nodes.stream()
+                .flatMap(node -> node.getShardsList().stream())
+                .filter(shard -> shard.getRole().equals("LEADER"))
+                .map(AdminWire.ShardState::getShard)
+                .collect(Collectors.toSet());
+        int away = (int) nodes.stream()
+                .flatMap(node -> node.getGatewayTroublesList().stream())
+                .filter(trouble -> trouble.endsWith(ConnectedGateways.UPSTREAM_AWAY))
+                .distinct()
+                .count();
+        return new ClusterHealth(
+                nodes.stream()
+                        .filter(node -> !node.getReachable()
+                                && node.getDisk().getState() != AdminWire.DiskStatus.State.STATE_STOPPING)
+                        .map(AdminWire.NodeState::getNodeId)
+                        .toList(),
+                IntStream.range(0, status.getShards())
+                        .filter(shard -> !led.contains(shard))
+                        .boxed()
+                        .toList(),
+                nodes.stream().mapToInt(AdminWire.NodeState::getGateways).reduce(away, Math::max),
+                away,
+                DiskText.problems(nodes),
+                nodes.stream()
+                        .flatMap(node -> node.getShardsList().stream()
+                                .filter(AdminWire.ShardState::hasStuckThread)
+                                .map(shard -> "shard " + shard.getShard() + " is stuck on node " + node.getNodeId()))
+                        .toList());
+    }
+
+    int exitCode() {
+        return problems().isEmpty() ? 0 : UNHEALTHY_EXIT;
+    }
+
+    /** The upstream line and the summary, each after a line break. */
+    String text() {
+        String upstream = gateways == 0
+                ? "unknown"
+                : "reached by " + (gateways - gatewaysWithoutUpstream) + " of " + gateways + " gateway(s)";
+        String summary = problems().isEmpty()
+                ? "Healthy: all nodes are up, every shard has a leader, upstream answers"
+                : "UNHEALTHY: " + String.join("; ", problems());
+        return "%nUpstream: %s%n%s".formatted(upstream, summary);
+    }
+
+    Map<String, Object> json() {
+        Map<String, Object> json = new LinkedHashMap<>();
+        json.put("gateways", gateways);
+        json.put("gatewaysWithoutUpstream", gatewaysWithoutUpstream);
+        json.put("healthy", problems().isEmpty());
+        json.put("problems", problems());
+        return json;
+    }
+
+    private List<String> problems() {
+        List<String> problems = new ArrayList<>();
+        nodesDown.forEach(node -> problems.add("node " + node + " is down"));
+        shardsWithoutLeader.forEach(shard -> problems.add("shard " + shard + " has no leader"));
+        problems.addAll(stuckShards);
+        problems.addAll(diskProblems);
+        if (gateways == 0 && diskProblems.isEmpty()) { // a stopped coordinator does not report its gateways
+            problems.add("no gateway is connected");
+        }
+        if (gatewaysWithoutUpstream > 0) {
+            problems.add(gatewaysWithoutUpstream + " gateway(s) cannot reach upstream");
+        }
+        return problems;
+    }
+}

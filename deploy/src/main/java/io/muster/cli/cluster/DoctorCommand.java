@@ -1,0 +1,101 @@
+package io.muster.cli.cluster;
+
+import io.grpc.Status;
+import io.grpc.StatusRuntimeException;
+import io.muster.admin.doctor.Diagnosis;
+import io.muster.admin.doctor.Examination;
+import io.muster.cli.client.AdminOptions;
+import io.muster.cli.client.AdminOptions.Shown;
+import io.muster.cli.client.Json;
+import io.muster.cli.client.Table;
+import io.muster.rpc.proto.AdminServiceGrpc.AdminServiceBlockingStub;
+import io.muster.rpc.proto.AdminWire.CheckResult;
+import io.muster.rpc.proto.AdminWire.CheckResult.Severity;
+import io.muster.rpc.proto.AdminWire.ClusterStatusRequest;
+import io.muster.rpc.proto.AdminWire.DiagnoseRequest;
+import io.muster.rpc.proto.AdminWire.DiagnoseResponse;
+import io.muster.support.Printable;
+import java.util.List;
+import java.util.Locale;
+import java.util.Map;
+import java.util.concurrent.Callable;
+import picocli.CommandLine.Command;
+import picocli.CommandLine.Mixin;
+
+/** {@code muster doctor}. */
+@Command(
+        name = "doctor",
+        description = "Checks versions, feature levels, quorum, lag, the shards' work, claims, upstream, disks,"
+                + " certificates, clocks and configuration, and says what to do. Changes nothing. Run it before, during"
+                + " and after an upgrade.",
+        footer = {
+            "%nExamples:",
+            "  muster doctor --admin muster1:7070,muster2:7070",
+            "  until muster doctor; do sleep 2; done"
+        },
+        exitCodeList = {
+            "0:Nothing but notes.",
+            "1:No node could be asked.",
+            "2:Wrong usage.",
+            "3:A problem.",
+            "4:Warnings, and no problem."
+        })
+@SuppressWarnings("NullAway.Init") // picocli sets the fields
+public final class DoctorCommand implements Callable<Integer> {
+    private static final int WARNINGS_EXIT = 4;
+
+    @Mixin
+    private AdminOptions options;
+
+    private record ResultJson(String check, String severity, String summary, String advice) {}
+
+    private record DiagnosisJson(String clusterName, long problems, long warnings, List<ResultJson> results) {}
+
+    @Override
+    public Integer call() {
+        return options.look(stub -> show(diagnose(stub)));
+    }
+
+    /** Before an upgrade, the nodes may be older than this call. Their status serves most checks. */
+    private static DiagnoseResponse diagnose(AdminServiceBlockingStub stub) {
+        try {
+            return stub.diagnose(DiagnoseRequest.getDefaultInstance());
+        } catch (StatusRuntimeException e) {
+            if (e.getStatus().getCode() != Status.Code.UNIMPLEMENTED) {
+                throw e;
+            }
+            return Diagnosis.of(
+                    new Examination(stub.clusterStatus(ClusterStatusRequest.getDefaultInstance()), Map.of()));
+        }
+    }
+
+    public static Shown show(DiagnoseResponse diagnosis) {
+        Table table = new Table("CHECK", "RESULT", "FINDING");
+        for (CheckResult result : diagnosis.getResultsList()) {
+            table.row(result.getCheck(), wordOf(result), result.getSummary());
+            if (!result.getAdvice().isEmpty()) {
+                table.row("", "", "-> " + result.getAdvice());
+            }
+        }
+        long problems = count(diagnosis, Severity.SEVERITY_PROBLEM);
+        long warnings = count(diagnosis, Severity.SEVERITY_WARNING);
+        List<ResultJson> results = diagnosis.getResultsList().stream()
+                .map(each -> new ResultJson(each.getCheck(), wordOf(each), each.getSummary(), each.getAdvice()))
+                .toList();
+        return new Shown(
+                "%s%nCluster %s: %s problem(s), %s warning(s)"
+                        .formatted(table, Printable.line(diagnosis.getClusterName()), problems, warnings),
+                Json.write(new DiagnosisJson(diagnosis.getClusterName(), problems, warnings, results)),
+                problems > 0 ? ClusterHealth.UNHEALTHY_EXIT : warnings > 0 ? WARNINGS_EXIT : 0);
+    }
+
+    private static long count(DiagnoseResponse diagnosis, Severity severity) {
+        return diagnosis.getResultsList().stream()
+                .filter(result -> result.getSeverity() == severity)
+                .count();
+    }
+
+    private static String wordOf(CheckResult result) {
+        return result.getSeverity().name().replace("SEVERITY_", "").toLowerCase(Locale.ROOT);
+    }
+}

@@ -1,0 +1,91 @@
+package io.muster.cli.cluster;
+
+import io.muster.backup.BackupException;
+import io.muster.backup.BackupReader;
+import io.muster.backup.BackupSummary;
+import io.muster.cli.client.AdminOptions.Shown;
+import io.muster.cli.client.Json;
+import io.muster.cli.client.OutputOptions;
+import io.muster.node.data.Restore;
+import io.muster.node.data.StartException;
+import io.muster.server.NodeRestore;
+import io.muster.server.config.ConfigFile;
+import io.muster.server.config.MusterConfig;
+import io.muster.server.config.yaml.ConfigException;
+import java.io.IOException;
+import java.nio.file.Path;
+import java.util.Map;
+import java.util.concurrent.Callable;
+import org.jspecify.annotations.Nullable;
+import picocli.CommandLine.Command;
+import picocli.CommandLine.Mixin;
+import picocli.CommandLine.Model.CommandSpec;
+import picocli.CommandLine.Option;
+import picocli.CommandLine.ParameterException;
+import picocli.CommandLine.Parameters;
+import picocli.CommandLine.Spec;
+
+/** {@code muster restore}. */
+@Command(
+        name = "restore",
+        description =
+                "Restores a backup into the empty data directory of one stopped node. The other nodes start with empty directories"
+                        + " and copy from it. The restored cluster takes all groups away from the old one.",
+        footer = {
+            "%nExamples:",
+            "  muster restore muster.backup --check",
+            "  muster restore muster.backup --config /etc/muster/muster.yaml"
+        })
+@SuppressWarnings("NullAway.Init") // picocli sets the fields
+public final class RestoreCommand implements Callable<Integer> {
+    @Spec
+    private CommandSpec spec;
+
+    @Parameters(paramLabel = "FILE", description = "A file from muster backup.")
+    private Path file;
+
+    @Option(names = "--config", paramLabel = "FILE", description = "The configuration of the node to restore into.")
+    private @Nullable Path configFile;
+
+    @Option(names = "--check", description = "Instead of --config: only checks the file and shows what it holds.")
+    private boolean check;
+
+    @Mixin
+    private OutputOptions output;
+
+    @Override
+    public Integer call() {
+        if (check == (configFile != null)) {
+            throw new ParameterException(spec.commandLine(), "give either --config FILE or --check");
+        }
+        try {
+            return output.print(configFile == null ? checked() : restored(ConfigFile.read(configFile)));
+        } catch (BackupException | ConfigException | StartException e) {
+            return output.fail(e.getMessage());
+        } catch (IOException e) {
+            return output.fail(file + " was not restored: " + BackupText.reason(e));
+        }
+    }
+
+    private Shown checked() throws IOException {
+        BackupSummary backup = BackupReader.check(file);
+        return new Shown(
+                file + " is complete, and this version can restore it." + System.lineSeparator()
+                        + BackupText.text(backup),
+                Json.write(BackupText.json(file, backup)));
+    }
+
+    private Shown restored(MusterConfig config) throws IOException, StartException {
+        Restore.Outcome outcome = NodeRestore.run(file, config);
+        Map<String, Object> json = BackupText.json(file, outcome.backup());
+        json.put("dataDirectory", config.node().dataDirectory().toString());
+        json.put("newIncarnation", outcome.incarnation());
+        String text =
+                "%s%nRestored into %s as incarnation %s.%nNow start this node, and all other nodes with empty data directories."
+                        .formatted(
+                                BackupText.text(outcome.backup()),
+                                config.node().dataDirectory(),
+                                outcome.incarnation());
+        return new Shown(text, Json.write(json));
+    }
+}

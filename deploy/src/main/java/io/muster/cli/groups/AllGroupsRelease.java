@@ -1,0 +1,158 @@
+package io.muster.cli.groups;
+
+import io.grpc.Status;
+import io.grpc.StatusRuntimeException;
+import io.muster.cli.client.AdminFailure;
+import io.muster.cli.client.AdminNodes;
+import io.muster.cli.client.AdminOptions.Shown;
+import io.muster.cli.client.Json;
+import io.muster.cli.client.Table;
+import io.muster.rpc.proto.AdminServiceGrpc.AdminServiceBlockingStub;
+import io.muster.rpc.transport.ErrorDetails;
+import java.util.ArrayList;
+import java.util.LinkedHashMap;
+import java.util.List;
+import java.util.Map;
+import java.util.Objects;
+import java.util.Set;
+import java.util.concurrent.CompletableFuture;
+import java.util.concurrent.CompletionException;
+import java.util.concurrent.ConcurrentSkipListMap;
+import java.util.concurrent.ConcurrentSkipListSet;
+import java.util.concurrent.ExecutorService;
+import java.util.concurrent.Executors;
+import java.util.function.Consumer;
+
+/**
+ * {@code groups release --all}. Each round takes one step of every unfinished release, so a group that must wait holds up no other. Every
+ * group is meant to go, so a step whose outcome is unknown is repeated.
+ */
+final class AllGroupsRelease {
+    private static final int CONCURRENT_CALLS = 16;
+    private static final int INCOMPLETE_EXIT = 3;
+
+    private final Map<String, GroupRelease> unfinished = new ConcurrentSkipListMap<>();
+    private final Set<String> released = new ConcurrentSkipListSet<>();
+
+    /** Why each of the groups that were tried is still Muster's. */
+    private final Map<String, String> reasons = new ConcurrentSkipListMap<>();
+
+    private final boolean awaitsMembers;
+    private final Consumer<String> progress;
+
+    private record KeptJson(String groupId, String reason) {}
+
+    AllGroupsRelease(boolean awaitsMembers, Consumer<String> progress) {
+        this.awaitsMembers = awaitsMembers;
+        this.progress = progress;
+    }
+
+    /** Throws {@link AdminFailure} only if the groups cannot be listed. */
+    Shown run(AdminNodes nodes) {
+        GroupList.Listing listing = nodes.read(GroupList::all);
+        listing.groups()
+                .forEach(group ->
+                        unfinished.put(group.getGroupId(), new GroupRelease(group.getGroupId(), awaitsMembers)));
+        progress.accept("Releasing " + unfinished.size() + " group(s).");
+        ExecutorService callers = Executors.newFixedThreadPool(CONCURRENT_CALLS);
+        try {
+            if (!nodes.read(stub -> repeatRounds(stub, callers))) {
+                progress.accept("Stopped waiting: --timeout is over.");
+            }
+        } catch (AdminFailure e) {
+            progress.accept("Stopped: " + e.getMessage());
+            unfinished.keySet().forEach(groupId -> reasons.putIfAbsent(groupId, "Not confirmed: " + e.getMessage()));
+        } finally {
+            callers.shutdownNow();
+        }
+        return show(listing.missingShards());
+    }
+
+    /** Returns whether all releases ended in time. */
+    private boolean repeatRounds(AdminServiceBlockingStub stub, ExecutorService callers) {
+        int reported = 0;
+        do {
+            round(stub, callers);
+            if (unfinished.isEmpty()) {
+                return true;
+            }
+            if (unfinished.size() != reported) {
+                reported = unfinished.size();
+                progress.accept("Waiting for " + reported + " group(s).");
+            }
+        } while (GroupRelease.pause(stub));
+        return false;
+    }
+
+    private void round(AdminServiceBlockingStub stub, ExecutorService callers) {
+        CompletableFuture<?>[] steps = unfinished.entrySet().stream()
+                .map(group -> CompletableFuture.runAsync(() -> step(stub, group.getKey(), group.getValue()), callers))
+                .toArray(CompletableFuture<?>[]::new);
+        try {
+            CompletableFuture.allOf(steps).join();
+        } catch (CompletionException e) {
+            throw e.getCause() instanceof StatusRuntimeException failure ? failure : e;
+        }
+    }
+
+    private void step(AdminServiceBlockingStub stub, String groupId, GroupRelease release) {
+        try {
+            release.step(stub).ifPresentOrElse(awaited -> reasons.put(groupId, awaited), () -> onReleased(groupId));
+        } catch (AdminFailure e) {
+            onRefused(groupId, String.valueOf(e.getMessage()));
+        } catch (StatusRuntimeException e) {
+            onError(groupId, e);
+        }
+    }
+
+    /** An error without a reason is about the node or the caller, not the group. {@link AdminNodes} decides whether to ask another node. */
+    private void onError(String groupId, StatusRuntimeException error) {
+        String reason = ErrorDetails.reasonOf(error);
+        if (reason.isEmpty() || reason.equals(ErrorDetails.NODE_STARTING)) {
+            throw error;
+        }
+        Status status = error.getStatus();
+        String message = Objects.requireNonNullElse(status.getDescription(), reason);
+        switch (status.getCode()) {
+            case NOT_FOUND -> onReleased(groupId);
+            case UNAVAILABLE, DEADLINE_EXCEEDED -> reasons.put(groupId, message);
+            default -> onRefused(groupId, message);
+        }
+    }
+
+    private void onReleased(String groupId) {
+        unfinished.remove(groupId);
+        reasons.remove(groupId);
+        released.add(groupId);
+    }
+
+    private void onRefused(String groupId, String reason) {
+        unfinished.remove(groupId);
+        reasons.put(groupId, reason);
+    }
+
+    private Shown show(Set<Integer> missingShards) {
+        List<String> lines = new ArrayList<>();
+        lines.add("Released " + released.size() + " of " + (released.size() + reasons.size()) + " group(s).");
+        if (!reasons.isEmpty()) {
+            Table table = new Table("NOT RELEASED", "REASON");
+            reasons.forEach(table::row);
+            lines.add(table.toString());
+        }
+        if (!missingShards.isEmpty()) {
+            lines.add("Not tried: the groups of shard(s) " + missingShards + ", whose leaders could not be asked.");
+        }
+        Map<String, Object> json = new LinkedHashMap<>();
+        json.put("released", released);
+        json.put(
+                "notReleased",
+                reasons.entrySet().stream()
+                        .map(kept -> new KeptJson(kept.getKey(), kept.getValue()))
+                        .toList());
+        json.put("missingShards", missingShards);
+        return new Shown(
+                String.join(System.lineSeparator(), lines),
+                Json.write(json),
+                reasons.isEmpty() && missingShards.isEmpty() ? 0 : INCOMPLETE_EXIT);
+    }
+}

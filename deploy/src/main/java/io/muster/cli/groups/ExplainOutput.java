@@ -1,0 +1,185 @@
+package io.muster.cli.groups;
+
+import io.muster.cli.client.AdminOptions.Shown;
+import io.muster.cli.client.Json;
+import io.muster.cli.client.Table;
+import io.muster.core.value.Durations;
+import io.muster.rpc.proto.AdminWire;
+import io.muster.rpc.proto.AdminWire.Finding;
+import io.muster.rpc.proto.AdminWire.GroupExplanation;
+import io.muster.rpc.proto.AdminWire.Rebalance;
+import io.muster.support.Printable;
+import java.time.Instant;
+import java.util.ArrayList;
+import java.util.LinkedHashMap;
+import java.util.List;
+import java.util.Locale;
+import java.util.Map;
+import java.util.TreeMap;
+import java.util.stream.Collectors;
+import java.util.stream.Stream;
+
+/** What {@code muster groups explain} prints. */
+final class ExplainOutput {
+    private static final int PROBLEM_FOUND = 3;
+    private static final int WIDTH = 100;
+    private static final int MOST_REBALANCES = 5;
+    private static final String NL = System.lineSeparator();
+
+    private ExplainOutput() {}
+
+    static Shown of(GroupExplanation explanation) {
+        boolean problem = Stream.concat(explanation.getWaitsList().stream(), explanation.getFindingsList().stream())
+                .anyMatch(finding -> finding.getSeverity() == Finding.Severity.SEVERITY_PROBLEM);
+        return new Shown(text(explanation), Json.write(json(explanation)), problem ? PROBLEM_FOUND : 0);
+    }
+
+    private static String text(GroupExplanation explanation) {
+        List<String> parts = new ArrayList<>();
+        String kind = exists(explanation)
+                ? " (" + GroupText.type(explanation.getType()) + ", "
+                        + Printable.line(GroupText.state(explanation.getState())) + ")"
+                : "";
+        parts.add("Group " + Printable.line(explanation.getGroupId()) + kind + NL + wrap("", explanation.getSummary()));
+        addSection(parts, "Waiting for", explanation.getWaitsList().stream().map(ExplainOutput::text));
+        addSection(parts, "Findings", explanation.getFindingsList().stream().map(ExplainOutput::text));
+        if (explanation.getWaitsCount() + explanation.getFindingsCount() == 0 && exists(explanation)) {
+            parts.add("Nothing needs attention.");
+        }
+        addSection(parts, "Not known", explanation.getGapsList().stream().map(gap -> wrap("  ", gap)));
+        if (explanation.getRebalancesCount() > 0) {
+            parts.add("Last rebalances" + NL + indent(rebalances(explanation.getRebalancesList())));
+        }
+        if (explanation.getRefusalsCount() > 0) {
+            parts.add("Refusals of the last day" + NL + indent(RefusalOutput.table(explanation.getRefusalsList())));
+        }
+        return String.join(NL + NL, parts);
+    }
+
+    private static boolean exists(GroupExplanation explanation) {
+        return explanation.getType() != AdminWire.GroupType.GROUP_TYPE_UNSPECIFIED;
+    }
+
+    private static void addSection(List<String> parts, String title, Stream<String> items) {
+        String body = items.collect(Collectors.joining(NL));
+        if (!body.isEmpty()) {
+            parts.add(title + NL + body);
+        }
+    }
+
+    /** A command in the advice gets a line of its own, so that it can be copied. */
+    private static String text(Finding finding) {
+        String text = wrap("  %-9s".formatted(severity(finding)), finding.getText());
+        if (finding.getAdvice().isEmpty()) {
+            return text;
+        }
+        String[] adviceAndCommand = Printable.line(finding.getAdvice()).split("(?<=:) (?=muster )", 2);
+        String label = " ".repeat(11) + "Try: ";
+        return text
+                + NL
+                + wrap(label, adviceAndCommand[0])
+                + (adviceAndCommand.length == 1 ? "" : NL + " ".repeat(label.length() + 2) + adviceAndCommand[1]);
+    }
+
+    private static String rebalances(List<Rebalance> oldestFirst) {
+        Table table = new Table("BEGAN", "EPOCH", "STABLE AFTER", "CAUSE");
+        for (int at = oldestFirst.size() - 1; at >= Math.max(0, oldestFirst.size() - MOST_REBALANCES); at--) {
+            Rebalance each = oldestFirst.get(at);
+            String took = switch (each.getOutcome()) {
+                case OUTCOME_STABLE -> Durations.text(each.getDurationMillis());
+                case OUTCOME_UNDER_WAY -> "not yet";
+                case OUTCOME_EMPTY -> "(empty)";
+                case OUTCOME_NOT_RECORDED, OUTCOME_UNSPECIFIED, UNRECOGNIZED -> "-";
+            };
+            table.row(RefusalOutput.toSeconds(each.getStartedAtMillis()), each.getGroupEpoch(), took, each.getCause());
+        }
+        return table.toString();
+    }
+
+    /** Breaks text at spaces, and indents the later lines as far as the label is long. */
+    static String wrap(String label, String text) {
+        List<String> lines = new ArrayList<>();
+        StringBuilder line = new StringBuilder();
+        for (String word : Printable.line(text).split(" ", -1)) {
+            if (!line.isEmpty() && label.length() + line.length() + 1 + word.length() > WIDTH) {
+                lines.add(line.toString());
+                line.setLength(0);
+            }
+            line.append(line.isEmpty() ? "" : " ").append(word);
+        }
+        lines.add(line.toString());
+        return label + String.join(NL + " ".repeat(label.length()), lines);
+    }
+
+    private static String indent(String text) {
+        return text.lines().map(line -> "  " + line).collect(Collectors.joining(NL));
+    }
+
+    private static String severity(Finding finding) {
+        return finding.getSeverity().name().replace("SEVERITY_", "").toLowerCase(Locale.ROOT);
+    }
+
+    private static Map<String, Object> json(GroupExplanation explanation) {
+        Map<String, Object> json = new LinkedHashMap<>();
+        json.put("groupId", explanation.getGroupId());
+        json.put("type", exists(explanation) ? GroupText.type(explanation.getType()) : null);
+        json.put("state", GroupText.state(explanation.getState()));
+        json.put("observedAt", time(explanation.getObservedAtMillis()));
+        json.put("summary", explanation.getSummary());
+        json.put(
+                "waits",
+                explanation.getWaitsList().stream().map(ExplainOutput::json).toList());
+        json.put(
+                "findings",
+                explanation.getFindingsList().stream().map(ExplainOutput::json).toList());
+        json.put(
+                "rebalances",
+                explanation.getRebalancesList().stream()
+                        .map(ExplainOutput::json)
+                        .toList());
+        json.put("refusals", RefusalOutput.json(explanation.getRefusalsList()));
+        AdminWire.GroupFreeze freeze = explanation.getFreeze();
+        json.put(
+                "freeze",
+                explanation.hasFreeze()
+                        ? new TreeMap<>(Map.of(
+                                "frozenAt",
+                                time(freeze.getFrozenAtMillis()),
+                                "until",
+                                time(freeze.getUntilMillis()),
+                                "keepLost",
+                                freeze.getKeepLost(),
+                                "note",
+                                freeze.getNote()))
+                        : null);
+        json.put("gaps", List.copyOf(explanation.getGapsList()));
+        return json;
+    }
+
+    private static Map<String, Object> json(Finding finding) {
+        Map<String, Object> json = new LinkedHashMap<>();
+        json.put("kind", finding.getKind());
+        json.put("severity", severity(finding));
+        json.put("text", finding.getText());
+        json.put("advice", finding.getAdvice());
+        json.put("memberIds", List.copyOf(finding.getMemberIdsList()));
+        json.put("since", finding.hasSinceMillis() ? time(finding.getSinceMillis()) : null);
+        return json;
+    }
+
+    private static Map<String, Object> json(Rebalance rebalance) {
+        Map<String, Object> json = new LinkedHashMap<>();
+        json.put("startedAt", time(rebalance.getStartedAtMillis()));
+        json.put("groupEpoch", rebalance.getGroupEpoch());
+        json.put("reason", rebalance.getReason());
+        json.put("memberId", rebalance.getMemberId());
+        json.put("cause", rebalance.getCause());
+        json.put("outcome", rebalance.getOutcome().name().replace("OUTCOME_", ""));
+        json.put("durationMillis", rebalance.hasDurationMillis() ? rebalance.getDurationMillis() : null);
+        return json;
+    }
+
+    static String time(long millis) {
+        return Instant.ofEpochMilli(millis).toString();
+    }
+}

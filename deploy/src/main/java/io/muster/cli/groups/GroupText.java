@@ -1,0 +1,148 @@
+package io.muster.cli.groups;
+
+import io.muster.cli.client.Table;
+import io.muster.core.value.GroupState;
+import io.muster.rpc.proto.AdminWire;
+import io.muster.rpc.proto.AdminWire.GroupDetails;
+import io.muster.rpc.proto.AdminWire.GroupHistoryEntry;
+import io.muster.support.Printable;
+import java.time.Instant;
+import java.util.ArrayList;
+import java.util.Collections;
+import java.util.List;
+import java.util.Locale;
+import java.util.stream.Collectors;
+import java.util.stream.Stream;
+
+/** Groups as text and tables. */
+final class GroupText {
+    private static final String NL = System.lineSeparator();
+
+    private GroupText() {}
+
+    static String describe(GroupDetails group) {
+        List<String> lines = new ArrayList<>();
+        lines.add("Group:            " + group.getGroupId() + " (" + type(group.getType()) + ")");
+        lines.add("State:            " + state(group.getState()));
+        lines.add("Group epoch:      " + group.getGroupEpoch());
+        lines.add("Assignment epoch: " + group.getAssignmentEpoch());
+        lines.add("Assignor:         " + group.getAssignor());
+        lines.add("Shard:            " + group.getShard() + ", led by " + group.getLeaderId());
+        lines.add("Claim:            " + group.getClaim().getSummary());
+        if (group.getClaim().getState() == GroupDetails.Claim.State.STATE_IN_TROUBLE) {
+            lines.add("                  " + group.getClaim().getDetail());
+        }
+        group.getWaitingList().forEach(each -> lines.add("Waits for:        " + each));
+        if (group.getHistoryCount() > 0) {
+            lines.add("Last rebalance:   " + sentence(lastCause(group.getHistoryList())));
+        }
+        return lines.stream().map(Printable::line).collect(Collectors.joining(NL)) + NL + NL + members(group);
+    }
+
+    /** @param entries oldest first */
+    static String history(String groupId, List<GroupHistoryEntry> entries) {
+        List<GroupHistoryEntry> newestFirst = new ArrayList<>(entries);
+        Collections.reverse(newestFirst);
+        Table table = new Table("TIME", "EPOCH", "REASON", "MEMBER", "DETAIL");
+        newestFirst.forEach(entry -> table.row(
+                Instant.ofEpochMilli(entry.getAtMillis()),
+                entry.getGroupEpoch(),
+                reason(entry),
+                orDash(entry.getMemberId()),
+                orDash(entry.getDetail())));
+        return Printable.line("Group " + groupId + " " + end(newestFirst)) + NL + NL + table;
+    }
+
+    private static String end(List<GroupHistoryEntry> newestFirst) {
+        if (newestFirst.isEmpty()) {
+            return "never rebalanced.";
+        }
+        GroupHistoryEntry last = newestFirst.get(0);
+        if (isDeletion(last)) {
+            String detail = last.getDetail().isEmpty() ? "" : ": " + last.getDetail();
+            return "was deleted at " + Instant.ofEpochMilli(last.getAtMillis()) + detail;
+        }
+        List<GroupHistoryEntry> oldestFirst = new ArrayList<>(newestFirst);
+        Collections.reverse(oldestFirst);
+        return "last rebalanced " + sentence(lastCause(oldestFirst));
+    }
+
+    /** The entry that raised the last epoch. Later entries of the same epoch did not raise it. */
+    private static GroupHistoryEntry lastCause(List<GroupHistoryEntry> oldestFirst) {
+        GroupHistoryEntry cause = oldestFirst.get(oldestFirst.size() - 1);
+        for (int at = oldestFirst.size() - 2; at >= 0; at--) {
+            GroupHistoryEntry earlier = oldestFirst.get(at);
+            boolean isSame = earlier.getGroupEpoch() == cause.getGroupEpoch() && !isDeletion(earlier);
+            if (!isSame) {
+                return cause;
+            }
+            cause = earlier;
+        }
+        return cause;
+    }
+
+    private static String sentence(GroupHistoryEntry entry) {
+        String member = entry.getMemberId().isEmpty() ? "" : " (member " + entry.getMemberId() + ")";
+        String detail = entry.getDetail().isEmpty() ? "" : ": " + entry.getDetail();
+        return "at " + Instant.ofEpochMilli(entry.getAtMillis()) + " to epoch " + entry.getGroupEpoch() + ", because: "
+                + reason(entry) + member + detail;
+    }
+
+    private static String reason(GroupHistoryEntry entry) {
+        return entry.getReason().toLowerCase(Locale.ROOT).replace('_', ' ');
+    }
+
+    private static boolean isDeletion(GroupHistoryEntry entry) {
+        return entry.getReason().equals("DELETED");
+    }
+
+    static String type(AdminWire.GroupType type) {
+        return type.name().replace("GROUP_TYPE_", "").toLowerCase(Locale.ROOT);
+    }
+
+    /** Kafka's spelling of a state that this version knows. */
+    static String state(String name) {
+        return Stream.of(GroupState.values())
+                .filter(state -> state.name().equals(name))
+                .map(GroupState::kafkaName)
+                .findAny()
+                .orElse(name);
+    }
+
+    private static String members(GroupDetails group) {
+        Table table = new Table("MEMBER", "INSTANCE", "CLIENT", "HOST", "EPOCH", "HEARTBEAT", "CURRENT", "TARGET");
+        for (GroupDetails.Member member : group.getMembersList()) {
+            long silentSeconds = (group.getObservedAtMillis() - member.getLastHeartbeatAtMillis()) / 1_000;
+            table.row(
+                    member.getMemberId() + (member.getClassic() ? " (classic)" : ""),
+                    orDash(member.getInstanceId()),
+                    orDash(member.getClientId()),
+                    member.getClientHost(),
+                    member.getMemberEpoch(),
+                    member.hasLastHeartbeatAtMillis() ? silentSeconds + " s ago" : "-",
+                    assignment(member.getCurrent()),
+                    assignment(member.getTarget()));
+        }
+        return table.toString();
+    }
+
+    static String assignment(GroupDetails.Assignment assignment) {
+        List<String> parts = new ArrayList<>();
+        assignment.getPartitionsList().forEach(topic -> parts.add(topic.getTopic() + topic.getPartitionsList()));
+        parts.addAll(tasks(assignment.getActiveList(), ""));
+        parts.addAll(tasks(assignment.getStandbyList(), "(standby)"));
+        parts.addAll(tasks(assignment.getWarmupList(), "(warmup)"));
+        return orDash(String.join(" ", parts));
+    }
+
+    private static List<String> tasks(List<GroupDetails.Tasks> tasks, String suffix) {
+        return tasks.stream()
+                .flatMap(some -> some.getPartitionsList().stream()
+                        .map(number -> some.getSubtopologyId() + "_" + number + suffix))
+                .toList();
+    }
+
+    private static String orDash(String text) {
+        return text.isEmpty() ? "-" : text;
+    }
+}

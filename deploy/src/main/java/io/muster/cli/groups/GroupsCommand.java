@@ -1,0 +1,202 @@
+package io.muster.cli.groups;
+
+import io.muster.cli.client.AdminOptions;
+import io.muster.cli.client.AdminOptions.Shown;
+import io.muster.cli.client.Json;
+import io.muster.cli.client.WatchOutput;
+import io.muster.cli.cluster.ClusterCommand;
+import io.muster.rpc.proto.AdminWire;
+import io.muster.rpc.proto.AdminWire.GroupDetails;
+import java.util.List;
+import java.util.Map;
+import java.util.function.Function;
+import org.jspecify.annotations.Nullable;
+import picocli.CommandLine.Command;
+import picocli.CommandLine.Mixin;
+import picocli.CommandLine.Option;
+import picocli.CommandLine.Parameters;
+
+/** {@code muster groups}. */
+@Command(
+        name = "groups",
+        description = "Shows, explains and steers groups.",
+        subcommands = {
+            ExplainCommands.ExplainCommand.class,
+            ExplainCommands.RefusalsCommand.class,
+            ExplainCommands.WhatIfCommand.class,
+            ExplainCommands.FreezeCommand.class,
+            ExplainCommands.ThawCommand.class
+        })
+public final class GroupsCommand {
+    @Command(
+            name = "list",
+            footer = {
+                "%nExamples:",
+                "  muster groups list --admin muster1:7070,muster2:7070",
+                "  muster groups list --prefix billing- --state Assigning,Reconciling --watch"
+            },
+            exitCodeList = {"0:Done.", "1:Refused or failed.", "2:Wrong usage.", "3:The groups of a shard are missing."
+            },
+            description = "All groups that Muster owns.")
+    int list(
+            @Mixin AdminOptions options,
+            @Mixin GroupList list,
+            @Option(
+                            names = {"-w", "--watch"},
+                            description = WatchOutput.HELP)
+                    boolean watch) {
+        AdminWire.ListGroupsRequest request = list.request(options);
+        // Every change of a group moves its shard's applied index.
+        return watch
+                ? options.watch(ClusterCommand::updates, (stub, update) -> list.fetch(stub, request))
+                : options.look(stub -> list.fetch(stub, request));
+    }
+
+    @Command(
+            name = "describe",
+            footer = {
+                "%nExamples:",
+                "  muster groups describe orders --admin muster1:7070",
+                "  muster groups describe orders --watch -o json"
+            },
+            description =
+                    "Members, epochs, current and target assignments side by side, the claim, what is waited for.")
+    int describe(
+            @Mixin AdminOptions options,
+            @Parameters(paramLabel = "GROUP") String groupId,
+            @Option(
+                            names = {"-w", "--watch"},
+                            description = WatchOutput.HELP)
+                    boolean watch) {
+        return watch
+                ? watch(options, groupId, GroupsCommand::show)
+                : options.look(stub -> show(stub.describeGroup(request(groupId))));
+    }
+
+    @Command(
+            name = "history",
+            footer = {"%nExample:", "  muster groups history orders --admin muster1:7070"},
+            description = "Why and when the group rebalanced, the newest first; also of a group that is gone.")
+    int history(
+            @Mixin AdminOptions options,
+            @Parameters(paramLabel = "GROUP") String groupId,
+            @Option(
+                            names = {"-w", "--watch"},
+                            description = WatchOutput.HELP)
+                    boolean watch) {
+        return watch
+                ? watch(options, groupId, group -> show(groupId, group.getHistoryList()))
+                : options.look(stub ->
+                        show(groupId, stub.groupHistory(request(groupId)).getEntriesList()));
+    }
+
+    @Command(
+            name = "lag",
+            footer = {
+                "%nExamples:",
+                "  muster groups lag orders --admin muster1:7070",
+                "  muster groups lag orders --watch"
+            },
+            exitCodeList = {"0:Done.", "1:Refused or failed.", "2:Wrong usage.", "3:Some end offsets are missing."},
+            description = "Committed offset, end offset, lag and owner of each partition, read from the brokers.")
+    int lag(
+            @Mixin AdminOptions options,
+            @Parameters(paramLabel = "GROUP") String groupId,
+            @Option(
+                            names = {"-w", "--watch"},
+                            description = WatchOutput.HELP)
+                    boolean watch) {
+        // A commit does not change the group, but the stream repeats itself every few seconds.
+        return watch
+                ? options.watch(
+                        stub -> stub.watchGroup(request(groupId)),
+                        (stub, update) -> LagOutput.of(groupId, stub.groupLag(request(groupId))))
+                : options.look(stub -> LagOutput.of(groupId, stub.groupLag(request(groupId))));
+    }
+
+    @Command(
+            name = "delete",
+            footer = {"%nExample:", "  muster groups delete orders --admin muster1:7070"},
+            description = "Deletes an empty group from Muster. Its offsets stay on the brokers.")
+    int delete(@Mixin AdminOptions options, @Parameters(paramLabel = "GROUP") String groupId) {
+        return options.ask(stub -> {
+            var unused = stub.deleteGroup(request(groupId));
+            return done("Group " + groupId + " is deleted.", "deleted", groupId);
+        });
+    }
+
+    @Command(
+            name = "release",
+            footer = {
+                "%nExamples:",
+                "  muster groups release orders --admin muster1:7070",
+                "  muster groups release orders --wait --timeout 120",
+                "  muster groups release --all --wait --timeout 120"
+            },
+            exitCodeList = {
+                "0:Done.",
+                "1:Refused or failed.",
+                "2:Wrong usage.",
+                "3:With --all: some groups were not released."
+            },
+            description =
+                    "Gives a group without members, or with classic ones only, back to the brokers, offsets and all.")
+    int release(
+            @Mixin AdminOptions options,
+            @Parameters(paramLabel = "GROUP", arity = "0..1") @Nullable String groupId,
+            @Option(names = "--all", description = "Every group that can be released; names the others, with reasons.")
+                    boolean all,
+            @Option(names = "--wait", description = "Waits for the members to leave, up to --timeout.") boolean wait) {
+        if (all == (groupId != null)) {
+            throw options.wrongUsage("give either GROUP or --all");
+        }
+        if (groupId == null) {
+            return options.with(new AllGroupsRelease(wait, options::progress)::run);
+        }
+        return options.ask(stub -> {
+            new GroupRelease(groupId, wait).run(stub, options::progress);
+            return done("Group " + groupId + " is the brokers' again.", "released", groupId);
+        });
+    }
+
+    @Command(
+            name = "reset-topology",
+            footer = {"%nExample:", "  muster groups reset-topology orders --admin muster1:7070"},
+            description =
+                    "Lets the next member of a Streams group without members bring another topology. The offsets stay.")
+    int resetTopology(@Mixin AdminOptions options, @Parameters(paramLabel = "GROUP") String groupId) {
+        return options.ask(stub -> {
+            var unused = stub.resetTopology(request(groupId));
+            return done("The topology of group " + groupId + " is reset.", "reset", groupId);
+        });
+    }
+
+    private static AdminWire.GroupRequest request(String groupId) {
+        return AdminWire.GroupRequest.newBuilder().setGroupId(groupId).build();
+    }
+
+    private static Shown done(String text, String what, String groupId) {
+        return new Shown(text, Json.write(Map.of(what, groupId)));
+    }
+
+    private static int watch(AdminOptions options, String groupId, Function<GroupDetails, Shown> show) {
+        return options.watch(
+                stub -> stub.watchGroup(request(groupId)), (stub, update) -> switch (update.getUpdateCase()) {
+                    case GROUP -> show.apply(update.getGroup());
+                    case ABSENT ->
+                        new Shown("Muster has no group " + groupId + ".", Json.write(Map.of("absent", true)));
+                    case UNAVAILABLE, UPDATE_NOT_SET ->
+                        new Shown(
+                                "The group cannot be read: " + update.getUnavailable(),
+                                Json.write(Map.of("unavailable", update.getUnavailable())));
+                });
+    }
+
+    private static Shown show(GroupDetails group) {
+        return new Shown(GroupText.describe(group), Json.write(GroupJson.describe(group)));
+    }
+
+    private static Shown show(String groupId, List<AdminWire.GroupHistoryEntry> entries) {
+        return new Shown(GroupText.history(groupId, entries), Json.write(GroupJson.history(entries)));
+    }
+}

@@ -1,0 +1,41 @@
+package io.muster.quickstart;
+
+import java.io.ByteArrayOutputStream;
+import java.io.PrintStream;
+import java.nio.charset.StandardCharsets;
+import java.nio.file.Files;
+import java.nio.file.Path;
+import java.util.ArrayList;
+import java.util.List;
+import kafka.Kafka;
+import kafka.tools.StorageTool;
+import org.apache.kafka.common.Uuid;
+
+/** The broker's process, which formats a new data directory first. It uses only what every {@link KafkaRelease} has. */
+public final class KafkaMain {
+    private KafkaMain() {}
+
+    /**
+     * Runs the broker until SIGTERM.
+     *
+     * @param args the broker's configuration file, its data directory, and further options for formatting
+     */
+    public static void main(String[] args) {
+        if (!Files.exists(Path.of(args[1], "meta.properties"))) {
+            format(args[0], List.of(args).subList(2, args.length));
+        }
+        Kafka.main(new String[] {args[0]});
+    }
+
+    private static void format(String properties, List<String> options) {
+        ByteArrayOutputStream said = new ByteArrayOutputStream();
+        List<String> args = new ArrayList<>(List.of(
+                "format", "--cluster-id", Uuid.randomUuid().toString(), "--config", properties, "--standalone"));
+        args.addAll(options);
+        if (StorageTool.execute(args.toArray(String[]::new), new PrintStream(said, true, StandardCharsets.UTF_8))
+                != 0) {
+            System.err.println("Kafka's data directory cannot be formatted: " + said.toString(StandardCharsets.UTF_8));
+            System.exit(1);
+        }
+    }
+}

@@ -1,0 +1,123 @@
+package io.muster.quickstart;
+
+import java.io.IOException;
+import java.nio.file.Files;
+import java.nio.file.Path;
+import java.util.ArrayList;
+import java.util.List;
+import java.util.Map;
+import java.util.concurrent.ExecutionException;
+import org.apache.kafka.clients.admin.Admin;
+import org.apache.kafka.clients.admin.AdminClientConfig;
+import org.apache.kafka.common.errors.UnsupportedVersionException;
+
+/**
+ * A single-broker Apache Kafka (KRaft) as a child process ({@link KafkaMain}).
+ */
+final class QuickstartKafka implements AutoCloseable {
+    /** The only broker's id; gateways show it at their base port plus this. */
+    static final int BROKER_ID = 0;
+
+    private final ChildJvm process;
+    private final int port;
+
+    private QuickstartKafka(ChildJvm process, int port) {
+        this.process = process;
+        this.port = port;
+    }
+
+    /** Starts the broker; returns before it is ready. */
+    static QuickstartKafka start(Path dir, int port, int controllerPort, QuickstartOptions options)
+            throws IOException, QuickstartException, InterruptedException {
+        Path data = dir.resolve("data");
+        Files.createDirectories(dir);
+        options.release().reserve(dir);
+        Path properties = dir.resolve("server.properties");
+        Files.writeString(properties, properties(data, port, controllerPort));
+        List<String> jvmOptions = new ArrayList<>(ChildJvm.QUICK_START);
+        jvmOptions.add("-Xmx512m");
+        List<String> command =
+                new ArrayList<>(List.of(KafkaMain.class.getName(), properties.toString(), data.toString()));
+        switch (options.release()) {
+            case V4_4 -> {
+                jvmOptions.add("-Dlogback.configurationFile=io/muster/quickstart/logback-kafka.xml");
+                jvmOptions.addAll(ClassArchives.ofThisRun().useOrWrite("kafka", BROKER_ID));
+                // Nothing but Muster shall answer the new group protocols.
+                command.addAll(List.of("--feature", "group.version=0", "--feature", "streams.version=0"));
+            }
+            case V3_9 ->
+                jvmOptions.addAll(List.of("-Dorg.slf4j.simpleLogger.defaultLogLevel=warn", "-cp", fetch("3.9.2", dir)));
+        }
+        return new QuickstartKafka(
+                ChildJvm.start("Kafka", dir.resolve("kafka.log"), jvmOptions, command, options.keepsData()), port);
+    }
+
+    private static String fetch(String release, Path dir) throws QuickstartException, InterruptedException {
+        try {
+            return KafkaJars.fetch(release, dir.resolve("jars"));
+        } catch (IOException e) {
+            throw new QuickstartException(
+                    "Maven is needed to fetch Kafka " + release + ", and failed: " + e.getMessage());
+        }
+    }
+
+    private static String properties(Path data, int port, int controllerPort) {
+        return """
+                process.roles=broker,controller
+                node.id=%1$d
+                controller.quorum.bootstrap.servers=127.0.0.1:%3$d
+                listeners=PLAINTEXT://127.0.0.1:%2$d,CONTROLLER://127.0.0.1:%3$d
+                advertised.listeners=PLAINTEXT://127.0.0.1:%2$d
+                controller.listener.names=CONTROLLER
+                listener.security.protocol.map=CONTROLLER:PLAINTEXT,PLAINTEXT:PLAINTEXT
+                log.dirs=%4$s
+                offsets.topic.num.partitions=1
+                offsets.topic.replication.factor=1
+                transaction.state.log.num.partitions=1
+                transaction.state.log.replication.factor=1
+                transaction.state.log.min.isr=1
+                share.coordinator.state.topic.replication.factor=1
+                share.coordinator.state.topic.min.isr=1
+                group.initial.rebalance.delay.ms=0
+                """.formatted(BROKER_ID, port, controllerPort, data);
+    }
+
+    /** Waits until the broker accepts connections. */
+    void awaitReady(Waiter waiter) throws QuickstartException, InterruptedException {
+        waiter.until("Kafka to start", () -> {
+            process.ensureAlive();
+            return FreePorts.accepts(port);
+        });
+    }
+
+    /**
+     * Asks the broker itself for a Streams group.
+     *
+     * @return the error with which it says that it does not have the protocol
+     * @throws QuickstartException if it answers anything else
+     */
+    UnsupportedVersionException refusalOfStreamsGroup(String group) throws QuickstartException, InterruptedException {
+        try (Admin admin = Admin.create(Map.of(AdminClientConfig.BOOTSTRAP_SERVERS_CONFIG, bootstrap()))) {
+            admin.describeStreamsGroups(List.of(group)).all().get();
+        } catch (ExecutionException e) {
+            if (e.getCause() instanceof UnsupportedVersionException refusal) {
+                return refusal;
+            }
+            throw new QuickstartException("the broker should refuse Streams groups, but answered " + e.getCause(), e);
+        }
+        throw new QuickstartException("the broker should refuse Streams groups, but described " + group);
+    }
+
+    String bootstrap() {
+        return "127.0.0.1:" + port;
+    }
+
+    ChildJvm process() {
+        return process;
+    }
+
+    @Override
+    public void close() {
+        process.close();
+    }
+}

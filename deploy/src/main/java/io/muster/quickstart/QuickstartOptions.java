@@ -1,0 +1,17 @@
+package io.muster.quickstart;
+
+import java.nio.file.Path;
+import org.jspecify.annotations.Nullable;
+
+/**
+ * The options of {@code muster quickstart}.
+ *
+ * @param data null for a temporary directory, which is removed at the end
+ * @param demo whether the word-count application runs
+ */
+public record QuickstartOptions(
+        int port, @Nullable Path data, KafkaRelease release, boolean demo, boolean secure, boolean once) {
+    boolean keepsData() {
+        return data != null;
+    }
+}

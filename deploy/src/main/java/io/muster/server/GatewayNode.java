@@ -1,0 +1,208 @@
+package io.muster.server;
+
+import io.muster.cluster.NodeDirectory;
+import io.muster.gateway.Gateway;
+import io.muster.gateway.broker.KnownBrokers;
+import io.muster.gateway.broker.claim.UpstreamClaimExecutor;
+import io.muster.gateway.broker.metadata.TopicPoller;
+import io.muster.gateway.config.GatewayConfig;
+import io.muster.gateway.config.UpstreamConfig;
+import io.muster.gateway.coordinator.ClusterCoordinator;
+import io.muster.gateway.coordinator.CoordinatorClientConfig;
+import io.muster.gateway.coordinator.CoordinatorClientConfig.NodeAddress;
+import io.muster.gateway.metrics.Meters;
+import io.muster.node.RandomIds;
+import io.muster.node.data.StartException;
+import io.muster.raft.files.NodesFile;
+import io.muster.server.config.MusterConfig;
+import io.muster.server.monitoring.Readiness;
+import io.muster.session.LocalCoordinator;
+import java.io.IOException;
+import java.io.UncheckedIOException;
+import java.time.Duration;
+import java.time.Instant;
+import java.util.ArrayList;
+import java.util.LinkedHashMap;
+import java.util.List;
+import java.util.Map;
+import java.util.Optional;
+import java.util.SortedMap;
+import java.util.concurrent.ExecutionException;
+import java.util.concurrent.TimeUnit;
+import java.util.concurrent.TimeoutException;
+import java.util.stream.Collectors;
+import org.slf4j.Logger;
+import org.slf4j.LoggerFactory;
+
+/** The gateway of a process: its listeners, its sessions with the nodes, and what it does upstream for them. */
+final class GatewayNode implements AutoCloseable {
+    private static final Logger LOG = LoggerFactory.getLogger(GatewayNode.class);
+    private static final Duration FAILOVER_PATIENCE = Duration.ofSeconds(2);
+    private static final long LEAST_ANSWER_PATIENCE_MILLIS = 10_000;
+
+    private static final long FIRST_LISTEN_SECONDS = 10;
+
+    private final UpstreamClaimExecutor claims;
+    private final TopicPoller topics;
+    private final ClusterCoordinator coordinator;
+    private final Gateway gateway;
+    private final Duration drainTimeout;
+
+    private GatewayNode(MusterConfig config, KnownBrokers brokers, Optional<LocalCoordinator> own) {
+        UpstreamConfig upstream = config.upstreamConfig();
+        this.claims =
+                new UpstreamClaimExecutor(upstream, brokers, config.upstream().claimConnections());
+        this.drainTimeout = config.gateway().limits().timeouts().drain();
+        this.topics = new TopicPoller(upstream, brokers, config.upstream().topicPollMillis());
+        this.coordinator = new ClusterCoordinator(
+                new CoordinatorClientConfig(
+                        config.cluster().identity(),
+                        config.node().id() + "-" + new RandomIds().freshId(),
+                        knownNodes(config, own),
+                        FAILOVER_PATIENCE,
+                        answerPatience(config),
+                        config.cluster().credentials()),
+                own,
+                claims,
+                topics);
+        if (own.isEmpty()) {
+            coordinator.nodes().follow(nodes -> save(config, nodes));
+        }
+        this.gateway = new Gateway(
+                GatewayConfig.of(
+                                config.gateway().listenHost(),
+                                config.gateway().advertisedHost(),
+                                config.gateway().basePort())
+                        .with(config.gateway().location())
+                        .with(config.gateway().advertise())
+                        .with(config.gateway().limits())
+                        .withTls(config.gateway().tls())
+                        .withRequestPatience(Duration.ofMillis(config.gateway().retryTimeoutMillis()))
+                        .withPermissionRefresh(
+                                Duration.ofMillis(config.gateway().permissionRefreshMillis())),
+                upstream,
+                brokers,
+                coordinator,
+                config.coordinator());
+    }
+
+    /**
+     * Starts it. While no broker can be reached there is no port to open; the gateway then goes on trying.
+     *
+     * @param own the coordinator of this process, if it has one
+     * @param meters where to publish metrics, if anywhere
+     * @throws StartException if a port is taken, or Kafka's client refuses {@code upstream.properties}
+     */
+    static GatewayNode start(
+            MusterConfig config, KnownBrokers brokers, Optional<LocalCoordinator> own, Optional<Meters> meters)
+            throws StartException {
+        GatewayNode node;
+        try {
+            node = new GatewayNode(config, brokers, own);
+        } catch (IllegalArgumentException e) {
+            throw new StartException(String.valueOf(e.getMessage()), e);
+        }
+        meters.ifPresent(node::measure);
+        try {
+            node.gateway.start().get(FIRST_LISTEN_SECONDS, TimeUnit.SECONDS);
+        } catch (ExecutionException e) {
+            node.close();
+            Throwable cause = e.getCause() == null ? e : e.getCause();
+            throw new StartException("gateway: " + cause.getMessage(), cause);
+        } catch (TimeoutException e) {
+            LOG.info("the gateway opens its ports as soon as a broker answers");
+        } catch (InterruptedException e) {
+            Thread.currentThread().interrupt();
+            node.close();
+            throw new StartException("interrupted while starting", e);
+        }
+        return node;
+    }
+
+    /** A gateway without a coordinator also tries the nodes that it knew last, because those in its file may all be gone. */
+    private static List<NodeAddress> knownNodes(MusterConfig config, Optional<LocalCoordinator> own) {
+        if (own.isPresent()) {
+            return NodeAddress.of(own.get().node().nodes().current());
+        }
+        List<NodeAddress> nodes = new ArrayList<>();
+        config.cluster()
+                .nodes()
+                .forEach(node -> nodes.add(
+                        new NodeAddress(node.id(), node.rpc().host(), node.rpc().port())));
+        try {
+            new NodesFile(config.node().dataDirectory()).read().ifPresent(saved -> nodes.addAll(NodeAddress.of(saved)));
+        } catch (IOException e) {
+            LOG.warn("the nodes that this gateway knew last cannot be read; it tries those in its file", e);
+        }
+        return nodes;
+    }
+
+    private static void save(MusterConfig config, NodeDirectory nodes) {
+        try {
+            if (nodes.isStored()) {
+                new NodesFile(config.node().dataDirectory()).write(nodes);
+            }
+        } catch (UncheckedIOException e) {
+            LOG.warn("the cluster's nodes cannot be saved for the next start", e);
+        }
+    }
+
+    /** An error would only make the client ask a busy leader again. A dead or hung one is noticed by its stream, or by its successor. */
+    private static Duration answerPatience(MusterConfig config) {
+        return Duration.ofMillis(
+                Math.max(LEAST_ANSWER_PATIENCE_MILLIS, config.gateway().retryTimeoutMillis()));
+    }
+
+    private void measure(Meters meters) {
+        gateway.measure(meters);
+        meters.flag(
+                "muster.gateway.leaders.reachable",
+                "Whether the gateway reaches the leader of every shard",
+                coordinator::hasAllLeaders);
+    }
+
+    /** A gateway is ready while it takes clients, and reaches a broker and the leader of every shard. */
+    void addChecks(Readiness readiness) {
+        readiness.require("listening", gateway::isListening);
+        readiness.require("upstream", gateway::isUpstreamReachable);
+        readiness.require("quorum", coordinator::hasAllLeaders);
+    }
+
+    /** See {@link Gateway#certificateExpiry}. */
+    Optional<Instant> certificateExpiry() {
+        return gateway.certificateExpiry();
+    }
+
+    /** The gateway's part of the summary line. */
+    Map<String, String> summary(MusterConfig.ConfiguredGateway configured) {
+        SortedMap<Integer, Integer> brokers = gateway.brokerPorts();
+        String ports = brokers.values().stream().map(String::valueOf).distinct().collect(Collectors.joining(","));
+        Map<String, String> summary = new LinkedHashMap<>();
+        summary.put("quorum", coordinator.hasAllLeaders() ? "every shard has a leader" : "a leader is missing");
+        summary.put("upstream", gateway.isUpstreamReachable() ? brokers.size() + " broker(s)" : "not reached");
+        summary.put("gateway", ports.isEmpty() ? "no port yet" : configured.advertisedHost() + ":" + ports);
+        if (!ports.isEmpty()) {
+            summary.put("bootstrap.servers", gateway.bootstrapServers());
+        }
+        return summary;
+    }
+
+    /** See {@link Gateway#withdraw}. */
+    void withdraw() {
+        gateway.withdraw();
+    }
+
+    /** See {@link Gateway#warmUp}. */
+    void warmUp() {
+        gateway.warmUp();
+    }
+
+    @Override
+    public void close() {
+        gateway.drain(drainTimeout);
+        gateway.close();
+        coordinator.close();
+        topics.close();
+        claims.close();
+    }
+}

@@ -1,0 +1,289 @@
+package io.muster.server;
+
+import io.muster.codec.NewerLevelException;
+import io.muster.gateway.broker.KnownBrokers;
+import io.muster.gateway.metrics.Meters;
+import io.muster.node.WarmUp;
+import io.muster.node.data.DataFormat;
+import io.muster.node.data.StartException;
+import io.muster.raft.apply.FatalHandler;
+import io.muster.raft.config.SkippedEntry;
+import io.muster.security.ClusterTls;
+import io.muster.server.config.MusterConfig;
+import io.muster.server.config.MusterConfig.Role;
+import io.muster.server.config.NodeMemory;
+import io.muster.server.console.ConsoleServer;
+import io.muster.server.monitoring.MonitoringServer;
+import io.muster.server.monitoring.Readiness;
+import io.muster.storage.NativeLibraries;
+import io.muster.support.DaemonThreads;
+import java.net.InetSocketAddress;
+import java.nio.file.Path;
+import java.time.Duration;
+import java.time.InstantSource;
+import java.util.List;
+import java.util.Map;
+import java.util.Optional;
+import java.util.Set;
+import java.util.concurrent.CompletableFuture;
+import java.util.concurrent.CountDownLatch;
+import java.util.concurrent.atomic.AtomicBoolean;
+import java.util.function.Consumer;
+import org.jspecify.annotations.Nullable;
+import org.slf4j.Logger;
+import org.slf4j.LoggerFactory;
+import org.slf4j.spi.LoggingEventBuilder;
+
+/** One node: a coordinator, a gateway, or both. It leaves signals and exit codes to its caller, so a JVM can hold several. */
+public final class MusterServer {
+    private static final Logger LOG = LoggerFactory.getLogger(MusterServer.class);
+
+    /** How long the gateway waits for a coordinator that is still starting, as when it waits for other nodes. */
+    private static final Duration GATEWAY_DELAY = Duration.ofSeconds(10);
+
+    private final MusterConfig config;
+    private final Set<SkippedEntry> skippedEntries;
+    private final InstantSource wallClock;
+    private final FatalHandler fatalHandler;
+    private final CompletableFuture<Boolean> started = new CompletableFuture<>();
+    private final CountDownLatch stopped = new CountDownLatch(1);
+    private final AtomicBoolean dying = new AtomicBoolean();
+    private final Readiness readiness = new Readiness();
+    private volatile boolean running;
+    private @Nullable MonitoringServer monitoring;
+    private @Nullable StartSummary summary;
+    private @Nullable ConsoleServer console;
+    private @Nullable PidFile pidFile;
+    private @Nullable CoordinatorNode coordinator;
+    private @Nullable GatewayNode gateway;
+
+    /**
+     * Prepares a node; {@link #start} opens its files and ports.
+     *
+     * @param skippedEntries entries of the Raft logs that are passed over
+     * @param fatalHandler called once, after the reason is logged, if the node must not go on. {@link #stop} does nothing from then on
+     */
+    public MusterServer(MusterConfig config, Set<SkippedEntry> skippedEntries, FatalHandler fatalHandler) {
+        this(config, skippedEntries, InstantSource.system(), fatalHandler);
+    }
+
+    /** @param wallClock dates the groups' history, and decides when it and their freezes expire */
+    public MusterServer(
+            MusterConfig config, Set<SkippedEntry> skippedEntries, InstantSource wallClock, FatalHandler fatalHandler) {
+        this.wallClock = wallClock;
+        this.fatalHandler = fatalHandler;
+        this.config = config;
+        this.skippedEntries = Set.copyOf(skippedEntries);
+    }
+
+    /** Starts all roles; returns when their ports are open, which may be before there is a quorum, a broker or room on the disk. */
+    public void start() throws StartException {
+        checkSkippedEntries();
+        checkMemory();
+        if (config.cluster().credentials() instanceof ClusterTls tls) {
+            ExpiryWarning.start(tls.expiry());
+        }
+        boolean oldFormat = config.needsMigration();
+        PidFile lock = PidFile.take(config.node().dataDirectory());
+        pidFile = lock;
+        NativeLibraries.directory(config.node().dataDirectory()).ifPresent(MusterServer::unpackNettyIn);
+        try {
+            Optional<Meters> meters = startMonitoring();
+            if (oldFormat) {
+                new DataFormat(config.membership()).migrate(config.cluster().credentials());
+            }
+            startRoles(meters, lock);
+        } catch (StartException | RuntimeException e) {
+            stop();
+            throw e;
+        }
+        running = true;
+        started.complete(true);
+    }
+
+    /** Logs that the node has started and when it is ready, and begins the warm-up. */
+    void announce() {
+        NodeMemory.of(config).ifPresent(MusterServer::logMemory);
+        logStart();
+        if (config.raft().warmUp() && config.cluster().nodes().size() > 1) {
+            Optional<GatewayNode> own = Optional.ofNullable(gateway);
+            DaemonThreads.named("warm-up").newThread(() -> warmUp(own)).start();
+        }
+    }
+
+    /** Without its libraries Netty falls back, in silence, to slower sockets and TLS. Ratis has a Netty of its own. */
+    private static void unpackNettyIn(Path directory) {
+        for (String prefix : List.of("", "org.apache.ratis.thirdparty.")) {
+            System.getProperties().putIfAbsent(prefix + "io.netty.native.workdir", directory.toString());
+        }
+    }
+
+    private synchronized void logStart() {
+        summary = new StartSummary(config, readiness, Optional.ofNullable(coordinator), Optional.ofNullable(gateway));
+        summary.start();
+    }
+
+    /** Comes first, because a node that waits for its peers is alive. */
+    private Optional<Meters> startMonitoring() throws StartException {
+        Optional<InetSocketAddress> address = config.monitoring().address();
+        if (address.isEmpty()) {
+            return Optional.empty();
+        }
+        readiness.require("running", () -> running);
+        monitoring = MonitoringServer.start(address.get(), readiness);
+        return Optional.of(monitoring.meters());
+    }
+
+    private void startRoles(Optional<Meters> meters, PidFile lock) throws StartException {
+        Optional<KnownBrokers> brokers = config.upstream().bootstrapServers().isEmpty()
+                ? Optional.empty()
+                : Optional.of(new KnownBrokers(config.upstreamConfig()));
+        if (!config.node().has(Role.COORDINATOR)) {
+            startConsoleAndGateway(meters, brokers);
+            return;
+        }
+        CoordinatorNode node = CoordinatorNode.open(
+                config,
+                new CoordinatorNode.Host(
+                        skippedEntries, meters, brokers, lock, this::stopOnceStarted, wallClock, this::fatal));
+        coordinator = node;
+        node.addChecks(readiness);
+        if (node.endsStartWithin(GATEWAY_DELAY)) {
+            node.awaitStart();
+            startConsoleAndGateway(meters, brokers);
+        } else {
+            node.serveGateways();
+            startConsoleAndGateway(meters, brokers);
+            node.awaitStart();
+        }
+    }
+
+    private void stopOnceStarted() {
+        var unused = started.thenRun(this::stop);
+    }
+
+    private void startConsoleAndGateway(Optional<Meters> meters, Optional<KnownBrokers> brokers) throws StartException {
+        if (config.monitoring().console().isOn()) {
+            console = ConsoleServer.start(
+                    config.monitoring().console(),
+                    config.self(),
+                    config.cluster().credentials());
+        }
+        if (config.node().has(Role.GATEWAY)) {
+            gateway = GatewayNode.start(
+                    config,
+                    brokers.orElseThrow(),
+                    Optional.ofNullable(coordinator).map(CoordinatorNode::local),
+                    meters);
+            gateway.addChecks(readiness);
+            if (coordinator != null) {
+                coordinator.describeWith(config, gateway);
+            }
+        }
+    }
+
+    /** A failure costs only speed. */
+    private void warmUp(Optional<GatewayNode> own) {
+        try {
+            if (config.node().has(Role.COORDINATOR)) {
+                WarmUp.run();
+            }
+            own.ifPresent(GatewayNode::warmUp);
+            LOG.info("the warm-up is done");
+        } catch (RuntimeException e) {
+            LOG.warn("the warm-up failed", e);
+        }
+    }
+
+    private void checkMemory() throws StartException {
+        Optional<String> fault = NodeMemory.of(config).flatMap(NodeMemory::fault);
+        if (fault.isPresent()) {
+            throw new StartException(fault.get(), null);
+        }
+    }
+
+    private static void logMemory(NodeMemory memory) {
+        LoggingEventBuilder line = LOG.atInfo();
+        for (Map.Entry<String, String> share : memory.shares().entrySet()) {
+            line = line.addKeyValue(share.getKey(), share.getValue());
+        }
+        line.log("the node's memory is divided");
+        memory.warning().ifPresent(LOG::warn);
+    }
+
+    private void checkSkippedEntries() throws StartException {
+        for (SkippedEntry entry : skippedEntries) {
+            if (!config.node().has(Role.COORDINATOR)
+                    || entry.shard() >= config.cluster().shards()) {
+                throw new StartException(
+                        "--skip-entry " + entry + ": this node has no log of shard " + entry.shard(), null);
+            }
+        }
+    }
+
+    void awaitStop() throws InterruptedException {
+        stopped.await();
+    }
+
+    /** Hands leaderships over, lets the clients go to other gateways, then closes what is left. */
+    public void stop() {
+        stop(CoordinatorNode::handOver);
+    }
+
+    /** For nodes that all stop together. A hand-over would wait in vain for a successor. */
+    public void stopWithoutHandOver() {
+        stop(node -> {});
+    }
+
+    private synchronized void stop(Consumer<CoordinatorNode> handOver) {
+        running = false;
+        if (dying.get() || stopped.getCount() == 0) {
+            return;
+        }
+        if (summary != null) {
+            summary.close();
+        }
+        if (gateway != null) {
+            gateway.withdraw();
+        }
+        if (coordinator != null) {
+            handOver.accept(coordinator);
+        }
+        if (gateway != null) {
+            gateway.close();
+            gateway = null;
+        }
+        if (console != null) {
+            console.close();
+            console = null;
+        }
+        if (monitoring != null) {
+            monitoring.close();
+            monitoring = null;
+        }
+        if (coordinator != null) {
+            handOver.accept(coordinator); // a shard may have returned while the gateway was closing
+            coordinator.close();
+            coordinator = null;
+        }
+        if (pidFile != null) {
+            pidFile.close();
+            pidFile = null;
+        }
+        LOG.info("Muster has stopped");
+        stopped.countDown();
+    }
+
+    /** No clean stop: what is in memory may be wrong, and what is on disk is consistent at any moment. */
+    private void fatal(String reason, @Nullable Throwable cause) {
+        if (dying.compareAndSet(false, true)) {
+            // A downgrade is no defect: a stack trace would not help, and skipping the entry would do harm.
+            Optional<NewerLevelException> newer = NewerLevelException.in(cause);
+            LOG.atError()
+                    .addKeyValue("reason", newer.map(Throwable::getMessage).orElse(reason))
+                    .setCause(newer.isPresent() ? null : cause)
+                    .log("Muster cannot go on and exits");
+            fatalHandler.fatal(reason, cause);
+        }
+    }
+}

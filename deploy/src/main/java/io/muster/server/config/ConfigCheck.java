@@ -1,0 +1,153 @@
+package io.muster.server.config;
+
+import io.muster.gateway.broker.KnownBrokers;
+import io.muster.gateway.broker.UpstreamProbe;
+import io.muster.gateway.broker.UpstreamProbe.BrokerAnswer;
+import io.muster.gateway.config.GatewayLocation;
+import io.muster.node.data.StartException;
+import io.muster.server.config.MusterConfig.Role;
+import io.muster.server.config.yaml.ConfigException;
+import io.muster.support.DaemonThreads;
+import java.nio.file.Path;
+import java.util.ArrayList;
+import java.util.Collection;
+import java.util.List;
+import java.util.Map;
+import java.util.Optional;
+import java.util.TreeMap;
+import java.util.concurrent.CompletableFuture;
+import java.util.concurrent.CompletionException;
+import java.util.concurrent.Executor;
+
+/**
+ * The verdict on a configuration file.
+ *
+ * @param faults what keeps the node from starting, one line each
+ * @param warnings what lets it start, but is probably not meant
+ * @param clusterId of upstream; empty unless it answered
+ * @param brokerIds of upstream, ascending; empty unless it answered
+ */
+public record ConfigCheck(
+        List<String> faults, List<String> warnings, UpstreamState upstream, String clusterId, List<Integer> brokerIds) {
+    /** Upstream is not asked if the file has faults, or the node has no gateway. */
+    public enum UpstreamState {
+        NOT_ASKED,
+        REACHABLE,
+        UNREACHABLE
+    }
+
+    public ConfigCheck {
+        faults = List.copyOf(faults);
+        warnings = List.copyOf(warnings);
+        brokerIds = List.copyOf(brokerIds);
+    }
+
+    /** @param online whether to ask the brokers, which blocks for seconds if some are silent */
+    public static ConfigCheck of(Path file, boolean online) {
+        List<String> warnings = new ArrayList<>();
+        try {
+            MusterConfig config = ConfigFile.read(file, warnings::add);
+            Optional<NodeMemory> memory = NodeMemory.of(config);
+            Optional<String> tooLittle = memory.flatMap(NodeMemory::fault);
+            if (tooLittle.isPresent()) {
+                throw new ConfigException(tooLittle.get());
+            }
+            checkDataFormat(config, warnings);
+            memory.flatMap(NodeMemory::warning).ifPresent(warnings::add);
+            return online && config.node().has(Role.GATEWAY)
+                    ? withUpstream(config, warnings)
+                    : new ConfigCheck(List.of(), warnings, UpstreamState.NOT_ASKED, "", List.of());
+        } catch (ConfigException e) {
+            return new ConfigCheck(e.faults(), warnings, UpstreamState.NOT_ASKED, "", List.of());
+        }
+    }
+
+    private static void checkDataFormat(MusterConfig config, List<String> warnings) throws ConfigException {
+        try {
+            if (config.needsMigration()) {
+                warnings.add("node.dataDirectory: " + config.node().dataDirectory()
+                        + " is in format 1. 'muster server' will migrate it; stop all nodes first");
+            }
+        } catch (StartException e) {
+            throw new ConfigException("node.dataDirectory: " + e.getMessage());
+        }
+    }
+
+    private static ConfigCheck withUpstream(MusterConfig config, List<String> warnings) throws ConfigException {
+        List<BrokerAnswer> answers = askAll(config, config.upstream().bootstrapServers());
+        answers.stream()
+                .filter(answer -> !answer.answered())
+                .forEach(answer ->
+                        warnings.add("upstream.bootstrapServers: " + answer.address() + ": " + answer.trouble()));
+        List<BrokerAnswer> answered =
+                answers.stream().filter(BrokerAnswer::answered).toList();
+        if (answered.isEmpty()) {
+            answered = askAll(config, new KnownBrokers(config.upstreamConfig()).addresses()).stream()
+                    .filter(BrokerAnswer::answered)
+                    .toList();
+        }
+        if (answered.isEmpty()) {
+            return new ConfigCheck(List.of(), warnings, UpstreamState.UNREACHABLE, "", List.of());
+        }
+        BrokerAnswer first = answered.get(0);
+        if (answered.stream().anyMatch(answer -> !answer.clusterId().equals(first.clusterId()))) {
+            warnings.add("upstream.bootstrapServers lead to different Kafka clusters");
+        }
+        askAll(config, first.brokers().values()).stream()
+                .filter(answer -> !answer.answered())
+                .forEach(answer -> warnings.add("a broker advertises " + answer.address() + ": " + answer.trouble()));
+        warnings.addAll(portWarnings(config, first.brokers().keySet()));
+        return new ConfigCheck(
+                List.of(),
+                warnings,
+                UpstreamState.REACHABLE,
+                first.clusterId(),
+                List.copyOf(first.brokers().keySet()));
+    }
+
+    static List<String> portWarnings(MusterConfig config, Collection<Integer> brokerIds) {
+        GatewayLocation location = config.gateway().location();
+        boolean shared = location.addresses().sharesPort();
+        List<String> warnings = new ArrayList<>();
+        if (!shared && brokerIds.size() > location.capacity()) {
+            warnings.add("gateway.maxPort: the range from gateway.basePort has " + location.capacity() + " port(s) for "
+                    + brokerIds.size() + " brokers");
+        }
+        for (int brokerId : brokerIds) {
+            int port = location.addresses().portOf(brokerId);
+            String key = ownPorts(config).get(port);
+            if (key != null && (shared || location.fits(brokerId))) {
+                warnings.add("gateway.basePort: broker " + brokerId + " needs port " + port + ", which is " + key);
+            }
+        }
+        return warnings;
+    }
+
+    private static Map<Integer, String> ownPorts(MusterConfig config) {
+        Map<Integer, String> ports = new TreeMap<>(Map.of(config.monitoring().port(), "monitoring.port"));
+        ports.put(config.monitoring().console().port(), "console.port");
+        if (config.node().has(Role.COORDINATOR)) {
+            ports.put(config.self().raft().port(), "this node's raft port");
+            ports.put(config.self().rpc().port(), "this node's rpc port");
+        }
+        return ports;
+    }
+
+    /** Asks them side by side, so that silent ones cost one timeout. */
+    private static List<BrokerAnswer> askAll(MusterConfig config, Collection<String> addresses) throws ConfigException {
+        Executor threads =
+                task -> DaemonThreads.named("upstream-probe").newThread(task).start();
+        List<CompletableFuture<BrokerAnswer>> asked = addresses.stream()
+                .map(address -> CompletableFuture.supplyAsync(
+                        () -> UpstreamProbe.ask(config.upstreamConfig(), address), threads))
+                .toList();
+        try {
+            return asked.stream().map(CompletableFuture::join).toList();
+        } catch (CompletionException e) {
+            if (e.getCause() instanceof IllegalArgumentException refused) {
+                throw new ConfigException(String.valueOf(refused.getMessage()));
+            }
+            throw e;
+        }
+    }
+}

@@ -1,0 +1,340 @@
+package io.muster.server.config;
+
+import io.muster.core.value.CoordinatorConfig;
+import io.muster.gateway.config.ConnectionLimits;
+import io.muster.gateway.config.GatewayConfig.Advertise;
+import io.muster.gateway.config.UpstreamConfig.SharedRight;
+import io.muster.raft.config.RaftConfig;
+import io.muster.server.config.MusterConfig.ConfiguredCluster;
+import io.muster.server.config.MusterConfig.ConfiguredGateway;
+import io.muster.server.config.MusterConfig.ConfiguredNode;
+import io.muster.server.config.MusterConfig.OwnNode;
+import io.muster.server.config.MusterConfig.Role;
+import io.muster.server.config.MusterConfig.Upstream;
+import io.muster.server.config.yaml.ConfigException;
+import io.muster.server.config.yaml.ConfigReading;
+import io.muster.server.config.yaml.ConfigScalars;
+import io.muster.server.config.yaml.ConfigSection;
+import io.muster.server.config.yaml.YamlDocument;
+import java.nio.file.Files;
+import java.nio.file.Path;
+import java.time.Duration;
+import java.util.ArrayList;
+import java.util.EnumSet;
+import java.util.HashMap;
+import java.util.HashSet;
+import java.util.List;
+import java.util.Map;
+import java.util.Set;
+import java.util.function.Consumer;
+
+/** Reads the configuration file and checks all of it. */
+public final class ConfigFile {
+    private static final long MEGABYTE = 1024 * 1024;
+    private static final int MAX_MEGABYTES = 1024 * 1024;
+    private static final int MAX_REQUEST_BYTES = Integer.MAX_VALUE / 2;
+    private static final String NAME_RULE = "may hold letters, digits, '.', '_' and '-' only, at most 64 of them";
+
+    private ConfigFile() {}
+
+    /** @throws ConfigException if the file cannot be used, with one line for each fault */
+    public static MusterConfig read(Path file) throws ConfigException {
+        return read(file, warning -> {});
+    }
+
+    /**
+     * @param warnings gets one line for each thing that is probably not meant, even if the file has faults
+     * @throws ConfigException if the file cannot be used, with one line for each fault
+     */
+    public static MusterConfig read(Path file, Consumer<String> warnings) throws ConfigException {
+        ConfigReading reading = new ConfigReading(YamlDocument.read(file));
+        try {
+            return read(reading);
+        } finally {
+            reading.warnings().forEach(warnings);
+        }
+    }
+
+    static MusterConfig read(ConfigReading reading) throws ConfigException {
+        MusterConfig config;
+        try {
+            config = config(reading.root());
+        } catch (ConfigException | IllegalArgumentException e) {
+            reading.fault("", String.valueOf(e.getMessage()));
+            reading.requireNoFault();
+            throw e;
+        }
+        reading.requireNoFault();
+        return config;
+    }
+
+    private static MusterConfig config(ConfigSection root) throws ConfigException {
+        OwnNode node = node(root.section("node"));
+        ConfiguredCluster cluster = cluster(root, node);
+        CoordinatorConfig coordinator = CoordinatorSection.read(root.section("coordinator"), cluster.name());
+        RaftConfig.Pace raft = raft(root.section("raft"));
+        Upstream upstream = upstream(root.section("upstream"), node.roles());
+        MonitoringConfig monitoring =
+                MonitoringConfig.read(root.section("monitoring"), ConsoleConfig.read(root, node, cluster));
+        MusterConfig config = new MusterConfig(
+                cluster.sharing(root.valuesUnder("cluster", "coordinator", "raft")),
+                node,
+                gateway(root.section("gateway"), cluster, node, namedPorts(cluster, upstream, monitoring)),
+                upstream,
+                coordinator,
+                raft,
+                monitoring,
+                DiskSection.read(root.section("disk"), node.dataDirectory(), cluster.shards()));
+        root.requireNothingElse();
+        if (node.has(Role.GATEWAY)
+                && root.isValid(
+                        "upstream.bootstrapServers",
+                        "upstream.properties",
+                        "upstream.shareCertificate",
+                        "gateway.tls",
+                        "node.roles")) {
+            GatewayTlsSection.checkAgainstUpstream(root, config);
+        }
+        if (node.has(Role.COORDINATOR)
+                && root.isValid("node.id", "node.roles", "nodes")
+                && cluster.nodes().stream().noneMatch(each -> each.id().equals(node.id()))) {
+            root.refuse("node.id", "is '" + node.id() + "', but the list of nodes has no such id");
+        }
+        return config;
+    }
+
+    private static ConfiguredCluster cluster(ConfigSection root, OwnNode node) throws ConfigException {
+        List<ConfiguredNode> nodes = nodes(root);
+        ConfigSection section = root.section("cluster");
+        ConfiguredCluster cluster = new ConfiguredCluster(
+                name(section, "name"),
+                section.integer("shards", 1, 1, 64),
+                section.flag("takeOverClaims", false),
+                CredentialsSection.read(section, node, nodes),
+                nodes,
+                Map.of());
+        section.requireNothingElse();
+        return cluster;
+    }
+
+    private static OwnNode node(ConfigSection section) throws ConfigException {
+        String id = name(section, "id");
+        Set<Role> roles = roles(section);
+        OwnNode node = new OwnNode(
+                id,
+                roles,
+                directory(section),
+                ConfigHosts.host(section, "listenHost", "", roles.contains(Role.COORDINATOR), "nodes"));
+        section.requireNothingElse();
+        return node;
+    }
+
+    private static Set<Role> roles(ConfigSection node) {
+        if (!node.has("roles")) {
+            return EnumSet.allOf(Role.class);
+        }
+        Set<Role> roles = EnumSet.noneOf(Role.class);
+        for (String name : node.strings("roles")) {
+            switch (ConfigScalars.plain(name)) {
+                case "coordinator" -> roles.add(Role.COORDINATOR);
+                case "gateway" -> roles.add(Role.GATEWAY);
+                default -> node.refuse("roles", "may hold coordinator and gateway, not '" + name + "'");
+            }
+        }
+        return roles;
+    }
+
+    private static Path directory(ConfigSection node) {
+        Path directory = node.requiredPath("dataDirectory").orElse(Path.of(""));
+        if (!Files.isDirectory(directory)) {
+            node.fault("dataDirectory", "node.dataDirectory: there is no directory " + directory);
+        } else if (!Files.isWritable(directory)) {
+            node.fault("dataDirectory", "node.dataDirectory: " + directory + " cannot be written");
+        }
+        return directory.toAbsolutePath().normalize();
+    }
+
+    private static List<ConfiguredNode> nodes(ConfigSection root) {
+        List<ConfiguredNode> nodes = new ArrayList<>();
+        Map<String, String> users = new HashMap<>();
+        for (ConfigSection each : root.sections("nodes")) {
+            ConfiguredNode node = new ConfiguredNode(
+                    name(each, "id"), ConfigHosts.address(each, "raft"), ConfigHosts.address(each, "rpc"));
+            each.requireNothingElse();
+            requireUnique(each, "id", node.id(), users);
+            requireUnique(each, "raft", node.raft().toString(), users);
+            requireUnique(each, "rpc", node.rpc().toString(), users);
+            nodes.add(node);
+        }
+        return nodes;
+    }
+
+    /** @param users from each value so far to the key that has it */
+    private static void requireUnique(ConfigSection section, String key, String value, Map<String, String> users) {
+        String other = section.isValid(key) ? users.putIfAbsent(value, section.at(key)) : null;
+        if (other != null) {
+            section.refuse(key, "is '" + value + "', and so is " + other);
+        }
+    }
+
+    /** The ports of the nodes, the brokers and this process's HTTP servers. Any of them may be on this machine. */
+    private static Set<Integer> namedPorts(ConfiguredCluster cluster, Upstream upstream, MonitoringConfig monitoring) {
+        Set<Integer> ports =
+                new HashSet<>(List.of(monitoring.port(), monitoring.console().port()));
+        cluster.nodes()
+                .forEach(node ->
+                        ports.addAll(List.of(node.raft().port(), node.rpc().port())));
+        upstream.bootstrapServers().stream()
+                .map(server -> server.substring(server.lastIndexOf(':') + 1))
+                .filter(digits -> digits.matches("\\d{1,5}"))
+                .forEach(digits -> ports.add(Integer.valueOf(digits)));
+        return ports;
+    }
+
+    private static ConfiguredGateway gateway(
+            ConfigSection section, ConfiguredCluster cluster, OwnNode node, Set<Integer> namedPorts)
+            throws ConfigException {
+        boolean used = node.has(Role.GATEWAY);
+        section.renamed("requestPatience", "retryTimeout");
+        String listenHost = ConfigHosts.host(section, "listenHost", "0.0.0.0", used, "gateway.basePort");
+        String given = ConfigHosts.host(section, "advertisedHost", "", used, "gateway.basePort");
+        String advertisedHost = !given.isEmpty() ? given : listenHost.equals("0.0.0.0") ? "localhost" : listenHost;
+        if (used) {
+            warnOfLocalHost(section, advertisedHost, cluster);
+        }
+        ConfiguredGateway gateway = new ConfiguredGateway(
+                listenHost,
+                GatewayLocationSection.read(section, advertisedHost, node.dataDirectory(), namedPorts),
+                advertise(section, advertisedHost, cluster),
+                section.millis("retryTimeout", "25s", "1s", "29s"),
+                section.millis("permissionRefresh", "1m", "1s", "1h"),
+                limits(section),
+                GatewayTlsSection.read(section));
+        section.requireNothingElse();
+        return gateway;
+    }
+
+    private static void warnOfLocalHost(ConfigSection section, String advertisedHost, ConfiguredCluster cluster) {
+        String message =
+                "gateway.advertisedHost is " + advertisedHost + ": only clients on this machine can use the gateway";
+        if (ConfigHosts.isWildcard(advertisedHost)) {
+            section.warn(
+                    "advertisedHost",
+                    message + ". That address is for listenHost; give the name by which clients reach this machine");
+        } else if (isLocalOnly(advertisedHost, cluster)) {
+            section.warn("advertisedHost", message);
+        }
+    }
+
+    private static boolean isLocalOnly(String advertisedHost, ConfiguredCluster cluster) {
+        return Loopback.is(advertisedHost)
+                && Loopback.firstOther(cluster.nodes(), "").isPresent();
+    }
+
+    /** By default, a loopback address is not offered to the clients of other machines. */
+    private static Advertise advertise(ConfigSection section, String advertisedHost, ConfiguredCluster cluster)
+            throws ConfigException {
+        boolean localOnly = isLocalOnly(advertisedHost, cluster);
+        String value = section.choice("advertise", "", List.of("all", "self")).orElse(localOnly ? "self" : "all");
+        return value.equals("all") ? Advertise.ALL : Advertise.SELF;
+    }
+
+    private static ConnectionLimits limits(ConfigSection section) throws ConfigException {
+        ConnectionLimits usual = ConnectionLimits.defaults();
+        int requestBytes = section.integer("maxRequestBytes", usual.requestBytes(), 1024, MAX_REQUEST_BYTES);
+        long requestMemory =
+                megabytes(section, "requestMemoryMegabytes", Math.max(usual.requestMemoryBytes(), requestBytes));
+        if (requestMemory < requestBytes && section.isValid("maxRequestBytes")) {
+            section.refuse(
+                    "requestMemoryMegabytes",
+                    "must hold gateway.maxRequestBytes (" + requestBytes + " bytes), but is " + requestMemory / MEGABYTE
+                            + " megabytes");
+        }
+        return new ConnectionLimits(
+                requestBytes,
+                section.integer("maxGroupRequestBytes", usual.groupRequestBytes(), 1024, usual.groupRequestBytes()),
+                section.integer("maxRequestsInFlight", usual.inFlight(), 1, 10_000),
+                Math.max(requestMemory, requestBytes),
+                megabytes(section, "replyMemoryMegabytes", usual.replyMemoryBytes()),
+                new ConnectionLimits.OpenConnections(
+                        section.integer("maxConnections", usual.connections().total(), 1, Integer.MAX_VALUE),
+                        section.integer(
+                                "maxConnectionsPerAddress", usual.connections().perAddress(), 1, Integer.MAX_VALUE)),
+                timeouts(section));
+    }
+
+    private static ConnectionLimits.Timeouts timeouts(ConfigSection section) throws ConfigException {
+        return new ConnectionLimits.Timeouts(
+                Duration.ofMillis(section.millis("firstRequestTimeout", "30s", "1s", "10m")),
+                Duration.ofMillis(section.millis("requestTimeout", "30s", "1s", "1h")),
+                Duration.ofMillis(section.millis("idleTimeout", "10m", "10s", "7d")),
+                Duration.ofMillis(section.millis("drainTimeout", "6s", "100ms", "10m")),
+                Duration.ofMillis(section.millis("staleAfter", "2s", "1500ms", "10m")));
+    }
+
+    private static long megabytes(ConfigSection section, String key, long byDefault) throws ConfigException {
+        int megabytes = section.integer(key, 0, 1, MAX_MEGABYTES);
+        return megabytes == 0 ? byDefault : MEGABYTE * megabytes;
+    }
+
+    static Upstream upstream(ConfigSection section, Set<Role> roles) throws ConfigException {
+        boolean needed = roles.contains(Role.GATEWAY) || section.has("bootstrapServers");
+        List<String> servers = section.has("bootstrapServers") ? section.strings("bootstrapServers") : List.of();
+        UpstreamProperties properties = UpstreamProperties.read(section, needed);
+        if (servers.isEmpty()) {
+            servers = needed && properties.bootstrapServers().isEmpty()
+                    ? section.strings("bootstrapServers")
+                    : properties.bootstrapServers();
+        }
+        Upstream upstream = new Upstream(
+                ConfigHosts.brokers(section, "bootstrapServers", servers, properties.values()),
+                properties.values(),
+                sharedRights(section),
+                section.millis("topicPollInterval", "2s", "100ms", "10m"),
+                section.millis("brokerRetention", "15m", "10s", "7d"),
+                section.integer("claimConnections", 500, 1, 10_000));
+        section.requireNothingElse();
+        return upstream;
+    }
+
+    private static Set<SharedRight> sharedRights(ConfigSection section) throws ConfigException {
+        Set<SharedRight> shared = EnumSet.noneOf(SharedRight.class);
+        if (section.flag("shareCertificate", false)) {
+            shared.add(SharedRight.CERTIFICATE);
+        }
+        if (section.flag("createInternalTopics", false)) {
+            shared.add(SharedRight.INTERNAL_TOPICS);
+        }
+        return shared;
+    }
+
+    private static RaftConfig.Pace raft(ConfigSection section) throws ConfigException {
+        int minMillis = section.millis("electionTimeoutMin", "1s", "100ms", "30s");
+        int maxMillis = section.millis("electionTimeoutMax", "2s", "200ms", "60s");
+        RaftConfig.Pace raft = new RaftConfig.Pace(
+                maxMillis <= minMillis && !section.has("electionTimeoutMin") ? maxMillis / 2 : minMillis,
+                maxMillis,
+                section.flag("fastFailover", true),
+                section.flag("spreadLeaders", true),
+                section.flag("warmUp", true),
+                section.integer("snapshotThreshold", 100_000, 100, 100_000_000));
+        section.requireNothingElse();
+        if (raft.electionTimeoutMaxMillis() <= raft.electionTimeoutMinMillis()
+                && section.isValid("electionTimeoutMin")) {
+            section.refuse(
+                    "electionTimeoutMax",
+                    "must be above raft.electionTimeoutMin (" + ConfigSection.written(raft.electionTimeoutMinMillis())
+                            + "), but is " + ConfigSection.written(raft.electionTimeoutMaxMillis()));
+        }
+        return raft;
+    }
+
+    private static String name(ConfigSection section, String key) {
+        String name = section.string(key).strip();
+        if (!name.matches("[A-Za-z0-9._-]{1,64}")) {
+            section.refuse(key, NAME_RULE);
+            return "unnamed";
+        }
+        return name;
+    }
+}

@@ -1,0 +1,95 @@
+package io.muster.server.config;
+
+import io.muster.core.value.CoordinatorConfig;
+import io.muster.core.value.CoordinatorConfig.Retention;
+import io.muster.core.value.CoordinatorConfig.StreamsDefaults;
+import io.muster.core.value.CoordinatorConfig.TypeDefaults;
+import io.muster.core.value.MigrationPolicy;
+import io.muster.server.config.yaml.ConfigException;
+import io.muster.server.config.yaml.ConfigSection;
+
+/** Reads the defaults and limits of groups. They should be the same on all nodes. */
+final class CoordinatorSection {
+    private CoordinatorSection() {}
+
+    static CoordinatorConfig read(ConfigSection section, String clusterName) throws ConfigException {
+        section.renamed("emptyGroupLook", "emptyGroupCheckInterval");
+        section.renamed("patience", "brokerWaitTimeout");
+        ConfigSection streams = section.section("streams");
+        StreamsDefaults onlyStreams = new StreamsDefaults(
+                streams.millis("initialRebalanceDelay", "3s", "0ms", "10m"),
+                streams.integer("numStandbyReplicas", 0, 0, 100),
+                streams.integer("maxStandbyReplicas", 2, 0, 100),
+                streams.millis("taskOffsetInterval", "60s", "1s", "1h"),
+                streams.integer("acceptableRecoveryLag", 10_000, 0, Integer.MAX_VALUE));
+        if (onlyStreams.numStandbyReplicas() > onlyStreams.maxStandbyReplicas()
+                && streams.isValid("maxStandbyReplicas")) {
+            streams.refuse(
+                    "numStandbyReplicas",
+                    "must be at most maxStandbyReplicas (" + onlyStreams.maxStandbyReplicas() + "), but is "
+                            + onlyStreams.numStandbyReplicas());
+        }
+        ConfigSection consumer = section.section("consumer");
+        MigrationPolicy policy = consumer.choice("migrationPolicy", "bidirectional", MigrationPolicy.words())
+                .flatMap(MigrationPolicy::named)
+                .orElseThrow();
+        CoordinatorConfig config = new CoordinatorConfig(
+                clusterName,
+                type(consumer),
+                type(streams),
+                onlyStreams,
+                new Retention(
+                        section.millis("claimSessionTimeout", "30m", "30s", "30m"),
+                        section.millis("emptyGroupRelease", "10m", "1s", "20d"),
+                        section.millis("emptyGroupCheckInterval", "10m", "1s", "20d"),
+                        section.millis("historyRetention", "7d", "1m", "20d")),
+                new CoordinatorConfig.ConsumerDefaults(section.millis("patternRefresh", "10s", "10s", "1h"), policy),
+                section.millis("brokerWaitTimeout", "3s", "100ms", "30s"),
+                section.integer("largeTargetSize", CoordinatorConfig.DEFAULT_LARGE_TARGET_SIZE, 0, Integer.MAX_VALUE));
+        section.requireNothingElse();
+        return config;
+    }
+
+    private static TypeDefaults type(ConfigSection section) throws ConfigException {
+        TypeDefaults kafka = TypeDefaults.KAFKA;
+        TypeDefaults defaults = new TypeDefaults(
+                section.millis("sessionTimeout", "45s", "1s", "1h"),
+                section.millis("minSessionTimeout", "45s", "1s", "1h"),
+                section.millis("maxSessionTimeout", "60s", "1s", "1h"),
+                section.millis("heartbeatInterval", "5s", "100ms", "10m"),
+                section.millis("minHeartbeatInterval", "5s", "100ms", "10m"),
+                section.millis("maxHeartbeatInterval", "15s", "100ms", "10m"),
+                section.millis("assignmentInterval", "0ms", "0ms", "10m"),
+                section.integer("maxSize", kafka.maxSize(), 1, Integer.MAX_VALUE));
+        section.requireNothingElse();
+        requireWithin(
+                section,
+                "SessionTimeout",
+                defaults.sessionTimeoutMillis(),
+                new Bounds(defaults.minSessionTimeoutMillis(), defaults.maxSessionTimeoutMillis()));
+        requireWithin(
+                section,
+                "HeartbeatInterval",
+                defaults.heartbeatIntervalMillis(),
+                new Bounds(defaults.minHeartbeatIntervalMillis(), defaults.maxHeartbeatIntervalMillis()));
+        return defaults;
+    }
+
+    private record Bounds(int lowestMillis, int highestMillis) {}
+
+    /** @param name what the keys of the two bounds end with */
+    private static void requireWithin(ConfigSection section, String name, int millis, Bounds bounds) {
+        if (section.isValid("min" + name, "max" + name)
+                && (millis < bounds.lowestMillis() || millis > bounds.highestMillis())) {
+            section.refuse(
+                    Character.toLowerCase(name.charAt(0)) + name.substring(1),
+                    "must be between min%s (%s) and max%s (%s), but is %s"
+                            .formatted(
+                                    name,
+                                    ConfigSection.written(bounds.lowestMillis()),
+                                    name,
+                                    ConfigSection.written(bounds.highestMillis()),
+                                    ConfigSection.written(millis)));
+        }
+    }
+}

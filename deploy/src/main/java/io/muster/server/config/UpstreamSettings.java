@@ -1,0 +1,50 @@
+package io.muster.server.config;
+
+import com.fasterxml.jackson.databind.node.JsonNodeFactory;
+import com.fasterxml.jackson.databind.node.ObjectNode;
+import io.muster.server.config.MusterConfig.Role;
+import io.muster.server.config.MusterConfig.Upstream;
+import io.muster.server.config.yaml.ConfigException;
+import io.muster.server.config.yaml.ConfigReading;
+import io.muster.server.config.yaml.YamlDocument;
+import java.nio.file.Path;
+import java.util.EnumSet;
+import java.util.List;
+import java.util.Map;
+import org.jspecify.annotations.Nullable;
+
+/** Reads only the section {@code upstream}, for a command that talks to the brokers and needs no node. */
+public final class UpstreamSettings {
+    /** Stands for a file's name in messages, and makes paths relative to the working directory. */
+    private static final String NO_FILE = "options";
+
+    private UpstreamSettings() {}
+
+    /**
+     * @param configFile a node's configuration
+     * @param bootstrapServers replace the file's, unless empty
+     * @param propertiesFile replaces the file's {@code upstream.properties}
+     * @throws ConfigException if the result cannot be used, with one line for each fault
+     */
+    public static Upstream read(@Nullable Path configFile, List<String> bootstrapServers, @Nullable Path propertiesFile)
+            throws ConfigException {
+        YamlDocument file = configFile == null
+                ? new YamlDocument(NO_FILE, JsonNodeFactory.instance.objectNode(), Map.of())
+                : YamlDocument.read(configFile);
+        ObjectNode root = JsonNodeFactory.instance.objectNode();
+        ObjectNode section = root.putObject("upstream");
+        if (file.tree().path("upstream") instanceof ObjectNode written) {
+            section.setAll(written);
+        }
+        if (!bootstrapServers.isEmpty()) {
+            bootstrapServers.forEach(section.putArray("bootstrapServers")::add);
+        }
+        if (propertiesFile != null) {
+            section.put("properties", propertiesFile.toAbsolutePath().toString());
+        }
+        ConfigReading reading = new ConfigReading(new YamlDocument(file.name(), root, file.lines()));
+        Upstream upstream = ConfigFile.upstream(reading.root().section("upstream"), EnumSet.of(Role.GATEWAY));
+        reading.requireNoFault();
+        return upstream;
+    }
+}

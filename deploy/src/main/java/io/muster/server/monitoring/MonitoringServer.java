@@ -1,0 +1,137 @@
+package io.muster.server.monitoring;
+
+import com.sun.net.httpserver.HttpExchange;
+import com.sun.net.httpserver.HttpServer;
+import io.micrometer.core.instrument.binder.jvm.JvmGcMetrics;
+import io.micrometer.core.instrument.binder.jvm.JvmMemoryMetrics;
+import io.micrometer.core.instrument.binder.jvm.JvmThreadMetrics;
+import io.micrometer.core.instrument.binder.system.FileDescriptorMetrics;
+import io.micrometer.core.instrument.binder.system.ProcessorMetrics;
+import io.micrometer.core.instrument.binder.system.UptimeMetrics;
+import io.micrometer.prometheusmetrics.PrometheusConfig;
+import io.micrometer.prometheusmetrics.PrometheusMeterRegistry;
+import io.muster.gateway.metrics.Meters;
+import io.muster.node.data.StartException;
+import io.muster.support.DaemonThreads;
+import java.io.IOException;
+import java.net.HttpURLConnection;
+import java.net.InetSocketAddress;
+import java.net.URI;
+import java.nio.charset.StandardCharsets;
+import java.util.List;
+import java.util.Objects;
+import java.util.SortedMap;
+import java.util.concurrent.ExecutorService;
+import java.util.concurrent.Executors;
+
+/** Serves {@code /metrics}, {@code /livez} and {@code /readyz} on threads of its own. */
+public final class MonitoringServer implements AutoCloseable {
+    private static final String TEXT = "text/plain; version=0.0.4; charset=utf-8";
+    private static final int NO_BODY = -1;
+
+    private final PrometheusMeterRegistry registry = new PrometheusMeterRegistry(PrometheusConfig.DEFAULT);
+    private final JvmGcMetrics collections = new JvmGcMetrics();
+    private final ExecutorService threads = Executors.newCachedThreadPool(DaemonThreads.named("monitoring"));
+    private final HttpServer http;
+    private final Readiness readiness;
+
+    private record Page(int status, String text) {}
+
+    private MonitoringServer(HttpServer http, Readiness readiness) {
+        this.http = http;
+        this.readiness = readiness;
+        List.of(
+                        collections,
+                        new JvmMemoryMetrics(),
+                        new JvmThreadMetrics(),
+                        new ProcessorMetrics(),
+                        new UptimeMetrics(),
+                        new FileDescriptorMetrics())
+                .forEach(binder -> binder.bindTo(registry));
+    }
+
+    /**
+     * Starts to serve, at first with the metrics of the JVM only.
+     *
+     * @throws StartException if the address cannot be bound
+     */
+    public static MonitoringServer start(InetSocketAddress address, Readiness readiness) throws StartException {
+        HttpLimits.apply();
+        try {
+            MonitoringServer server = new MonitoringServer(HttpServer.create(address, 0), readiness);
+            server.http.createContext("/", server::handle);
+            server.http.setExecutor(server.threads);
+            server.http.start();
+            return server;
+        } catch (IOException e) {
+            throw new StartException(
+                    "monitoring.port: " + address.getHostString() + ":" + address.getPort() + " cannot be listened on: "
+                            + e.getMessage(),
+                    e);
+        }
+    }
+
+    /** Where the parts of the process register their metrics. */
+    public Meters meters() {
+        return new Meters(registry);
+    }
+
+    private void handle(HttpExchange exchange) throws IOException {
+        try (exchange) {
+            boolean head = exchange.getRequestMethod().equals("HEAD");
+            Page page = head || exchange.getRequestMethod().equals("GET")
+                    ? page(exchange.getRequestURI())
+                    : new Page(HttpURLConnection.HTTP_BAD_METHOD, "use GET\n");
+            byte[] body = page.text().getBytes(StandardCharsets.UTF_8);
+            exchange.getResponseHeaders().set("Content-Type", TEXT);
+            exchange.getResponseHeaders().set("Allow", "GET, HEAD");
+            exchange.sendResponseHeaders(page.status(), head ? NO_BODY : body.length);
+            if (!head) {
+                exchange.getResponseBody().write(body);
+            }
+        }
+    }
+
+    private Page page(URI uri) {
+        return switch (uri.getPath()) {
+            case "/metrics" -> new Page(HttpURLConnection.HTTP_OK, scrape());
+            case "/livez" -> new Page(HttpURLConnection.HTTP_OK, "ok\n");
+            case "/readyz" ->
+                ready(List.of(Objects.requireNonNullElse(uri.getQuery(), "").split("&")));
+            default -> new Page(HttpURLConnection.HTTP_NOT_FOUND, "try /metrics, /livez or /readyz\n");
+        };
+    }
+
+    /** One at a time, so that scrapes never take more than one core. Probes do not wait for them. */
+    private synchronized String scrape() {
+        return registry.scrape();
+    }
+
+    /** The format and {@code exclude} are those of Kubernetes' own probes. */
+    private Page ready(List<String> parameters) {
+        SortedMap<String, Boolean> results = readiness.run();
+        results.keySet().removeIf(name -> parameters.contains("exclude=" + name));
+        if (parameters.contains("exclude=quorum")) {
+            results.remove("disk"); // whoever keeps a gateway without a quorum also keeps it without its coordinator
+            results.remove("caught-up");
+        }
+        if (parameters.contains("exclude=outage") && readiness.isOutage()) {
+            results.remove("upstream");
+            results.remove("listening");
+        }
+        StringBuilder text = new StringBuilder();
+        results.forEach((name, passed) -> text.append(
+                passed ? "[+]" + name + " ok\n" : "[-]" + name + " failed" + readiness.reason(name) + "\n"));
+        return new Page(
+                results.containsValue(false) ? HttpURLConnection.HTTP_UNAVAILABLE : HttpURLConnection.HTTP_OK,
+                text.toString());
+    }
+
+    @Override
+    public void close() {
+        http.stop(0);
+        threads.shutdownNow();
+        collections.close();
+        registry.close();
+    }
+}

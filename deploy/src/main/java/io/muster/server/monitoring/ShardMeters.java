@@ -1,0 +1,210 @@
+package io.muster.server.monitoring;
+
+import io.micrometer.core.instrument.Timer;
+import io.muster.capacity.DiskReading;
+import io.muster.capacity.DiskState;
+import io.muster.core.claim.ClaimStatus;
+import io.muster.core.value.GroupState;
+import io.muster.core.value.GroupType;
+import io.muster.core.value.HistoryEntry;
+import io.muster.gateway.metrics.Meters;
+import io.muster.node.NodeShards;
+import io.muster.raft.RatisNode;
+import io.muster.raft.ShardStatus;
+import io.muster.runtime.budget.StateBudget;
+import io.muster.runtime.query.ClaimCounts;
+import io.muster.runtime.query.GroupCensus;
+import io.muster.runtime.query.ShardCounters;
+import io.muster.runtime.query.ShardHealth.OverdueTopics;
+import java.util.EnumSet;
+import java.util.Map;
+import java.util.concurrent.TimeUnit;
+import java.util.function.LongSupplier;
+import java.util.function.Supplier;
+import java.util.function.ToLongFunction;
+import org.jspecify.annotations.Nullable;
+
+/** Publishes what the coordinator, Raft and the store know of one shard. A scrape asks nothing of the shard's thread. */
+public final class ShardMeters {
+    /** The gauges of one scrape share a census. */
+    private static final long CENSUS_NANOS = TimeUnit.SECONDS.toNanos(1);
+
+    private final int shard;
+    private final NodeShards shards;
+    private final Meters meters;
+    private @Nullable GroupCensus census;
+    private long countedNanos;
+
+    private ShardMeters(int shard, NodeShards shards, Meters meters) {
+        this.shard = shard;
+        this.shards = shards;
+        this.meters = meters.with("shard", Integer.toString(shard));
+    }
+
+    /** Registers the meters of all of a node's shards. The warm-up's scratch shard is none of them. */
+    public static void register(NodeShards shards, Meters meters) {
+        meters.gauge("muster.coordinator.gateways", "Gateways connected to this node", shards.gateways()::count);
+        if (shards.disk().isPresent()) {
+            registerDisk(() -> shards.disk().orElseThrow(), meters);
+        }
+        for (int shard = 0; shard < shards.count(); shard++) {
+            ShardMeters one = new ShardMeters(shard, shards, meters);
+            one.registerDecisions(shards.leader(shard).counters());
+            one.registerHealth();
+            one.registerGroups();
+            one.registerState(shards.leader(shard).budget());
+        }
+    }
+
+    /** Registers the meters that last as long as a Raft server. */
+    public static void registerRaft(NodeShards shards, RatisNode raft, Meters meters) {
+        for (int shard = 0; shard < shards.count(); shard++) {
+            new ShardMeters(shard, shards, meters).registerRaft(raft);
+        }
+    }
+
+    /** Removes what {@link #registerRaft(NodeShards, RatisNode, Meters)} has registered. */
+    public static void removeRaft(Meters meters) {
+        meters.removeAll("muster.raft.");
+        meters.removeAll("muster.store.");
+    }
+
+    private static void registerDisk(Supplier<DiskReading> disk, Meters meters) {
+        meters.gauge(
+                "muster.disk.free.bytes",
+                "Free space on the data directory's disk",
+                () -> disk.get().freeBytes());
+        meters.gauge(
+                "muster.disk.size.bytes",
+                "Size of the data directory's disk",
+                () -> disk.get().totalBytes());
+        for (DiskState state : DiskState.values()) {
+            meters.with("state", state)
+                    .flag(
+                            "muster.disk.state",
+                            "Whether the disk is in this state",
+                            () -> disk.get().state() == state);
+        }
+    }
+
+    private void registerDecisions(ShardCounters counters) {
+        Map.<String, LongSupplier>of("accepted", counters::acceptedHeartbeats, "refused", counters::refusedHeartbeats)
+                .forEach((outcome, count) -> meters.with("outcome", outcome)
+                        .counter("muster.coordinator.heartbeats", "Heartbeats that the leader checked", count));
+        Map.<String, LongSupplier>of("granted", counters::grantedAdmissions, "refused", counters::refusedAdmissions)
+                .forEach((outcome, count) -> meters.with("outcome", outcome)
+                        .counter(
+                                "muster.coordinator.admissions",
+                                "Checks of offset commits, each for one or more",
+                                count));
+        for (HistoryEntry.Reason reason : EnumSet.complementOf(EnumSet.of(
+                HistoryEntry.Reason.DELETED,
+                HistoryEntry.Reason.TASKS_ORPHANED,
+                HistoryEntry.Reason.FROZEN,
+                HistoryEntry.Reason.RETURNED))) {
+            meters.with("reason", reason)
+                    .counter("muster.coordinator.rebalances", "New group epochs", () -> counters.rebalances(reason));
+        }
+        meters.counter(
+                "muster.coordinator.failures",
+                "Decisions that ended in an exception",
+                () -> counters.counts().failures());
+    }
+
+    private void registerHealth() {
+        meters.flag("muster.coordinator.stuck", "Whether the shard's thread is stuck", () -> shards.isStuck(shard));
+        meters.gauge(
+                "muster.coordinator.failing.groups",
+                "Groups with a failed decision in the last minute",
+                () -> shards.health(shard).failingGroups().size());
+        meters.gauge(
+                "muster.coordinator.overdue.topics",
+                "Topics that groups need and no gateway has reported in time",
+                () -> shards.health(shard)
+                        .overdueTopics()
+                        .map(OverdueTopics::count)
+                        .orElse(0));
+    }
+
+    private void registerGroups() {
+        for (GroupType type : GroupType.values()) {
+            Meters ofType = meters.with("protocol", type);
+            ofType.gauge("muster.coordinator.members", "Members of groups", () -> census().members(type));
+            for (GroupState state : EnumSet.complementOf(EnumSet.of(GroupState.DEAD))) {
+                ofType.with("state", state)
+                        .gauge("muster.coordinator.groups", "Groups", () -> census().groups(type, state));
+            }
+        }
+        registerClaims(ClaimStatus.HELD, ClaimCounts::held);
+        registerClaims(ClaimStatus.WAITING, ClaimCounts::waiting);
+        registerClaims(ClaimStatus.IN_TROUBLE, ClaimCounts::inTrouble);
+    }
+
+    private void registerState(StateBudget budget) {
+        meters.gauge(
+                "muster.coordinator.state.used.bytes", "Heap that the leader charges to the groups", budget::usedBytes);
+        meters.gauge(
+                "muster.coordinator.state.budget.bytes",
+                "Heap for the groups; beyond it new state is refused",
+                budget::limitBytes);
+        meters.counter(
+                "muster.coordinator.state.refusals", "Requests for new state that found no room", budget::refusals);
+    }
+
+    private void registerClaims(ClaimStatus status, ToLongFunction<ClaimCounts> count) {
+        meters.with("status", status)
+                .gauge(
+                        "muster.coordinator.claims",
+                        "Claims of groups on the brokers",
+                        () -> count.applyAsLong(census().claims()));
+    }
+
+    private void registerRaft(RatisNode raft) {
+        Supplier<ShardStatus> status = () -> raft.status(shard);
+        meters.flag("muster.raft.has.leader", "Whether this node knows a leader", () -> shards.hasLeader(shard));
+        meters.flag(
+                "muster.raft.is.leader",
+                "Whether this node leads",
+                () -> shards.leadership(shard).here());
+        meters.counter(
+                "muster.raft.leader.changes",
+                "Elected leaders that this node has seen",
+                () -> status.get().leaderChanges());
+        meters.gauge("muster.raft.term", "The current term", () -> status.get().term());
+        meters.gauge(
+                "muster.raft.commit.index",
+                "The last committed entry",
+                () -> status.get().commitIndex());
+        meters.gauge(
+                "muster.raft.applied.index",
+                "The last entry in the store",
+                () -> status.get().appliedIndex());
+        meters.gauge(
+                "muster.raft.snapshot.index",
+                "The last entry in a snapshot",
+                () -> status.get().snapshotIndex());
+        meters.gauge(
+                "muster.raft.log.size.bytes",
+                "Size of the log's files",
+                () -> raft.sizes(shard).logBytes());
+        meters.gauge(
+                "muster.store.size.bytes",
+                "Size of the store's files",
+                () -> raft.sizes(shard).storeBytes());
+        meters.gauge(
+                "muster.raft.snapshot.size.bytes",
+                "Size of the snapshots' files that the store does not share",
+                () -> raft.sizes(shard).snapshotBytes());
+        Timer commits =
+                meters.histogram("muster.raft.commit.duration", "Time from a proposal until the leader has applied it");
+        raft.observeCommits(shard, nanos -> commits.record(nanos, TimeUnit.NANOSECONDS));
+    }
+
+    private synchronized GroupCensus census() {
+        if (census == null || System.nanoTime() - countedNanos > CENSUS_NANOS) {
+            census = shards.leader(shard).census();
+            countedNanos = System.nanoTime();
+        }
+        return census;
+    }
+}

@@ -1,0 +1,5 @@
+/** TODO */
+@NullMarked
+package io.muster.support;
+
+import org.jspecify.annotations.NullMarked;

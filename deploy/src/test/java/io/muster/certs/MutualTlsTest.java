@@ -1,0 +1,258 @@
+package io.muster.certs;
+
+import static org.assertj.core.api.Assertions.assertThat;
+
+import io.grpc.CallOptions;
+import io.grpc.Grpc;
+import io.grpc.ManagedChannel;
+import io.grpc.Metadata;
+import io.grpc.MethodDescriptor;
+import io.grpc.Server;
+import io.grpc.Status;
+import io.grpc.StatusRuntimeException;
+import io.grpc.TlsChannelCredentials;
+import io.grpc.TlsServerCredentials;
+import io.grpc.stub.ClientCalls;
+import io.grpc.stub.MetadataUtils;
+import io.grpc.util.CertificateUtils;
+import io.muster.cli.CommandRun;
+import io.muster.raft.RatisNode;
+import io.muster.raft.config.RaftConfig;
+import io.muster.raft.config.RaftMember;
+import io.muster.rpc.RpcServer;
+import io.muster.rpc.proto.AdminServiceGrpc;
+import io.muster.rpc.proto.AdminWire;
+import io.muster.rpc.proto.CoordinatorServiceGrpc;
+import io.muster.rpc.proto.PeerServiceGrpc;
+import io.muster.security.ClusterRole;
+import io.muster.security.ClusterTls;
+import io.muster.server.config.TlsDirectory;
+import io.muster.server.config.yaml.ConfigException;
+import io.muster.testing.TestPorts;
+import java.io.File;
+import java.io.IOException;
+import java.io.InputStream;
+import java.lang.reflect.Proxy;
+import java.net.InetAddress;
+import java.net.InetSocketAddress;
+import java.nio.file.Files;
+import java.nio.file.Path;
+import java.security.cert.X509Certificate;
+import java.time.Instant;
+import java.util.ArrayList;
+import java.util.List;
+import java.util.Set;
+import java.util.stream.Stream;
+import javax.net.ssl.SSLSession;
+import org.junit.jupiter.api.AfterEach;
+import org.junit.jupiter.api.BeforeAll;
+import org.junit.jupiter.api.Test;
+import org.junit.jupiter.api.Timeout;
+import org.junit.jupiter.api.io.TempDir;
+import org.junit.jupiter.params.ParameterizedTest;
+import org.junit.jupiter.params.provider.CsvSource;
+
+/** What each certificate can do on a node's ports. The rpc port has no services here, so an admitted call hears that the node is starting. */
+@Timeout(120)
+class MutualTlsTest {
+    private static final String HOST = "127.0.0.1";
+    private static final String STARTING = "the node is starting";
+    private static final List<String> STRANGERS = List.of("node/listener", "other/node/tls", "expired/tls", "none");
+    private static final List<String> RAFT_METHODS = List.of(
+            "ratis.grpc.RaftServerProtocolService/requestVote",
+            "ratis.grpc.RaftClientProtocolService/unordered",
+            "muster.raft.JoinService/Standing");
+
+    @TempDir
+    private static Path certs;
+
+    private final List<ManagedChannel> channels = new ArrayList<>();
+
+    @BeforeAll
+    static void issue() throws Exception {
+        CommandRun.of(
+                        "certs --out %s --node node=127.0.0.1 --node far=muster9 --gateway gateway=127.0.0.1"
+                                + " --operator operator --reader reader",
+                        certs)
+                .assertSucceeded();
+        CommandRun.of("certs --out %s --node node=127.0.0.1", certs.resolve("other"))
+                .assertSucceeded();
+        CertificateHolder expired = new CertificateHolder("expired", ClusterRole.NODE, List.of(HOST));
+        new CertificateFiles(certs, List.of(expired), Instant.now().minusSeconds(60))
+                .writeWithAuthority(certs.resolve("ca"));
+    }
+
+    @AfterEach
+    void closeChannels() {
+        channels.forEach(ManagedChannel::shutdownNow);
+    }
+
+    @Test
+    void rpcPort_admitsEachRoleToItsMethodsOnly() throws Exception {
+        List<String> admin = AdminServiceGrpc.getServiceDescriptor().getMethods().stream()
+                .map(MethodDescriptor::getBareMethodName)
+                .toList();
+        try (RpcServer node = rpcServer()) {
+            assertThat(admitted("reader/tls", node))
+                    .containsExactlyInAnyOrder(
+                            "ClusterStatus",
+                            "NodeStatus",
+                            "ListNodes",
+                            "Diagnose",
+                            "NodeFacts",
+                            "ListGroups",
+                            "DescribeGroup",
+                            "InspectGroup",
+                            "GroupLag",
+                            "ExplainGroup",
+                            "ListRefusals",
+                            "WhatIf",
+                            "WatchGroup",
+                            "WatchCluster",
+                            "GroupHistory");
+            assertThat(admitted("operator/tls", node)).containsExactlyElementsOf(admin);
+            assertThat(admitted("gateway/tls", node)).containsExactly("Connect");
+            assertThat(admitted("node/tls", node)).containsAll(admin).contains("Connect", "Greet", "Unlisted");
+            for (String stranger : STRANGERS) {
+                assertThat(admitted(stranger, node)).as(stranger).isEmpty();
+            }
+        }
+    }
+
+    @Test
+    void raftPort_admitsNodesOnly(@TempDir Path data) throws Exception {
+        int port = TestPorts.findOne();
+        RaftConfig config = new RaftConfig(
+                new RaftConfig.Cluster("test", 1, tls("node"), List.of(new RaftMember("node", HOST + ":" + port))),
+                new RaftConfig.Self("node", data, ""),
+                new RaftConfig.Pace(300, 600, true, false, false, 1_000),
+                Set.of());
+        RatisNode node = RatisNode.start(config, (reason, cause) -> {});
+        try (node) {
+            for (String holder : List.of("reader/tls", "operator/tls", "gateway/tls")) {
+                ManagedChannel channel = channel(holder, port);
+                assertThat(RAFT_METHODS)
+                        .extracting(method -> call(channel, method).getCode())
+                        .containsOnly(Status.Code.PERMISSION_DENIED);
+            }
+            // The guard lets only an authenticated node learn that it has called the wrong one.
+            assertThat(call(channel("node/tls", port), RAFT_METHODS.get(0)).getCode())
+                    .isEqualTo(Status.Code.FAILED_PRECONDITION);
+            for (String stranger : STRANGERS) {
+                assertThat(call(channel(stranger, port), RAFT_METHODS.get(0)).getCode())
+                        .as(stranger)
+                        .isNotIn(Status.Code.OK, Status.Code.FAILED_PRECONDITION);
+            }
+        }
+    }
+
+    @Test
+    void caller_isVerifiedAgainAfterTheHandshake() throws Exception {
+        ClusterTls node = tls("node");
+
+        assertThat(node.caller(sessionWith("reader/tls")))
+                .contains(new ClusterTls.Caller("CN=reader,OU=muster-read", ClusterRole.READ));
+        assertThat(node.caller(sessionWith("expired/tls"))).isEmpty();
+        assertThat(node.caller(sessionWith("other/node/tls"))).isEmpty();
+    }
+
+    @ParameterizedTest
+    @CsvSource({
+        "node/listener, does not have the role node",
+        "operator/tls, does not have the role node",
+        "gateway/tls, does not have the role node",
+        "other/node/tls, PKIX path",
+        "expired/tls, PKIX path",
+        "far/tls, No subject alternative"
+    })
+    void serverThatIsNotTheNode_isNotBelieved(String holder, String complaint) throws Exception {
+        Server impostor = Grpc.newServerBuilderForPort(
+                        0, TlsServerCredentials.create(file(holder + ".crt"), file(holder + ".key")))
+                .build()
+                .start();
+        try {
+            listGroups(impostor.getPort()).assertFailed(1, complaint);
+        } finally {
+            impostor.shutdownNow();
+        }
+    }
+
+    @Test
+    void commandAndNodeThatDisagreeOnTls_areToldSo() throws Exception {
+        try (RpcServer secure = rpcServer();
+                RpcServer plain = new RpcServer(0, List.of())) {
+            CommandRun.of("groups list --admin " + HOST + ":" + secure.port()).assertFailed(1, "give --tls-directory");
+            listGroups(plain.port()).assertFailed(1, "no TLS connection to");
+        }
+    }
+
+    private static CommandRun listGroups(int port) {
+        return CommandRun.of("groups list --admin %s --tls-directory %s", HOST + ":" + port, certs.resolve("reader"));
+    }
+
+    private List<String> admitted(String holder, RpcServer node) throws IOException {
+        ManagedChannel channel = channel(holder, node.port());
+        Stream<String> known = Stream.of(
+                        AdminServiceGrpc.getServiceDescriptor(),
+                        CoordinatorServiceGrpc.getServiceDescriptor(),
+                        PeerServiceGrpc.getServiceDescriptor())
+                .flatMap(service -> service.getMethods().stream())
+                .map(MethodDescriptor::getFullMethodName);
+        return Stream.concat(known, Stream.of(AdminServiceGrpc.SERVICE_NAME + "/Unlisted"))
+                .filter(method -> STARTING.equals(call(channel, method).getDescription()))
+                .map(MethodDescriptor::extractBareMethodName)
+                .toList();
+    }
+
+    private static Status call(ManagedChannel channel, String method) {
+        try {
+            ClientCalls.blockingUnaryCall(
+                    channel,
+                    AdminServiceGrpc.getNodeStatusMethod().toBuilder()
+                            .setFullMethodName(method)
+                            .build(),
+                    CallOptions.DEFAULT,
+                    AdminWire.NodeStatusRequest.getDefaultInstance());
+            return Status.OK;
+        } catch (StatusRuntimeException e) {
+            return e.getStatus();
+        }
+    }
+
+    /** A client that checks nothing about its own certificate. */
+    private ManagedChannel channel(String holder, int port) throws IOException {
+        TlsChannelCredentials.Builder credentials =
+                TlsChannelCredentials.newBuilder().trustManager(file("ca/ca.crt"));
+        if (!holder.equals("none")) {
+            credentials.keyManager(file(holder + ".crt"), file(holder + ".key"));
+        }
+        Metadata headers = new Metadata();
+        headers.put(Metadata.Key.of("muster-node", Metadata.ASCII_STRING_MARSHALLER), "wrong");
+        ManagedChannel channel = Grpc.newChannelBuilderForAddress(HOST, port, credentials.build())
+                .intercept(MetadataUtils.newAttachHeadersInterceptor(headers))
+                .build();
+        channels.add(channel);
+        return channel;
+    }
+
+    private static RpcServer rpcServer() throws IOException, ConfigException {
+        return new RpcServer(new InetSocketAddress(InetAddress.getLoopbackAddress(), 0), tls("node"), List.of());
+    }
+
+    private static ClusterTls tls(String holder) throws ConfigException {
+        return TlsDirectory.read("", certs.resolve(holder));
+    }
+
+    /** A session that knows only its peer's certificates. */
+    private static SSLSession sessionWith(String holder) throws Exception {
+        try (InputStream in = Files.newInputStream(certs.resolve(holder + ".crt"))) {
+            X509Certificate[] chain = CertificateUtils.getX509Certificates(in);
+            return (SSLSession) Proxy.newProxyInstance(
+                    null, new Class<?>[] {SSLSession.class}, (proxy, method, arguments) -> chain);
+        }
+    }
+
+    private static File file(String name) {
+        return certs.resolve(name).toFile();
+    }
+}

@@ -1,0 +1,87 @@
+package io.muster.cli.cluster;
+
+import static org.assertj.core.api.Assertions.assertThat;
+
+import com.fasterxml.jackson.databind.JsonNode;
+import com.fasterxml.jackson.databind.json.JsonMapper;
+import io.muster.cli.CommandRun;
+import java.io.IOException;
+import java.nio.file.Files;
+import java.nio.file.Path;
+import org.junit.jupiter.api.Test;
+import org.junit.jupiter.api.io.TempDir;
+
+/** Without a broker. {@code StoppedBrokerTest} has one. */
+class CheckConfigCommandTest {
+    @TempDir
+    private Path directory;
+
+    @Test
+    void validFile_withoutABroker_isValidOffline_andExitsWithThreeOtherwise() throws IOException {
+        Path file = file("{bootstrapServers: ['127.0.0.1:1']}");
+
+        CommandRun offline = CommandRun.of("check-config --offline %s", file);
+        CommandRun online = CommandRun.of("check-config %s", file);
+
+        offline.assertSucceeded();
+        assertThat(offline.output().lines()).containsExactly(file + " is valid.", "Upstream was not asked.");
+        online.assertFailed(3, "upstream.bootstrapServers: 127.0.0.1:1: Connection refused");
+        assertThat(directory.toFile().list()).containsExactly("muster.yaml");
+    }
+
+    @Test
+    void fileThatNamesOnlyTwoOfTheNodes_getsNoWarning() throws IOException {
+        Path file = file("{bootstrapServers: ['127.0.0.1:1']}");
+        Files.writeString(
+                file,
+                Files.readString(file)
+                        .replace("nodes: [", "nodes: [{id: b, raft: 'localhost:3', rpc: 'localhost:4'}, "));
+
+        assertThat(CommandRun.of("check-config --offline %s", file).output()).startsWith(file + " is valid.");
+    }
+
+    @Test
+    void warning_hasItsLine_inTextAndInJson() throws IOException {
+        Path file = file("{bootstrapServers: '127.0.0.1:1'}\ngateway: {advertisedHost: 0.0.0.0}");
+        String warning = file + ":5: gateway.advertisedHost is 0.0.0.0";
+
+        CommandRun text = CommandRun.of("check-config --offline %s", file);
+        CommandRun json = CommandRun.of("check-config --offline -o json %s", file);
+
+        text.assertSucceeded();
+        assertThat(text.output()).startsWith("Warning: " + warning);
+        assertThat(new JsonMapper().readTree(json.output()).at("/warnings/0").asText())
+                .startsWith(warning);
+    }
+
+    @Test
+    void faults_exitWithOne_andAreAListInJson() throws IOException {
+        CommandRun run = CommandRun.of("check-config -o json %s", file("{topicPollInterval: 2}"));
+
+        JsonNode json = new JsonMapper().readTree(run.output());
+        assertThat(run.exit()).isEqualTo(1);
+        assertThat(json.get("faults")).hasSize(2);
+        assertThat(json.get("upstream").asText()).isEqualTo("NOT_ASKED");
+    }
+
+    @Test
+    void saslWithoutALogin_isAFault_andStopsTheServerWithOneLine() throws IOException {
+        Path file = file("{bootstrapServers: ['127.0.0.1:1'], properties: {security.protocol: SASL_PLAINTEXT}}");
+
+        CommandRun check = CommandRun.of("check-config %s", file);
+        CommandRun server = CommandRun.of("server --config %s", file);
+
+        check.assertFailed(1, "upstream.properties: Could not find a 'KafkaClient' entry");
+        server.assertFailed(1, "muster: upstream.properties: Could not find a 'KafkaClient' entry");
+        assertThat(server.output()).hasLineCount(1);
+    }
+
+    private Path file(String upstream) throws IOException {
+        return Files.writeString(directory.resolve("muster.yaml"), """
+                cluster: {name: test}
+                node: {id: g, roles: [gateway], dataDirectory: '%s'}
+                nodes: [{id: a, raft: 'localhost:1', rpc: 'localhost:2'}]
+                upstream: %s
+                """.formatted(directory, upstream));
+    }
+}

@@ -1,0 +1,133 @@
+package io.muster.cli.cluster;
+
+import static org.assertj.core.api.Assertions.assertThat;
+
+import io.muster.rpc.proto.AdminWire;
+import io.muster.session.ConnectedGateways;
+import java.util.List;
+import org.junit.jupiter.api.Test;
+
+class ClusterCommandTest {
+    @Test
+    void status_showsTheClaimsThatTheLeaderCounted() {
+        // Given
+        AdminWire.ClusterStatusResponse.Builder status = AdminWire.ClusterStatusResponse.newBuilder();
+        status.addNodesBuilder().setReachable(true).addShardsBuilder().setRole("FOLLOWER");
+        status.addNodesBuilder()
+                .setReachable(true)
+                .addShardsBuilder()
+                .getClaimsBuilder()
+                .setHeld(3)
+                .setWaiting(2)
+                .setInTrouble(1);
+
+        // When
+        var shown = ClusterCommand.show(status.build());
+
+        // Then
+        assertThat(shown.text())
+                .containsOnlyOnce("Claims")
+                .contains("Claims of shard 0: 3 held, 2 waiting, 1 in trouble");
+        assertThat(shown.json()).containsOnlyOnce("claimsWaiting");
+    }
+
+    @Test
+    void status_ofAHealthyCluster_exitsWithZero() {
+        var shown = ClusterCommand.show(healthy().build());
+
+        assertThat(shown.exitCode()).isZero();
+        assertThat(shown.text()).contains("Upstream: reached by 2 of 2 gateway(s)", "Healthy");
+    }
+
+    @Test
+    void status_hasAColumnOfDigests_onlyIfThereAreSome() {
+        var status = healthy();
+        assertThat(ClusterCommand.show(status.build()).text()).doesNotContain("DIGEST");
+
+        status.getNodesBuilder(0).getShardsBuilder(0).setStoreDigest("0123456789abcdef");
+        assertThat(ClusterCommand.show(status.build()).text()).contains("DIGEST", "0123456789ab");
+    }
+
+    @Test
+    void status_withANodeDown_isUnhealthy() {
+        var status = healthy();
+        status.addNodesBuilder().setNodeId("c");
+
+        assertUnhealthy(status, "node c is down");
+    }
+
+    @Test
+    void status_withoutALeader_isUnhealthy() {
+        var status = healthy();
+        status.setShards(2);
+
+        assertUnhealthy(status, "shard 1 has no leader");
+    }
+
+    @Test
+    void status_withAStuckShard_isUnhealthy() {
+        var status = healthy();
+        status.getNodesBuilder(1)
+                .setNodeId("b")
+                .getShardsBuilder(0)
+                .setStuckThread(AdminWire.StuckThread.getDefaultInstance());
+
+        assertUnhealthy(status, "shard 0 is stuck on node b");
+    }
+
+    @Test
+    void status_withoutGateways_isUnhealthy() {
+        var status = healthy();
+        status.getNodesBuilderList().forEach(node -> node.setGateways(0));
+
+        assertUnhealthy(status, "no gateway is connected");
+    }
+
+    @Test
+    void status_withOneGatewayCutOffFromUpstream_isUnhealthy() {
+        var status = healthy();
+        status.getNodesBuilderList()
+                .forEach(node -> node.addGatewayTroubles("a-1: " + ConnectedGateways.UPSTREAM_AWAY));
+
+        assertUnhealthy(status, "1 gateway(s) cannot reach upstream");
+    }
+
+    @Test
+    void status_namesTheGatewaysPorts_andTheClientsBootstrapServers() {
+        var status = healthy().setBootstrapServers("muster1:18091");
+        status.addGatewayListenersBuilder()
+                .setHost("muster1")
+                .setBootstrapPort(18_091)
+                .setRack("east")
+                .addRackBrokerIds(1)
+                .putBrokerPorts(100_000, 28_092)
+                .putBrokerPorts(1, 19_093);
+
+        var shown = ClusterCommand.show(status.build());
+
+        assertThat(shown.text())
+                .containsPattern("muster1 +east \\(1 broker\\(s\\)\\) +18091 +1:19093 100000:28092")
+                .contains("Clients: bootstrap.servers=muster1:18091");
+        assertThat(shown.json().replaceAll("\\s", ""))
+                .contains("\"bootstrapServers\":\"muster1:18091\"", "{\"id\":100000,\"port\":28092,\"inRack\":false}");
+    }
+
+    private static void assertUnhealthy(AdminWire.ClusterStatusResponse.Builder status, String problem) {
+        var shown = ClusterCommand.show(status.build());
+        assertThat(shown.exitCode()).isEqualTo(ClusterHealth.UNHEALTHY_EXIT);
+        assertThat(shown.text()).endsWith("UNHEALTHY: " + problem);
+        assertThat(shown.json()).contains(problem);
+    }
+
+    private static AdminWire.ClusterStatusResponse.Builder healthy() {
+        var status = AdminWire.ClusterStatusResponse.newBuilder().setShards(1);
+        for (String role : List.of("LEADER", "FOLLOWER")) {
+            status.addNodesBuilder()
+                    .setReachable(true)
+                    .setGateways(2)
+                    .addShardsBuilder()
+                    .setRole(role);
+        }
+        return status;
+    }
+}

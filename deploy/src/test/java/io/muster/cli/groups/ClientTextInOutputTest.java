@@ -1,0 +1,71 @@
+package io.muster.cli.groups;
+
+import static org.assertj.core.api.Assertions.assertThat;
+
+import com.fasterxml.jackson.databind.ObjectMapper;
+import com.google.protobuf.Descriptors.FieldDescriptor;
+import com.google.protobuf.Message;
+import io.muster.cli.client.AdminOptions.Shown;
+import io.muster.cli.client.Json;
+import io.muster.cli.cluster.DoctorCommand;
+import io.muster.rpc.proto.AdminWire;
+import java.io.IOException;
+import java.util.List;
+import java.util.stream.Stream;
+import org.junit.jupiter.api.Named;
+import org.junit.jupiter.params.ParameterizedTest;
+import org.junit.jupiter.params.provider.MethodSource;
+
+/** Every string of an answer is filled with control characters, so a field that is printed later is covered too. */
+class ClientTextInOutputTest {
+    private static final String TEXT = "id\u001b[2J\u0007\nFORGED\r\u009b31m\u202e\u2028\u007f";
+
+    static Stream<Named<Shown>> outputs() {
+        AdminWire.GroupDetails group = filled(AdminWire.GroupDetails.getDefaultInstance());
+        return Stream.of(
+                Named.of("describe", new Shown(GroupText.describe(group), Json.write(GroupJson.describe(group)))),
+                Named.of("history", new Shown(GroupText.history(TEXT, group.getHistoryList()), Json.write(TEXT))),
+                Named.of("explain", ExplainOutput.of(filled(AdminWire.GroupExplanation.getDefaultInstance()))),
+                Named.of("lag", LagOutput.of(TEXT, filled(AdminWire.GroupLagResponse.getDefaultInstance()))),
+                Named.of("what-if", WhatIfOutput.of(filled(AdminWire.WhatIfResponse.getDefaultInstance()))),
+                Named.of("refusals", RefusalOutput.of(TEXT, List.of(filled(AdminWire.Refusal.getDefaultInstance())))),
+                Named.of("doctor", DoctorCommand.show(filled(AdminWire.DiagnoseResponse.getDefaultInstance()))));
+    }
+
+    @ParameterizedTest
+    @MethodSource("outputs")
+    void text_showsControlCharactersAsQuestionMarks(Shown shown) {
+        assertThat(shown.text())
+                .contains("id?[2J??FORGED??31m???")
+                .doesNotContain("\nFORGED")
+                .matches("[\\n -~]*");
+    }
+
+    @ParameterizedTest
+    @MethodSource("outputs")
+    void json_escapesThemAndKeepsTheValue(Shown shown) throws IOException {
+        ObjectMapper json = new ObjectMapper();
+
+        assertThat(shown.json()).matches("[\\n -~]*");
+        assertThat(json.readTree(shown.json()).toString()).contains(json.writeValueAsString(TEXT));
+    }
+
+    @SuppressWarnings("unchecked")
+    private static <M extends Message> M filled(M empty) {
+        Message.Builder message = empty.toBuilder();
+        for (FieldDescriptor field : empty.getDescriptorForType().getFields()) {
+            Object value = switch (field.getJavaType()) {
+                case STRING -> TEXT;
+                case MESSAGE -> filled(message.newBuilderForField(field).build());
+                case ENUM -> field.getEnumType().getValues().get(1);
+                default -> null;
+            };
+            if (value != null && field.isRepeated()) {
+                message.addRepeatedField(field, value);
+            } else if (value != null) {
+                message.setField(field, value);
+            }
+        }
+        return (M) message.build();
+    }
+}

@@ -1,0 +1,65 @@
+package io.muster.server.config;
+
+import static org.assertj.core.api.Assertions.assertThat;
+import static org.assertj.core.api.Assertions.assertThatThrownBy;
+
+import io.muster.gateway.config.GatewayLocation;
+import io.muster.gateway.config.GatewayLocation.BootstrapPort;
+import java.nio.file.Files;
+import java.nio.file.Path;
+import java.util.List;
+import org.junit.jupiter.api.Test;
+import org.junit.jupiter.api.io.TempDir;
+import org.junit.jupiter.params.ParameterizedTest;
+import org.junit.jupiter.params.provider.ValueSource;
+
+class GatewayLocationSectionTest {
+    @TempDir
+    private Path directory;
+
+    @Test
+    void bootstrapPort_isRequired_onlyIfItIsConfigured() throws Exception {
+        assertThat(location("").bootstrap()).contains(new BootstrapPort(18_091, false));
+        assertThat(location("bootstrapPort: 19091").bootstrap()).contains(new BootstrapPort(19_091, true));
+    }
+
+    @ParameterizedTest
+    @ValueSource(strings = {"bootstrapPort: 0", "basePort: 1001", "basePort: 8071", "basePort: 10093"})
+    void bootstrapPort_isOff_ifItCannotBe_orBelongsToANodeOrBroker(String keys) throws Exception {
+        assertThat(location(keys).bootstrap()).isEmpty();
+    }
+
+    @Test
+    void rack_mayBeANumber() throws Exception {
+        assertThat(location("").rack()).isEmpty();
+        assertThat(location("rack: eu-west-1a").rack()).isEqualTo("eu-west-1a");
+        assertThat(location("rack: 2").rack()).isEqualTo("2");
+        assertThatThrownBy(() -> location("rack: [a]")).hasMessageContaining("gateway.rack must be a text");
+    }
+
+    @Test
+    void range_mustHoldTheBrokers() throws Exception {
+        List<Integer> brokerIds = List.of(1_001, 100_000, Integer.MAX_VALUE);
+
+        assertThat(ConfigCheck.portWarnings(read(""), brokerIds)).isEmpty();
+        assertThat(ConfigCheck.portWarnings(read("maxPort: 19094"), brokerIds)).isEmpty();
+        assertThat(ConfigCheck.portWarnings(read("maxPort: 19094, bootstrapPort: 19092"), brokerIds))
+                .containsExactly("gateway.maxPort: the range from gateway.basePort has 2 port(s) for 3 brokers");
+        assertThatThrownBy(() -> read("maxPort: 19091"))
+                .hasMessageEndingWith("gateway.maxPort must be at least gateway.basePort (19092), but is 19091");
+    }
+
+    private GatewayLocation location(String keys) throws Exception {
+        return read(keys).gateway().location();
+    }
+
+    private MusterConfig read(String keys) throws Exception {
+        return ConfigFile.read(Files.writeString(directory.resolve("muster.yaml"), """
+                cluster: {name: test}
+                node: {id: a, dataDirectory: '%s'}
+                nodes: [{id: a, raft: 'localhost:7071', rpc: 'localhost:7070'}]
+                upstream: {bootstrapServers: ['localhost:9092']}
+                gateway: {%s}
+                """.formatted(directory, keys)));
+    }
+}

@@ -1,0 +1,142 @@
+package io.muster.admin;
+
+import com.google.protobuf.ByteString;
+import io.grpc.Status;
+import io.grpc.stub.ServerCallStreamObserver;
+import io.muster.backup.BackupException;
+import io.muster.rpc.proto.AdminWire;
+import io.muster.support.ByteSizes;
+import io.muster.support.DaemonThreads;
+import java.io.IOException;
+import java.io.InterruptedIOException;
+import java.io.OutputStream;
+import java.nio.ByteBuffer;
+import java.util.concurrent.ExecutorService;
+import java.util.concurrent.Executors;
+import java.util.concurrent.Semaphore;
+import java.util.concurrent.TimeUnit;
+import java.util.concurrent.atomic.AtomicBoolean;
+import org.slf4j.Logger;
+import org.slf4j.LoggerFactory;
+
+/** Streams backups, one at a time, as fast as the caller reads them. */
+final class BackupCalls implements AutoCloseable {
+    private static final Logger LOG = LoggerFactory.getLogger(BackupCalls.class);
+    private static final int PIECE_BYTES = 256 * 1024;
+
+    /** A backup pins files on the disk and keeps others out, so a caller that does not read loses it. */
+    private static final long STALL_SECONDS = 60;
+
+    private final LocalNode node;
+    private final AtomicBoolean busy = new AtomicBoolean();
+    private final ExecutorService thread = Executors.newSingleThreadExecutor(DaemonThreads.named("admin-backup"));
+
+    BackupCalls(LocalNode node) {
+        this.node = node;
+    }
+
+    /** Returns at once. */
+    void start(AdminWire.BackupRequest request, ServerCallStreamObserver<AdminWire.BackupResponse> call) {
+        Pieces pieces = new Pieces(call);
+        if (!busy.compareAndSet(false, true)) {
+            throw Status.UNAVAILABLE
+                    .withDescription("the node is busy with another backup")
+                    .asRuntimeException();
+        }
+        thread.execute(() -> {
+            try {
+                write(request, pieces);
+                pieces.send(true);
+                call.onCompleted();
+                LOG.atInfo().addKeyValue("size", ByteSizes.text(pieces.offset)).log("a backup was sent");
+            } catch (BackupException e) {
+                call.onError(AdminErrors.errorOf(
+                        Status.UNAVAILABLE.withDescription(e.getMessage()).asRuntimeException()));
+            } catch (IOException | RuntimeException e) {
+                LOG.atWarn().addKeyValue("reason", e.toString()).log("a backup was not completed");
+                call.onError(AdminErrors.errorOf(Status.ABORTED
+                        .withDescription("the backup failed on the node: " + e.getMessage())
+                        .asRuntimeException()));
+            }
+        });
+    }
+
+    /** The next backup may begin before the caller hears that this one has ended. */
+    private void write(AdminWire.BackupRequest request, Pieces pieces) throws IOException {
+        try {
+            node.backup(request.getAllowStale(), pieces);
+        } finally {
+            busy.set(false);
+        }
+    }
+
+    @Override
+    public void close() {
+        thread.shutdownNow();
+    }
+
+    /** Cuts the file into messages, and blocks while the caller's window is full. */
+    private static final class Pieces extends OutputStream {
+        private final ServerCallStreamObserver<AdminWire.BackupResponse> call;
+        private final Semaphore news = new Semaphore(0);
+        private final ByteBuffer piece = ByteBuffer.allocate(PIECE_BYTES);
+        private long offset;
+
+        Pieces(ServerCallStreamObserver<AdminWire.BackupResponse> call) {
+            this.call = call;
+            call.setOnReadyHandler(news::release);
+            call.setOnCancelHandler(news::release);
+        }
+
+        @Override
+        public void write(int value) throws IOException {
+            write(new byte[] {(byte) value}, 0, 1);
+        }
+
+        @Override
+        public void write(byte[] bytes, int from, int length) throws IOException {
+            int done = 0;
+            while (done < length) {
+                int step = Math.min(length - done, piece.remaining());
+                piece.put(bytes, from + done, step);
+                done += step;
+                if (!piece.hasRemaining()) {
+                    send(false);
+                }
+            }
+        }
+
+        @Override
+        public void flush() throws IOException {
+            send(false);
+        }
+
+        void send(boolean last) throws IOException {
+            awaitReady();
+            ByteString data = ByteString.copyFrom(piece.flip());
+            piece.clear();
+            call.onNext(AdminWire.BackupResponse.newBuilder()
+                    .setOffset(offset)
+                    .setData(data)
+                    .setLast(last)
+                    .build());
+            offset += data.size();
+        }
+
+        private void awaitReady() throws IOException {
+            try {
+                while (!call.isCancelled() && !call.isReady()) {
+                    if (!news.tryAcquire(STALL_SECONDS, TimeUnit.SECONDS)) {
+                        throw new IOException("the caller has read nothing for " + STALL_SECONDS + " s");
+                    }
+                }
+            } catch (InterruptedException e) {
+                Thread.currentThread().interrupt();
+                throw new InterruptedIOException("the node stops");
+            }
+            if (call.isCancelled()) {
+                throw new IOException("the caller has gone");
+            }
+        }
+    }
+}

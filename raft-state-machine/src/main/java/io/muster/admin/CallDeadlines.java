@@ -1,0 +1,49 @@
+package io.muster.admin;
+
+import io.grpc.Context;
+import io.grpc.Contexts;
+import io.grpc.Deadline;
+import io.grpc.Status;
+import java.util.concurrent.CompletableFuture;
+import java.util.concurrent.Executor;
+import java.util.concurrent.TimeUnit;
+import java.util.function.Supplier;
+
+/** Keeps work within the deadline of the current call. Needs the call's gRPC context. */
+final class CallDeadlines {
+    private CallDeadlines() {}
+
+    /** What is left of the caller's time, or {@code otherwiseMillis} if it set no deadline. */
+    static long leftMillis(long otherwiseMillis) {
+        Deadline deadline = Context.current().getDeadline();
+        return deadline == null ? otherwiseMillis : deadline.timeRemaining(TimeUnit.MILLISECONDS);
+    }
+
+    /** How long to wait for a part that the answer can do without. Leaves a fifth of the caller's time for the answer. */
+    static long partMillis(long mostMillis) {
+        return Math.min(mostMillis, leftMillis(Long.MAX_VALUE) / 5 * 4);
+    }
+
+    /** Throws if the caller has cancelled, or its deadline has passed. */
+    static void requireAwaited() {
+        Status ended = Contexts.statusFromCancelled(Context.current());
+        if (ended != null) {
+            throw ended.asRuntimeException();
+        }
+    }
+
+    /** Queues slow work. It does not start if the caller has given up by then. */
+    static <T> CompletableFuture<T> supply(Supplier<T> work, Executor threads) {
+        return CompletableFuture.supplyAsync(
+                () -> {
+                    requireAwaited();
+                    return work.get();
+                },
+                Context.currentContextExecutor(threads));
+    }
+
+    /** Runs a later step in the current call's context, on whichever thread completes the step before. */
+    static Executor sameCall() {
+        return Context.current().fixedContextExecutor(Runnable::run);
+    }
+}

@@ -1,0 +1,98 @@
+package io.muster.admin;
+
+import io.grpc.Status;
+import io.muster.admin.doctor.Diagnosis;
+import io.muster.admin.doctor.Examination;
+import io.muster.admin.doctor.Examination.Sample;
+import io.muster.rpc.client.AdminPeers;
+import io.muster.rpc.proto.AdminServiceGrpc;
+import io.muster.rpc.proto.AdminWire.ClusterStatusResponse;
+import io.muster.rpc.proto.AdminWire.DiagnoseResponse;
+import io.muster.rpc.proto.AdminWire.NodeFactsRequest;
+import io.muster.rpc.proto.AdminWire.NodeFactsResponse;
+import io.muster.rpc.proto.AdminWire.NodeState;
+import io.muster.session.ConnectedGateways;
+import io.muster.support.MusterVersion;
+import java.util.List;
+import java.util.Map;
+import java.util.TreeMap;
+import java.util.concurrent.CompletableFuture;
+import java.util.concurrent.ConcurrentHashMap;
+import java.util.concurrent.TimeUnit;
+import java.util.function.Supplier;
+
+/** The admin calls behind {@code muster doctor}. They need no quorum and change nothing. */
+final class DoctorCalls {
+    private static final long FACTS_TIMEOUT_MILLIS = 5_000;
+
+    private final AdminPeers peers;
+    private final ConnectedGateways gateways;
+    private volatile NodeEnvironment environment = NodeEnvironment.NONE;
+
+    DoctorCalls(AdminPeers peers, ConnectedGateways gateways) {
+        this.peers = peers;
+        this.gateways = gateways;
+    }
+
+    void describe(NodeEnvironment own) {
+        environment = own;
+    }
+
+    void addTo(UnaryMethods methods, Supplier<CompletableFuture<ClusterStatusResponse>> status) {
+        methods.add(AdminServiceGrpc.getNodeFactsMethod(), request -> CompletableFuture.completedFuture(ownFacts()))
+                .add(
+                        AdminServiceGrpc.getDiagnoseMethod(),
+                        request -> status.get().thenComposeAsync(this::diagnose, CallDeadlines.sameCall()));
+    }
+
+    private NodeFactsResponse ownFacts() {
+        NodeEnvironment own = environment;
+        NodeFactsResponse.Builder facts = NodeFactsResponse.newBuilder()
+                .setVersion(MusterVersion.current())
+                .setClockMillis(System.currentTimeMillis())
+                .putAllSettings(own.settings())
+                .putAllGatewayVersions(gateways.versions());
+        new TreeMap<>(own.certificates().get())
+                .forEach((kind, expiry) -> facts.addCertificates(NodeFactsResponse.Certificate.newBuilder()
+                        .setKind(kind)
+                        .setExpiresAtMillis(expiry.toEpochMilli())));
+        return facts.build();
+    }
+
+    private CompletableFuture<DiagnoseResponse> diagnose(ClusterStatusResponse status) {
+        Map<String, Sample> samples = new ConcurrentHashMap<>();
+        List<CompletableFuture<NodeState>> nodes = status.getNodesList().stream()
+                .map(node -> node.getReachable() ? sample(node, samples) : CompletableFuture.completedFuture(node))
+                .toList();
+        return CompletableFuture.allOf(nodes.toArray(CompletableFuture<?>[]::new))
+                .thenApply(unused -> status.toBuilder()
+                        .clearNodes()
+                        .addAllNodes(nodes.stream().map(CompletableFuture::join).toList())
+                        .build())
+                .thenApply(checked -> Diagnosis.of(new Examination(checked, samples)));
+    }
+
+    /** Adds the node's sample. A node that lacks the call is an older one; any other failure makes it unreachable. */
+    private CompletableFuture<NodeState> sample(NodeState node, Map<String, Sample> samples) {
+        long sentAtMillis = System.currentTimeMillis();
+        long sentNanos = System.nanoTime();
+        return peers.ask(
+                        node.getNodeId(),
+                        AdminServiceGrpc.getNodeFactsMethod(),
+                        NodeFactsRequest.getDefaultInstance(),
+                        CallDeadlines.partMillis(FACTS_TIMEOUT_MILLIS))
+                .thenApply(facts -> {
+                    long roundTripMillis = TimeUnit.NANOSECONDS.toMillis(System.nanoTime() - sentNanos);
+                    samples.put(node.getNodeId(), new Sample(facts, sentAtMillis, roundTripMillis));
+                    return node;
+                })
+                .exceptionally(failure ->
+                        withoutFacts(node, Status.fromThrowable(failure).getCode()));
+    }
+
+    private static NodeState withoutFacts(NodeState node, Status.Code code) {
+        return code == Status.Code.UNIMPLEMENTED
+                ? node
+                : node.toBuilder().setReachable(false).setTrouble(code.name()).build();
+    }
+}

@@ -1,0 +1,129 @@
+package io.muster.admin;
+
+import com.google.protobuf.Message;
+import com.google.rpc.ResourceInfo;
+import io.grpc.MethodDescriptor;
+import io.grpc.Status;
+import io.grpc.StatusRuntimeException;
+import io.muster.rpc.client.AdminPeers;
+import io.muster.rpc.transport.ErrorDetails;
+import io.muster.session.LocalShards;
+import io.muster.session.NodeIdentity;
+import io.muster.session.ShardLeadership;
+import java.util.concurrent.CompletableFuture;
+import java.util.concurrent.Executor;
+import java.util.concurrent.TimeUnit;
+import java.util.function.Function;
+import java.util.function.ToIntFunction;
+
+/** Routes an operator's request to the leader of its shard, which may be this node. */
+final class LeaderCalls {
+    /** For callers that set no deadline. */
+    static final long TIMEOUT_MILLIS = 15_000;
+
+    private static final Executor NEXT_LEADER_CHECK =
+            CompletableFuture.delayedExecutor(200, TimeUnit.MILLISECONDS, Runnable::run);
+
+    private final NodeIdentity self;
+    private final LocalShards shards;
+    private final AdminPeers peers;
+
+    LeaderCalls(NodeIdentity self, LocalShards shards, AdminPeers peers) {
+        this.self = self;
+        this.shards = shards;
+        this.peers = peers;
+    }
+
+    /**
+     * Builds a handler that runs at the leader of the request's shard.
+     *
+     * @param here answers where this node leads
+     */
+    <Q extends Message, A> Function<Q, CompletableFuture<A>> atLeader(
+            MethodDescriptor<Q, A> method, ToIntFunction<Q> shard, Function<Q, CompletableFuture<A>> here) {
+        return request -> ask(method, shard.applyAsInt(request), request, here);
+    }
+
+    /** Answers one request at the leader of a shard; UNAVAILABLE if it has none. Needs the call's gRPC context. */
+    <Q extends Message, A> CompletableFuture<A> ask(
+            MethodDescriptor<Q, A> method, int shard, Q request, Function<Q, CompletableFuture<A>> here) {
+        if (shard < 0 || shard >= shards.count()) {
+            return noSuchShard(shard);
+        }
+        CallDeadlines.requireAwaited();
+        ShardLeadership leadership = shards.leadership(shard);
+        if (leadership.here()) {
+            return here.apply(request);
+        }
+        String leader = leadership.leaderId();
+        if (isForwarded(request) || leader.isEmpty() || leader.equals(self.nodeId())) {
+            return CompletableFuture.failedFuture(noLeader(shard));
+        }
+        CompletableFuture<A> answer = peers.ask(
+                new AdminPeers.Route(leader, Forwarding.headers(shard)),
+                method,
+                Level4Forwarding.marked(request, shard),
+                CallDeadlines.leftMillis(TIMEOUT_MILLIS));
+        if (method.isSafe()) {
+            abandonOnceDeposed(leadership, answer);
+        }
+        return answer.exceptionally(failure -> {
+            throw forwardingError(leadership, failure);
+        });
+    }
+
+    /** A read does not wait for a silent leader that has been replaced. */
+    private void abandonOnceDeposed(ShardLeadership asked, CompletableFuture<?> answer) {
+        NEXT_LEADER_CHECK.execute(() -> {
+            if (answer.isDone()) {
+                return;
+            }
+            if (shards.leadership(asked.shard()).leaderId().equals(asked.leaderId())) {
+                abandonOnceDeposed(asked, answer);
+            } else {
+                answer.completeExceptionally(noLeader(asked.shard()));
+            }
+        });
+    }
+
+    static StatusRuntimeException noLeader(int shard) {
+        return ErrorDetails.error(
+                Status.UNAVAILABLE.withDescription("shard " + shard + " has no leader at the moment; try again"),
+                ErrorDetails.NO_LEADER,
+                ErrorDetails.resource("shard", shard));
+    }
+
+    /** Names the leader where the caller would otherwise blame the node that it asked. */
+    static StatusRuntimeException forwardingError(ShardLeadership asked, Throwable failure) {
+        Status status = Status.fromThrowable(failure);
+        String leader = "node " + asked.leaderId() + " leads shard " + asked.shard();
+        ResourceInfo node = ErrorDetails.resource("node", asked.leaderId());
+        if (status.getCode() == Status.Code.UNIMPLEMENTED) {
+            return ErrorDetails.error(
+                    status.withDescription(leader + " and runs a version without this call; finish the upgrade"),
+                    "LEADER_TOO_OLD",
+                    node);
+        }
+        if (status.getCode() == Status.Code.UNAVAILABLE
+                && ErrorDetails.reasonOf(failure).isEmpty()) {
+            return ErrorDetails.error(
+                    status.withDescription(leader + " and did not complete the call: " + status.getDescription()),
+                    ErrorDetails.LEADER_UNREACHABLE,
+                    node);
+        }
+        return AdminErrors.errorOf(failure);
+    }
+
+    <A> CompletableFuture<A> noSuchShard(int shard) {
+        return CompletableFuture.failedFuture(
+                AdminErrors.invalid("shard", "there is no shard " + shard + "; the cluster has " + shards.count()));
+    }
+
+    static <A> CompletableFuture<A> failed(Status status, String message) {
+        return CompletableFuture.failedFuture(status.withDescription(message).asRuntimeException());
+    }
+
+    static boolean isForwarded(Message request) {
+        return Forwarding.shardOf(request).isPresent();
+    }
+}

@@ -1,0 +1,187 @@
+package io.muster.admin;
+
+import com.google.protobuf.Message;
+import io.grpc.MethodDescriptor;
+import io.grpc.Status;
+import io.muster.cluster.NodeDirectory;
+import io.muster.cluster.NodeDirectory.Node;
+import io.muster.core.message.FeatureLevel;
+import io.muster.rpc.client.AdminPeers;
+import io.muster.rpc.proto.AdminServiceGrpc;
+import io.muster.rpc.proto.AdminWire;
+import io.muster.session.NodeIdentity;
+import java.util.List;
+import java.util.Set;
+import java.util.concurrent.CompletableFuture;
+import java.util.function.BiFunction;
+import java.util.function.Function;
+import java.util.stream.Collectors;
+
+/** Answers the admin calls that list and change the cluster's nodes. The leader of shard 0 decides on changes. */
+final class NodeCalls {
+    private final NodeIdentity self;
+    private final LocalNode node;
+    private final NodeStates states;
+    private final LeaderCalls leaders;
+    private final AdminPeers peers;
+
+    NodeCalls(NodeIdentity self, LocalNode node, NodeStates states, LeaderCalls leaders, AdminPeers peers) {
+        this.self = self;
+        this.node = node;
+        this.states = states;
+        this.leaders = leaders;
+        this.peers = peers;
+    }
+
+    void addTo(UnaryMethods methods) {
+        methods.add(AdminServiceGrpc.getListNodesMethod(), request -> list());
+        addChange(
+                methods,
+                AdminServiceGrpc.getAddNodeMethod(),
+                (rules, request) -> rules.add(request.getNodeId(), request.getRaftAddress(), request.getRpcAddress()));
+        addChange(
+                methods, AdminServiceGrpc.getRemoveNodeMethod(), (rules, request) -> rules.remove(request.getNodeId()));
+        addChange(
+                methods,
+                AdminServiceGrpc.getReplaceNodeMethod(),
+                (rules, request) ->
+                        rules.replace(request.getNodeId(), request.getRaftAddress(), request.getRpcAddress()));
+    }
+
+    private <Q extends Message> void addChange(
+            UnaryMethods methods,
+            MethodDescriptor<Q, AdminWire.ChangeNodesResponse> method,
+            BiFunction<NodeChangeRules, Q, NodeDirectory> rule) {
+        methods.add(
+                method, leaders.atLeader(method, request -> 0, request -> change(rules -> rule.apply(rules, request))));
+    }
+
+    /** The directory is read before the nodes are asked. If it changes meanwhile, its version makes the proposal fail. */
+    private CompletableFuture<AdminWire.ChangeNodesResponse> change(Function<NodeChangeRules, NodeDirectory> rule) {
+        NodeDirectory current = self.nodes().current();
+        return states.ofAll(false)
+                .thenComposeAsync(
+                        all -> {
+                            String incarnation = self.cluster().incarnation();
+                            if (incarnation.isEmpty()) {
+                                throw LeaderCalls.noLeader(0);
+                            }
+                            NodeDirectory next =
+                                    rule.apply(new NodeChangeRules(current.of(incarnation), reachable(all)));
+                            if (next.equals(current)) {
+                                return CompletableFuture.completedFuture(response(current));
+                            }
+                            requireLevel(all);
+                            return requireEqualFiles(current, reachable(all))
+                                    .thenCompose(equal -> node.proposeNodes(next))
+                                    .thenApply(stored -> {
+                                        if (!stored) {
+                                            throw NodeChangeRules.refusal(
+                                                    Status.UNAVAILABLE,
+                                                    "CHANGE_NOT_CONFIRMED",
+                                                    "another change or a new leader came in between; see 'muster nodes list', and repeat the command");
+                                        }
+                                        return response(next);
+                                    });
+                        },
+                        CallDeadlines.sameCall());
+    }
+
+    /** The first change stores this node's list for all. A node whose own entry differs could not start again. */
+    private CompletableFuture<Void> requireEqualFiles(NodeDirectory current, Set<String> up) {
+        Set<String> others = current.isStored() ? Set.of() : up;
+        return CompletableFuture.allOf(others.stream()
+                .filter(id -> !id.equals(self.nodeId()))
+                .map(id -> peers.ask(
+                                id,
+                                AdminServiceGrpc.getListNodesMethod(),
+                                AdminWire.ListNodesRequest.getDefaultInstance(),
+                                CallDeadlines.leftMillis(LeaderCalls.TIMEOUT_MILLIS))
+                        .thenAccept(theirs -> requireEqualFile(current, id, theirs)))
+                .toArray(CompletableFuture<?>[]::new));
+    }
+
+    private void requireEqualFile(NodeDirectory current, String otherId, AdminWire.ListNodesResponse theirs) {
+        List<Node> listed = theirs.getNodesList().stream()
+                .map(each -> new Node(
+                        each.getNodeId(), 0, each.getRaftAddress(), each.getRpcAddress(), NodeDirectory.State.VOTING))
+                .toList();
+        if (theirs.getVersion() == 0 && !listed.equals(current.nodes())) {
+            throw NodeChangeRules.refusal(
+                    Status.FAILED_PRECONDITION,
+                    "FILES_DIFFER",
+                    "the file of node " + otherId + " lists other nodes or addresses than that of node " + self.nodeId()
+                            + "; make them equal first");
+        }
+    }
+
+    /** A follower may not have applied the level yet, so one node's word is enough for each shard. */
+    private void requireLevel(List<AdminWire.NodeState> all) {
+        long raised = all.stream()
+                .flatMap(state -> state.getShardsList().stream())
+                .filter(shard -> shard.getFeatureLevel() >= FeatureLevel.NODE_DIRECTORY)
+                .map(AdminWire.ShardState::getShard)
+                .distinct()
+                .count();
+        if (raised < self.configured().shards()) {
+            throw NodeChangeRules.refusal(
+                    Status.FAILED_PRECONDITION,
+                    "FEATURE_LEVEL_TOO_LOW",
+                    "changing nodes needs feature level " + FeatureLevel.NODE_DIRECTORY
+                            + ": upgrade all nodes, then run 'muster cluster raise-level'");
+        }
+    }
+
+    private static Set<String> reachable(List<AdminWire.NodeState> all) {
+        return all.stream()
+                .filter(AdminWire.NodeState::getReachable)
+                .map(AdminWire.NodeState::getNodeId)
+                .collect(Collectors.toSet());
+    }
+
+    private static AdminWire.ChangeNodesResponse response(NodeDirectory directory) {
+        return AdminWire.ChangeNodesResponse.newBuilder()
+                .setVersion(directory.version())
+                .addAllRpcAddresses(directory.in(NodeDirectory.State.VOTING).stream()
+                        .map(Node::rpcAddress)
+                        .toList())
+                .build();
+    }
+
+    private CompletableFuture<AdminWire.ListNodesResponse> list() {
+        NodeDirectory directory = self.nodes().current();
+        return states.ofAllPromptly().thenApply(all -> {
+            AdminWire.ListNodesResponse.Builder response = AdminWire.ListNodesResponse.newBuilder()
+                    .setVersion(directory.version())
+                    .setShards(self.configured().shards());
+            for (Node listed : directory.nodes()) {
+                response.addNodes(describe(
+                        listed,
+                        all.stream()
+                                .filter(state -> state.getNodeId().equals(listed.id())
+                                        && directory.callable().contains(listed))
+                                .findFirst()
+                                .orElse(AdminWire.NodeState.getDefaultInstance())));
+            }
+            return response.build();
+        });
+    }
+
+    private static AdminWire.ListedNode describe(Node listed, AdminWire.NodeState state) {
+        AdminWire.ListedNode.Builder described = AdminWire.ListedNode.newBuilder()
+                .setNodeId(listed.id())
+                .setRaftAddress(listed.raftAddress())
+                .setRpcAddress(listed.rpcAddress())
+                .setState(listed.state().name())
+                .setReachable(state.getReachable());
+        for (AdminWire.ShardState shard : state.getShardsList()) {
+            if (!shard.getRole().equals("LISTENER")) {
+                described.addVotingShards(shard.getShard());
+            }
+            if (shard.getRole().equals("LEADER")) {
+                described.addLedShards(shard.getShard());
+            }
+        }
+        return described.build();
+    }
+}

@@ -1,0 +1,65 @@
+package io.muster.admin.doctor;
+
+import io.muster.rpc.proto.AdminWire.CheckResult;
+import io.muster.rpc.proto.AdminWire.CheckResult.Severity;
+import java.util.ArrayList;
+import java.util.List;
+import java.util.Map;
+import java.util.TreeMap;
+import java.util.stream.Collectors;
+
+/** The results of one check. */
+final class CheckResults {
+    private final String check;
+    private final List<CheckResult> found = new ArrayList<>();
+
+    CheckResults(String check) {
+        this.check = check;
+    }
+
+    /** Worth knowing, and no reason to stop an upgrade. */
+    void note(String summary, String advice) {
+        add(Severity.SEVERITY_NOTE, summary, advice);
+    }
+
+    /** Needs attention soon. */
+    void warning(String summary, String advice) {
+        add(Severity.SEVERITY_WARNING, summary, advice);
+    }
+
+    /** Clients are affected, or will be by the next failure. */
+    void problem(String summary, String advice) {
+        add(Severity.SEVERITY_PROBLEM, summary, advice);
+    }
+
+    /** Says that all is well, unless something was found. */
+    void otherwise(String summary) {
+        if (found.isEmpty()) {
+            add(Severity.SEVERITY_OK, summary, "");
+        }
+    }
+
+    List<CheckResult> all() {
+        return List.copyOf(found);
+    }
+
+    /** For example {@code 45s on node1, node2; 30s on node3}. */
+    static String byValue(Map<String, String> valuesByNode) {
+        Map<String, List<String>> nodes = new TreeMap<>();
+        new TreeMap<>(valuesByNode)
+                .forEach((node, value) -> nodes.computeIfAbsent(value, unused -> new ArrayList<>())
+                        .add(node));
+        return nodes.entrySet().stream()
+                .map(each -> each.getKey() + " on " + String.join(", ", each.getValue()))
+                .collect(Collectors.joining("; "));
+    }
+
+    private void add(Severity severity, String summary, String advice) {
+        found.add(CheckResult.newBuilder()
+                .setCheck(check)
+                .setSeverity(severity)
+                .setSummary(summary)
+                .setAdvice(advice)
+                .build());
+    }
+}

@@ -1,0 +1,142 @@
+package io.muster.admin.doctor;
+
+import io.muster.rpc.proto.AdminWire.ClaimCounts;
+import io.muster.rpc.proto.AdminWire.DiskStatus;
+import io.muster.rpc.proto.AdminWire.NodeState;
+import io.muster.rpc.proto.AdminWire.ShardState;
+import io.muster.session.ConnectedGateways;
+import java.util.List;
+import java.util.Map;
+import java.util.Optional;
+import java.util.TreeSet;
+import java.util.stream.IntStream;
+
+/** Whether the cluster serves its groups, and could lose a node. */
+final class ClusterChecks {
+    /** The nodes answer at slightly different moments, so under load they never agree exactly. */
+    private static final long TOLERATED_ENTRIES = 1_000;
+
+    private ClusterChecks() {}
+
+    static void quorum(Examination examination, CheckResults results) {
+        for (NodeState node : examination.status().getNodesList()) {
+            if (!node.getReachable() && node.getDisk().getState() == DiskStatus.State.STATE_STOPPING) {
+                results.problem(
+                        node.getNodeId() + " does not coordinate: " + node.getTrouble(),
+                        "It comes back once its disk has room. Stop no other node until then.");
+            } else if (!node.getReachable()) {
+                results.problem(
+                        "%s does not answer at %s: %s"
+                                .formatted(node.getNodeId(), node.getRpcAddress(), node.getTrouble()),
+                        "Start it, or replace it if it is lost. Stop no other node until then.");
+            }
+        }
+        IntStream.range(0, examination.status().getShards()).forEach(shard -> leadership(shard, examination, results));
+        int nodes = examination.status().getNodesCount();
+        if (nodes < 3) {
+            results.note(
+                    "a cluster of " + nodes + " has no node to spare",
+                    "Groups can neither rebalance nor commit while a node restarts. Run three nodes.");
+        } else if (nodes % 2 == 0) {
+            results.note(nodes + " nodes survive no more failures than " + (nodes - 1), "Add a node, or remove one.");
+        }
+        results.otherwise("all " + nodes + " nodes answer, and every shard has a leader");
+    }
+
+    private static void leadership(int shard, Examination examination, CheckResults results) {
+        Optional<ShardState> leader = examination.leaderOf(shard);
+        if (leader.isEmpty()) {
+            results.problem(
+                    "shard " + shard + " has no leader",
+                    "Bring back a majority of the nodes. If they are up, check the network between their raft ports.");
+            return;
+        }
+        Map<String, ShardState> replicas = examination.replicasOf(shard);
+        for (NodeState node : examination.reachable()) {
+            ShardState replica = replicas.get(node.getNodeId());
+            if (replica == null || replica.getRole().equals("LISTENER")) {
+                results.warning(
+                        node.getNodeId() + " has no vote in shard " + shard + " yet",
+                        "Wait until it has caught up. Stop no other node until then.");
+            } else if (replica.getLeaderId().isEmpty()
+                    || replica.getTerm() != leader.get().getTerm()) {
+                results.warning(
+                        node.getNodeId() + " does not follow the leader of shard " + shard,
+                        "This passes within seconds after a start. If it stays, check the network to its raft port.");
+            }
+        }
+    }
+
+    static void lag(Examination examination, CheckResults results) {
+        long most = 0;
+        for (int shard = 0; shard < examination.status().getShards(); shard++) {
+            Map<String, ShardState> replicas = examination.replicasOf(shard);
+            long committed = replicas.values().stream()
+                    .mapToLong(ShardState::getCommitIndex)
+                    .max()
+                    .orElse(0);
+            for (Map.Entry<String, ShardState> replica : replicas.entrySet()) {
+                long behind = committed - replica.getValue().getAppliedIndex();
+                most = Math.max(most, behind);
+                if (behind > TOLERATED_ENTRIES) {
+                    results.warning(
+                            "%s is %s entries behind in shard %s".formatted(replica.getKey(), behind, shard),
+                            "Wait before you stop another node. If the number grows, check its disk and CPU.");
+                }
+            }
+        }
+        results.otherwise(
+                most == 0
+                        ? "all nodes that answer are caught up"
+                        : "the slowest node that answers is " + most + (most == 1 ? " entry" : " entries") + " behind");
+    }
+
+    static void claims(Examination examination, CheckResults results) {
+        List<ClaimCounts> counts = examination.leaders().stream()
+                .filter(ShardState::hasClaims)
+                .map(ShardState::getClaims)
+                .toList();
+        int inTrouble = counts.stream().mapToInt(ClaimCounts::getInTrouble).sum();
+        if (inTrouble > 0) {
+            results.warning(
+                    inTrouble + " claim(s) are in trouble, which can hold up commits and hand-overs",
+                    "muster groups describe GROUP says why. Check upstream, and that Muster's principal may READ the groups.");
+        }
+        int uncounted = examination.status().getShards() - counts.size();
+        if (uncounted > 0) {
+            results.note("not counted in " + uncounted + " shard(s), whose leader is missing or busy", "");
+        }
+        results.otherwise("%s held, %s waiting"
+                .formatted(
+                        counts.stream().mapToInt(ClaimCounts::getHeld).sum(),
+                        counts.stream().mapToInt(ClaimCounts::getWaiting).sum()));
+    }
+
+    static void upstream(Examination examination, CheckResults results) {
+        TreeSet<String> troubles = new TreeSet<>();
+        examination.reachable().forEach(node -> troubles.addAll(node.getGatewayTroublesList()));
+        for (String trouble : troubles) {
+            if (trouble.endsWith(ConnectedGateways.UPSTREAM_AWAY)) {
+                results.problem("gateway " + trouble, "Run muster check-config on its machine, which says why.");
+            } else {
+                results.warning("gateway " + trouble, "See that gateway's log. It tries again every 10 seconds.");
+            }
+        }
+        int gateways = examination.reachable().stream()
+                .mapToInt(NodeState::getGateways)
+                .max()
+                .orElse(0);
+        if (gateways == 0) {
+            results.problem("no gateway is connected", "Start a process with the role gateway, or see its log.");
+        }
+        for (NodeState node : examination.reachable()) {
+            if (node.getGateways() < gateways) {
+                results.warning(
+                        "only %s of %s gateways are connected to %s"
+                                .formatted(node.getGateways(), gateways, node.getNodeId()),
+                        "This passes within seconds after a start. If it stays, check the network to its rpc port.");
+            }
+        }
+        results.otherwise("reached by all " + gateways + " gateway(s)");
+    }
+}

@@ -1,0 +1,56 @@
+package io.muster.admin.doctor;
+
+import io.muster.rpc.proto.AdminWire.CheckResult;
+import io.muster.rpc.proto.AdminWire.DiagnoseResponse;
+import java.util.List;
+import java.util.function.BiConsumer;
+
+/** Runs all checks. A new check is one method and one line here. */
+public final class Diagnosis {
+    private record Check(String name, boolean needsFacts, BiConsumer<Examination, CheckResults> run) {}
+
+    private static final List<Check> CHECKS = List.of(
+            new Check("versions", false, ReleaseChecks::versions),
+            new Check("levels", false, ReleaseChecks::levels),
+            new Check("quorum", false, ClusterChecks::quorum),
+            new Check("lag", false, ClusterChecks::lag),
+            new Check("threads", false, ShardChecks::threads),
+            new Check("decisions", false, ShardChecks::decisions),
+            new Check("topics", false, ShardChecks::topics),
+            new Check("memory", false, ShardChecks::memory),
+            new Check("claims", false, ClusterChecks::claims),
+            new Check("upstream", false, ClusterChecks::upstream),
+            new Check("disk", true, MachineChecks::disk),
+            new Check("certificates", true, MachineChecks::certificates),
+            new Check("clocks", true, MachineChecks::clocks),
+            new Check("configuration", true, MachineChecks::configuration));
+
+    /** The checks that have something to say when full disks have stopped every coordinator. */
+    private static final List<String> WITHOUT_COORDINATORS = List.of("quorum", "disk");
+
+    private Diagnosis() {}
+
+    /** At least one result per check, always in the same order of checks. */
+    public static DiagnoseResponse of(Examination examination) {
+        return DiagnoseResponse.newBuilder()
+                .setClusterName(examination.status().getClusterName())
+                .addAllResults(CHECKS.stream()
+                        .flatMap(check -> run(check, examination).stream())
+                        .toList())
+                .build();
+    }
+
+    private static List<CheckResult> run(Check check, Examination examination) {
+        CheckResults results = new CheckResults(check.name());
+        if (examination.reachable().isEmpty() && !WITHOUT_COORDINATORS.contains(check.name())) {
+            results.note("not checked: no coordinator runs", "");
+        } else if (check.needsFacts()
+                && examination.facts().isEmpty()
+                && !examination.reachable().isEmpty()) {
+            results.note("not checked: the node that was asked is too old", "");
+        } else {
+            check.run().accept(examination, results);
+        }
+        return results.all();
+    }
+}

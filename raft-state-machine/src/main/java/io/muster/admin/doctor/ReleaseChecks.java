@@ -1,0 +1,82 @@
+package io.muster.admin.doctor;
+
+import io.muster.core.collection.Copies;
+import io.muster.rpc.proto.AdminWire.NodeState;
+import io.muster.rpc.proto.AdminWire.ShardState;
+import java.util.IntSummaryStatistics;
+import java.util.Map;
+import java.util.Optional;
+import java.util.OptionalInt;
+import java.util.Set;
+import java.util.TreeMap;
+import java.util.stream.IntStream;
+
+/** How far an upgrade has come. Mixed releases are a normal step of it, so they are notes. */
+final class ReleaseChecks {
+    private ReleaseChecks() {}
+
+    static void versions(Examination examination, CheckResults results) {
+        Map<String, String> nodes = new TreeMap<>();
+        examination.reachable().forEach(node -> nodes.put(node.getNodeId(), versionOf(node, examination)));
+        Set<String> versions = Copies.setOf(nodes.values());
+        if (versions.size() > 1) {
+            results.note("the nodes differ: " + CheckResults.byValue(nodes), "Finish the upgrade, one node at a time.");
+        } else if (examination.facts().isEmpty()) {
+            results.note(
+                    CheckResults.byValue(nodes), "Ask an upgraded node, once there is one, for the remaining checks.");
+        }
+        Map<String, String> gateways = gatewaysUnlikeTheirNodes(examination);
+        if (versions.size() == 1 && !gateways.isEmpty()) {
+            results.note(
+                    "gateways differ from the nodes: " + CheckResults.byValue(gateways),
+                    "Upgrade these gateways before you raise the level.");
+        }
+        results.otherwise("all nodes that answer and their gateways run " + String.join(", ", versions));
+    }
+
+    private static String versionOf(NodeState node, Examination examination) {
+        String version = Optional.ofNullable(examination.facts().get(node.getNodeId()))
+                .map(sample -> sample.facts().getVersion())
+                .orElse("an unknown version");
+        return version + " (reads level " + node.getSupportedFeatureLevel() + ")";
+    }
+
+    private static Map<String, String> gatewaysUnlikeTheirNodes(Examination examination) {
+        Map<String, String> gateways = new TreeMap<>();
+        for (Examination.Sample sample : examination.facts().values()) {
+            sample.facts().getGatewayVersionsMap().forEach((gateway, version) -> {
+                if (!version.equals(sample.facts().getVersion())) {
+                    gateways.put(gateway, version.isEmpty() ? "an older version" : version);
+                }
+            });
+        }
+        return gateways;
+    }
+
+    static void levels(Examination examination, CheckResults results) {
+        IntSummaryStatistics levels = IntStream.range(0, examination.status().getShards())
+                .mapToObj(shard -> examination.replicasOf(shard).values().stream()
+                        .mapToInt(ShardState::getFeatureLevel)
+                        .max())
+                .flatMapToInt(OptionalInt::stream)
+                .summaryStatistics();
+        int common = examination.reachable().stream()
+                .mapToInt(NodeState::getSupportedFeatureLevel)
+                .min()
+                .orElse(0);
+        boolean allAnswer =
+                examination.reachable().size() == examination.status().getNodesCount();
+        if (levels.getCount() == 0) {
+            results.note("not checked: no node has opened a shard", "");
+        } else if (levels.getMin() < levels.getMax()) {
+            results.warning(
+                    "the shards are at feature levels from " + levels.getMin() + " to " + levels.getMax(),
+                    "A raise was interrupted. Run muster cluster raise-level again.");
+        } else if (allAnswer && common > levels.getMax()) {
+            results.note(
+                    "the cluster is at feature level " + levels.getMax() + ", and all nodes read " + common,
+                    "Run muster cluster raise-level once you trust this version. It rules out a downgrade.");
+        }
+        results.otherwise("the cluster is at feature level " + levels.getMax());
+    }
+}

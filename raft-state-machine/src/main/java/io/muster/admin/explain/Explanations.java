@@ -1,0 +1,183 @@
+package io.muster.admin.explain;
+
+import static io.muster.admin.explain.Phrases.capital;
+import static io.muster.admin.explain.Phrases.count;
+
+import io.muster.core.message.FeatureLevel;
+import io.muster.core.value.Durations;
+import io.muster.core.value.GroupState;
+import io.muster.core.value.GroupType;
+import io.muster.core.value.HistoryEntry;
+import io.muster.core.value.MemberOrigin;
+import io.muster.core.value.TimerKey;
+import io.muster.rpc.proto.AdminWire.Finding;
+import io.muster.rpc.proto.AdminWire.GroupExplanation;
+import io.muster.rpc.proto.AdminWire.GroupLagResponse;
+import io.muster.rpc.proto.AdminWire.Rebalance;
+import io.muster.rpc.proto.AdminWire.Refusal;
+import io.muster.runtime.query.LeaderSnapshot;
+import io.muster.wire.AdminGroupCodec;
+import java.util.Comparator;
+import java.util.List;
+import java.util.Optional;
+import java.util.stream.Stream;
+
+/** Builds the answer to ExplainGroup. The leader explains what it holds; the node that was asked adds refusals and lag. */
+public final class Explanations {
+    private Explanations() {}
+
+    /** Explains a group, which need not exist. Costs O(members + partitions), so it does not belong on a shard's thread. */
+    public static GroupExplanation of(LeaderSnapshot leader) {
+        List<HistoryEntry> history = leader.snapshot().history();
+        List<Rebalance> rebalances = Rebalances.of(history, leader.atMillis());
+        GroupExplanation.Builder explanation = GroupExplanation.newBuilder()
+                .setGroupId(leader.snapshot().group().id())
+                .setObservedAtMillis(leader.atMillis())
+                .addAllRebalances(rebalances);
+        Optional<GroupFacts> found = GroupFacts.of(leader);
+        if (found.isEmpty()) {
+            return explanation
+                    .setState(GroupState.DEAD.name())
+                    .setSummary(ofAbsent(history, leader.atMillis()))
+                    .build();
+        }
+        GroupFacts facts = found.get();
+        explanation
+                .setType(AdminGroupCodec.encode(facts.type()))
+                .setState(facts.state().name())
+                .setSummary(doing(facts) + lastRebalance(rebalances, facts.nowMillis()) + frozen(facts));
+        facts.group()
+                .freeze()
+                .terms()
+                .ifPresent(terms -> explanation
+                        .getFreezeBuilder()
+                        .setFrozenAtMillis(terms.frozenAtMillis())
+                        .setUntilMillis(terms.untilMillis())
+                        .setKeepLost(terms.keepsLost())
+                        .setNote(terms.note()));
+        if (leader.snapshot().context().featureLevel() < FeatureLevel.REBALANCE_ENDINGS) {
+            explanation.addGaps("The time until the group is stable is recorded from feature level "
+                    + FeatureLevel.REBALANCE_ENDINGS + ".");
+        }
+        new Waits(facts).all().forEach(explanation::addWaits);
+        classicMembers(facts).ifPresent(explanation::addFindings);
+        return with(with(explanation.build(), new MemberFindings(facts).all()), HistoryFindings.of(facts, rebalances));
+    }
+
+    /** Adds the group's refusals, the latest first, and what they suggest. */
+    public static GroupExplanation withRefusals(GroupExplanation explanation, List<Refusal> refusals) {
+        return with(
+                explanation.toBuilder().addAllRefusals(refusals).build(),
+                RefusalFindings.of(refusals, explanation.getObservedAtMillis()));
+    }
+
+    /** Adds what the group's lag suggests. */
+    public static GroupExplanation withLag(GroupExplanation explanation, GroupLagResponse lag) {
+        GroupExplanation found = with(explanation, LagFindings.of(explanation.getGroupId(), lag));
+        return lag.getTrouble().isEmpty()
+                ? found
+                : found.toBuilder()
+                        .addGaps("The lag of some partitions is unknown: " + lag.getTrouble() + ".")
+                        .build();
+    }
+
+    private static GroupExplanation with(GroupExplanation explanation, List<Finding.Builder> more) {
+        List<Finding> findings = Stream.concat(
+                        explanation.getFindingsList().stream(), more.stream().map(Finding.Builder::build))
+                .sorted(Comparator.comparingInt(Finding::getSeverityValue).reversed())
+                .toList();
+        return explanation.toBuilder().clearFindings().addAllFindings(findings).build();
+    }
+
+    private static Optional<Finding.Builder> classicMembers(GroupFacts facts) {
+        List<MemberOrigin> classic = facts.origins(member -> member.member().isClassic());
+        if (classic.isEmpty() || facts.group().typed().migration().isUnderWay()) {
+            return Optional.empty();
+        }
+        return Optional.of(FindingKind.CLASSIC_MEMBERS
+                .info("The classic protocol is still used by " + classic.size() + " of "
+                        + count(facts.members().size(), "member") + ".")
+                .setAdvice("Restart them one by one with group.protocol=consumer.")
+                .addAllMemberIds(FindingKind.ids(classic)));
+    }
+
+    private static String ofAbsent(List<HistoryEntry> history, long nowMillis) {
+        if (history.isEmpty()) {
+            return "Muster has no such group. No member has joined it through Muster, or it uses the classic protocol, which the brokers coordinate.";
+        }
+        HistoryEntry last = history.get(history.size() - 1);
+        return "Muster no longer has this group. " + capital(Rebalances.cause(last)) + " "
+                + Phrases.ago(nowMillis - last.atMillis()) + ".";
+    }
+
+    private static String doing(GroupFacts facts) {
+        int shares = facts.members().stream()
+                .mapToInt(member -> member.shares().target().active().size())
+                .sum();
+        String members = facts.type() == GroupType.STREAMS
+                ? count(facts.members().size(), "thread") + " in " + count(facts.processes(), "instance")
+                : count(facts.members().size(), "member");
+        String work = count(shares, Phrases.unit(facts.type()));
+        int waiting = facts.members().stream()
+                .mapToInt(member -> member.isAway()
+                        ? member.shares().target().active().size()
+                        : member.awaited().size())
+                .sum();
+        if (facts.state() == GroupState.RECONCILING && onlyWaitsForAbsentees(facts)) {
+            return "The group has " + members + ", and waits for "
+                    + count(facts.origins(GroupFacts.MemberFacts::isAway).size(), "static member") + " to come back.";
+        }
+        return switch (facts.state()) {
+            case EMPTY, DEAD ->
+                "The group has no members, so nothing is being processed. Its offsets are on the brokers.";
+            case NOT_READY ->
+                "The group has " + members
+                        + ", but its topics are not ready, so it cannot assign the tasks of its topology.";
+            case ASSIGNING ->
+                "The group is rebalancing: it has " + members + ", and the new assignment has not been computed yet.";
+            case RECONCILING ->
+                "The group is rebalancing: it has " + members + ", and "
+                        + (waiting == 0
+                                ? "every " + Phrases.unit(facts.type()) + " is already where it belongs."
+                                : waiting + " of " + work + (waiting == 1 ? " has" : " have")
+                                        + " yet to reach the right member.");
+            case STABLE -> "The group is stable, with " + work + " on " + members + ".";
+        };
+    }
+
+    private static boolean onlyWaitsForAbsentees(GroupFacts facts) {
+        int epoch = facts.group().typed().assignmentEpoch();
+        return facts.members().stream()
+                .allMatch(member -> member.isAway() || member.member().isReconciledTo(epoch));
+    }
+
+    private static String lastRebalance(List<Rebalance> rebalances, long nowMillis) {
+        if (rebalances.isEmpty()) {
+            return "";
+        }
+        Rebalance last = rebalances.get(rebalances.size() - 1);
+        String began =
+                " began " + Phrases.ago(nowMillis - last.getStartedAtMillis()) + " because " + last.getCause() + ".";
+        return switch (last.getOutcome()) {
+            case OUTCOME_UNDER_WAY -> " This" + began;
+            case OUTCOME_STABLE ->
+                " The last rebalance" + began
+                        + (last.getDurationMillis() == 0
+                                ? " The group was stable at once."
+                                : " The group was stable after " + Durations.text(last.getDurationMillis()) + ".");
+            case OUTCOME_EMPTY, OUTCOME_NOT_RECORDED, OUTCOME_UNSPECIFIED, UNRECOGNIZED ->
+                " The last rebalance" + began;
+        };
+    }
+
+    private static String frozen(GroupFacts facts) {
+        return facts.group()
+                .freeze()
+                .terms()
+                .map(terms -> " It is frozen for another "
+                        + Durations.text(facts.leftMillis(TimerKey.Kind.THAW, "")
+                                .orElse(terms.untilMillis() - facts.nowMillis()))
+                        + (terms.note().isEmpty() ? "." : " (" + terms.note() + ")."))
+                .orElse("");
+    }
+}

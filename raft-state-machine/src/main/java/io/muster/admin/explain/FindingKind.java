@@ -1,0 +1,62 @@
+package io.muster.admin.explain;
+
+import io.muster.core.value.MemberOrigin;
+import io.muster.rpc.proto.AdminWire.Finding;
+import java.util.List;
+
+/** What a finding is about. The names are part of the admin API, and docs/groups.md lists them. */
+enum FindingKind {
+    CLAIM,
+    MIGRATION,
+    TOPOLOGY,
+    TARGET,
+    REVOCATION,
+    STATIC_MEMBER_AWAY,
+    HAND_OVER,
+    HEARTBEAT,
+    WARM_UP,
+    VACANCY,
+    NEWCOMER,
+    SILENT,
+    FLAPPING,
+    SESSION_TIMEOUTS,
+    RESTARTING,
+    NOT_ACKNOWLEDGING,
+    FREQUENT_REBALANCES,
+    SHUTDOWN,
+    MISSING_TOPICS,
+    CLASSIC_MEMBERS,
+    IDLE,
+    OLD_TOPOLOGY,
+    TOO_FEW_INSTANCES,
+    COLD_MOVES,
+    LAGGING,
+    GROUP_LAG,
+    REFUSED;
+
+    private static final int MOST_MEMBER_IDS = 20;
+
+    Finding.Builder info(String text) {
+        return of(Finding.Severity.SEVERITY_INFO, text);
+    }
+
+    Finding.Builder warning(String text) {
+        return of(Finding.Severity.SEVERITY_WARNING, text);
+    }
+
+    Finding.Builder problem(String text) {
+        return of(Finding.Severity.SEVERITY_PROBLEM, text);
+    }
+
+    /** The member ids that a finding lists. */
+    static List<String> ids(List<MemberOrigin> members) {
+        return members.stream()
+                .map(MemberOrigin::memberId)
+                .limit(MOST_MEMBER_IDS)
+                .toList();
+    }
+
+    private Finding.Builder of(Finding.Severity severity, String text) {
+        return Finding.newBuilder().setKind(name()).setSeverity(severity).setText(Phrases.capital(text));
+    }
+}

@@ -1,0 +1,73 @@
+package io.muster.admin.explain;
+
+import static io.muster.admin.explain.Phrases.count;
+
+import io.muster.rpc.proto.AdminWire.Finding;
+import io.muster.rpc.proto.AdminWire.GroupLagResponse;
+import io.muster.rpc.proto.AdminWire.PartitionLag;
+import java.util.Collections;
+import java.util.Comparator;
+import java.util.List;
+import java.util.TreeMap;
+import java.util.stream.Collectors;
+
+/** Finds members that are further behind than the others. It has one reading, so it cannot tell whether a lag grows. */
+final class LagFindings {
+    private static final long NOTABLE_RECORDS = 1_000;
+    private static final int TIMES_THE_MEDIAN = 5;
+
+    private LagFindings() {}
+
+    private record MemberLag(List<PartitionLag> partitions) {
+        long total() {
+            return partitions.stream().mapToLong(PartitionLag::getLag).sum();
+        }
+
+        PartitionLag worst() {
+            return Collections.max(partitions, Comparator.comparingLong(PartitionLag::getLag));
+        }
+    }
+
+    static List<Finding.Builder> of(String groupId, GroupLagResponse lag) {
+        List<MemberLag> members = lag.getPartitionsList().stream()
+                .filter(each -> each.hasLag() && !each.getMemberId().isEmpty())
+                .collect(Collectors.groupingBy(PartitionLag::getMemberId, TreeMap::new, Collectors.toList()))
+                .values()
+                .stream()
+                .map(MemberLag::new)
+                .sorted(Comparator.comparingLong(MemberLag::total).reversed())
+                .toList();
+        long median = members.isEmpty() ? 0 : members.get(members.size() / 2).total();
+        List<Finding.Builder> laggards = members.stream()
+                .filter(member -> member.total() >= NOTABLE_RECORDS && member.total() > TIMES_THE_MEDIAN * median)
+                .limit(GroupFacts.MOST_NAMED)
+                .map(member -> lagging(member, median))
+                .toList();
+        if (!laggards.isEmpty() || lag.getTotalLag() < NOTABLE_RECORDS) {
+            return laggards;
+        }
+        return List.of(FindingKind.GROUP_LAG
+                .info("The group's commits are " + count(lag.getTotalLag(), "record") + " behind"
+                        + (members.size() > 1 ? ", and no member stands out." : "."))
+                .setAdvice(
+                        "A busy group is always behind by what it reads between two commits. To see whether the lag grows: muster groups lag "
+                                + groupId + " --watch"));
+    }
+
+    private static Finding.Builder lagging(MemberLag member, long median) {
+        PartitionLag worst = member.worst();
+        boolean oneStandsOut = member.partitions().size() > 1 && worst.getLag() > member.total() / 5 * 4;
+        String where = (member.partitions().size() == 1 ? " on " : oneStandsOut ? ", mostly on " : ", the most on ")
+                + worst.getTopic() + "-" + worst.getPartition();
+        return FindingKind.LAGGING
+                .warning("Member " + worst.getMemberId() + " (" + worst.getClientId() + ") is "
+                        + count(member.total(), "record") + " behind" + where + ". A typical member is "
+                        + count(median, "record") + " behind.")
+                .setAdvice(
+                        oneStandsOut
+                                ? "Its other partitions keep up. Look for a hot key, or for a record at offset "
+                                        + worst.getCommittedOffset() + " that it cannot get past."
+                                : "Compare its host with the others: CPU, garbage collection and the systems that it calls. Check that it commits, and whether its partitions get more records.")
+                .addMemberIds(worst.getMemberId());
+    }
+}

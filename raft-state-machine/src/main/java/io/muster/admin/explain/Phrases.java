@@ -1,0 +1,72 @@
+package io.muster.admin.explain;
+
+import io.muster.core.state.HistoryMessages;
+import io.muster.core.value.Durations;
+import io.muster.core.value.GroupType;
+import io.muster.core.value.MemberOrigin;
+import io.muster.core.value.TaskAssignment;
+import java.util.ArrayList;
+import java.util.List;
+import java.util.Locale;
+
+/** The pieces that explanations are made of. */
+final class Phrases {
+    private Phrases() {}
+
+    /** As in {@code 1 member} or {@code 1,200 members}. */
+    static String count(long number, String noun) {
+        return String.format(Locale.ROOT, "%,d %s%s", number, noun, number == 1 ? "" : "s");
+    }
+
+    static String times(long number) {
+        return number == 1 ? "once" : number == 2 ? "twice" : count(number, "time");
+    }
+
+    static String ago(long millis) {
+        return millis < 1_000 ? "just now" : Durations.text(millis) + " ago";
+    }
+
+    static String capital(String text) {
+        return text.isEmpty() ? text : Character.toUpperCase(text.charAt(0)) + text.substring(1);
+    }
+
+    static String sentence(String text) {
+        return capital(text) + (text.endsWith(".") ? "" : ".");
+    }
+
+    /** Leaves out the slash that Kafka puts before an address. */
+    static String plain(String text) {
+        return text.replace(" at /", " at ");
+    }
+
+    static String client(String clientId, String host) {
+        return plain((clientId.isEmpty() ? "a client" : clientId) + " at " + host);
+    }
+
+    /** As in {@code member 7Kq (billing-1 at 10.0.0.7)}. A static member goes by its instance id. */
+    static String name(MemberOrigin member) {
+        return (member.instanceId().isEmpty() ? "member " : "instance ") + member.lastingId() + " ("
+                + client(member.client().clientId(), member.client().clientHost()) + ")";
+    }
+
+    /** The member's name if there is only one, otherwise their number. */
+    static String names(List<MemberOrigin> members) {
+        return members.size() == 1 ? name(members.get(0)) : count(members.size(), "member");
+    }
+
+    /** What groups of this type distribute. */
+    static String unit(GroupType type) {
+        return type == GroupType.STREAMS ? "task" : "partition";
+    }
+
+    /** As in {@code orders-0, orders-1} or {@code tasks 0_1, 0_2 (standby)}. */
+    static String share(GroupType type, TaskAssignment share) {
+        List<String> labels = new ArrayList<>();
+        String separator = type == GroupType.STREAMS ? "_" : "-";
+        share.active().forEach((key, number) -> labels.add(key + separator + number));
+        share.standby().forEach((key, number) -> labels.add(key + separator + number + " (standby)"));
+        share.warmup().forEach((key, number) -> labels.add(key + separator + number + " (warm-up)"));
+        String noun = labels.size() == 1 ? "task " : "tasks ";
+        return (type == GroupType.STREAMS ? noun : "") + HistoryMessages.some(labels);
+    }
+}

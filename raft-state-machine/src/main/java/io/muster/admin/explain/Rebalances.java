@@ -1,0 +1,156 @@
+package io.muster.admin.explain;
+
+import static io.muster.admin.explain.Phrases.count;
+
+import io.muster.core.state.HistoryMessages;
+import io.muster.core.value.HistoryEntry;
+import io.muster.core.value.HistoryEntry.Ending;
+import io.muster.core.value.HistoryEntry.Reason;
+import io.muster.rpc.proto.AdminWire.Rebalance;
+import io.muster.wire.AdminGroupCodec;
+import java.util.ArrayList;
+import java.util.EnumSet;
+import java.util.List;
+import java.util.Set;
+import java.util.stream.Collectors;
+
+/** Divides a group's history into rebalances. */
+final class Rebalances {
+    private static final Set<Reason> NOTES =
+            EnumSet.of(Reason.FROZEN, Reason.RETURNED, Reason.TASKS_ORPHANED, Reason.DELETED);
+    private static final int MOST_CAUSES = 3;
+
+    private Rebalances() {}
+
+    /** Both lists are oldest first. */
+    static List<Rebalance> of(List<HistoryEntry> history, long nowMillis) {
+        List<Rebalance> rebalances = new ArrayList<>();
+        List<HistoryEntry> open = new ArrayList<>();
+        int epoch = -1;
+        for (HistoryEntry entry : history) {
+            boolean raises = (entry.groupEpoch() != epoch && !NOTES.contains(entry.reason()))
+                    || entry.reason() == Reason.DOWNGRADING
+                    || (entry.equals(history.get(0)) && entry.start().isPresent());
+            epoch = entry.reason() == Reason.DELETED ? -1 : entry.groupEpoch();
+            if (raises || !open.isEmpty()) {
+                open.add(entry);
+            }
+            if (!open.isEmpty() && (!entry.ending().equals(Ending.OPEN) || entry.reason() == Reason.DELETED)) {
+                rebalances.add(rebalance(firstOf(open, history), open, nowMillis));
+                open = new ArrayList<>();
+            }
+        }
+        if (!open.isEmpty()) {
+            rebalances.add(rebalance(firstOf(open, history), open, nowMillis));
+        }
+        return rebalances;
+    }
+
+    /** A rebalance's first entry. If the history has dropped it, it is rebuilt without its detail. */
+    private static HistoryEntry firstOf(List<HistoryEntry> entries, List<HistoryEntry> history) {
+        HistoryEntry kept = entries.get(0);
+        return kept.start()
+                .filter(start -> start.sequence() < history.get(0).sequence())
+                .map(start ->
+                        new HistoryEntry(start.sequence(), start.atMillis(), 0, start.reason(), start.memberId(), ""))
+                .orElse(kept);
+    }
+
+    private static Rebalance rebalance(HistoryEntry first, List<HistoryEntry> entries, long nowMillis) {
+        HistoryEntry last = entries.get(entries.size() - 1);
+        Ending ending =
+                last.reason() == Reason.DELETED ? new Ending(Ending.Kind.EMPTY, last.atMillis()) : last.ending();
+        Rebalance.Builder rebalance = Rebalance.newBuilder()
+                .setStartedAtMillis(first.atMillis())
+                .setGroupEpoch(last.groupEpoch())
+                .setReason(first.reason().name())
+                .setMemberId(first.memberId())
+                .setCause(causes(first, entries))
+                .addAllEntries(AdminGroupCodec.encode(entries));
+        long tookMillis = Math.max(0, (ending.equals(Ending.OPEN) ? nowMillis : ending.atMillis()) - first.atMillis());
+        return switch (ending.kind()) {
+            case NOT_RECORDED ->
+                rebalance.setOutcome(Rebalance.Outcome.OUTCOME_NOT_RECORDED).build();
+            case OPEN ->
+                rebalance
+                        .setOutcome(Rebalance.Outcome.OUTCOME_UNDER_WAY)
+                        .setDurationMillis(tookMillis)
+                        .build();
+            case STABLE ->
+                rebalance
+                        .setOutcome(Rebalance.Outcome.OUTCOME_STABLE)
+                        .setDurationMillis(tookMillis)
+                        .build();
+            case EMPTY ->
+                rebalance
+                        .setOutcome(Rebalance.Outcome.OUTCOME_EMPTY)
+                        .setDurationMillis(tookMillis)
+                        .build();
+        };
+    }
+
+    private static String causes(HistoryEntry first, List<HistoryEntry> entries) {
+        long later = entries.get(entries.size() - 1).sequence() - first.sequence();
+        return later < MOST_CAUSES && first.equals(entries.get(0))
+                ? entries.stream().map(Rebalances::cause).collect(Collectors.joining(", then "))
+                : cause(first) + ", followed by " + count(later, "more change");
+    }
+
+    /** A clause that can follow "because". */
+    static String cause(HistoryEntry entry) {
+        String detail = entry.detail();
+        String member = "member " + entry.memberId();
+        return switch (entry.reason()) {
+            case JOINED -> ofJoin(entry);
+            case LEFT -> ofMember(entry, "left");
+            case RETURNED -> ofMember(entry, "came back");
+            case SESSION_EXPIRED -> ofMember(entry, "timed out");
+            case REVOCATION_TIMED_OUT -> ofMember(entry, "was removed");
+            case REMOVED_BY_OPERATOR -> ofMember(entry, "was removed by an operator");
+            case FENCED -> ofMember(entry, "was fenced");
+            case SUBSCRIPTION_CHANGED ->
+                with(
+                        entry.memberId().isEmpty() ? "a subscription changed" : member + " changed its subscription",
+                        detail);
+            case MEMBER_CHANGED -> with(member + " changed", detail);
+            case TOPICS_CHANGED -> with("the topics changed", detail);
+            case TOPOLOGY_CHANGED -> with("the topology changed", detail);
+            case TASKS_ORPHANED -> with("the tasks without an owner changed", detail);
+            case CONFIGURATION_CHANGED -> with("a group config changed", detail);
+            case TASKS_CAUGHT_UP ->
+                entry.memberId().isEmpty() ? detail : with("the copies of " + member + " caught up", detail);
+            case FROZEN -> with("the group was frozen", detail);
+            case THAWED -> with("the freeze ended", detail);
+            case UPGRADING -> with("the group left the classic protocol", detail);
+            case UPGRADED -> with("the upgrade ended", detail);
+            case DOWNGRADING -> with("the group returned to the classic protocol", detail);
+            case DELETED -> with("the group was deleted", detail);
+        };
+    }
+
+    /** The member of an entry about a join or removal, as in {@code member 7Kq (client billing-1 at 10.0.0.7)}. */
+    static String who(HistoryEntry entry) {
+        return with(
+                "member " + entry.memberId(),
+                Phrases.plain(HistoryMessages.memberIn(entry.detail())).replaceFirst("(^|, )client ", "$1"));
+    }
+
+    private static String ofJoin(HistoryEntry entry) {
+        if (entry.detail().endsWith(HistoryMessages.ofFirst(true, true))) {
+            return who(entry) + " founded the group";
+        }
+        return entry.detail().endsWith(HistoryMessages.ofFirst(false, true))
+                ? who(entry) + " joined the empty group"
+                : ofMember(entry, "joined");
+    }
+
+    private static String ofMember(HistoryEntry entry, String verb) {
+        String rest = entry.detail()
+                .substring(HistoryMessages.memberIn(entry.detail()).length());
+        return with(who(entry) + " " + verb, rest.replaceFirst("^: ", ""));
+    }
+
+    private static String with(String clause, String detail) {
+        return detail.isEmpty() ? clause : clause + " (" + detail + ")";
+    }
+}

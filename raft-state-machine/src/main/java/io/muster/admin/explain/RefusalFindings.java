@@ -1,0 +1,101 @@
+package io.muster.admin.explain;
+
+import static java.util.Map.entry;
+
+import io.muster.core.assignor.partition.PartitionAssignors;
+import io.muster.core.value.Durations;
+import io.muster.rpc.proto.AdminWire.Finding;
+import io.muster.rpc.proto.AdminWire.Refusal;
+import java.util.List;
+import java.util.Map;
+
+/** Explains the refusals of the last quarter of an hour. Errors that clients recover from by themselves count only if they are frequent. */
+final class RefusalFindings {
+    private static final long WINDOW_MILLIS = 900_000;
+    private static final int FREQUENT = 100;
+
+    private static final String NO_COORDINATOR =
+            "Clients retry these. They come while a shard has no leader or the brokers do not answer; see muster cluster status.";
+    private static final String REMOVED =
+            "The member had been removed or had missed an epoch, and joins again. muster groups history says why.";
+
+    /** Advice by error, for errors that are part of normal operation. */
+    private static final Map<String, String> ROUTINE = Map.ofEntries(
+            entry("NOT_COORDINATOR", NO_COORDINATOR),
+            entry("COORDINATOR_NOT_AVAILABLE", NO_COORDINATOR),
+            entry("COORDINATOR_LOAD_IN_PROGRESS", NO_COORDINATOR),
+            entry("STALE_MEMBER_EPOCH", "The request crossed a rebalance, and clients retry it with the new epoch."),
+            entry(
+                    "UNSTABLE_OFFSET_COMMIT",
+                    "A transaction with offsets of this group is open. If this lasts, look for a producer that hangs."));
+
+    private static final String SAME_INSTANCE =
+            "Two processes use the same group.instance.id, or one was killed and its session has not ended yet. Give each its own id.";
+
+    private static final Map<String, String> ADVICE = Map.ofEntries(
+            entry(
+                    "GROUP_AUTHORIZATION_FAILED",
+                    "Grant the client's principal READ on the group at the brokers. Tools need DESCRIBE."),
+            entry("TOPIC_AUTHORIZATION_FAILED", "Grant the client's principal READ on the topics at the brokers."),
+            entry(
+                    "UNKNOWN_MEMBER_ID",
+                    REMOVED + " A commit without a member, such as an offset reset, needs an empty group."),
+            entry("FENCED_MEMBER_EPOCH", REMOVED),
+            entry("ILLEGAL_GENERATION", REMOVED),
+            entry("UNRELEASED_INSTANCE_ID", SAME_INSTANCE),
+            entry("FENCED_INSTANCE_ID", SAME_INSTANCE),
+            entry(
+                    "INCONSISTENT_GROUP_PROTOCOL",
+                    "A client with group.protocol=classic uses this group id, and the group cannot take it: the members speak another protocol, or share no partition.assignment.strategy with it."),
+            entry(
+                    "INVALID_SESSION_TIMEOUT",
+                    "Set session.timeout.ms between the brokers' group.min.session.timeout.ms and group.max.session.timeout.ms."),
+            entry(
+                    "GROUP_ID_NOT_FOUND",
+                    "The group was deleted, is of another type, or still has members directly on the brokers. A group changes its protocol only while it is empty."),
+            entry("GROUP_MAX_SIZE_REACHED", "Stop some members, or raise maxSize in the nodes' configuration."),
+            entry("UNSUPPORTED_ASSIGNOR", "Set group.remote.assignor to one of " + PartitionAssignors.names() + "."),
+            entry("INVALID_REGULAR_EXPRESSION", "Subscription patterns must be in RE2 syntax."),
+            entry(
+                    "STREAMS_INVALID_TOPOLOGY_EPOCH",
+                    "The instance has another topology than the group. Stop all instances, then run muster groups reset-topology."),
+            entry(
+                    "STREAMS_TOPOLOGY_FENCED",
+                    "The instance runs an older version of the application than the group. Deploy the current one."),
+            entry("NON_EMPTY_GROUP", "Stop the members before you delete the group."),
+            entry("GROUP_SUBSCRIBED_TO_TOPIC", "Offsets can be deleted only for topics that no member reads."));
+
+    private RefusalFindings() {}
+
+    static List<Finding.Builder> of(List<Refusal> refusals, long nowMillis) {
+        return refusals.stream()
+                .filter(refusal ->
+                        refusal.getLastAtMillis() >= nowMillis - WINDOW_MILLIS && refusal.getClientsCount() > 0)
+                .filter(refusal -> !ROUTINE.containsKey(refusal.getError()) || refusal.getCount() >= FREQUENT)
+                .limit(GroupFacts.MOST_NAMED)
+                .map(refusal -> finding(refusal, nowMillis))
+                .toList();
+    }
+
+    private static Finding.Builder finding(Refusal refusal, long nowMillis) {
+        Refusal.Client last = refusal.getClients(0);
+        String text = Phrases.client(last.getClientId(), last.getClientHost()) + " got " + refusal.getError() + " for "
+                + refusal.getRequest() + " " + Phrases.ago(nowMillis - refusal.getLastAtMillis()) + "."
+                + (last.getMessage().isEmpty() ? "" : " " + Phrases.sentence(last.getMessage()))
+                + (refusal.getCount() == 1
+                        ? ""
+                        : " Clients of this group got it " + Phrases.times(refusal.getCount()) + " in "
+                                + Durations.text(nowMillis - refusal.getFirstAtMillis()) + ".");
+        String start = last.getClientId().isEmpty() ? "" : "Client ";
+        String routine = ROUTINE.get(refusal.getError());
+        Finding.Builder finding = routine == null
+                ? FindingKind.REFUSED.warning(start + text).setAdvice(ADVICE.getOrDefault(refusal.getError(), ""))
+                : FindingKind.REFUSED.info(start + text).setAdvice(routine);
+        refusal.getClientsList().stream()
+                .map(Refusal.Client::getMemberId)
+                .filter(id -> !id.isEmpty())
+                .distinct()
+                .forEach(finding::addMemberIds);
+        return finding.setSinceMillis(refusal.getFirstAtMillis());
+    }
+}

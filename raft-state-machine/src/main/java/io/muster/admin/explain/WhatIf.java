@@ -1,0 +1,265 @@
+package io.muster.admin.explain;
+
+import static io.muster.admin.explain.Phrases.count;
+
+import io.muster.admin.explain.GroupFacts.MemberFacts;
+import io.muster.core.assignor.partition.PartitionAssignors;
+import io.muster.core.assignor.task.TaskAssignors;
+import io.muster.core.collection.Partitions;
+import io.muster.core.message.GroupDescription;
+import io.muster.core.value.GroupState;
+import io.muster.core.value.GroupType;
+import io.muster.core.value.Hypothesis;
+import io.muster.core.value.MemberOrigin;
+import io.muster.core.value.TaskAssignment;
+import io.muster.core.value.Topology.TaskId;
+import io.muster.rpc.proto.AdminWire.WhatIfRequest;
+import io.muster.rpc.proto.AdminWire.WhatIfResponse;
+import io.muster.runtime.query.LeaderSnapshot;
+import io.muster.wire.AdminGroupCodec;
+import java.util.ArrayList;
+import java.util.Collections;
+import java.util.HashMap;
+import java.util.HashSet;
+import java.util.LinkedHashSet;
+import java.util.List;
+import java.util.Map;
+import java.util.Optional;
+import java.util.Set;
+import java.util.SortedMap;
+import java.util.stream.Collectors;
+import java.util.stream.IntStream;
+import java.util.stream.LongStream;
+import java.util.stream.Stream;
+import org.jspecify.annotations.Nullable;
+
+/** Answers WhatIf: runs an assignor on a changed copy of a group, and counts the moves. */
+public final class WhatIf {
+    private static final int MOST_ADDED = 10_000;
+
+    private final GroupFacts facts;
+    private final WhatIfRequest request;
+
+    /** The request does not fit the group. */
+    public static final class UnfitRequestException extends Exception {
+        private static final long serialVersionUID = 1;
+
+        private final String field;
+
+        UnfitRequestException(String field, String message) {
+            super(message);
+            this.field = field;
+        }
+
+        /** The name of the request's field that is at fault. */
+        public String field() {
+            return field;
+        }
+    }
+
+    private WhatIf(GroupFacts facts, WhatIfRequest request) {
+        this.facts = facts;
+        this.request = request;
+    }
+
+    /** Empty if the group does not exist. Takes as long as the assignor does. */
+    public static Optional<WhatIfResponse> of(LeaderSnapshot leader, WhatIfRequest request)
+            throws UnfitRequestException {
+        Optional<GroupFacts> facts = GroupFacts.of(leader);
+        return facts.isEmpty() ? Optional.empty() : Optional.of(new WhatIf(facts.get(), request).answer());
+    }
+
+    private WhatIfResponse answer() throws UnfitRequestException {
+        if (facts.members().isEmpty() || facts.state() == GroupState.NOT_READY) {
+            throw new UnfitRequestException(
+                    "group_id",
+                    facts.members().isEmpty()
+                            ? "the group has no members, so there is no assignment to start from"
+                            : "the group's topics are not ready, so it has no tasks to assign");
+        }
+        Hypothesis hypothesis = new Hypothesis(added(), removed(), assignor());
+        if (hypothesis.added().isEmpty()
+                && hypothesis.removed().size() == facts.members().size()) {
+            throw new UnfitRequestException("remove", "no member would be left");
+        }
+        SortedMap<String, TaskAssignment> target = facts.leader().snapshot().targetIf(hypothesis);
+        WhatIfResponse.Builder response = WhatIfResponse.newBuilder()
+                .setType(AdminGroupCodec.encode(facts.type()))
+                .setAssignor(hypothesis.assignor());
+        for (MemberFacts member : facts.members()) {
+            String id = member.origin().memberId();
+            response.addMembers(row(id, member.shares().target(), target)
+                    .setClientId(member.origin().client().clientId())
+                    .setRemoved(hypothesis.removed().contains(id)));
+        }
+        hypothesis.added().stream()
+                .flatMap(List::stream)
+                .forEach(id -> response.addMembers(
+                        row(id, TaskAssignment.EMPTY, target).setAdded(true)));
+        countMoves(response, target);
+        response.setNewCopies(newCopies(hypothesis, target));
+        return response.addNotes(result(response))
+                .addAllNotes(assumptions(hypothesis, target))
+                .build();
+    }
+
+    private List<List<String>> added() throws UnfitRequestException {
+        boolean streams = facts.type() == GroupType.STREAMS;
+        if (request.getThreads() < 0 || (request.getThreads() > 0 && !streams)) {
+            throw new UnfitRequestException("threads", "threads must be 1 or more, and only Streams groups have them");
+        }
+        long threads = !streams ? 1 : request.getThreads() > 0 ? request.getThreads() : mostThreads();
+        if (request.getAdd() < 0 || request.getAdd() * threads > MOST_ADDED) {
+            throw new UnfitRequestException("add", "between 0 and " + count(MOST_ADDED, "member") + " can be added");
+        }
+        String prefix = "new-";
+        while (isInUse(prefix)) {
+            prefix = "new-" + prefix;
+        }
+        String unused = prefix;
+        return IntStream.rangeClosed(1, request.getAdd())
+                .mapToObj(number -> LongStream.rangeClosed(1, threads)
+                        .mapToObj(thread -> unused + number + (threads == 1 ? "" : "-thread-" + thread))
+                        .toList())
+                .toList();
+    }
+
+    private boolean isInUse(String prefix) {
+        return facts.members().stream()
+                .anyMatch(member -> member.origin().memberId().startsWith(prefix));
+    }
+
+    private long mostThreads() {
+        return Collections.max(facts.members().stream()
+                .collect(Collectors.groupingBy(member -> member.origin().processId(), Collectors.counting()))
+                .values());
+    }
+
+    private Set<String> removed() throws UnfitRequestException {
+        Set<String> names = new LinkedHashSet<>(request.getRemoveList());
+        Set<String> unknown = new LinkedHashSet<>(names);
+        Set<String> removed = new HashSet<>();
+        for (MemberFacts member : facts.members()) {
+            MemberOrigin origin = member.origin();
+            Stream.of(origin.memberId(), origin.instanceId(), origin.processId())
+                    .filter(name -> !name.isEmpty() && names.contains(name))
+                    .forEach(name -> {
+                        removed.add(origin.memberId());
+                        unknown.remove(name);
+                    });
+        }
+        if (!unknown.isEmpty()) {
+            throw new UnfitRequestException(
+                    "remove",
+                    "the group has no member, instance or process '"
+                            + unknown.iterator().next() + "'");
+        }
+        return removed;
+    }
+
+    private String assignor() throws UnfitRequestException {
+        if (request.getAssignor().isEmpty()) {
+            return facts.inspection()
+                    .description()
+                    .match(GroupDescription.Consumer::assignorName, GroupDescription.Streams::assignorName);
+        }
+        List<String> known = facts.type() == GroupType.STREAMS ? TaskAssignors.names() : PartitionAssignors.names();
+        if (!known.contains(request.getAssignor())) {
+            throw new UnfitRequestException(
+                    "assignor",
+                    "a " + facts.type().word() + " group has no assignor '" + request.getAssignor() + "'; choose "
+                            + String.join(" or ", known));
+        }
+        return request.getAssignor();
+    }
+
+    private WhatIfResponse.Member.Builder row(String id, TaskAssignment before, Map<String, TaskAssignment> target) {
+        TaskAssignment after = target.getOrDefault(id, TaskAssignment.EMPTY);
+        return WhatIfResponse.Member.newBuilder()
+                .setMemberId(id)
+                .setBefore(AdminGroupCodec.encode(facts.type(), before))
+                .setAfter(AdminGroupCodec.encode(facts.type(), after))
+                .setGains(after.active().minus(before.active()).size())
+                .setLoses(before.active().minus(after.active()).size());
+    }
+
+    private void countMoves(WhatIfResponse.Builder response, Map<String, TaskAssignment> target) {
+        Map<TaskId, String> owners = new HashMap<>();
+        facts.members()
+                .forEach(member -> member.shares()
+                        .target()
+                        .active()
+                        .forEach((key, number) -> owners.put(
+                                new TaskId(key, number), member.origin().memberId())));
+        target.forEach((id, share) -> share.active().forEach((key, number) -> {
+            String owner = owners.get(new TaskId(key, number));
+            response.setTotal(response.getTotal() + 1);
+            if (!id.equals(owner)) {
+                response.setMoved(response.getMoved() + 1);
+            }
+            if (owner != null
+                    && !id.equals(owner)
+                    && target.containsKey(owner)
+                    && facts.group().typed().find(id).isPresent()) {
+                response.setMovedBetweenStaying(response.getMovedBetweenStaying() + 1);
+            }
+        }));
+    }
+
+    private int newCopies(Hypothesis hypothesis, Map<String, TaskAssignment> target) {
+        Map<String, Set<TaskId>> byProcess = new HashMap<>();
+        for (MemberFacts member : facts.members()) {
+            TaskAssignment share = member.shares().target();
+            byProcess
+                    .computeIfAbsent(member.origin().processId(), process -> new HashSet<>())
+                    .addAll(TaskId.of(share.active().plus(spare(share))));
+        }
+        int copies = hypothesis.added().stream()
+                .flatMap(List::stream)
+                .mapToInt(id -> spare(target.get(id)).size())
+                .sum();
+        for (MemberFacts member : facts.members()) {
+            Set<TaskId> has = byProcess.getOrDefault(member.origin().processId(), Set.of());
+            copies += spare(target.get(member.origin().memberId()))
+                    .filter((key, number) -> !has.contains(new TaskId(key, number)))
+                    .size();
+        }
+        return copies;
+    }
+
+    private static Partitions<String> spare(@Nullable TaskAssignment share) {
+        return share == null ? Partitions.none() : share.standby().plus(share.warmup());
+    }
+
+    private String result(WhatIfResponse.Builder response) {
+        String all = count(response.getTotal(), Phrases.unit(facts.type()));
+        String between = response.getMovedBetweenStaying() == 0
+                ? ""
+                : ", " + response.getMovedBetweenStaying() + " of them between members that stay";
+        return "With " + response.getAssignor() + ", " + (response.getMoved() == 0 ? "none" : response.getMoved())
+                + " of " + all + " would move" + between + "."
+                + (response.getNewCopies() == 0
+                        ? ""
+                        : " " + count(response.getNewCopies(), "standby or warm-up task")
+                                + " would have to be restored.");
+    }
+
+    private List<String> assumptions(Hypothesis hypothesis, Map<String, TaskAssignment> target) {
+        List<String> notes = new ArrayList<>();
+        if (target.values().stream().anyMatch(share -> !share.warmup().isEmpty())) {
+            notes.add("More tasks would move later, as their warm-up copies catch up.");
+        }
+        if (!hypothesis.added().isEmpty()) {
+            notes.add(
+                    facts.type() == GroupType.STREAMS
+                            ? "Added instances are assumed to join together, without local state or client tags."
+                            : "Added members are assumed to join together, without a rack, and to subscribe as member "
+                                    + facts.members().get(0).origin().memberId() + " does.");
+            notes.add("Their real member ids are random, so other " + facts.units() + " may move than those shown.");
+        }
+        if (facts.group().freeze().isFrozen()) {
+            notes.add("The group is frozen; this is what a thaw would bring.");
+        }
+        return notes;
+    }
+}

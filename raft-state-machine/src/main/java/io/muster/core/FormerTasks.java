@@ -1,8 +1,0 @@
-package io.muster.core;
-
-/**
- * The tasks that a Streams member held when it left its group.
- *
- * @param leftAtEpoch the group epoch at that time
- */
-public record FormerTasks(TaskAssignment tasks, int leftAtEpoch) {}

@@ -1,0 +1,195 @@
+package io.muster.core.assignor.task;
+
+import io.muster.core.assignor.task.Seat.Host;
+import io.muster.core.assignor.task.TaskCopies.Copy;
+import java.util.ArrayList;
+import java.util.Comparator;
+import java.util.List;
+import java.util.Optional;
+import java.util.function.IntFunction;
+
+/**
+ * Places the standbys of stateful tasks after the active tasks. In order of priority: no two copies of a task share a process; copies
+ * differ in the configured client tags (KIP-708, KIP-925); loads are even; copies stay where they are, or go where
+ * their state is.
+ */
+final class StandbyPlacement {
+    private final TaskPlan plan;
+    private final TaskHistory before;
+    private final TaskCopies states;
+    private final int copies;
+
+    /** Finds the member that a standby should move to; empty if it should stay. */
+    private interface Destination {
+        Optional<Seat> of(int task, Seat from);
+    }
+
+    StandbyPlacement(TaskPlan plan, TaskHistory before, TaskCopies states, TaskAssignor.Copies copies) {
+        this.plan = plan;
+        this.before = before;
+        this.states = states;
+        this.copies = copies.standbys();
+    }
+
+    void place() {
+        if (copies == 0) {
+            return;
+        }
+        int[] lacking = new int[plan.table.size()];
+        for (int task : plan.table.byPartition()) {
+            if (plan.table.isStateful(task)) {
+                lacking[task] = copies - keep(task);
+            }
+        }
+        for (int task = 0; task < lacking.length; task++) {
+            lacking[task] -= fill(task, lacking[task], this::withState);
+        }
+        for (int task = 0; task < lacking.length; task++) {
+            fill(task, lacking[task], this::leastLoaded);
+        }
+        level();
+    }
+
+    /** Keeps a copy in place if no other process has more diverse tags, or if it is about to become active; returns how many were kept. */
+    private int keep(int task) {
+        List<Seat> had = new ArrayList<>(before.standbys(task));
+        int kept = 0;
+        for (Seat seat : before.standbys(task)) {
+            if (isAboutToRun(seat, task) && !plan.hasCopy(seat.host, task)) {
+                plan.giveStandby(seat, task);
+                kept++;
+            }
+        }
+        while (kept < copies && !had.isEmpty()) {
+            Seat best = best(had, task);
+            had.remove(best);
+            if (!plan.hasCopy(best.host, task)
+                    && difference(best.host, task) >= plan.tags.bestDifference(plan.holders(task))) {
+                plan.giveStandby(best, task);
+                kept++;
+            }
+        }
+        return kept;
+    }
+
+    private Seat best(List<Seat> some, int task) {
+        return some.size() == 1
+                ? some.get(0)
+                : some.stream()
+                        .max(Comparator.<Seat>comparingInt(seat -> difference(seat.host, task))
+                                .thenComparingInt(seat -> -seat.index))
+                        .orElseThrow();
+    }
+
+    private boolean isAboutToRun(Seat seat, int task) {
+        return plan.runsElsewhere(task) && plan.requireOwner(task).host == seat.host;
+    }
+
+    /** Returns how many copies found a place. */
+    private int fill(int task, int lacking, IntFunction<Optional<Seat>> places) {
+        for (int copy = 0; copy < lacking; copy++) {
+            Optional<Seat> place = places.apply(task);
+            if (place.isEmpty()) {
+                return copy;
+            }
+            plan.giveStandby(place.get(), task);
+        }
+        return lacking;
+    }
+
+    private Optional<Seat> leastLoaded(int task) {
+        List<Host> holders = plan.holders(task);
+        return plan.leastLoadedWithout(task, holders, plan.tags.bestDifference(holders));
+    }
+
+    /** A member of the process with most of the task's state, unless another process has more diverse tags. */
+    private Optional<Seat> withState(int task) {
+        List<Host> holders = plan.holders(task);
+        return withState(task, holders, plan.tags.bestDifference(holders), Integer.MAX_VALUE);
+    }
+
+    private Optional<Seat> withState(int task, List<Host> others, int minDifference, int maxLoad) {
+        Seat best = null;
+        long bestCost = Long.MAX_VALUE;
+        for (Copy copy : states.of(task)) {
+            Host host = copy.host;
+            if (!host.hasTakers() || host.takers().first().load > maxLoad || others.contains(host)) {
+                continue;
+            }
+            Seat seat = host.takers().first();
+            long cost = states.cost(copy, task);
+            boolean isBetter = best == null || cost < bestCost || (cost == bestCost && seat.load < best.load);
+            if (isBetter && plan.tags.difference(host.location, others) >= minDifference) {
+                best = seat;
+                bestCost = cost;
+            }
+        }
+        return Optional.ofNullable(best);
+    }
+
+    /** In how many tags the process differs from all that have a copy of the task. */
+    private int difference(Host host, int task) {
+        return plan.tags.difference(host.location, plan.holders(task));
+    }
+
+    /**
+     * Moves copies to members with at least two fewer. Moves that restore nothing come first: to a process that has the state, or from
+     * one that has none yet. Members above every even share give first, so that no member gives a copy only to get another.
+     */
+    private void level() {
+        int share = plan.seats.stream().mapToInt(seat -> seat.load).sum() / plan.seats.size();
+        Destination ofColdCopy =
+                (task, from) -> states.find(from.host, task) == null ? toLeastLoaded(task, from) : Optional.empty();
+        boolean moved = true;
+        while (moved) {
+            moved = level(share + 1, this::toState);
+            moved |= level(share, this::toState);
+            moved |= level(share, ofColdCopy);
+            moved |= level(share + 1, this::toLeastLoaded);
+            moved |= level(share, this::toLeastLoaded);
+            moved |= level(0, this::toLeastLoaded);
+        }
+    }
+
+    /** Returns whether a copy has moved. Only members above this load give one. */
+    private boolean level(int load, Destination destination) {
+        boolean moved = false;
+        for (int task = plan.table.size() - 1; task >= 0; task--) {
+            for (int place = 0; place < plan.standbyCount(task); place++) {
+                Seat from = plan.standby(task, place);
+                Optional<Seat> to =
+                        from.load > load && mayGive(from, task) ? destination.of(task, from) : Optional.empty();
+                if (to.isPresent()) {
+                    plan.moveStandby(task, place, to.get());
+                    moved = true;
+                }
+            }
+        }
+        return moved;
+    }
+
+    private boolean mayGive(Seat from, int task) {
+        return !isAboutToRun(from, task) && from.load >= plan.leastLoad() + 2L;
+    }
+
+    /** The copy's own process has the state too, and may have a member with room. */
+    private Optional<Seat> toState(int task, Seat from) {
+        List<Host> others = othersThan(from, task);
+        if (from.host.hasTakers() && from.host.takers().first().load <= from.load - 2) {
+            return Optional.of(from.host.takers().first());
+        }
+        return withState(task, others, plan.tags.difference(from.host.location, others), from.load - 2);
+    }
+
+    private Optional<Seat> toLeastLoaded(int task, Seat from) {
+        List<Host> others = othersThan(from, task);
+        return plan.leastLoadedWithout(task, others, plan.tags.difference(from.host.location, others))
+                .filter(to -> to.load <= from.load - 2);
+    }
+
+    private List<Host> othersThan(Seat seat, int task) {
+        List<Host> others = plan.holders(task);
+        others.removeIf(other -> other == seat.host);
+        return others;
+    }
+}

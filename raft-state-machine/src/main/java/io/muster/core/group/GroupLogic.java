@@ -1,0 +1,101 @@
+package io.muster.core.group;
+
+import io.muster.core.message.Arrival;
+import io.muster.core.message.Command;
+import io.muster.core.message.CommitCommand;
+import io.muster.core.message.GroupCommand;
+import io.muster.core.message.GroupDescription;
+import io.muster.core.message.GroupRecord;
+import io.muster.core.message.InternalCommand;
+import io.muster.core.state.DecisionContext;
+import io.muster.core.state.Group;
+import io.muster.core.state.GroupDraft;
+import io.muster.core.state.TypedGroup;
+import io.muster.core.value.GroupError;
+import io.muster.core.value.GroupType;
+import io.muster.core.value.Hypothesis;
+import io.muster.core.value.TaskAssignment;
+import java.util.List;
+import java.util.Optional;
+import java.util.SortedMap;
+
+/**
+ * Decides on and evolves the type-specific part of a group. One implementation per {@link GroupType}.
+ *
+ * @param <C> the commands specific to this type
+ * @param <R> the records of this type
+ */
+public interface GroupLogic<C extends Command, R extends GroupRecord> {
+    GroupType type();
+
+    /**
+     * Handles a command up to the point where it needs a new target: validates it, changes members, or defers it. A heartbeat may
+     * address a group of any type; other commands always address one of this type. {@link #conclude} sends the replies that depend on
+     * the assignment.
+     */
+    void accept(GroupDraft draft, int index, Arrival arrival, C command);
+
+    /** Removes members of a group of this type, and answers with one result per member. */
+    void removeMembers(GroupDraft draft, int index, GroupCommand.RemoveMembers command);
+
+    /** Begins to give a group with members back to the brokers, if they can all go on there; returns whether it is on its way. */
+    default boolean handsBack(GroupDraft draft) {
+        return false;
+    }
+
+    /** Shortens the session of a member, and answers. */
+    void shortenSession(GroupDraft draft, int index, GroupCommand.ShortenSession command);
+
+    /** Freezes the group or renews its freeze, and answers. */
+    void freeze(GroupDraft draft, int index, GroupCommand.Freeze command);
+
+    /** Ends the group's freeze if it has one, and answers. */
+    void thaw(GroupDraft draft, int index);
+
+    /** See {@code GroupSnapshot.targetIf}. It ignores a freeze, and the draft is thrown away afterwards. */
+    SortedMap<String, TaskAssignment> targetIf(GroupDraft draft, Hypothesis hypothesis);
+
+    /** The group's configs changed. */
+    default void configsChanged(GroupDraft draft) {}
+
+    /** A timer of the group fired, which may be out of date; members whose time is up are removed in {@link #conclude}. */
+    default void timerFired(GroupDraft draft, InternalCommand.TimerFired fired) {}
+
+    /** A background computation of the target has finished. */
+    void targetComputed(GroupDraft draft, InternalCommand.TargetComputed computed);
+
+    /** A new leader loaded the group: arms its timers. */
+    void loaded(GroupDraft draft);
+
+    /** Records what is left of the member's session, if it has missed heartbeats. */
+    void memberSilent(GroupDraft draft, InternalCommand.MemberSilent silent);
+
+    /**
+     * Called once after all arrivals of a decision: computes a target if one is due, reconciles the members that sent heartbeats
+     * and answers them.
+     */
+    void conclude(GroupDraft draft, SortedMap<Integer, Arrival> accepted);
+
+    /** Removes all members. Someone else may have owned the group, so they must rejoin and fetch offsets again. */
+    void removeAll(GroupDraft draft, String detail);
+
+    /** The group's part after this record. */
+    TypedGroup evolve(TypedGroup group, R record);
+
+    /** Describes a group of this type. */
+    GroupDescription describe(Group group, DecisionContext context);
+
+    /** What the group waits for, one sentence each for an operator; empty if nothing. */
+    default List<String> waiting(Group group, DecisionContext context) {
+        return List.of();
+    }
+
+    /** Whether a commit of this group may be admitted, as Kafka would judge it; empty if it may. */
+    Optional<GroupError> judgeCommit(Group group, CommitCommand.Admit commit);
+
+    /** Whether a member may fetch offsets, as Kafka would judge it; empty if it may. */
+    Optional<GroupError> judgeFetch(Group group, CommitCommand.AdmitFetch fetch);
+
+    /** Whether the group's members consume this topic, so that its offsets must not be deleted. */
+    boolean consumes(Group group, String topic);
+}

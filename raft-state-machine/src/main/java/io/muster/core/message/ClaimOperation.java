@@ -1,0 +1,172 @@
+package io.muster.core.message;
+
+import io.muster.core.value.ClaimIdentity;
+import io.muster.core.value.ClassicMembers;
+import java.util.Collections;
+import java.util.List;
+import java.util.SortedMap;
+import java.util.TreeMap;
+
+/** A request to the upstream cluster that acquires, keeps or releases the claim, which is Muster's own member in a group. */
+public sealed interface ClaimOperation {
+    /** One method per operation, so that an unhandled operation is a compile error. */
+    interface Handler<T> {
+        T on(Join operation);
+
+        T on(Hurry operation);
+
+        T on(Fence operation);
+
+        T on(Heartbeat operation);
+
+        T on(Leave operation);
+
+        T on(Look operation);
+
+        T on(AskGateways operation);
+
+        T on(ReadMembers operation);
+
+        T on(TakeOver operation);
+    }
+
+    /** Calls the handler's method for this operation. */
+    <T> T accept(Handler<T> handler);
+
+    /** Whether it enters a group anew, and so may wait for the broker's initial rebalance delay. */
+    default boolean isFirstJoin() {
+        return this instanceof Join || this instanceof TakeOver;
+    }
+
+    /**
+     * Joins the group. Reports {@link ClaimOutcome.Locked} as soon as upstream lists the member, then {@link ClaimOutcome.Joined}.
+     *
+     * @param deferrable whether members may be served before the join. If the group is empty upstream, a deferrable join reports
+     *     {@link ClaimOutcome.Vacant} instead of {@link ClaimOutcome.Locked} and queues behind the urgent joins
+     */
+    record Join(int sessionTimeoutMillis, boolean deferrable) implements ClaimOperation {
+        /** A join that members wait for. */
+        public Join(int sessionTimeoutMillis) {
+            this(sessionTimeoutMillis, false);
+        }
+
+        @Override
+        public <T> T accept(Handler<T> handler) {
+            return handler.on(this);
+        }
+    }
+
+    /** Moves the group's deferred join ahead of the other deferred joins. Reports nothing. */
+    record Hurry() implements ClaimOperation {
+        @Override
+        public <T> T accept(Handler<T> handler) {
+            return handler.on(this);
+        }
+    }
+
+    /**
+     * Replaces our static member by a JoinGroup with its instance id and an empty member id. Reports {@link ClaimOutcome.Fenced}.
+     *
+     * @param replaced the identity that becomes invalid; it also matches a report to this fence
+     * @param partitionCounts by topic, what the claim's assignment shall name; empty to leave the assignment as it is
+     */
+    record Fence(ClaimIdentity replaced, int sessionTimeoutMillis, SortedMap<String, Integer> partitionCounts)
+            implements ClaimOperation {
+        public Fence {
+            partitionCounts = Collections.unmodifiableSortedMap(new TreeMap<>(partitionCounts));
+        }
+
+        /** Leaves the claim's assignment as it is. */
+        public Fence(ClaimIdentity replaced, int sessionTimeoutMillis) {
+            this(replaced, sessionTimeoutMillis, Collections.emptySortedMap());
+        }
+
+        @Override
+        public <T> T accept(Handler<T> handler) {
+            return handler.on(this);
+        }
+    }
+
+    /** Keeps the session alive. */
+    record Heartbeat(ClaimIdentity identity) implements ClaimOperation {
+        @Override
+        public <T> T accept(Handler<T> handler) {
+            return handler.on(this);
+        }
+    }
+
+    /**
+     * Leaves the upstream group.
+     *
+     * @param successors the classic members that wait to join it
+     */
+    record Leave(ClaimIdentity identity, ClassicMembers successors) implements ClaimOperation {
+        /** Leaves the group empty. */
+        public Leave(ClaimIdentity identity) {
+            this(identity, ClassicMembers.NONE);
+        }
+
+        @Override
+        public <T> T accept(Handler<T> handler) {
+            return handler.on(this);
+        }
+    }
+
+    /**
+     * Checks whether an unclaimed group still exists upstream. Reports {@link ClaimOutcome.Absent} or
+     * {@link ClaimOutcome.Present}.
+     *
+     * @param askedAtMillis the leader's monotonic time; it matches a report to this look
+     */
+    record Look(long askedAtMillis) implements ClaimOperation {
+        @Override
+        public <T> T accept(Handler<T> handler) {
+            return handler.on(this);
+        }
+    }
+
+    /**
+     * Asks every gateway what it has seen of a classic group. Reports {@link ClaimOutcome.Observed}.
+     *
+     * @param cause who wants the group upgraded, for the history
+     * @param intercepts whether a gateway's answer also says that it passes none of the group's requests any more
+     */
+    record AskGateways(String cause, boolean intercepts) implements ClaimOperation {
+        @Override
+        public <T> T accept(Handler<T> handler) {
+            return handler.on(this);
+        }
+    }
+
+    /**
+     * Describes a classic group upstream, and adds what the gateways have seen. Reports {@link ClaimOutcome.Convertible}, or
+     * {@link ClaimOutcome.OwnedElsewhere} with the reason why it is not.
+     *
+     * @param maxSize the most members that a consumer group may have
+     */
+    record ReadMembers(AskGateways asked, ObservedGroup observed, int maxSize) implements ClaimOperation {
+        @Override
+        public <T> T accept(Handler<T> handler) {
+            return handler.on(this);
+        }
+    }
+
+    /**
+     * Removes these classic members upstream, and goes on as a {@link Join} that members wait for. It reports
+     * {@link ClaimOutcome.Locked} only if it has to wait for the broker's initial rebalance delay.
+     *
+     * @param protocols the assignors of one of the members
+     */
+    record TakeOver(int sessionTimeoutMillis, List<GroupCommand.MemberKey> members, List<String> protocols)
+            implements ClaimOperation {
+        public TakeOver {
+            members = List.copyOf(members);
+            protocols = List.copyOf(protocols);
+        }
+
+        @Override
+        public <T> T accept(Handler<T> handler) {
+            return handler.on(this);
+        }
+    }
+}

@@ -1,0 +1,120 @@
+package io.muster.core.message;
+
+import io.muster.core.value.ClaimIdentity;
+import io.muster.core.value.ClassicGroup;
+import io.muster.core.value.OffsetsDigest;
+
+/** The upstream cluster's answer to a {@link ClaimOperation}. */
+public sealed interface ClaimOutcome {
+    /** Whether the operation is over; if not, another outcome follows. */
+    default boolean isFinal() {
+        return !(this instanceof Vacant || this instanceof Locked);
+    }
+
+    /** The group is empty upstream and has these offsets. The join is deferred, so other clients can still join. */
+    record Vacant(OffsetsDigest offsets) implements ClaimOutcome {}
+
+    /** Upstream lists our member but has not answered the join yet. Other clients can no longer join. */
+    record Locked() implements ClaimOutcome {}
+
+    /**
+     * Our member has joined and synced, so the claim is durable.
+     *
+     * @param sessionTimeoutMillis the longest session timeout that the broker accepted
+     * @param inPlace whether this replaced an existing member of ours; if not, other clients could have joined before
+     * @param offsets the group's offsets, read after the join, if it was deferrable
+     */
+    record Joined(ClaimIdentity identity, int sessionTimeoutMillis, boolean inPlace, OffsetsDigest offsets)
+            implements ClaimOutcome {
+        /** Joined without reading the offsets. */
+        public Joined(ClaimIdentity identity, int sessionTimeoutMillis, boolean inPlace) {
+            this(identity, sessionTimeoutMillis, inPlace, OffsetsDigest.UNKNOWN);
+        }
+
+        /** Joined a group in which we had no member. */
+        public Joined(ClaimIdentity identity, int sessionTimeoutMillis) {
+            this(identity, sessionTimeoutMillis, false);
+        }
+
+        public Joined withOffsets(OffsetsDigest read) {
+            return new Joined(identity, sessionTimeoutMillis, inPlace, read);
+        }
+    }
+
+    /**
+     * Every commit with an older identity is refused from now on.
+     *
+     * @param inPlace whether this replaced an existing member of ours; if not, other clients could have joined before
+     * @param ownRebalances how many of the latest generations the claim began itself, without leaving the group
+     * @param assigned whether the claim's assignment names the partitions that the fence asked for
+     */
+    record Fenced(ClaimIdentity identity, boolean inPlace, int ownRebalances, boolean assigned)
+            implements ClaimOutcome {
+        /** The fence needed no rebalance. */
+        public Fenced(ClaimIdentity identity, boolean inPlace) {
+            this(identity, inPlace, 0, true);
+        }
+
+        /** Our member was replaced. */
+        public Fenced(ClaimIdentity identity) {
+            this(identity, true);
+        }
+
+        /**
+         * Whether the claim has been in the group ever since {@code earlier} was issued. Joins and leaves raise the generation; a static
+         * replacement does not. A replacement alone proves nothing: a late fence of ours may have recreated our member after others left.
+         */
+        public boolean continues(ClaimIdentity earlier) {
+            int rebalances = identity.generation() - earlier.generation();
+            return inPlace && rebalances >= 0 && rebalances <= ownRebalances;
+        }
+    }
+
+    record HeartbeatOk() implements ClaimOutcome {}
+
+    record Left() implements ClaimOutcome {}
+
+    /** Neither the group nor its offsets exist upstream. */
+    record Absent() implements ClaimOutcome {}
+
+    /** The group or its offsets still exist upstream. */
+    record Present() implements ClaimOutcome {}
+
+    /** The group has other members upstream, or another Muster cluster claims it. */
+    record OwnedElsewhere(Occupants occupants, String detail) implements ClaimOutcome {}
+
+    /** What gateways have seen of a classic group. */
+    record Observed(ObservedGroup group) implements ClaimOutcome {}
+
+    /** The classic group can be upgraded. */
+    record Convertible(ClassicGroup group) implements ClaimOutcome {}
+
+    /** The kind of members that a group has upstream. It determines the error message for a refused join. */
+    enum Occupants {
+        /** Another Muster cluster's claim, or consumers of which nothing more is known. */
+        CONSUMERS,
+        /** Classic consumers, whose group Muster may be able to upgrade. */
+        CLASSIC_CONSUMERS,
+        /** Classic consumers whose group cannot be upgraded. The detail says why, as the end of a sentence. */
+        UNCONVERTIBLE_CONSUMERS,
+        /** Members of a classic group that speak another protocol, for example Connect workers. */
+        OTHER_CLASSIC_MEMBERS,
+        /** The group is not a classic group. */
+        OTHER_TYPE
+    }
+
+    /**
+     * Upstream no longer accepts our identity.
+     *
+     * @param gone whether upstream has no member of ours at all, so that other clients can join
+     */
+    record Lost(String detail, boolean gone) implements ClaimOutcome {
+        /** The group may still have a member of ours, with another identity. */
+        public Lost(String detail) {
+            this(detail, false);
+        }
+    }
+
+    /** Upstream's coordinator could not be reached or answered with a retriable error; the operation may have happened. */
+    record Unavailable(String detail) implements ClaimOutcome {}
+}

@@ -1,0 +1,114 @@
+package io.muster.core.message;
+
+import io.muster.core.value.ClassicSubscription;
+import io.muster.core.value.ClientInfo;
+import org.jspecify.annotations.Nullable;
+
+/**
+ * A request of the classic protocol about a group that Muster may own. GROUP_ID_NOT_FOUND means that it does not, so that the request is
+ * for the brokers. LeaveGroup is {@link GroupCommand.RemoveMembers}.
+ */
+public sealed interface ClassicCommand extends ConsumerCommand, MemberRequest {
+    /** The only protocol type that a consumer group takes. */
+    String CONSUMER_PROTOCOL = "consumer";
+
+    /** One method per kind, so that an unhandled kind is a compile error. */
+    interface Handler<T> {
+        T on(Join join);
+
+        T on(Sync sync);
+
+        T on(Heartbeat heartbeat);
+    }
+
+    /** @param instanceId null unless the member is static */
+    record Sender(String groupId, String memberId, @Nullable String instanceId, Connection connection) {
+        /** A sender as its request names it. */
+        public Sender(String groupId, String memberId, @Nullable String instanceId) {
+            this(groupId, memberId, instanceId, Connection.UNKNOWN);
+        }
+
+        Sender on(Connection current) {
+            return new Sender(groupId, memberId, instanceId, current);
+        }
+    }
+
+    Sender sender();
+
+    /** Calls the handler's method for this command. */
+    <T> T accept(Handler<T> handler);
+
+    @Override
+    default <T> T accept(ConsumerCommand.Handler<T> handler) {
+        return handler.on(this);
+    }
+
+    @Override
+    default String groupId() {
+        return sender().groupId();
+    }
+
+    @Override
+    default Connection connection() {
+        return sender().connection();
+    }
+
+    default String memberId() {
+        return sender().memberId();
+    }
+
+    /**
+     * JoinGroup; answered with {@link Response.ClassicJoined} or {@link Response.JoinUpstream}.
+     *
+     * @param isNew whether the client named no member id, so that its gateway made one up
+     * @param learnsId whether a new dynamic member is told its id first, and joins again (KIP-394)
+     */
+    record Join(
+            Sender sender,
+            boolean isNew,
+            boolean learnsId,
+            ClientInfo client,
+            String protocolType,
+            ClassicSubscription subscription)
+            implements ClassicCommand {
+        @Override
+        public Join on(Connection current) {
+            return new Join(sender.on(current), isNew, learnsId, client, protocolType, subscription);
+        }
+
+        @Override
+        public <T> T accept(Handler<T> handler) {
+            return handler.on(this);
+        }
+    }
+
+    /** SyncGroup; answered with {@link Response.ClassicSynced}. Versions before 5 name no protocol. */
+    record Sync(
+            Sender sender,
+            int generation,
+            @Nullable String protocolType,
+            @Nullable String protocolName) implements ClassicCommand {
+        @Override
+        public Sync on(Connection current) {
+            return new Sync(sender.on(current), generation, protocolType, protocolName);
+        }
+
+        @Override
+        public <T> T accept(Handler<T> handler) {
+            return handler.on(this);
+        }
+    }
+
+    /** Heartbeat; answered with {@link Response.Done}, or with REBALANCE_IN_PROGRESS if the member must rejoin. */
+    record Heartbeat(Sender sender, int generation) implements ClassicCommand {
+        @Override
+        public Heartbeat on(Connection current) {
+            return new Heartbeat(sender.on(current), generation);
+        }
+
+        @Override
+        public <T> T accept(Handler<T> handler) {
+            return handler.on(this);
+        }
+    }
+}

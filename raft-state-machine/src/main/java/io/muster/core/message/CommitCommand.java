@@ -1,0 +1,133 @@
+package io.muster.core.message;
+
+import io.muster.core.collection.Copies;
+import java.util.Set;
+
+/** What an offset request of an owned group needs from its coordinator before it goes upstream under the claim. */
+public sealed interface CommitCommand extends Command {
+    /** One method per kind, so that an unhandled kind is a compile error. */
+    interface Handler<T> {
+        T on(Admit command);
+
+        T on(Settled command);
+
+        T on(AdmitFetch command);
+
+        T on(AdmitDelete command);
+    }
+
+    /** Calls the handler's method for this command. */
+    <T> T accept(Handler<T> handler);
+
+    @Override
+    default <T> T accept(Command.Handler<T> handler) {
+        return handler.on(this);
+    }
+
+    /**
+     * Asks to admit a commit; answered with {@link Response.CommitAdmitted} or {@link Response.CommitRefused}.
+     *
+     * @param admissionId unique over all gateways and time; names this admission until {@link Settled}
+     * @param connection the client's connection
+     * @param kind which request it is
+     * @param apiVersion version of the client's request
+     */
+    record Admit(
+            String groupId,
+            String admissionId,
+            MemberRequest.Connection connection,
+            Committer committer,
+            Kind kind,
+            int apiVersion,
+            Set<TopicPartition> partitions)
+            implements CommitCommand, MemberRequest {
+        public Admit {
+            partitions = Copies.setOf(partitions);
+        }
+
+        @Override
+        public Admit on(Connection current) {
+            return new Admit(groupId, admissionId, current, committer, kind, apiVersion, partitions);
+        }
+
+        public String memberId() {
+            return committer.memberId();
+        }
+
+        public int memberEpoch() {
+            return committer.memberEpoch();
+        }
+
+        @Override
+        public <T> T accept(CommitCommand.Handler<T> handler) {
+            return handler.on(this);
+        }
+    }
+
+    /**
+     * Who commits, by its own account.
+     *
+     * @param memberId empty if none
+     * @param instanceId empty if none
+     * @param memberEpoch epoch or generation of the request, -1 if none
+     * @param transactionalId empty for a plain commit
+     */
+    record Committer(String memberId, String instanceId, int memberEpoch, String transactionalId) {
+        /** Of a plain commit. */
+        public Committer(String memberId, String instanceId, int memberEpoch) {
+            this(memberId, instanceId, memberEpoch, "");
+        }
+    }
+
+    /** Whether the request is an OffsetCommit or a TxnOffsetCommit. */
+    enum Kind {
+        PLAIN,
+        TRANSACTIONAL
+    }
+
+    /** A partition by topic name. */
+    record TopicPartition(String topic, int partition) implements Comparable<TopicPartition> {
+        @Override
+        public int compareTo(TopicPartition other) {
+            int byTopic = topic.compareTo(other.topic);
+            return byTopic != 0 ? byTopic : Integer.compare(partition, other.partition);
+        }
+    }
+
+    /**
+     * The broker answered an admitted commit, or the gateway never sent it.
+     *
+     * @param claimRefused whether upstream refused the claim's identity that it was admitted with
+     */
+    record Settled(String groupId, String admissionId, boolean claimRefused) implements CommitCommand {
+        @Override
+        public <T> T accept(Handler<T> handler) {
+            return handler.on(this);
+        }
+    }
+
+    /** Asks whether a member may fetch offsets; answered with {@link Response.Done} or {@link Response.CommitRefused}. */
+    record AdmitFetch(String groupId, String memberId, int memberEpoch) implements CommitCommand {
+        @Override
+        public <T> T accept(Handler<T> handler) {
+            return handler.on(this);
+        }
+    }
+
+    /**
+     * Asks which of the topics' offsets may be deleted (OffsetDelete): answered with {@link Response.TopicsAllowed} once the
+     * claim has stepped aside, since upstream deletes no offset under it; {@link Settled} brings it back.
+     *
+     * @param admissionId names this admission until {@link Settled}
+     */
+    record AdmitDelete(String groupId, String admissionId, Set<String> topics) implements CommitCommand {
+        public AdmitDelete {
+            topics = Copies.setOf(topics);
+        }
+
+        @Override
+        public <T> T accept(Handler<T> handler) {
+            return handler.on(this);
+        }
+    }
+}

@@ -1,0 +1,170 @@
+package io.muster.core.message;
+
+import io.muster.core.value.Claim;
+import io.muster.core.value.FreezeState;
+import io.muster.core.value.HistoryEntry;
+import io.muster.core.value.RecordedConnections;
+import io.muster.core.value.TopicInfo;
+import java.util.Collections;
+import java.util.SortedMap;
+import java.util.TreeMap;
+
+/** Facts that groups of every type share. */
+public sealed interface CommonRecord extends GroupRecord {
+    /** One method per kind, so that an unhandled kind is a compile error. */
+    interface Handler<T> {
+        T on(GroupDeleted record);
+
+        T on(ClaimSet record);
+
+        T on(HistoryAppended record);
+
+        T on(HistoryForgotten record);
+
+        T on(ConfigsSet record);
+
+        T on(TopicBasisSet record);
+
+        T on(CommitConnectionSet record);
+
+        T on(SessionRemainderSet record);
+
+        T on(FreezeSet record);
+
+        T on(FreezeEnded record);
+
+        T on(VacancySet record);
+
+        T on(VacancyClosed record);
+
+        T on(NewcomerSet record);
+    }
+
+    /** Marks the records that need {@link FeatureLevel#FREEZES}. */
+    interface OfFreeze {}
+
+    /** Calls the handler's method for this record. */
+    <T> T accept(Handler<T> handler);
+
+    @Override
+    default <T> T accept(GroupRecord.Handler<T> handler) {
+        return handler.on(this);
+    }
+
+    /** Deletes all records of the group except its history and configs. */
+    record GroupDeleted() implements CommonRecord {
+        @Override
+        public <T> T accept(Handler<T> handler) {
+            return handler.on(this);
+        }
+    }
+
+    /** Replaces the group's claim. */
+    record ClaimSet(Claim claim) implements CommonRecord {
+        @Override
+        public <T> T accept(Handler<T> handler) {
+            return handler.on(this);
+        }
+    }
+
+    /** Appends a history entry, or replaces the last one to add its ending. Only the last {@link HistoryEntry#LIMIT} entries are kept. */
+    record HistoryAppended(HistoryEntry entry) implements CommonRecord {
+        @Override
+        public <T> T accept(Handler<T> handler) {
+            return handler.on(this);
+        }
+    }
+
+    /** Deletes the history of a deleted group, leaving only its configs. */
+    record HistoryForgotten() implements CommonRecord {
+        @Override
+        public <T> T accept(Handler<T> handler) {
+            return handler.on(this);
+        }
+    }
+
+    /** Replaces the group's config overrides, which outlive the group. */
+    record ConfigsSet(SortedMap<String, String> configs) implements CommonRecord {
+        public ConfigsSet {
+            configs = Collections.unmodifiableSortedMap(new TreeMap<>(configs));
+        }
+
+        @Override
+        public <T> T accept(Handler<T> handler) {
+            return handler.on(this);
+        }
+    }
+
+    /** The topics, by name, from which the target of the current group epoch is computed. */
+    record TopicBasisSet(SortedMap<String, TopicInfo> topics) implements CommonRecord {
+        public TopicBasisSet {
+            topics = Collections.unmodifiableSortedMap(new TreeMap<>(topics));
+        }
+
+        @Override
+        public <T> T accept(Handler<T> handler) {
+            return handler.on(this);
+        }
+    }
+
+    /** A member uses these connections now, for commits and for its other requests; forgotten with the member. */
+    record CommitConnectionSet(String memberId, RecordedConnections connections)
+            implements CommonRecord, GroupRecord.OfMember {
+        @Override
+        public <T> T accept(Handler<T> handler) {
+            return handler.on(this);
+        }
+    }
+
+    /**
+     * What is left of a silent member's session, for the next leader (ADR 9). Forgotten with the member.
+     *
+     * @param leftMillis 0 once the member has been heard again, which restores its full session
+     */
+    record SessionRemainderSet(String memberId, int leftMillis) implements CommonRecord, GroupRecord.OfMember {
+        @Override
+        public <T> T accept(Handler<T> handler) {
+            return handler.on(this);
+        }
+    }
+
+    /** Freezes the group, or replaces the terms of its freeze. */
+    record FreezeSet(FreezeState.Terms terms) implements CommonRecord, OfFreeze {
+        @Override
+        public <T> T accept(Handler<T> handler) {
+            return handler.on(this);
+        }
+    }
+
+    /** Thaws the group, and forgets its vacancies and newcomers. */
+    record FreezeEnded() implements CommonRecord, OfFreeze {
+        @Override
+        public <T> T accept(Handler<T> handler) {
+            return handler.on(this);
+        }
+    }
+
+    /** Keeps the target assignment of a member that has left a frozen group. */
+    record VacancySet(FreezeState.Vacancy vacancy) implements CommonRecord, OfFreeze {
+        @Override
+        public <T> T accept(Handler<T> handler) {
+            return handler.on(this);
+        }
+    }
+
+    /** What this member left behind is assigned again. */
+    record VacancyClosed(String memberId) implements CommonRecord, OfFreeze {
+        @Override
+        public <T> T accept(Handler<T> handler) {
+            return handler.on(this);
+        }
+    }
+
+    /** A member of a frozen group begins, or ceases, to wait for a vacancy. */
+    record NewcomerSet(String lastingId, boolean waits) implements CommonRecord, OfFreeze {
+        @Override
+        public <T> T accept(Handler<T> handler) {
+            return handler.on(this);
+        }
+    }
+}

@@ -1,0 +1,182 @@
+package io.muster.core.message;
+
+import io.muster.core.collection.Partitions;
+import io.muster.core.value.ClassicProfile;
+import io.muster.core.value.Migration;
+import java.util.Collections;
+import java.util.List;
+import java.util.Map;
+import java.util.OptionalInt;
+import java.util.SortedMap;
+import java.util.SortedSet;
+import java.util.TreeMap;
+import java.util.TreeSet;
+import java.util.UUID;
+import org.jspecify.annotations.Nullable;
+
+/** Facts about a consumer group. */
+public sealed interface ConsumerGroupRecord extends GroupRecord {
+    /** One method per kind, so that an unhandled kind is a compile error. */
+    interface Handler<T> {
+        T on(GroupSet record);
+
+        T on(MemberSet record);
+
+        T on(MemberRemoved record);
+
+        T on(PatternResolved record);
+
+        T on(PatternForgotten record);
+
+        T on(TargetSet record);
+
+        T on(CurrentSet record);
+
+        T on(MigrationSet record);
+    }
+
+    /** Calls the handler's method for this record. */
+    <T> T accept(Handler<T> handler);
+
+    @Override
+    default <T> T accept(GroupRecord.Handler<T> handler) {
+        return handler.on(this);
+    }
+
+    /** The group exists and has this epoch and target assignment epoch. */
+    record GroupSet(int groupEpoch, int assignmentEpoch, long assignedAtMillis) implements ConsumerGroupRecord {
+        @Override
+        public <T> T accept(Handler<T> handler) {
+            return handler.on(this);
+        }
+    }
+
+    /** The metadata that a member reported. */
+    record MemberSet(
+            Details details,
+            List<String> subscribedTopicNames,
+            String subscribedTopicRegex,
+            @Nullable String serverAssignor,
+            @Nullable ClassicProfile classic)
+            implements ConsumerGroupRecord, MemberProfile {
+        public MemberSet {
+            subscribedTopicNames = List.copyOf(subscribedTopicNames);
+        }
+
+        /** A member of the consumer protocol. */
+        public MemberSet(
+                Details details,
+                List<String> subscribedTopicNames,
+                String subscribedTopicRegex,
+                @Nullable String serverAssignor) {
+            this(details, subscribedTopicNames, subscribedTopicRegex, serverAssignor, null);
+        }
+
+        /** The same profile with other details. */
+        public MemberSet withDetails(Details next) {
+            return new MemberSet(next, subscribedTopicNames, subscribedTopicRegex, serverAssignor, classic);
+        }
+
+        @Override
+        public <T> T accept(Handler<T> handler) {
+            return handler.on(this);
+        }
+    }
+
+    /** Replaces where the group stands on its way from or to the classic protocol. */
+    record MigrationSet(Migration migration) implements ConsumerGroupRecord {
+        @Override
+        public <T> T accept(Handler<T> handler) {
+            return handler.on(this);
+        }
+    }
+
+    /** The member is gone, with its target and current assignment. */
+    record MemberRemoved(String memberId) implements ConsumerGroupRecord, GroupRecord.OfRemoval {
+        @Override
+        public <T> T accept(Handler<T> handler) {
+            return handler.on(this);
+        }
+    }
+
+    /** The topics that match a pattern and that the resolving member is allowed to describe. */
+    record PatternResolved(String pattern, SortedSet<String> topics) implements ConsumerGroupRecord {
+        public PatternResolved {
+            topics = Collections.unmodifiableSortedSet(new TreeSet<>(topics));
+        }
+
+        @Override
+        public <T> T accept(Handler<T> handler) {
+            return handler.on(this);
+        }
+    }
+
+    /** Nobody subscribes by the pattern any more. */
+    record PatternForgotten(String pattern) implements ConsumerGroupRecord {
+        @Override
+        public <T> T accept(Handler<T> handler) {
+            return handler.on(this);
+        }
+    }
+
+    /** The member's target assignment. */
+    record TargetSet(String memberId, Partitions<UUID> partitions)
+            implements ConsumerGroupRecord, GroupRecord.OfMember {
+        @Override
+        public <T> T accept(Handler<T> handler) {
+            return handler.on(this);
+        }
+    }
+
+    /**
+     * The member's epoch and current assignment.
+     *
+     * @param heldSince its assigned and revoking partitions, by the member epoch at which it received them (KIP-1251)
+     */
+    record CurrentSet(
+            String memberId,
+            int memberEpoch,
+            int previousMemberEpoch,
+            Partitions<UUID> assigned,
+            Partitions<UUID> pendingRevocation,
+            SortedMap<Integer, Partitions<UUID>> heldSince)
+            implements ConsumerGroupRecord, CurrentAssignment {
+        public CurrentSet {
+            heldSince = Collections.unmodifiableSortedMap(new TreeMap<>(heldSince));
+        }
+
+        /** The empty assignment of a joining member. */
+        public static CurrentSet atJoin(String memberId) {
+            return new CurrentSet(memberId, 0, 0, Partitions.none(), Partitions.none(), new TreeMap<>());
+        }
+
+        @Override
+        public boolean isRevoking() {
+            return !pendingRevocation.isEmpty();
+        }
+
+        @Override
+        public CurrentSet away() {
+            return new CurrentSet(
+                    memberId,
+                    MemberHeartbeat.TEMPORARY_LEAVE_EPOCH,
+                    previousMemberEpoch,
+                    assigned,
+                    Partitions.none(),
+                    heldSince);
+        }
+
+        /** The member epoch at which it got the partition; empty if it does not have it. */
+        public OptionalInt heldSince(UUID topicId, int partition) {
+            return heldSince.entrySet().stream()
+                    .filter(entry -> entry.getValue().contains(topicId, partition))
+                    .mapToInt(Map.Entry::getKey)
+                    .findFirst();
+        }
+
+        @Override
+        public <T> T accept(Handler<T> handler) {
+            return handler.on(this);
+        }
+    }
+}

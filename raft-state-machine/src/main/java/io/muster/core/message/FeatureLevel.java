@@ -1,0 +1,83 @@
+package io.muster.core.message;
+
+import io.muster.core.value.HistoryEntry;
+
+/**
+ * The record format that a cluster has agreed to write. Each shard's log stores it, and it never falls. An operator raises it once
+ * every node can read the next level, so no node meets a record that it cannot read.
+ *
+ * <p>A new kind of record, or a new value in one, gets its level in {@link #of}, and decisions that would write it ask
+ * {@code DecisionContext.featureLevel} first. It joins {@link #SUPPORTED} if no release has that level yet, and raises it otherwise.
+ */
+public final class FeatureLevel {
+    /** The level of a shard that was never raised; a shard that is new starts at that of its first leader. */
+    public static final int FIRST = 1;
+
+    /** The level from which the topics of a group's basis have racks. */
+    public static final int PARTITION_RACKS = 2;
+
+    /** The level from which a Streams group keeps the configs that its last target was computed on. */
+    public static final int ASSIGNMENT_CONFIGS = 2;
+
+    /** The level from which a group stores each member's connections. */
+    public static final int COMMIT_CONNECTIONS = 3;
+
+    /** The level from which a silent member's session goes on through a change of leader. */
+    public static final int SESSION_REMAINDERS = 4;
+
+    /** The level from which nodes can be added and removed. */
+    public static final int NODE_DIRECTORY = 5;
+
+    /** The level from which the history says when a rebalance ended. */
+    public static final int REBALANCE_ENDINGS = 5;
+
+    /** The level from which a group can be frozen. */
+    public static final int FREEZES = 5;
+
+    /** The level from which a consumer group can have classic members, and live groups can change their protocol. */
+    public static final int CLASSIC_MEMBERS = 5;
+
+    /** The level from which a Streams member keeps the epoch since which it has held each active task. */
+    public static final int TASK_EPOCHS = 6;
+
+    /** The level from which a Streams group remembers the tasks of processes that have left. */
+    public static final int FORMER_PROCESSES = 6;
+
+    /** The highest level that this version reads. */
+    public static final int SUPPORTED = 6;
+
+    private FeatureLevel() {}
+
+    /** The level from which a record may be written. */
+    public static int of(GroupRecord record) {
+        if (record instanceof CommonRecord.CommitConnectionSet) {
+            return COMMIT_CONNECTIONS;
+        }
+        if (record instanceof CommonRecord.SessionRemainderSet) {
+            return SESSION_REMAINDERS;
+        }
+        if (record instanceof CommonRecord.OfFreeze) {
+            return FREEZES;
+        }
+        if (record instanceof CommonRecord.HistoryAppended appended) {
+            return appended.entry().ending().equals(HistoryEntry.Ending.NOT_RECORDED) ? FIRST : REBALANCE_ENDINGS;
+        }
+        if (record instanceof ConsumerGroupRecord.MigrationSet
+                || (record instanceof ConsumerGroupRecord.MemberSet member && member.classic() != null)) {
+            return CLASSIC_MEMBERS;
+        }
+        if (record instanceof StreamsGroupRecord.CurrentSet current) {
+            return current.heldSince().isEmpty() ? FIRST : TASK_EPOCHS;
+        }
+        if (record instanceof StreamsGroupRecord.FormerProcessSet
+                || record instanceof StreamsGroupRecord.FormerProcessForgotten) {
+            return FORMER_PROCESSES;
+        }
+        boolean hasRacks = record instanceof CommonRecord.TopicBasisSet basis
+                && basis.topics().values().stream()
+                        .anyMatch(topic -> topic.racks().isKnown());
+        boolean hasConfigs = record instanceof StreamsGroupRecord.GroupSet set
+                && !set.assignmentConfigs().isEmpty();
+        return hasRacks ? PARTITION_RACKS : hasConfigs ? ASSIGNMENT_CONFIGS : FIRST;
+    }
+}

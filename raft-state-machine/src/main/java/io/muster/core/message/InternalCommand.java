@@ -1,0 +1,109 @@
+package io.muster.core.message;
+
+import io.muster.core.value.TimerKey;
+import java.util.Optional;
+
+/** Commands that Muster generates itself: timers, topic changes and the outcomes of effects. */
+public sealed interface InternalCommand extends Command {
+    /** One method per kind, so that an unhandled kind is a compile error. */
+    interface Handler<T> {
+        T on(TimerFired command);
+
+        T on(MemberSilent command);
+
+        T on(TopicsChanged command);
+
+        T on(ClaimReported command);
+
+        T on(TargetComputed command);
+
+        T on(HistoryOutlived command);
+
+        T on(Loaded command);
+    }
+
+    /** Calls the handler's method for this command. */
+    <T> T accept(Handler<T> handler);
+
+    @Override
+    default <T> T accept(Command.Handler<T> handler) {
+        return handler.on(this);
+    }
+
+    /**
+     * A timer fired.
+     *
+     * @param epoch the epoch that the timer was armed with; stale timers are ignored by the logic that armed them
+     */
+    record TimerFired(String groupId, TimerKey timer, int epoch) implements InternalCommand {
+        @Override
+        public <T> T accept(Handler<T> handler) {
+            return handler.on(this);
+        }
+    }
+
+    /**
+     * A member's session timer has run down by a third, or by two.
+     *
+     * @param leftMillis until the timer fires; above 0
+     */
+    record MemberSilent(String groupId, String memberId, long leftMillis) implements InternalCommand {
+        @Override
+        public <T> T accept(Handler<T> handler) {
+            return handler.on(this);
+        }
+    }
+
+    /** The catalogue changed for a topic in which the group has an interest. */
+    record TopicsChanged(String groupId) implements InternalCommand {
+        @Override
+        public <T> T accept(Handler<T> handler) {
+            return handler.on(this);
+        }
+    }
+
+    /**
+     * The outcome of an {@link Effect.ClaimUpstream}.
+     *
+     * @param operation what was asked: a report of anything but the operation under way is stale
+     */
+    record ClaimReported(String groupId, ClaimOperation operation, ClaimOutcome outcome) implements InternalCommand {
+        @Override
+        public <T> T accept(Handler<T> handler) {
+            return handler.on(this);
+        }
+    }
+
+    /**
+     * The outcome of an {@link Effect.ComputeTarget}.
+     *
+     * @param target empty if the computation failed or its result is too large for the log
+     */
+    record TargetComputed(String groupId, Optional<TargetComputation.ComputedTarget> target)
+            implements InternalCommand {
+        @Override
+        public <T> T accept(Handler<T> handler) {
+            return handler.on(this);
+        }
+    }
+
+    /** The history of a deleted group may have passed its retention. */
+    record HistoryOutlived(String groupId) implements InternalCommand {
+        @Override
+        public <T> T accept(Handler<T> handler) {
+            return handler.on(this);
+        }
+    }
+
+    /**
+     * The group was loaded by a new leader: arm its timers and see to its claim.
+     *
+     * @param claimDelayMillis how long the check of its claim waits, unless a request needs it earlier; 0 for no wait
+     */
+    record Loaded(String groupId, long claimDelayMillis) implements InternalCommand {
+        @Override
+        public <T> T accept(Handler<T> handler) {
+            return handler.on(this);
+        }
+    }
+}

@@ -1,0 +1,131 @@
+package io.muster.core.message;
+
+import io.muster.core.value.ClientInfo;
+import io.muster.core.value.GroupType;
+import org.jspecify.annotations.Nullable;
+
+/** A heartbeat for any group type. A null field has not changed since the last heartbeat. */
+public sealed interface MemberHeartbeat extends MemberRequest permits ConsumerHeartbeat, StreamsHeartbeat {
+    /** Member epoch of a request that joins. */
+    int JOIN_EPOCH = 0;
+
+    /** Member epoch of a request that leaves. */
+    int LEAVE_EPOCH = -1;
+
+    /** Member epoch of a static member that leaves for a while. */
+    int TEMPORARY_LEAVE_EPOCH = -2;
+
+    /**
+     * The heartbeat fields common to all group types.
+     *
+     * @param memberId empty if the coordinator is to generate it
+     * @param memberEpoch 0 joins, -1 leaves, -2 leaves for a while (static members)
+     * @param rebalanceTimeoutMillis milliseconds, -1 if unchanged
+     * @param apiVersion version of the request, 0 or 1
+     */
+    record Sender(
+            String groupId,
+            String memberId,
+            int memberEpoch,
+            @Nullable String instanceId,
+            @Nullable String rackId,
+            int rebalanceTimeoutMillis,
+            ClientInfo client,
+            int apiVersion) {
+        /** The same sender without its rack and rebalance timeout. */
+        public Sender unchanged() {
+            return new Sender(groupId, memberId, memberEpoch, instanceId, null, -1, client, apiVersion);
+        }
+
+        /** Whether the rack and the rebalance timeout are omitted. */
+        public boolean isUnchanged() {
+            return rackId == null && rebalanceTimeoutMillis == -1;
+        }
+
+        /** The same sender under another member id. */
+        public Sender withMemberId(String id) {
+            return new Sender(groupId, id, memberEpoch, instanceId, rackId, rebalanceTimeoutMillis, client, apiVersion);
+        }
+    }
+
+    /**
+     * How a gateway delivered the heartbeat.
+     *
+     * @param repeated see {@link MemberHeartbeat#repeated}
+     */
+    record Delivery(Connection connection, boolean repeated) {
+        static final Delivery PLAIN = new Delivery(Connection.UNKNOWN, false);
+    }
+
+    Sender sender();
+
+    Delivery delivery();
+
+    @Override
+    MemberHeartbeat on(Connection current);
+
+    @Override
+    default Connection connection() {
+        return delivery().connection();
+    }
+
+    MemberHeartbeat withSender(Sender next);
+
+    /** The group type that the sender expects. */
+    GroupType groupType();
+
+    /** Whether this heartbeat only renews a live member's session. */
+    boolean isKeepAlive();
+
+    /** This heartbeat, reduced to a keep-alive. */
+    MemberHeartbeat asKeepAlive();
+
+    /** Whether a gateway sends this keep-alive again. The lost answer may have carried an assignment, so this one must. */
+    default boolean repeated() {
+        return delivery().repeated();
+    }
+
+    /** This heartbeat as a {@linkplain #repeated repeated} keep-alive. */
+    MemberHeartbeat asRepeatedKeepAlive();
+
+    @Override
+    default String groupId() {
+        return sender().groupId();
+    }
+
+    default String memberId() {
+        return sender().memberId();
+    }
+
+    default int memberEpoch() {
+        return sender().memberEpoch();
+    }
+
+    default @Nullable String instanceId() {
+        return sender().instanceId();
+    }
+
+    default @Nullable String rackId() {
+        return sender().rackId();
+    }
+
+    default int rebalanceTimeoutMillis() {
+        return sender().rebalanceTimeoutMillis();
+    }
+
+    default ClientInfo client() {
+        return sender().client();
+    }
+
+    default int apiVersion() {
+        return sender().apiVersion();
+    }
+
+    default boolean joins() {
+        return memberEpoch() == JOIN_EPOCH;
+    }
+
+    default boolean leaves() {
+        return memberEpoch() == LEAVE_EPOCH || memberEpoch() == TEMPORARY_LEAVE_EPOCH;
+    }
+}

@@ -1,0 +1,65 @@
+package io.muster.core.message;
+
+import io.muster.core.value.ShardTime;
+import java.util.List;
+
+/** A member's own request. It names the connection that it came on, so that a late one can be refused ({@code MemberConnections}). */
+public sealed interface MemberRequest extends Command
+        permits MemberHeartbeat,
+                ClassicCommand,
+                CommitCommand.Admit,
+                GroupCommand.RemoveMembers,
+                GroupCommand.ShortenSession {
+    /**
+     * A client's connection to a gateway.
+     *
+     * @param id unique over all gateways and time
+     * @param ageMillis how long ago it was opened
+     * @param heardBefore the latest times of shards that its gateway had heard of when it was opened
+     */
+    record Connection(String id, long ageMillis, List<ShardTime> heardBefore) {
+        /** Of an operator's request, and of one from a gateway of an older release. Such a request is never late. */
+        public static final Connection UNKNOWN = justOpened("");
+
+        public Connection {
+            heardBefore = List.copyOf(heardBefore);
+        }
+
+        /** A connection that was just opened, by a gateway that has heard of no times. */
+        public static Connection justOpened(String id) {
+            return new Connection(id, 0, List.of());
+        }
+
+        public boolean isKnown() {
+            return !id.isEmpty();
+        }
+
+        /** The same connection so many milliseconds later. */
+        public Connection after(long millis) {
+            return new Connection(id, ageMillis + millis, heardBefore);
+        }
+
+        /** The same connection with only this shard's time. */
+        public Connection forShard(int shard) {
+            return new Connection(
+                    id,
+                    ageMillis,
+                    heardBefore.stream().filter(time -> time.shard() == shard).toList());
+        }
+
+        /** Whether it was certainly opened after this time. */
+        public boolean wasOpenedAfter(ShardTime time) {
+            return heardBefore.stream().anyMatch(heard -> heard.hasReached(time));
+        }
+
+        /** Whether its gateway knew only an earlier time of that shard when it was opened. */
+        public boolean wasOpenedBeforeHearingOf(ShardTime time) {
+            return heardBefore.stream().anyMatch(heard -> heard.shard() == time.shard() && !heard.hasReached(time));
+        }
+    }
+
+    Connection connection();
+
+    /** The same request with the connection as it is now. */
+    MemberRequest on(Connection current);
+}

@@ -1,0 +1,188 @@
+package io.muster.core.message;
+
+import io.muster.core.collection.Partitions;
+import io.muster.core.limit.Utf8;
+import io.muster.core.value.ClaimIdentity;
+import io.muster.core.value.Endpoint;
+import io.muster.core.value.GroupError;
+import io.muster.core.value.HistoryEntry;
+import io.muster.core.value.TaskAssignment;
+import io.muster.core.value.Topology;
+import java.util.List;
+import java.util.SortedMap;
+import java.util.SortedSet;
+import java.util.UUID;
+import org.jspecify.annotations.Nullable;
+
+/** The answer to a command. */
+public sealed interface Response
+        permits Response.Refused,
+                Response.Done,
+                Response.ConsumerHeartbeatAnswer,
+                Response.StreamsHeartbeatAnswer,
+                Response.ClassicJoined,
+                Response.ClassicSynced,
+                Response.JoinUpstream,
+                Response.MembersRemoved,
+                Response.Configs,
+                Response.CommitAdmitted,
+                Response.TopicsAllowed,
+                Response.GroupHistory,
+                Response.CommitRefused,
+                GroupDescription,
+                GroupInspection {
+    /** The command was refused. */
+    record Refused(GroupError error, String message) implements Response {}
+
+    /** The command succeeded and has no result. */
+    record Done() implements Response {}
+
+    /**
+     * @param memberEpoch -1 after a leave, -2 after a temporary one
+     * @param heartbeatIntervalMillis milliseconds, 0 after a leave
+     * @param assignment by topic id; null if it did not change
+     * @param patternsToResolve patterns whose topics the gateway looks up on the client's own connection
+     */
+    record ConsumerHeartbeatAnswer(
+            String memberId,
+            int memberEpoch,
+            int heartbeatIntervalMillis,
+            @Nullable Partitions<UUID> assignment,
+            SortedSet<String> patternsToResolve)
+            implements Response {}
+
+    /**
+     * @param settings the configs that the member must use
+     * @param status what the member or the operator should know, in Kafka's order of codes; empty if nothing
+     * @param assignment null if it did not change
+     * @param followUps work for the member or its gateway
+     */
+    record StreamsHeartbeatAnswer(
+            String memberId,
+            int memberEpoch,
+            MemberSettings settings,
+            List<StreamsStatus> status,
+            @Nullable TaskAssignment assignment,
+            EndpointInformation endpointInformation,
+            FollowUps followUps)
+            implements Response {
+        /** The answer to a leave. */
+        public static StreamsHeartbeatAnswer left(String memberId, int memberEpoch) {
+            return new StreamsHeartbeatAnswer(
+                    memberId,
+                    memberEpoch,
+                    MemberSettings.NONE,
+                    List.of(),
+                    null,
+                    new EndpointInformation(0, null),
+                    FollowUps.NONE);
+        }
+
+        public StreamsHeartbeatAnswer withStatus(List<StreamsStatus> next) {
+            return new StreamsHeartbeatAnswer(
+                    memberId, memberEpoch, settings, next, assignment, endpointInformation, followUps);
+        }
+    }
+
+    /** The group's configs that a member of a Streams group follows; times are milliseconds. */
+    record MemberSettings(int heartbeatIntervalMillis, int taskOffsetIntervalMillis, long acceptableRecoveryLag) {
+        /** The settings sent to a member that has left. */
+        public static final MemberSettings NONE = new MemberSettings(0, 0, -1);
+    }
+
+    /**
+     * Where interactive queries are answered.
+     *
+     * @param epoch the group's endpoint information epoch
+     * @param endpoints by member; null if the member knows this epoch
+     */
+    record EndpointInformation(int epoch, @Nullable List<EndpointPartitions> endpoints) {}
+
+    /**
+     * Work that a heartbeat response requests.
+     *
+     * @param topologyDescriptionRequired whether the member should push the description of its topology
+     * @param topicsToCreate internal topics that the gateway creates on the client's own connection, with final partition counts
+     * @param endOffsetsToRead partitions by topic whose ends the gateway reads and reports
+     */
+    record FollowUps(
+            boolean topologyDescriptionRequired,
+            List<Topology.InternalTopic> topicsToCreate,
+            Partitions<String> endOffsetsToRead) {
+        public static final FollowUps NONE = new FollowUps(false, List.of(), Partitions.none());
+    }
+
+    /** A status of a Streams group; the code's meaning is Kafka's (kip-1071). */
+    record StreamsStatus(Code code, String detail) {
+        /** A string of Kafka's protocol holds 32,767 bytes, and a character takes up to three. */
+        public static final int MAX_DETAIL_LENGTH = 10_000;
+
+        public StreamsStatus {
+            detail = Utf8.truncate(detail, MAX_DETAIL_LENGTH);
+        }
+
+        /** Kafka's status codes in their order, from 0. */
+        public enum Code {
+            STALE_TOPOLOGY,
+            MISSING_SOURCE_TOPICS,
+            INCORRECTLY_PARTITIONED_TOPICS,
+            MISSING_INTERNAL_TOPICS,
+            SHUTDOWN_APPLICATION,
+            ASSIGNMENT_DELAYED,
+            MISSING_CLIENT_TAGS
+        }
+    }
+
+    /** The source partitions that one member serves at its endpoint, by topic name, for each subtopology of which it has tasks. */
+    record EndpointPartitions(Endpoint endpoint, List<Partitions<String>> active, List<Partitions<String>> standby) {
+        public EndpointPartitions {
+            active = List.copyOf(active);
+            standby = List.copyOf(standby);
+        }
+    }
+
+    /** @param generation the member's epoch */
+    record ClassicJoined(int generation) implements Response {}
+
+    /**
+     * @param assignment by topic name
+     * @param version of the member's embedded subscription
+     */
+    record ClassicSynced(Partitions<String> assignment, int version) implements Response {}
+
+    /**
+     * Answers a classic join that is to end on the brokers.
+     *
+     * @param groupIsEmpty true if the group has no members and must be released first. False if it is being downgraded: the member is
+     *     then removed, and its next join, as a new member, waits until the group is gone
+     */
+    record JoinUpstream(boolean groupIsEmpty) implements Response {}
+
+    /** Answers {@link GroupCommand.RemoveMembers}: for each member, in order, the refusal or null if it was removed. */
+    record MembersRemoved(List<MemberResult> results) implements Response {}
+
+    record MemberResult(
+            GroupCommand.MemberKey member, @Nullable GroupError error) {}
+
+    /** Answers {@link GroupCommand.History}: oldest first. */
+    record GroupHistory(List<HistoryEntry> entries) implements Response {
+        public GroupHistory {
+            entries = List.copyOf(entries);
+        }
+    }
+
+    record Configs(SortedMap<String, String> configs) implements Response {}
+
+    /** @param identity what the commit must carry upstream */
+    record CommitAdmitted(ClaimIdentity identity) implements Response {}
+
+    /**
+     * A commit that was refused.
+     *
+     * @param claimed whether the group is Muster's at all; if not, the gateway passes the request on as it is
+     */
+    record CommitRefused(GroupError error, boolean claimed) implements Response {}
+
+    /** The topics of an OffsetDelete that no member subscribes to. */
+    record TopicsAllowed(SortedSet<String> allowed) implements Response {}
+}

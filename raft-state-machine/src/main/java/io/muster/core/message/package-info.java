@@ -1,0 +1,5 @@
+/** The sealed families that enter and leave the core: commands, responses, records, effects and claim operations. */
+@NullMarked
+package io.muster.core.message;
+
+import org.jspecify.annotations.NullMarked;

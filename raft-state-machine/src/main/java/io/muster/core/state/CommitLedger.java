@@ -1,0 +1,83 @@
+package io.muster.core.state;
+
+import io.muster.core.collection.Copies;
+import io.muster.core.collection.PersistentMap;
+import io.muster.core.message.CommitCommand.TopicPartition;
+import java.util.List;
+import java.util.Optional;
+import java.util.Set;
+
+/**
+ * The admissions that no gateway has settled yet: a commit under any of them may still reach the broker. Immutable; a change costs
+ * O(log n) for each partition of the admission.
+ *
+ * @param known false until this leader has fenced or taken the claim
+ * @param inFlight by admission id
+ * @param byPartition the same admissions by partition, then by id
+ * @param heapBytes an estimate of the heap that they take
+ */
+public record CommitLedger(
+        boolean known,
+        PersistentMap<String, Admission> inFlight,
+        PersistentMap<TopicPartition, PersistentMap<String, Admission>> byPartition,
+        long heapBytes) {
+    private static final int ADMISSION_BYTES = 200;
+    private static final int INDEX_BYTES_PER_PARTITION = 90;
+
+    /** The ledger of a new leader, whose predecessor may have admitted anything. */
+    public static final CommitLedger UNKNOWN = new CommitLedger(false, PersistentMap.empty(), PersistentMap.empty(), 0);
+
+    /** The ledger after a fence. */
+    public static final CommitLedger EMPTY = new CommitLedger(true, PersistentMap.empty(), PersistentMap.empty(), 0);
+
+    /**
+     * A member's permission to commit these partitions on one connection.
+     *
+     * @param memberId empty for a commit that names no member
+     * @param admittedAtMillis on the leader's monotonic clock
+     */
+    public record Admission(
+            String memberId, String connectionId, long admittedAtMillis, Set<TopicPartition> partitions) {
+        public Admission {
+            partitions = Copies.setOf(partitions);
+        }
+    }
+
+    /** Adds an admission, or replaces the one with this id. */
+    public CommitLedger with(String id, Admission admission) {
+        CommitLedger others = without(id);
+        var index = others.byPartition;
+        for (TopicPartition partition : admission.partitions()) {
+            index = index.with(
+                    partition,
+                    index.find(partition).orElseGet(PersistentMap::empty).with(id, admission));
+        }
+        return new CommitLedger(known, inFlight.with(id, admission), index, others.heapBytes + weigh(admission));
+    }
+
+    /** Removes an admission; an unknown id changes nothing. */
+    public CommitLedger without(String id) {
+        Optional<Admission> admission = inFlight.find(id);
+        if (admission.isEmpty()) {
+            return this;
+        }
+        var index = byPartition;
+        for (TopicPartition partition : admission.get().partitions()) {
+            var others = index.find(partition).orElseThrow().without(id);
+            index = others.isEmpty() ? index.without(partition) : index.with(partition, others);
+        }
+        return new CommitLedger(known, inFlight.without(id), index, heapBytes - weigh(admission.get()));
+    }
+
+    private static long weigh(Admission admission) {
+        return ADMISSION_BYTES
+                + HeapBytes.of(admission.memberId())
+                + HeapBytes.ofTopicPartitions(admission.partitions())
+                + (long) INDEX_BYTES_PER_PARTITION * admission.partitions().size();
+    }
+
+    /** The admissions that include this partition. */
+    public List<Admission> of(TopicPartition partition) {
+        return byPartition.find(partition).map(PersistentMap::values).orElse(List.of());
+    }
+}

@@ -1,0 +1,127 @@
+package io.muster.core.state;
+
+import io.muster.core.collection.PersistentMap;
+import io.muster.core.message.MemberHeartbeat;
+import io.muster.core.message.MemberProfile;
+import io.muster.core.value.Claim;
+import io.muster.core.value.FreezeState;
+import io.muster.core.value.RecordedConnections;
+import io.muster.core.value.TopicInfo;
+import java.util.Collections;
+import java.util.SortedMap;
+
+/**
+ * The replicated state of a group. A deleted group keeps its history and configs. All components are immutable, so none is copied;
+ * applying a record creates a new instance.
+ *
+ * @param history what decisions need of it
+ * @param configs the group's own configs by Kafka's names
+ * @param topicBasis the topics, by name, from which the target of the current group epoch is computed
+ */
+public record Group(
+        String id,
+        TypedGroup typed,
+        Claim claim,
+        HistoryTail history,
+        SortedMap<String, String> configs,
+        SortedMap<String, TopicInfo> topicBasis,
+        MemberNotes notes,
+        FreezeState freeze) {
+    /**
+     * What is stored about members of any group type, by member id.
+     *
+     * @param commitConnections its newest connections, for commits and for its other requests
+     * @param sessionRemainders the milliseconds that are left of its session; only for members that have gone silent
+     */
+    public record MemberNotes(
+            PersistentMap<String, RecordedConnections> commitConnections,
+            PersistentMap<String, Integer> sessionRemainders) {
+        private static final MemberNotes NONE = new MemberNotes(PersistentMap.empty(), PersistentMap.empty());
+    }
+
+    /** A group of which nothing is known. */
+    public static Group absent(String id) {
+        return new Group(
+                id,
+                new NoGroup(),
+                new Claim.None(),
+                HistoryTail.EMPTY,
+                Collections.emptySortedMap(),
+                Collections.emptySortedMap(),
+                MemberNotes.NONE,
+                FreezeState.THAWED);
+    }
+
+    public PersistentMap<String, RecordedConnections> commitConnections() {
+        return notes.commitConnections();
+    }
+
+    public PersistentMap<String, Integer> sessionRemainders() {
+        return notes.sessionRemainders();
+    }
+
+    public boolean exists() {
+        return typed.type().isPresent();
+    }
+
+    /** Whether the group has no members and holds no claim. It only waits for its offsets to expire upstream. */
+    public boolean isDormant() {
+        return typed.isEmpty()
+                && exists()
+                && !(claim instanceof Claim.Held)
+                && !typed.migration().isUnderWay();
+    }
+
+    /** The partitions of all topics of the basis. Costs O(topics). */
+    public long partitionCount() {
+        return topicBasis.values().stream().mapToLong(TopicInfo::partitions).sum();
+    }
+
+    /** An equal sender that shares this group's strings, so that it is cheap to keep. It must be a member. */
+    public MemberHeartbeat.Sender intern(MemberHeartbeat.Sender sender) {
+        MemberProfile known = typed.find(sender.memberId()).orElseThrow().profile();
+        return new MemberHeartbeat.Sender(
+                id,
+                known.memberId(),
+                sender.memberEpoch(),
+                sender.instanceId(),
+                sender.rackId(),
+                sender.rebalanceTimeoutMillis(),
+                sender.client().equals(known.client()) ? known.client() : sender.client(),
+                sender.apiVersion());
+    }
+
+    public Group withTyped(TypedGroup next) {
+        return new Group(id, next, claim, history, configs, topicBasis, notes, freeze);
+    }
+
+    public Group withClaim(Claim next) {
+        return new Group(id, typed, next, history, configs, topicBasis, notes, freeze);
+    }
+
+    public Group withHistory(HistoryTail next) {
+        return new Group(id, typed, claim, next, configs, topicBasis, notes, freeze);
+    }
+
+    public Group withConfigs(SortedMap<String, String> next) {
+        return new Group(id, typed, claim, history, next, topicBasis, notes, freeze);
+    }
+
+    public Group withTopicBasis(SortedMap<String, TopicInfo> next) {
+        return new Group(id, typed, claim, history, configs, next, notes, freeze);
+    }
+
+    public Group withCommitConnections(PersistentMap<String, RecordedConnections> next) {
+        return new Group(
+                id, typed, claim, history, configs, topicBasis, new MemberNotes(next, sessionRemainders()), freeze);
+    }
+
+    public Group withSessionRemainders(PersistentMap<String, Integer> next) {
+        return new Group(
+                id, typed, claim, history, configs, topicBasis, new MemberNotes(commitConnections(), next), freeze);
+    }
+
+    Group withFreeze(FreezeState next) {
+        return new Group(id, typed, claim, history, configs, topicBasis, notes, next);
+    }
+}

@@ -1,0 +1,283 @@
+package io.muster.core.state;
+
+import io.muster.core.limit.Utf8;
+import io.muster.core.message.Arrival;
+import io.muster.core.message.CommonRecord;
+import io.muster.core.message.Effect;
+import io.muster.core.message.FeatureLevel;
+import io.muster.core.message.GroupRecord;
+import io.muster.core.message.MemberHeartbeat;
+import io.muster.core.message.Response;
+import io.muster.core.state.Decision.Reply;
+import io.muster.core.value.GroupError;
+import io.muster.core.value.HistoryEntry;
+import io.muster.core.value.HistoryEntry.Ending;
+import io.muster.core.value.TimerChange;
+import io.muster.core.value.TimerKey;
+import java.util.ArrayList;
+import java.util.HashSet;
+import java.util.List;
+import java.util.Optional;
+import java.util.Set;
+import java.util.TreeSet;
+import java.util.function.BiFunction;
+
+/**
+ * A decision in the making: emitting a record also evolves the draft, so later steps see earlier ones. Lives within one call of
+ * {@code GroupEngine.decide}.
+ */
+public final class GroupDraft {
+    private final BiFunction<Group, GroupRecord, Group> evolver;
+    private final DecisionContext context;
+    private final DecisionClock clock;
+    private final List<GroupRecord> records = new ArrayList<>();
+    private final List<Reply> replies = new ArrayList<>();
+    private final List<TimerChange> timers = new ArrayList<>();
+    private final List<Effect> effects = new ArrayList<>();
+    private final TreeSet<Integer> waiting = new TreeSet<>();
+    private final Set<Integer> answered = new HashSet<>();
+    private final TreeSet<String> topicsNeeded = new TreeSet<>();
+    private final List<HistoryEntry> storedHistory;
+    private final Group before;
+    private Group group;
+    private LeaderMemory memory;
+
+    public GroupDraft(Group group, DecisionContext context, BiFunction<Group, GroupRecord, Group> evolver) {
+        this(group, context, evolver, List.of());
+    }
+
+    public GroupDraft(
+            Group group,
+            DecisionContext context,
+            BiFunction<Group, GroupRecord, Group> evolver,
+            List<HistoryEntry> storedHistory) {
+        this.storedHistory = storedHistory;
+        this.before = group;
+        this.group = group;
+        this.context = context;
+        this.clock = new DecisionClock(context);
+        this.evolver = evolver;
+        this.memory = context.memory();
+    }
+
+    public Group group() {
+        return group;
+    }
+
+    /** The group as it was before this decision. */
+    public Group before() {
+        return before;
+    }
+
+    public DecisionContext context() {
+        return context;
+    }
+
+    public DecisionClock clock() {
+        return clock;
+    }
+
+    public LeaderMemory memory() {
+        return memory;
+    }
+
+    /** The group's effective value of a config of {@link GroupConfigs} that is an int. */
+    public int config(String name) {
+        return GroupConfigs.effective(group, name, context.config());
+    }
+
+    public void emit(GroupRecord record) {
+        records.add(record);
+        group = evolver.apply(group, record);
+    }
+
+    /** How many records this decision has emitted so far. */
+    public int recordCount() {
+        return records.size();
+    }
+
+    /** The ids of the members that this decision has removed so far. */
+    public Set<String> removedMembers() {
+        Set<String> removed = new HashSet<>();
+        for (GroupRecord record : records) {
+            if (record instanceof GroupRecord.OfRemoval removal) {
+                removed.add(removal.memberId());
+            }
+        }
+        return removed;
+    }
+
+    public void reply(int arrival, Response response) {
+        if (!answered.add(arrival)) {
+            throw new IllegalStateException("answered twice, the second time with " + response);
+        }
+        replies.add(new Reply(arrival, response));
+    }
+
+    public void refuse(int arrival, GroupError error, String message) {
+        reply(arrival, new Response.Refused(error, message));
+    }
+
+    /** Leaves the arrival in the mailbox. No record may have been emitted on its behalf. */
+    public void await(int arrival) {
+        waiting.add(arrival);
+    }
+
+    /** Leaves the arrival in the mailbox until these topics are known, present or absent. */
+    public void awaitTopics(int arrival, Set<String> names) {
+        topicsNeeded.addAll(names);
+        await(arrival);
+    }
+
+    /** How many topics the arrivals of this decision wait for so far. */
+    public int awaitedTopics() {
+        return topicsNeeded.size();
+    }
+
+    public boolean isAnswered(int arrival) {
+        return answered.contains(arrival);
+    }
+
+    /** Whether the arrival was neither answered nor left to wait so far. */
+    public boolean isOpen(int arrival) {
+        return !waiting.contains(arrival) && !answered.contains(arrival);
+    }
+
+    public void arm(TimerKey key, long delayMillis, int epoch) {
+        timers.add(new TimerChange.Arm(key, delayMillis, epoch));
+    }
+
+    /** See {@link TimerChange.ArmUnlessArmed}. */
+    public void armUnlessArmed(TimerKey key, long delayMillis, int epoch) {
+        timers.add(new TimerChange.ArmUnlessArmed(key, delayMillis, epoch));
+    }
+
+    /** Whether this decision has armed or cancelled the timer so far, so that an earlier firing no longer counts. */
+    public boolean supersedes(TimerKey key) {
+        return timers.stream()
+                .anyMatch(change -> !(change instanceof TimerChange.ArmUnlessArmed)
+                        && change.key().equals(key));
+    }
+
+    /** Whether this decision has armed the timer so far. */
+    public boolean arms(TimerKey key) {
+        return timers.stream()
+                .anyMatch(change ->
+                        change instanceof TimerChange.Arm && change.key().equals(key));
+    }
+
+    public void cancel(TimerKey key) {
+        timers.add(new TimerChange.Cancel(key));
+    }
+
+    public void effect(Effect effect) {
+        effects.add(effect);
+    }
+
+    public void remember(LeaderMemory next) {
+        memory = next;
+    }
+
+    /** Adds a line of history about the epoch that the group has now. */
+    public void history(HistoryEntry.Reason reason, String memberId, String detail) {
+        long sequence = group.history().nextSequence();
+        Ending ending = context.featureLevel() < FeatureLevel.REBALANCE_ENDINGS ? Ending.NOT_RECORDED : Ending.OPEN;
+        emit(new CommonRecord.HistoryAppended(new HistoryEntry(
+                sequence,
+                clock.wallMillis(),
+                group.typed().groupEpoch(),
+                reason,
+                memberId,
+                Utf8.truncate(detail, HistoryMessages.MAX_DETAIL_LENGTH),
+                ending,
+                group.history().last().flatMap(HistoryEntry::openRebalance))));
+    }
+
+    /** Adds the ending to the last history entry if this decision has brought the group to rest. It never causes a write by itself. */
+    public void endRebalanceIfAtRest() {
+        if (records.isEmpty() || !group.exists() || group.typed().migration().isUnderWay()) {
+            return;
+        }
+        Optional<HistoryEntry> open =
+                group.history().last().filter(last -> last.ending().equals(Ending.OPEN));
+        if (open.isPresent() && (group.typed().isEmpty() || group.typed().isReconciled())) {
+            Ending.Kind kind = group.typed().isEmpty() ? Ending.Kind.EMPTY : Ending.Kind.STABLE;
+            emit(new CommonRecord.HistoryAppended(open.get().withEnding(new Ending(kind, clock.wallMillis()))));
+        }
+    }
+
+    /** The stored history with this decision's changes, oldest first. Only for commands that {@code GroupEngine.showsHistory show it}. */
+    public List<HistoryEntry> wholeHistory() {
+        List<HistoryEntry> all = new ArrayList<>(storedHistory);
+        for (GroupRecord record : records) {
+            if (record instanceof CommonRecord.HistoryAppended appended) {
+                if (appended.entry().endsRebalance() && !all.isEmpty()) {
+                    all.remove(all.size() - 1);
+                }
+                all.add(appended.entry());
+            } else if (record instanceof CommonRecord.HistoryForgotten) {
+                all.clear();
+            }
+        }
+        return List.copyOf(all.subList(Math.max(0, all.size() - HistoryEntry.LIMIT), all.size()));
+    }
+
+    /**
+     * Deletes the group, and says so in its history if it existed.
+     *
+     * @param detail free text for the history; may be empty
+     */
+    public void delete(String detail) {
+        if (group.exists()) {
+            history(HistoryEntry.Reason.DELETED, "", detail);
+        }
+        emit(new CommonRecord.GroupDeleted());
+        remember(memory.withLargeTarget(LeaderMemory.LargeTarget.NONE));
+    }
+
+    /**
+     * Finishes the draft.
+     *
+     * @param arrivals all arrivals of this decision
+     * @throws IllegalStateException unless each of them is either answered or left to wait
+     */
+    public Decision decision(List<Arrival> arrivals) {
+        for (int index = 0; index < arrivals.size(); index++) {
+            if (answered.contains(index) == waiting.contains(index)) {
+                String what = isAnswered(index) ? "both answered and kept: " : "neither answered nor kept: ";
+                throw new IllegalStateException(what + arrivals.get(index).command());
+            }
+        }
+        if (group.typed().isEmpty()) {
+            // No heartbeat would refresh them, and they would keep an old catalogue in memory.
+            memory = memory.withDerived(Derivation.Results.NONE);
+        }
+        if (onlyRenewsSessions(arrivals)) {
+            replies.replaceAll(reply -> isOfReconciledMember(reply, arrivals)
+                    ? new Reply(reply.arrival(), reply.response(), clock.sameUntilMillis())
+                    : reply);
+        }
+        return new Decision(records, replies, timers, effects, List.copyOf(waiting), topicsNeeded, group, memory);
+    }
+
+    private boolean onlyRenewsSessions(List<Arrival> arrivals) {
+        return !arrivals.isEmpty()
+                && records.isEmpty()
+                && effects.isEmpty()
+                && arrivals.stream()
+                        .allMatch(arrival ->
+                                arrival.command() instanceof MemberHeartbeat heartbeat && heartbeat.isKeepAlive())
+                && timers.stream().allMatch(timer -> timer.key().kind() == TimerKey.Kind.SESSION)
+                && memory.answersKeepAlivesLike(context.memory());
+    }
+
+    /** A reconciled member waits for no hand-over, so the commits in flight cannot change its answer. */
+    private boolean isOfReconciledMember(Reply reply, List<Arrival> arrivals) {
+        return !(reply.response() instanceof Response.Refused)
+                && arrivals.get(reply.arrival()).command() instanceof MemberHeartbeat heartbeat
+                && group.typed()
+                        .find(heartbeat.memberId())
+                        .filter(member -> member.isReconciledTo(group.typed().assignmentEpoch()))
+                        .isPresent();
+    }
+}

@@ -1,0 +1,66 @@
+package io.muster.core.state;
+
+import io.muster.core.message.CurrentAssignment;
+import io.muster.core.message.GroupRecord;
+import io.muster.core.message.MemberHeartbeat;
+import io.muster.core.message.MemberProfile;
+import io.muster.core.value.ClassicProfile;
+import io.muster.core.value.MemberOrigin;
+import io.muster.core.value.MemberShares;
+import java.util.List;
+import java.util.Objects;
+
+/** The view of a member that is common to all group types. */
+public interface GroupMember {
+    MemberProfile profile();
+
+    CurrentAssignment current();
+
+    default String id() {
+        return profile().memberId();
+    }
+
+    default int epoch() {
+        return current().memberEpoch();
+    }
+
+    /** Whether it speaks the classic protocol. */
+    default boolean isClassic() {
+        return profile().classic() != null;
+    }
+
+    /** Its own session timeout if it is a classic member that has named one, otherwise the group's. */
+    default int sessionTimeoutMillis(int ofGroupMillis) {
+        ClassicProfile classic = profile().classic();
+        return classic != null && classic.sessionTimeoutMillis() > 0 ? classic.sessionTimeoutMillis() : ofGroupMillis;
+    }
+
+    /** Whether it has exactly what the target of this epoch gives it. */
+    boolean isReconciledTo(int assignmentEpoch);
+
+    /** Whether the heartbeat reports owning only a subset of the member's assignment. */
+    boolean ownsOnlyAssigned(MemberHeartbeat heartbeat);
+
+    /** Whether the heartbeat acknowledges the member's pending revocation. */
+    boolean gaveUp(MemberHeartbeat heartbeat);
+
+    /** Describes the member's pending revocation, for the history. */
+    String pendingRevocation(Group group);
+
+    /** Its assignments. Partitions of topics that are not in the group's basis appear under the topic's id. */
+    MemberShares shares(Group group);
+
+    default MemberOrigin origin() {
+        return new MemberOrigin(
+                id(),
+                Objects.requireNonNullElse(profile().instanceId(), ""),
+                profile().processId(),
+                profile().client());
+    }
+
+    /** The records that its group type keeps of it. */
+    List<GroupRecord> records();
+
+    /** The record that removes this member. */
+    GroupRecord removal();
+}

@@ -1,0 +1,144 @@
+package io.muster.core.state;
+
+import io.muster.core.collection.Partitions;
+import io.muster.core.limit.Utf8;
+import io.muster.core.message.MemberProfile;
+import io.muster.core.value.HistoryEntry.Reason;
+import io.muster.core.value.TopicInfo;
+import java.util.ArrayList;
+import java.util.Collection;
+import java.util.Collections;
+import java.util.EnumSet;
+import java.util.List;
+import java.util.Map;
+import java.util.Set;
+import java.util.SortedMap;
+import java.util.TreeSet;
+import java.util.UUID;
+import java.util.stream.Collectors;
+import org.jspecify.annotations.Nullable;
+
+/** Formats the details of history entries. */
+public final class HistoryMessages {
+    /** Clients choose much of a detail, and the last entry of a rebalance is written twice. */
+    static final int MAX_DETAIL_LENGTH = 2_000;
+
+    private static final int MAX_NAME_LENGTH = 200;
+    /** The detail for a Streams member's request to stop the application. */
+    public static final String ASKED_FOR_SHUTDOWN = "asked for a shutdown of the whole application";
+
+    private static final int NAMED = 10;
+
+    private static final Set<Reason> COMES_OR_GOES = EnumSet.of(
+            Reason.JOINED,
+            Reason.RETURNED,
+            Reason.LEFT,
+            Reason.SESSION_EXPIRED,
+            Reason.REVOCATION_TIMED_OUT,
+            Reason.REMOVED_BY_OPERATOR,
+            Reason.FENCED);
+
+    private HistoryMessages() {}
+
+    /** Appends how many members besides the first were affected. */
+    public static String withOthers(String detail, int members) {
+        return members == 1 ? detail : detail + (detail.isEmpty() ? "with " : ", with ") + (members - 1) + " more";
+    }
+
+    /** Describes topic changes, as in {@code orders has 6 partitions instead of 3, events is gone}. */
+    public static String difference(SortedMap<String, TopicInfo> before, SortedMap<String, TopicInfo> after) {
+        TreeSet<String> names = new TreeSet<>(before.keySet());
+        names.addAll(after.keySet());
+        List<String> changes = new ArrayList<>();
+        for (String name : names) {
+            TopicInfo old = before.get(name);
+            TopicInfo now = after.get(name);
+            if (old == null || now == null || !old.equals(now)) {
+                changes.add(name + change(old, now));
+            }
+        }
+        return String.join(", ", changes);
+    }
+
+    private static String change(@Nullable TopicInfo old, @Nullable TopicInfo now) {
+        if (now == null) {
+            return " is gone";
+        }
+        if (old == null) {
+            return " is there, with " + partitions(now);
+        }
+        if (!old.id().equals(now.id())) {
+            return " was created anew, with " + partitions(now);
+        }
+        return old.partitions() == now.partitions()
+                ? " has replicas in other racks"
+                : " has " + partitions(now) + " instead of " + old.partitions();
+    }
+
+    private static String partitions(TopicInfo topic) {
+        return topic.partitions() + (topic.partitions() == 1 ? " partition" : " partitions");
+    }
+
+    /**
+     * Prefixes the detail with the member's instance id, if any. Joins and removals also get the client id and host, because describe
+     * no longer shows a member that has left.
+     */
+    public static String ofMember(Reason reason, MemberProfile member, String detail) {
+        List<String> who = new ArrayList<>();
+        if (member.instanceId() != null) {
+            who.add("instance " + member.instanceId());
+        }
+        if (COMES_OR_GOES.contains(reason)) {
+            who.add("client " + Utf8.truncate(member.client().clientId(), MAX_NAME_LENGTH) + " at "
+                    + Utf8.truncate(member.client().clientHost(), MAX_NAME_LENGTH));
+        }
+        String name = String.join(", ", who);
+        return name + (name.isEmpty() || detail.isEmpty() ? "" : ": ") + detail;
+    }
+
+    /** The part of a detail that {@link #ofMember} put first for a join or removal. */
+    public static String memberIn(String detail) {
+        int end = detail.indexOf(": ");
+        return end < 0 ? detail : detail.substring(0, end);
+    }
+
+    /** The detail for a join into a new or empty group. */
+    public static String ofFirst(boolean founds, boolean wasEmpty) {
+        if (founds) {
+            return "founds the group";
+        }
+        return wasEmpty ? "the group was empty" : "";
+    }
+
+    /** As in {@code 3 classic members}. */
+    public static String ofClassicMembers(int count) {
+        return count + (count == 1 ? " classic member" : " classic members");
+    }
+
+    /** Why a member's session is over. */
+    public static String ofSession(boolean wasAway) {
+        return wasAway ? "did not come back within the session timeout" : "no heartbeat within the session timeout";
+    }
+
+    /** The detail for a revocation that timed out. */
+    public static String ofRevocation(String kept, int timeoutMillis) {
+        return kept + " not given up within " + timeoutMillis + " ms";
+    }
+
+    /** Formats partitions as in {@code orders-3}, using the topic id where the name is unknown. */
+    public static List<String> partitions(Partitions<UUID> partitions, SortedMap<String, TopicInfo> topics) {
+        Map<UUID, String> names =
+                topics.values().stream().collect(Collectors.toMap(TopicInfo::id, TopicInfo::name, (one, other) -> one));
+        List<String> labels = new ArrayList<>();
+        partitions.forEach((id, partition) -> labels.add(names.getOrDefault(id, id.toString()) + "-" + partition));
+        Collections.sort(labels);
+        return labels;
+    }
+
+    /** Some of the names, and how many more there are. */
+    public static String some(Collection<?> names) {
+        String first = names.stream().limit(NAMED).map(String::valueOf).collect(Collectors.joining(", "));
+        int more = names.size() - NAMED;
+        return more > 0 ? first + " and " + more + " more" : first;
+    }
+}

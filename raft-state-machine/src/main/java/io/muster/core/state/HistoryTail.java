@@ -1,0 +1,27 @@
+package io.muster.core.state;
+
+import io.muster.core.value.HistoryEntry;
+import java.util.Optional;
+
+/**
+ * The part of a group's history that decisions depend on. The rest stays in the store until somebody asks for it.
+ *
+ * @param last the newest entry
+ * @param lastOrphaned the newest entry about orphaned tasks, for as long as the store keeps it and the topology is not reset
+ */
+public record HistoryTail(Optional<HistoryEntry> last, Optional<HistoryEntry> lastOrphaned) {
+    static final HistoryTail EMPTY = new HistoryTail(Optional.empty(), Optional.empty());
+
+    HistoryTail with(HistoryEntry entry) {
+        Optional<HistoryEntry> newest = Optional.of(entry);
+        return new HistoryTail(
+                newest,
+                entry.reason() == HistoryEntry.Reason.TASKS_ORPHANED
+                        ? newest
+                        : lastOrphaned.filter(older -> older.sequence() > entry.sequence() - HistoryEntry.LIMIT));
+    }
+
+    long nextSequence() {
+        return last.map(HistoryEntry::sequence).orElse(0L) + 1;
+    }
+}

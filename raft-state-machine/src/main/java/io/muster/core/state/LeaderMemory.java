@@ -1,0 +1,415 @@
+package io.muster.core.state;
+
+import io.muster.core.collection.Partitions;
+import io.muster.core.collection.PersistentMap;
+import io.muster.core.message.ClaimOperation;
+import io.muster.core.message.ClaimOutcome;
+import io.muster.core.message.StreamsGroupRecord;
+import io.muster.core.value.OffsetsDigest;
+import io.muster.core.value.TaskOffset;
+import io.muster.core.value.TopicInfo;
+import java.util.Collections;
+import java.util.List;
+import java.util.Optional;
+import java.util.SortedMap;
+import java.util.TreeMap;
+
+/**
+ * What one leadership remembers of a group and the log does not keep: emptied when the leadership ends and whenever an outcome is
+ * unknown. All its times are the leader's monotonic milliseconds.
+ *
+ * @param commits commits admitted and not heard back
+ * @param connections the members' connections, as far as this leadership has seen them
+ * @param claim the claim operation that is under way
+ * @param streams what the streams logic remembers
+ * @param largeTarget how the target that is computed in the background stands
+ * @param patterns how the look-up of the group's patterns stands
+ * @param derived values computed from the topics and configs
+ */
+public record LeaderMemory(
+        CommitLedger commits,
+        KnownConnections connections,
+        ClaimProgress claim,
+        StreamsMemory streams,
+        PatternLookUp patterns,
+        LargeTarget largeTarget,
+        Derivation.Results derived) {
+    /** A time before any clock reading, far enough from the minimum to avoid overflow. */
+    public static final long NEVER = Long.MIN_VALUE / 2;
+
+    /**
+     * Nothing is remembered. As long as the commits in flight are not known, no partition changes hands; a fence, or a claim that is
+     * taken again, makes them known.
+     */
+    public static final LeaderMemory UNKNOWN = new LeaderMemory(
+            CommitLedger.UNKNOWN,
+            KnownConnections.UNKNOWN,
+            ClaimProgress.IDLE,
+            StreamsMemory.EMPTY,
+            PatternLookUp.NONE,
+            LargeTarget.NONE,
+            Derivation.Results.NONE);
+
+    /** Whether the two differ only in what the keep-alive of a reconciled member ignores: commits, connections and derived values. */
+    public boolean answersKeepAlivesLike(LeaderMemory other) {
+        return other.equals(new LeaderMemory(
+                other.commits, other.connections, claim, streams, patterns, largeTarget, other.derived));
+    }
+
+    /** Whether nothing is under way or wanted, and only the {@code TimerKey.RELEASE} timer is awaited. */
+    public boolean awaitsOnlyRelease() {
+        return claim.releaseArmed()
+                && !claim.retryArmed()
+                && claim.operation().isEmpty()
+                && claim.wanted() == ClaimProgress.Wanted.NOTHING
+                && claim.deletion().isEmpty()
+                && largeTarget.underWay() == 0
+                && !streams.creation().inFlight();
+    }
+
+    public LeaderMemory withCommits(CommitLedger next) {
+        return new LeaderMemory(next, connections, claim, streams, patterns, largeTarget, derived);
+    }
+
+    public LeaderMemory withConnections(KnownConnections next) {
+        return new LeaderMemory(commits, next, claim, streams, patterns, largeTarget, derived);
+    }
+
+    public LeaderMemory withClaim(ClaimProgress next) {
+        return new LeaderMemory(commits, connections, next, streams, patterns, largeTarget, derived);
+    }
+
+    public LeaderMemory withStreams(StreamsMemory next) {
+        return new LeaderMemory(commits, connections, claim, next, patterns, largeTarget, derived);
+    }
+
+    public LeaderMemory withPatterns(PatternLookUp next) {
+        return new LeaderMemory(commits, connections, claim, streams, next, largeTarget, derived);
+    }
+
+    public LeaderMemory withLargeTarget(LargeTarget next) {
+        return new LeaderMemory(commits, connections, claim, streams, patterns, next, derived);
+    }
+
+    public LeaderMemory withDerived(Derivation.Results next) {
+        return new LeaderMemory(commits, connections, claim, streams, patterns, largeTarget, next);
+    }
+
+    /**
+     * The state of a target computation in the background.
+     *
+     * @param underWay the group epoch for which it is being computed; 0 if none is
+     * @param givenUp the group epoch whose target could not be computed, or not be stored; 0 if there is none
+     */
+    public record LargeTarget(int underWay, int givenUp) {
+        public static final LargeTarget NONE = new LargeTarget(0, 0);
+    }
+
+    /**
+     * The state of the look-up of a group's patterns.
+     *
+     * @param askedAtMillis when a gateway was last asked; {@link #NEVER} if none was
+     * @param answered whether it answered
+     */
+    public record PatternLookUp(long askedAtMillis, boolean answered) {
+        public static final PatternLookUp NONE = new PatternLookUp(NEVER, true);
+    }
+
+    /**
+     * Where the claim stands beyond what the log keeps.
+     *
+     * @param operation what was asked of upstream and not heard back
+     * @param wanted what to ask of upstream next, once it can be asked
+     * @param firstJoin how far the first join has come
+     * @param deletion admission id of the offset deletion for which the claim stepped aside
+     * @param retryArmed whether nothing is asked of upstream before the retry timer fires
+     * @param release how giving up an empty group stands
+     * @param listing what the brokers show as the claim's partitions
+     * @param trouble what went wrong lately
+     */
+    public record ClaimProgress(
+            Optional<ClaimOperation> operation,
+            Wanted wanted,
+            FirstJoin firstJoin,
+            Optional<String> deletion,
+            boolean retryArmed,
+            ClaimRelease release,
+            ClaimListing listing,
+            ClaimTrouble trouble) {
+        public static final ClaimProgress IDLE = new ClaimProgress(
+                Optional.empty(),
+                Wanted.NOTHING,
+                FirstJoin.NONE,
+                Optional.empty(),
+                false,
+                ClaimRelease.NONE,
+                ClaimListing.NONE,
+                ClaimTrouble.NONE);
+
+        /** What a claim needs of upstream. */
+        public enum Wanted {
+            NOTHING,
+            JOIN,
+            FENCE,
+            LEAVE
+        }
+
+        public ClaimProgress started(ClaimOperation next) {
+            return new ClaimProgress(
+                    Optional.of(next), Wanted.NOTHING, firstJoin, deletion, retryArmed, release, listing, trouble);
+        }
+
+        /** Nothing is under way any more. */
+        public ClaimProgress ended() {
+            return new ClaimProgress(
+                    Optional.empty(), wanted, firstJoin.ended(), deletion, retryArmed, release, listing, trouble);
+        }
+
+        public ClaimProgress wanting(Wanted next) {
+            return new ClaimProgress(operation, next, firstJoin, deletion, retryArmed, release, listing, trouble);
+        }
+
+        public boolean locked() {
+            return firstJoin.stage() == FirstJoin.Stage.LOCKED;
+        }
+
+        public ClaimProgress withFirstJoin(FirstJoin next) {
+            return new ClaimProgress(operation, wanted, next, deletion, retryArmed, release, listing, trouble);
+        }
+
+        public ClaimProgress withDeletion(Optional<String> next) {
+            return new ClaimProgress(operation, wanted, firstJoin, next, retryArmed, release, listing, trouble);
+        }
+
+        public ClaimProgress withRetryArmed(boolean next) {
+            return new ClaimProgress(operation, wanted, firstJoin, deletion, next, release, listing, trouble);
+        }
+
+        /** Whether the timer runs after which an empty group is given up. */
+        public boolean releaseArmed() {
+            return release.armed();
+        }
+
+        public ClaimProgress withReleaseArmed(boolean next) {
+            return withRelease(new ClaimRelease(next, release.brief(), release.retainedFromMillis()));
+        }
+
+        public ClaimProgress withRelease(ClaimRelease next) {
+            return new ClaimProgress(operation, wanted, firstJoin, deletion, retryArmed, next, listing, trouble);
+        }
+
+        public ClaimProgress withListing(ClaimListing next) {
+            return new ClaimProgress(operation, wanted, firstJoin, deletion, retryArmed, release, next, trouble);
+        }
+
+        public ClaimProgress withTrouble(ClaimTrouble next) {
+            return new ClaimProgress(operation, wanted, firstJoin, deletion, retryArmed, release, listing, next);
+        }
+    }
+
+    /**
+     * How giving up the claim of an empty group stands.
+     *
+     * @param armed whether the timer runs after which the group is given up
+     * @param brief whether the claim is taken only to restart the brokers' offset retention
+     * @param retainedFromMillis when the claim last left, or tried to restart the retention
+     */
+    public record ClaimRelease(boolean armed, boolean brief, long retainedFromMillis) {
+        public static final ClaimRelease NONE = new ClaimRelease(false, false, NEVER);
+    }
+
+    /**
+     * What the brokers show as the claim's assignment. The maps are immutable, and not copied.
+     *
+     * @param partitionCounts by topic; empty if unknown
+     * @param comparedWith the group's topic basis when the two were last compared
+     */
+    public record ClaimListing(
+            SortedMap<String, Integer> partitionCounts, SortedMap<String, TopicInfo> comparedWith, Update update) {
+        public static final ClaimListing NONE =
+                new ClaimListing(Collections.emptySortedMap(), Collections.emptySortedMap(), Update.IDLE);
+
+        /** How far an update has come. */
+        public enum Update {
+            IDLE,
+            /** The claim's heartbeat is brought forward for it. */
+            DUE,
+            /** A fence is under way for its sake only. */
+            SENT
+        }
+
+        public ClaimListing at(Update next) {
+            return new ClaimListing(partitionCounts, comparedWith, next);
+        }
+    }
+
+    /**
+     * How far the first join of a claim has come.
+     *
+     * @param servedOn the offsets that the group had when it was found vacant; known while members are served before the claim
+     */
+    public record FirstJoin(Stage stage, OffsetsDigest servedOn) {
+        public static final FirstJoin NONE = new FirstJoin(Stage.NONE, OffsetsDigest.UNKNOWN);
+
+        /** What is known of the try that is under way. */
+        public enum Stage {
+            /** None is, or it has reported nothing. */
+            NONE,
+            /** It waits behind the joins that somebody needs. */
+            DEFERRED,
+            /** It was deferred, and somebody needs it now. */
+            HURRIED,
+            /** Upstream lists our member. */
+            LOCKED
+        }
+
+        public FirstJoin at(Stage next) {
+            return new FirstJoin(next, servedOn);
+        }
+
+        FirstJoin ended() {
+            return at(Stage.NONE);
+        }
+    }
+
+    /**
+     * What went wrong with the claim lately.
+     *
+     * @param failures tries in a row that did not succeed, for back-off
+     * @param detail why the last one failed; empty if it did not
+     * @param elsewhereAtMillis when upstream last said that others live in the group: joins that arrived before are refused
+     * @param occupants who lived there then; empty if upstream never said so
+     */
+    public record ClaimTrouble(
+            int failures, String detail, long elsewhereAtMillis, Optional<ClaimOutcome.Occupants> occupants) {
+        public static final ClaimTrouble NONE = new ClaimTrouble(0, "", NEVER, Optional.empty());
+
+        public ClaimTrouble withFailures(int count, String why) {
+            return new ClaimTrouble(count, why, elsewhereAtMillis, occupants);
+        }
+    }
+
+    /**
+     * What the streams logic remembers.
+     *
+     * @param creation the state of internal topic creation
+     * @param endpointEpoch the group's endpoint information epoch
+     * @param delayEndsAtMillis when the initial rebalance delay is over; {@link #NEVER} if none runs
+     * @param descriptionAskedAtMillis when a member was last asked to describe the topology; {@link #NEVER} if none was
+     * @param reading the state of reading changelog end offsets
+     * @param justFounded whether the group has had only its first heartbeat; describe shows no partition counts until the second
+     */
+    public record StreamsMemory(
+            TopicCreation creation,
+            int endpointEpoch,
+            long delayEndsAtMillis,
+            long descriptionAskedAtMillis,
+            EndOffsetReading reading,
+            boolean justFounded,
+            CopyProgress progress) {
+        public static final StreamsMemory EMPTY =
+                new StreamsMemory(TopicCreation.IDLE, 0, NEVER, NEVER, EndOffsetReading.IDLE, false, CopyProgress.NONE);
+
+        public StreamsMemory withCreation(TopicCreation next) {
+            return new StreamsMemory(
+                    next, endpointEpoch, delayEndsAtMillis, descriptionAskedAtMillis, reading, justFounded, progress);
+        }
+
+        public StreamsMemory withEndpointEpoch(int next) {
+            return new StreamsMemory(
+                    creation, next, delayEndsAtMillis, descriptionAskedAtMillis, reading, justFounded, progress);
+        }
+
+        public StreamsMemory withDelayEndsAtMillis(long next) {
+            return new StreamsMemory(
+                    creation, endpointEpoch, next, descriptionAskedAtMillis, reading, justFounded, progress);
+        }
+
+        public StreamsMemory withDescriptionAskedAtMillis(long next) {
+            return new StreamsMemory(creation, endpointEpoch, delayEndsAtMillis, next, reading, justFounded, progress);
+        }
+
+        public StreamsMemory withJustFounded(boolean next) {
+            return new StreamsMemory(
+                    creation, endpointEpoch, delayEndsAtMillis, descriptionAskedAtMillis, reading, next, progress);
+        }
+
+        public StreamsMemory withReading(EndOffsetReading next) {
+            return new StreamsMemory(
+                    creation, endpointEpoch, delayEndsAtMillis, descriptionAskedAtMillis, next, justFounded, progress);
+        }
+
+        public StreamsMemory withProgress(CopyProgress next) {
+            return new StreamsMemory(
+                    creation, endpointEpoch, delayEndsAtMillis, descriptionAskedAtMillis, reading, justFounded, next);
+        }
+    }
+
+    /**
+     * What the last check of a Streams group's pending moves found.
+     *
+     * @param reports the members' task offsets at that time
+     * @param unobservable by member id, the copies that the next target does not wait for
+     */
+    public record CopyProgress(
+            PersistentMap<String, StreamsGroupRecord.TaskOffsetsSet> reports,
+            PersistentMap<String, Partitions<String>> unobservable) {
+        public static final CopyProgress NONE = new CopyProgress(PersistentMap.empty(), PersistentMap.empty());
+    }
+
+    /**
+     * The state of creating a group's internal topics.
+     *
+     * @param inFlight whether a gateway was asked to create topics and did not report yet
+     * @param failures message by topic of the last report
+     * @param tries consecutive requests after which topics were still missing, for back-off
+     * @param notBeforeMillis no further request before this time
+     */
+    public record TopicCreation(boolean inFlight, SortedMap<String, String> failures, int tries, long notBeforeMillis) {
+        public static final TopicCreation IDLE = new TopicCreation(false, new TreeMap<>(), 0, NEVER);
+
+        public TopicCreation {
+            failures = Collections.unmodifiableSortedMap(new TreeMap<>(failures));
+        }
+    }
+
+    /**
+     * The state of reading changelog end offsets.
+     *
+     * @param askedAtMillis when the pending request was sent; {@link #NEVER} if none is pending
+     * @param again whether members reported other offsets since a gateway was asked
+     * @param failures consecutive incomplete answers, for back-off
+     * @param notBeforeMillis no further request before this time
+     * @param readAtMillis time of the last answer; {@link #NEVER} if there was none
+     * @param ends the sums of ends by task in that answer
+     */
+    public record EndOffsetReading(
+            long askedAtMillis,
+            boolean again,
+            int failures,
+            long notBeforeMillis,
+            long readAtMillis,
+            List<TaskOffset> ends) {
+        public static final EndOffsetReading IDLE = new EndOffsetReading(NEVER, false, 0, NEVER, NEVER, List.of());
+
+        public EndOffsetReading {
+            ends = List.copyOf(ends);
+        }
+
+        public EndOffsetReading askedAt(long millis) {
+            return new EndOffsetReading(millis, false, failures, notBeforeMillis, readAtMillis, ends);
+        }
+
+        public EndOffsetReading toBeReadAgain() {
+            return new EndOffsetReading(askedAtMillis, true, failures, notBeforeMillis, readAtMillis, ends);
+        }
+
+        public EndOffsetReading readAt(long millis, List<TaskOffset> sums) {
+            return new EndOffsetReading(NEVER, again, 0, NEVER, millis, sums);
+        }
+
+        public EndOffsetReading failed(long notBefore) {
+            return new EndOffsetReading(NEVER, true, failures + 1, notBefore, readAtMillis, ends);
+        }
+    }
+}

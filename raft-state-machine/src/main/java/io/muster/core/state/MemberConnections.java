@@ -1,0 +1,187 @@
+package io.muster.core.state;
+
+import io.muster.core.message.Arrival;
+import io.muster.core.message.ClassicCommand;
+import io.muster.core.message.Command;
+import io.muster.core.message.CommonRecord;
+import io.muster.core.message.FeatureLevel;
+import io.muster.core.message.MemberHeartbeat;
+import io.muster.core.message.MemberRequest;
+import io.muster.core.message.MemberRequest.Connection;
+import io.muster.core.state.KnownConnections.Newest;
+import io.muster.core.value.ConnectionUse;
+import io.muster.core.value.RecordedConnection;
+import io.muster.core.value.RecordedConnections;
+import io.muster.core.value.ShardTime;
+import java.util.List;
+import java.util.Optional;
+
+/**
+ * Tracks each member's newest connection for each {@link ConnectionUse}. A request on an older one was given up by its client, and
+ * delayed, for example by a paused gateway.
+ *
+ * <p>One leader compares the ages of connections. Its successor knows only the connections in the log. It accepts another one that was
+ * provably opened later, and refuses the rest; a live client then reconnects (ADR 4).
+ */
+public final class MemberConnections {
+    /** How long a request or an announcement may take between a gateway and the leader without counting as delayed. */
+    private static final int TRANSIT_MILLIS = 500;
+
+    private final GroupDraft draft;
+    private final Connection connection;
+    private final long arrivedAtMillis;
+
+    /** A delayed request makes its connection look younger than it is, never older. */
+    private final long openedAtMillis;
+
+    private MemberConnections(GroupDraft draft, Connection connection, long arrivedAtMillis) {
+        this.draft = draft;
+        this.connection = connection;
+        this.arrivedAtMillis = arrivedAtMillis;
+        this.openedAtMillis = arrivedAtMillis - connection.ageMillis();
+    }
+
+    /** Whether the member has used a connection that was opened later, or may have; otherwise this is its newest from now on. */
+    public static boolean isSuperseded(GroupDraft draft, MemberRequest request, long arrivedAtMillis) {
+        return request.connection().isKnown()
+                && !new MemberConnections(draft, request.connection(), arrivedAtMillis)
+                        .accept(RequestUses.of(draft.group().typed(), request));
+    }
+
+    /** Writes the connection of an accepted request to the log, unless it is there, so that the next leader knows it too. */
+    public static void record(GroupDraft draft, MemberRequest request) {
+        if (!request.connection().isKnown() || draft.context().featureLevel() < FeatureLevel.COMMIT_CONNECTIONS) {
+            return;
+        }
+        for (ConnectionUse use : RequestUses.of(draft.group().typed(), request).own()) {
+            draft.memory()
+                    .connections()
+                    .newest()
+                    .find(use)
+                    .filter(newest -> newest.id().equals(request.connection().id()))
+                    .ifPresent(newest -> record(draft, use, newest));
+        }
+    }
+
+    /** Records the connections of answered joins. Other heartbeats cause no write, but take part in one that the decision makes anyway. */
+    public static void recordAnswered(GroupDraft draft, List<Arrival> arrivals) {
+        boolean writes = draft.recordCount() > 0;
+        for (int index = 0; index < arrivals.size(); index++) {
+            Command command = arrivals.get(index).command();
+            boolean joins = command instanceof ClassicCommand.Join
+                    || (command instanceof MemberHeartbeat heartbeat && heartbeat.joins());
+            boolean takesPart = writes && (command instanceof MemberHeartbeat || command instanceof ClassicCommand);
+            if ((joins || takesPart) && draft.isAnswered(index)) {
+                record(draft, (MemberRequest) command);
+            }
+        }
+    }
+
+    private static void record(GroupDraft draft, ConnectionUse use, Newest newest) {
+        RecordedConnections before = recordedOf(draft, use.memberId());
+        if (draft.group().typed().find(use.memberId()).isEmpty()
+                || before.find(use.purpose())
+                        .filter(recorded -> recorded.id().equals(newest.id()))
+                        .isPresent()) {
+            return;
+        }
+        RecordedConnections after =
+                before.with(use.purpose(), new RecordedConnection(newest.id(), newest.firstUsedAt()));
+        if (!after.equals(before)) {
+            draft.emit(new CommonRecord.CommitConnectionSet(use.memberId(), after));
+        }
+    }
+
+    private static RecordedConnections recordedOf(GroupDraft draft, String memberId) {
+        return draft.group().commitConnections().find(memberId).orElse(RecordedConnections.NONE);
+    }
+
+    private boolean accept(RequestUses uses) {
+        if (uses.own().stream().anyMatch(this::isSupersededFor)
+                || uses.borrowed().stream().anyMatch(this::isSupersededFor)) {
+            // Whatever the gateway has missed, the client's next connection must be accepted.
+            remember(known().announcing(draft.context().time()));
+            return false;
+        }
+        uses.own().forEach(this::becomeNewest);
+        return true;
+    }
+
+    private boolean isSupersededFor(ConnectionUse use) {
+        if (use.purpose().equals(ConnectionUse.HEARTBEATS) && wasReplacedForClassicJoins(use.memberId())) {
+            return true;
+        }
+        Optional<Newest> newest = known().newest().find(use);
+        return newest.isPresent()
+                ? isOlderThan(newest.get(), use)
+                : recorded(use).filter(this::mayBeOlderThan).isPresent();
+    }
+
+    /** A classic member that has rejoined on a new connection may not have sent a heartbeat on it yet. */
+    private boolean wasReplacedForClassicJoins(String memberId) {
+        return known().newest()
+                .find(new ConnectionUse(memberId, ConnectionUse.CLASSIC_JOINS))
+                .filter(newest -> newest.replacedId().equals(connection.id()))
+                .isPresent();
+    }
+
+    /** Ages are off by the time in transit. A member may move to a connection of about the same age, but its commits may not. */
+    private boolean isOlderThan(Newest newest, ConnectionUse use) {
+        if (connection.id().equals(newest.id())) {
+            return false;
+        }
+        long toleranceMillis = use.isForOffsets() ? 0 : TRANSIT_MILLIS;
+        return connection.id().equals(newest.replacedId())
+                || openedAtMillis < newest.openedAtMillis() - toleranceMillis
+                || onlyLooksNewerThan(newest);
+    }
+
+    /** The gateway of a connection that is really so young had heard of the newest one's first use. */
+    private boolean onlyLooksNewerThan(Newest newest) {
+        return openedAtMillis > newest.firstUsedAtMillis() + TRANSIT_MILLIS
+                && connection.wasOpenedBeforeHearingOf(newest.firstUsedAt());
+    }
+
+    /** A time that was restored from a backup may be ahead of the leader's own, and then no gateway can have heard of it. */
+    private boolean mayBeOlderThan(RecordedConnection recorded) {
+        ShardTime time = recorded.recordedAt();
+        if (connection.id().equals(recorded.id()) || connection.wasOpenedAfter(time)) {
+            return false;
+        }
+        return openedAtMillis < known().completeSinceMillis()
+                || (connection.wasOpenedBeforeHearingOf(time)
+                        && draft.context().time().hasReached(time));
+    }
+
+    private void becomeNewest(ConnectionUse use) {
+        Optional<Newest> newest = known().newest().find(use);
+        GroupMembers<?> members = draft.group().typed().members();
+        if (newest.isPresent() && newest.get().id().equals(connection.id())) {
+            if (openedAtMillis < newest.get().openedAtMillis()) {
+                remember(known().with(use, newest.get().openedAt(openedAtMillis)));
+            }
+        } else if (use.memberId().length() <= ConnectionUse.MAX_NAME_LENGTH
+                || members.find(use.memberId()).isPresent()) {
+            String replacedId = newest.map(Newest::id)
+                    .or(() -> recorded(use).map(RecordedConnection::id))
+                    .filter(id -> !id.equals(connection.id()))
+                    .orElse("");
+            ShardTime now = draft.context().time();
+            remember(known().boundedFor(members)
+                    .with(use, new Newest(connection.id(), openedAtMillis, arrivedAtMillis, now, replacedId))
+                    .announcing(now));
+        }
+    }
+
+    private Optional<RecordedConnection> recorded(ConnectionUse use) {
+        return recordedOf(draft, use.memberId()).find(use.purpose());
+    }
+
+    private KnownConnections known() {
+        return draft.memory().connections();
+    }
+
+    private void remember(KnownConnections next) {
+        draft.remember(draft.memory().withConnections(next));
+    }
+}

@@ -1,0 +1,81 @@
+package io.muster.core.state;
+
+import io.muster.core.message.GroupRecord;
+import io.muster.core.value.GroupState;
+import io.muster.core.value.GroupType;
+import io.muster.core.value.Migration;
+import java.util.List;
+import java.util.Optional;
+import java.util.SortedSet;
+
+/** The type-specific part of a group: one immutable class per group type, and {@link NoGroup}. */
+public interface TypedGroup {
+    /** Empty for {@link NoGroup} only. */
+    Optional<GroupType> type();
+
+    GroupState state();
+
+    int groupEpoch();
+
+    int assignmentEpoch();
+
+    GroupMembers<?> members();
+
+    /** Whether every member has exactly its target for the group epoch. Costs O(1). */
+    default boolean isReconciled() {
+        return state() == GroupState.STABLE;
+    }
+
+    /** Only a consumer group migrates. */
+    default Migration migration() {
+        return Migration.NONE;
+    }
+
+    /** How many of the members speak the classic protocol. Costs O(1). */
+    default int classicMembers() {
+        return 0;
+    }
+
+    default boolean hasModernMembers() {
+        return members().size() > classicMembers();
+    }
+
+    default boolean hasOnlyClassicMembers() {
+        return !isEmpty() && !hasModernMembers();
+    }
+
+    /** Only members of Streams groups do, from Kafka Streams 4.4. */
+    default boolean reportsTaskOffsets(String memberId) {
+        return false;
+    }
+
+    default boolean isEmpty() {
+        return members().isEmpty();
+    }
+
+    default Optional<GroupMember> find(String memberId) {
+        return members().find(memberId).map(member -> member);
+    }
+
+    default Optional<GroupMember> findStatic(String instanceId) {
+        return members().findStatic(instanceId).map(member -> member);
+    }
+
+    /** The records that belong to no member and that can be large. */
+    default List<GroupRecord> sharedRecords() {
+        return List.of();
+    }
+
+    /** The heap of what the group remembers of members that have left. Costs O(1), because every join and leave asks. */
+    default long formerMemberBytes() {
+        return 0;
+    }
+
+    /** The topics whose existence or partition count matters to the group. */
+    SortedSet<String> topicsOfInterest();
+
+    /** Those of {@link #topicsOfInterest} for which the members commit offsets. */
+    default SortedSet<String> consumedTopics() {
+        return topicsOfInterest();
+    }
+}

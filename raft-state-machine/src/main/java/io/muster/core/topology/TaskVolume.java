@@ -1,0 +1,47 @@
+package io.muster.core.topology;
+
+import io.muster.core.limit.ClientLimit;
+import io.muster.core.state.KnownTopics;
+import io.muster.core.value.Topology;
+import io.muster.core.value.Topology.InternalTopic;
+import io.muster.core.value.Topology.Subtopology;
+import java.util.Optional;
+
+/**
+ * How much work a topology's tasks are. It follows from the partition counts, so it can grow without any request.
+ *
+ * @param partitions see {@link ClientLimit#TASK_PARTITIONS}
+ */
+record TaskVolume(long tasks, long partitions) {
+    /** For a topology whose partition counts are not known. */
+    static final TaskVolume NONE = new TaskVolume(0, 0);
+
+    /** @param counted a topology with the partition counts of its internal topics */
+    static TaskVolume of(Topology counted, KnownTopics topics) {
+        long tasks = 0;
+        long partitions = 0;
+        for (Subtopology subtopology : counted.subtopologies()) {
+            long most = 0;
+            for (String topic : subtopology.sourceTopics()) {
+                most = Math.max(most, topics.partitions(topic));
+            }
+            for (InternalTopic topic : subtopology.repartitionSourceTopics()) {
+                most = Math.max(most, topic.partitions());
+            }
+            tasks += most;
+            partitions += most
+                    * (subtopology.sourceCount()
+                            + subtopology.stateChangelogTopics().size());
+        }
+        return new TaskVolume(tasks, partitions);
+    }
+
+    /** The message that names the limit, if one is exceeded. */
+    Optional<String> excess() {
+        return ClientLimit.TASKS.refusal(tasks).or(() -> ClientLimit.TASK_PARTITIONS.refusal(partitions));
+    }
+
+    boolean isWithin(TaskVolume other) {
+        return tasks <= other.tasks && partitions <= other.partitions;
+    }
+}

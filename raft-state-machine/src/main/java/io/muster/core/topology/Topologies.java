@@ -1,0 +1,86 @@
+package io.muster.core.topology;
+
+import io.muster.core.message.StreamsGroupRecord.TopologyDescriptionSet;
+import io.muster.core.value.Bytes;
+import io.muster.core.value.Topology;
+import java.util.Collections;
+import java.util.Optional;
+import java.util.SortedMap;
+import java.util.SortedSet;
+import java.util.TreeMap;
+import java.util.TreeSet;
+
+/**
+ * A group's topologies by epoch. The newest is the group's topology; older ones stay while members use them.
+ *
+ * @param descriptions the textual forms that members pushed, each by its topology's epoch
+ * @param requiredTopics all topics that any of them needs
+ */
+public record Topologies(
+        SortedMap<Integer, IndexedTopology> byEpoch,
+        SortedMap<Integer, Bytes> descriptions,
+        SortedSet<String> requiredTopics) {
+    public static final Topologies NONE = of(new TreeMap<>(), new TreeMap<>());
+
+    private static Topologies of(SortedMap<Integer, IndexedTopology> byEpoch, SortedMap<Integer, Bytes> descriptions) {
+        TreeSet<String> topics = new TreeSet<>();
+        byEpoch.values().forEach(indexed -> topics.addAll(indexed.topology().requiredTopics()));
+        return new Topologies(
+                Collections.unmodifiableSortedMap(byEpoch),
+                Collections.unmodifiableSortedMap(descriptions),
+                Collections.unmodifiableSortedSet(topics));
+    }
+
+    /** The group's topology; empty before the first join and after an operator reset it. */
+    public Optional<Topology> newest() {
+        return byEpoch.isEmpty() ? Optional.empty() : find(byEpoch.lastKey());
+    }
+
+    public Optional<Topology> find(int epoch) {
+        return Optional.ofNullable(byEpoch.get(epoch)).map(IndexedTopology::topology);
+    }
+
+    public boolean areMany() {
+        return byEpoch.size() > 1;
+    }
+
+    public boolean contains(Topology topology) {
+        return find(topology.epoch()).filter(topology::equals).isPresent();
+    }
+
+    /** The required topics once a valid join has brought this topology. */
+    public SortedSet<String> requiredTopicsWith(Topology topology) {
+        if (byEpoch.containsKey(topology.epoch())) {
+            return requiredTopics;
+        }
+        SortedSet<String> topics = topology.requiredTopics();
+        topics.addAll(requiredTopics);
+        return topics;
+    }
+
+    /** The index of a topology that is one of them, or that a valid join is about to add. */
+    public IndexedTopology indexOf(Topology topology) {
+        IndexedTopology known = byEpoch.get(topology.epoch());
+        return known == null ? IndexedTopology.of(topology) : known;
+    }
+
+    public Topologies with(Topology topology) {
+        TreeMap<Integer, IndexedTopology> next = new TreeMap<>(byEpoch);
+        next.put(topology.epoch(), IndexedTopology.of(topology));
+        return of(next, descriptions);
+    }
+
+    public Topologies with(TopologyDescriptionSet set) {
+        TreeMap<Integer, Bytes> next = new TreeMap<>(descriptions);
+        next.put(set.topologyEpoch(), set.description());
+        return new Topologies(byEpoch, Collections.unmodifiableSortedMap(next), requiredTopics);
+    }
+
+    public Topologies without(int epoch) {
+        TreeMap<Integer, IndexedTopology> fewer = new TreeMap<>(byEpoch);
+        fewer.remove(epoch);
+        TreeMap<Integer, Bytes> fewerDescriptions = new TreeMap<>(descriptions);
+        fewerDescriptions.remove(epoch);
+        return of(fewer, fewerDescriptions);
+    }
+}

@@ -1,0 +1,98 @@
+package io.muster.core.value;
+
+import java.util.Optional;
+
+/**
+ * Why a group's epoch changed, or why the group is gone.
+ *
+ * @param sequence increases by one with each entry, even across a deletion of the group
+ * @param atMillis milliseconds since 1970, the deciding leader's clock
+ * @param memberId the member that caused it, empty if none did
+ * @param detail free text, for example the topics that changed; may be empty
+ * @param ending whether the group came to rest after this entry and before the next
+ * @param start the first entry of the rebalance that was under way already, which the history may have dropped since
+ */
+public record HistoryEntry(
+        long sequence,
+        long atMillis,
+        int groupEpoch,
+        Reason reason,
+        String memberId,
+        String detail,
+        Ending ending,
+        Optional<Start> start) {
+    /** How many entries a group keeps. */
+    public static final int LIMIT = 100;
+
+    /** An entry as it is written below {@code FeatureLevel.REBALANCE_ENDINGS}. */
+    public HistoryEntry(long sequence, long atMillis, int groupEpoch, Reason reason, String memberId, String detail) {
+        this(sequence, atMillis, groupEpoch, reason, memberId, detail, Ending.NOT_RECORDED, Optional.empty());
+    }
+
+    /** What later entries of a rebalance repeat of its first. */
+    public record Start(long sequence, long atMillis, Reason reason, String memberId) {}
+
+    /**
+     * How and when a rebalance ended.
+     *
+     * @param atMillis milliseconds since 1970; 0 unless it has ended
+     */
+    public record Ending(Kind kind, long atMillis) {
+        public static final Ending NOT_RECORDED = new Ending(Kind.NOT_RECORDED, 0);
+        public static final Ending OPEN = new Ending(Kind.OPEN, 0);
+
+        /** The stored format uses these names. */
+        public enum Kind {
+            NOT_RECORDED,
+            OPEN,
+            STABLE,
+            EMPTY
+        }
+    }
+
+    /** Whether the group came to rest after this entry. */
+    public boolean endsRebalance() {
+        return ending.kind() == Ending.Kind.STABLE || ending.kind() == Ending.Kind.EMPTY;
+    }
+
+    public HistoryEntry withEnding(Ending next) {
+        return new HistoryEntry(sequence, atMillis, groupEpoch, reason, memberId, detail, next, start);
+    }
+
+    /** The start of the rebalance that goes on after this entry, if any. */
+    public Optional<Start> openRebalance() {
+        return ending.equals(Ending.OPEN) && reason != Reason.DELETED
+                ? start.or(() -> Optional.of(new Start(sequence, atMillis, reason, memberId)))
+                : Optional.empty();
+    }
+
+    /** The causes of a new group epoch, and of the group's end. */
+    public enum Reason {
+        JOINED,
+        LEFT,
+        SESSION_EXPIRED,
+        REVOCATION_TIMED_OUT,
+        REMOVED_BY_OPERATOR,
+        FENCED,
+        SUBSCRIPTION_CHANGED,
+        MEMBER_CHANGED,
+        TOPICS_CHANGED,
+        TOPOLOGY_CHANGED,
+        /** Tasks became, or stopped being, unassigned because no member is eligible to run them. */
+        TASKS_ORPHANED,
+        CONFIGURATION_CHANGED,
+        /** Copies of tasks have caught up, so that their tasks can move to them. */
+        TASKS_CAUGHT_UP,
+        DELETED,
+        /** An operator froze the group. This raises no epoch. */
+        FROZEN,
+        THAWED,
+        /** A static member came back under its old member id, so its process never stopped. This raises no epoch. */
+        RETURNED,
+        /** A member of the consumer protocol has asked to join a live classic group. This and the next two raise no epoch. */
+        UPGRADING,
+        UPGRADED,
+        /** The classic members go back to the brokers; the group is deleted once they have. */
+        DOWNGRADING
+    }
+}

@@ -1,0 +1,43 @@
+package io.muster.core.value;
+
+/**
+ * Names a timer of a group. Arming a key again replaces what was armed.
+ *
+ * @param subject a member id, or empty for a timer of the whole group
+ */
+public record TimerKey(Kind kind, String subject) implements Comparable<TimerKey> {
+    /** Releases the claim of an empty group, and from then on looks whether upstream keeps its offsets. */
+    public static final TimerKey RELEASE = new TimerKey(Kind.CLAIM_RELEASE, "");
+
+    /** What a timer is for. */
+    public enum Kind {
+        SESSION,
+        REBALANCE,
+        /** A classic member was told to rejoin. */
+        JOIN,
+        /** A classic member has joined, and must fetch its assignment. */
+        SYNC,
+        INITIAL_DELAY,
+        INTERNAL_TOPICS,
+        /** Streams tasks wait for copies to catch up. */
+        PENDING_MOVES,
+        /** The end of a freeze. */
+        THAW,
+        CLAIM_HEARTBEAT,
+        CLAIM_RETRY,
+        CLAIM_RELEASE,
+        /** Somebody waits for commits in flight. */
+        CLAIM_HASTEN,
+        /** Commits in flight may never be heard of. */
+        CLAIM_SETTLE,
+        /** The deadline of waiting commands. Only the runtime arms it. */
+        PATIENCE
+    }
+
+    /** Keeps a hash map fast when a client chooses member ids that collide. */
+    @Override
+    public int compareTo(TimerKey other) {
+        int order = kind.compareTo(other.kind);
+        return order == 0 ? subject.compareTo(other.subject) : order;
+    }
+}

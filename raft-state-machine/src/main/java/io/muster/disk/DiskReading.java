@@ -1,4 +1,0 @@
-package io.muster.disk;
-
-/** One look at a node's disk. */
-public record DiskReading(DiskState state, long freeBytes, long totalBytes, DiskLimits limits) {}

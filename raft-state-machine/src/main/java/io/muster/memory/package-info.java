@@ -1,5 +1,0 @@
-/** How a node divides its memory. Depends only on the core's limits and the units of {@code disk}. */
-@NullMarked
-package io.muster.memory;
-
-import org.jspecify.annotations.NullMarked;

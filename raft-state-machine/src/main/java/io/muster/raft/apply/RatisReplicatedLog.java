@@ -1,0 +1,115 @@
+package io.muster.raft.apply;
+
+import io.muster.codec.LogEntryCodec;
+import io.muster.core.limit.Limits;
+import io.muster.runtime.log.LogEntry;
+import io.muster.runtime.log.ProposalOutcome;
+import io.muster.runtime.log.ProposalOutcome.Judged;
+import io.muster.runtime.log.ProposalOutcome.TooLarge;
+import io.muster.runtime.log.ProposalOutcome.Unknown;
+import io.muster.runtime.log.ProposalOutcome.Unwritable;
+import io.muster.runtime.log.ProposalOutcome.Verdict;
+import io.muster.runtime.log.ReplicatedLog;
+import java.io.IOException;
+import java.util.List;
+import java.util.concurrent.CompletableFuture;
+import java.util.function.LongConsumer;
+import org.apache.ratis.protocol.ClientId;
+import org.apache.ratis.protocol.Message;
+import org.apache.ratis.protocol.RaftClientAsynchronousProtocol;
+import org.apache.ratis.protocol.RaftClientReply;
+import org.apache.ratis.protocol.RaftClientRequest;
+import org.apache.ratis.protocol.RaftPeerId;
+import org.apache.ratis.rpc.CallId;
+import org.apache.ratis.server.RaftServer;
+import org.apache.ratis.server.RaftServerConfigKeys;
+import org.apache.ratis.thirdparty.com.google.protobuf.UnsafeByteOperations;
+import org.jspecify.annotations.Nullable;
+
+/** The log of one shard, written from within the leader's own process: in order, and without a client's window. */
+public final class RatisReplicatedLog implements ReplicatedLog {
+    private final ClientId clientId;
+    private final RaftPeerId selfId;
+    private final RaftServer.Division division;
+    private final LongConsumer commitNanos;
+    private final long segmentBytes;
+
+    /** @param clientId from whom {@link EntryAdmission} takes entries */
+    public RatisReplicatedLog(RaftServer.Division division, ClientId clientId, LongConsumer commitNanos) {
+        this.commitNanos = commitNanos;
+        this.clientId = clientId;
+        this.division = division;
+        this.selfId = division.getId();
+        this.segmentBytes = RaftServerConfigKeys.Log.segmentSizeMax(
+                        division.getRaftServer().getProperties())
+                .getSize();
+    }
+
+    @Override
+    public CompletableFuture<ProposalOutcome> propose(LogEntry entry) {
+        byte[] bytes = encode(entry);
+        if (bytes.length > Limits.DEFAULT.entryBytes()) {
+            return CompletableFuture.completedFuture(new TooLarge(bytes.length, Limits.DEFAULT.entryBytes()));
+        }
+        Message message = Message.valueOf(UnsafeByteOperations.unsafeWrap(bytes));
+        long proposedNanos = System.nanoTime();
+        CompletableFuture<RaftClientReply> replied = submit(message, RaftClientRequest.writeRequestType());
+        if (bytes.length > segmentBytes) {
+            // Every node caches its open segment. Another entry closes it, so that the large one can be evicted.
+            var unused = submit(Message.valueOf(EntryAdmission.NOTHING), RaftClientRequest.writeRequestType());
+        }
+        return replied.handle((reply, failure) -> {
+            ProposalOutcome outcome = outcome(entry, reply, failure);
+            if (outcome instanceof Judged) {
+                commitNanos.accept(System.nanoTime() - proposedNanos);
+            }
+            return outcome;
+        });
+    }
+
+    /** The entry with the claim mark is the first of a leadership. */
+    private static byte[] encode(LogEntry entry) {
+        byte[] bytes = LogEntryCodec.encode(entry);
+        return entry.change().claimMark().isEmpty() ? bytes : LogEntryCodec.withStopMark(bytes);
+    }
+
+    private static ProposalOutcome outcome(
+            LogEntry entry, @Nullable RaftClientReply reply, @Nullable Throwable failure) {
+        if (reply == null || failure != null) {
+            return new Unknown(String.valueOf(failure));
+        }
+        if (reply.getException() != null && reply.getException().getCause() instanceof EntryRefusedException refused) {
+            return new Unwritable(refused);
+        }
+        if (!reply.isSuccess()) {
+            return new Unknown(String.valueOf(reply.getException()));
+        }
+        List<Verdict> verdicts = VerdictCodec.decode(reply.getMessage().getContent());
+        return verdicts.size() == entry.batches().size() ? new Judged(verdicts) : new Unknown("not applied here");
+    }
+
+    @Override
+    public CompletableFuture<Boolean> confirmLeadership(long term) {
+        return submit(Message.EMPTY, RaftClientRequest.readRequestType())
+                .handle((reply, failure) -> failure == null
+                        && reply != null
+                        && reply.isSuccess()
+                        && division.getInfo().getCurrentTerm() == term);
+    }
+
+    private CompletableFuture<RaftClientReply> submit(Message message, RaftClientRequest.Type type) {
+        RaftClientRequest request = RaftClientRequest.newBuilder()
+                .setClientId(clientId)
+                .setServerId(selfId)
+                .setGroupId(division.getGroup().getGroupId())
+                .setCallId(CallId.getAndIncrement())
+                .setMessage(message)
+                .setType(type)
+                .build();
+        try {
+            return ((RaftClientAsynchronousProtocol) division).submitClientRequestAsync(request);
+        } catch (IOException | RuntimeException e) {
+            return CompletableFuture.failedFuture(e);
+        }
+    }
+}

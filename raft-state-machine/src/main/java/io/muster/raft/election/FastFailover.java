@@ -1,0 +1,190 @@
+package io.muster.raft.election;
+
+import io.muster.cluster.KnownNodes;
+import io.muster.cluster.NodeDirectory;
+import io.muster.raft.config.RaftConfig;
+import io.muster.raft.join.Joining;
+import io.muster.raft.join.ShardVoters;
+import io.muster.raft.peer.MemberView;
+import java.io.IOException;
+import java.net.ConnectException;
+import java.net.Socket;
+import java.util.List;
+import java.util.Map;
+import java.util.Objects;
+import java.util.Optional;
+import java.util.TreeMap;
+import java.util.concurrent.Semaphore;
+import java.util.concurrent.TimeUnit;
+import java.util.function.BooleanSupplier;
+import org.apache.ratis.protocol.RaftGroupId;
+import org.apache.ratis.protocol.RaftPeerId;
+import org.apache.ratis.server.DivisionInfo;
+import org.apache.ratis.server.RaftServer;
+import org.apache.ratis.server.protocol.TermIndex;
+import org.apache.ratis.util.NetUtils;
+import org.slf4j.Logger;
+import org.slf4j.LoggerFactory;
+
+/**
+ * Replaces a shard's leader whose process has died, without waiting for the election timeout (ADR 14). In any doubt it
+ * does nothing, and the timeout decides.
+ */
+public final class FastFailover implements AutoCloseable {
+    private static final Logger LOG = LoggerFactory.getLogger(FastFailover.class);
+    private static final int CONNECT_MILLIS = 200;
+    private static final long RECHECK_MILLIS = 10;
+    private static final long REHEARSAL_MILLIS = 2_000;
+
+    private final int shard;
+    private final RaftServer.Division division;
+    private final RaftGroupId group;
+    private final Shared node;
+
+    private final ElectionCalls calls;
+    private final Semaphore dropped = new Semaphore(0);
+    private volatile BooleanSupplier avoidsLeading = () -> false;
+    private volatile boolean closed;
+
+    /** What the shards of a node have in common. */
+    public record Shared(RaftConfig config, LeaderStreams streams, Joining others, KnownNodes nodes) {}
+
+    public FastFailover(int shard, RaftServer.Division division, Shared node) {
+        this.shard = shard;
+        this.division = division;
+        this.group = division.getMemberId().getGroupId();
+        this.node = node;
+
+        this.calls = new ElectionCalls(division);
+    }
+
+    public void start() {
+        Thread thread = new Thread(this::run, "raft-failover-" + shard);
+        thread.setDaemon(true);
+        thread.start();
+    }
+
+    /** Reports that a stream from a leader of this shard has ended; returns at once. */
+    public void streamDropped() {
+        dropped.release();
+    }
+
+    public void avoidLeading(BooleanSupplier condition) {
+        avoidsLeading = condition;
+    }
+
+    /** What this node sees now. Tries the leader's port if its stream has ended. Any thread. */
+    public MemberView view() {
+        DivisionInfo info = division.getInfo();
+        long term = info.getCurrentTerm();
+        RaftPeerId leader = info.getLeaderId();
+        boolean dead = leader != null && suspects(term) && refusesConnections(leader) && suspects(term);
+        TermIndex last = division.getRaftLog().getLastEntryTermIndex();
+        return new MemberView(
+                term,
+                dead,
+                Objects.requireNonNullElse(last, division.getStateMachine().getLastAppliedTermIndex()),
+                avoidsLeading.getAsBoolean());
+    }
+
+    private boolean suspects(long term) {
+        return node.config().pace().fastFailover()
+                && division.getInfo().isFollower()
+                && division.getInfo().getCurrentTerm() == term
+                && node.streams().isDropped(group, term);
+    }
+
+    /** Only a refusal counts. A timeout, a missing route or an unknown name says nothing about the process. */
+    private boolean refusesConnections(RaftPeerId leader) {
+        Optional<NodeDirectory.Node> listed = node.nodes().current().member(leader.toString());
+        if (listed.isEmpty()) {
+            return false;
+        }
+        try (Socket socket = new Socket()) {
+            socket.connect(NetUtils.createSocketAddr(listed.get().raftAddress()), CONNECT_MILLIS);
+            return false;
+        } catch (IOException e) {
+            return e instanceof ConnectException;
+        }
+    }
+
+    private void run() {
+        while (!closed) {
+            try {
+                if (dropped.tryAcquire(REHEARSAL_MILLIS, TimeUnit.MILLISECONDS)) {
+                    dropped.drainPermits();
+                    investigate(division.getInfo().getCurrentTerm());
+                } else {
+                    rehearse();
+                }
+            } catch (InterruptedException e) {
+                Thread.currentThread().interrupt();
+                return;
+            } catch (IOException | RuntimeException e) {
+                LOG.debug("the leader of shard {} cannot be checked", shard, e);
+            }
+        }
+    }
+
+    /** Checks repeatedly: a dying process closes its sockets in any order, and the members notice at different moments. */
+    private void investigate(long term) throws IOException, InterruptedException {
+        long endNanos = System.nanoTime()
+                + TimeUnit.MILLISECONDS.toNanos(node.config().pace().electionTimeoutMaxMillis());
+        for (int round = 1; !closed && suspects(term) && System.nanoTime() - endNanos < 0; round++) {
+            standIfChosen(term);
+            Thread.sleep(RECHECK_MILLIS * round);
+        }
+    }
+
+    private void standIfChosen(long term) throws IOException {
+        RaftPeerId leader = division.getInfo().getLeaderId();
+        MemberView own = view();
+        if (leader == null || !own.leaderDead() || !hasPlainVote()) {
+            return;
+        }
+        String selfId = division.getId().toString();
+        Map<String, MemberView> views = new TreeMap<>(otherFollowers(leader));
+        views.put(selfId, own);
+        boolean chosen = Succession.of(shard, ShardVoters.of(division))
+                .candidate(term, views)
+                .equals(Optional.of(selfId));
+        if (chosen && suspects(term) && calls.stand(leader, own.lastEntry())) {
+            LOG.atInfo()
+                    .addKeyValue("shard", shard)
+                    .addKeyValue("leaderId", leader)
+                    .addKeyValue("term", term)
+                    .addKeyValue("witnesses", views.keySet())
+                    .log("the leader's process is gone; this node stands for election at once");
+        }
+    }
+
+    /** Whether this node votes, and one majority decides. */
+    private boolean hasPlainVote() {
+        return !ShardVoters.isJoint(division) && ShardVoters.includesSelf(division);
+    }
+
+    /** Followers do not talk to each other otherwise, so an election would begin by connecting and loading classes. */
+    private void rehearse() throws IOException {
+        RaftPeerId leader = division.getInfo().getLeaderId();
+        if (leader != null && division.getInfo().isFollower() && hasPlainVote()) {
+            for (String id : otherFollowers(leader).keySet()) {
+                calls.rehearse(RaftPeerId.valueOf(id));
+            }
+        }
+    }
+
+    private Map<String, MemberView> otherFollowers(RaftPeerId leader) {
+        List<String> ids = ShardVoters.of(division).stream()
+                .filter(id -> !id.equals(leader.toString())
+                        && !id.equals(division.getId().toString()))
+                .toList();
+        return node.others().views(ids, group.getUuid());
+    }
+
+    /** The thread is not interrupted: it may be writing the node's term and vote. */
+    @Override
+    public void close() {
+        closed = true;
+        dropped.release();
+    }
+}

@@ -1,0 +1,85 @@
+package io.muster.raft.files;
+
+import io.muster.support.FileTrees;
+import java.io.IOException;
+import org.apache.ratis.server.RaftServer;
+import org.apache.ratis.server.raftlog.RaftLog;
+import org.apache.ratis.statemachine.SnapshotInfo;
+import org.slf4j.Logger;
+import org.slf4j.LoggerFactory;
+
+/**
+ * Bounds a shard's log in entries and in bytes. Ratis counts entries only, and one entry may have megabytes. Ratis itself purges what a
+ * snapshot and all members have; this class purges what a member that lags would otherwise keep on the disk.
+ */
+public final class LogTrimmer {
+    private static final Logger LOG = LoggerFactory.getLogger(LogTrimmer.class);
+
+    /** Entries that stay though a snapshot has them, so that a follower that was away for a moment needs no snapshot. */
+    private static final long PRESERVED_ENTRIES = 10_000;
+
+    private final RaftServer.Division division;
+    private final ShardPlace place;
+    private final long preservedEntries;
+    private final Snapshots snapshots;
+    private boolean failing;
+
+    /** Takes a snapshot if that is cheap now, and otherwise prepares the next try. */
+    @FunctionalInterface
+    public interface Snapshots {
+        void take() throws IOException;
+    }
+
+    /** @param snapshotThreshold the entries after which Ratis takes a snapshot */
+    public LogTrimmer(RaftServer.Division division, ShardPlace place, long snapshotThreshold, Snapshots snapshots) {
+        this.division = division;
+        this.place = place;
+        this.preservedEntries = Math.min(PRESERVED_ENTRIES, snapshotThreshold / 10);
+        this.snapshots = snapshots;
+    }
+
+    /**
+     * Cuts a log above the limit down to half of it, and its cache to the planned size. Never throws: a failure only leaves the log
+     * longer. One thread.
+     */
+    public void trim(long limitBytes) {
+        try {
+            LogCache.evictExcess(division.getRaftLog());
+            purge(
+                    FileTrees.bytesIn(place.log()) > limitBytes
+                            ? snapshotOfOldest(limitBytes / 2)
+                            : RaftLog.INVALID_LOG_INDEX);
+            failing = false;
+        } catch (IOException | RuntimeException e) {
+            if (!failing) {
+                LOG.atWarn()
+                        .addKeyValue("shard", place.group())
+                        .addKeyValue("reason", e.toString())
+                        .log("the log cannot be shortened at the moment");
+            }
+            failing = true;
+        }
+    }
+
+    /** Returns the last entry that must go to leave this much, after asking for a snapshot that has it. */
+    private long snapshotOfOldest(long keptBytes) throws IOException {
+        long last = new LogOnDisk(place.log()).lastIndexBeyond(keptBytes);
+        if (snapshotIndex() < last && division.getInfo().getLastAppliedIndex() >= last) {
+            snapshots.take();
+        }
+        return last;
+    }
+
+    private void purge(long excessIndex) {
+        RaftLog log = division.getRaftLog();
+        long index = Math.min(snapshotIndex(), Math.max(excessIndex, log.getNextIndex() - 1 - preservedEntries));
+        if (index > log.getStartIndex()) {
+            var unused = log.purge(index);
+        }
+    }
+
+    private long snapshotIndex() {
+        SnapshotInfo snapshot = division.getStateMachine().getLatestSnapshot();
+        return snapshot == null ? RaftLog.INVALID_LOG_INDEX : snapshot.getIndex();
+    }
+}

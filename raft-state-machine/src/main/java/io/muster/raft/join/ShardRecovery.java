@@ -1,0 +1,121 @@
+package io.muster.raft.join;
+
+import io.muster.raft.files.LogDamage;
+import io.muster.raft.files.LogOnDisk;
+import io.muster.raft.files.ShardPlace;
+import io.muster.raft.files.StoreCheck;
+import io.muster.raft.files.StoreCheck.Finding;
+import io.muster.raft.files.StoreFactory;
+import io.muster.raft.peer.Standing;
+import java.io.IOException;
+import java.util.Map;
+import java.util.Optional;
+import java.util.UUID;
+import java.util.concurrent.ConcurrentHashMap;
+import org.apache.ratis.server.protocol.TermIndex;
+import org.slf4j.Logger;
+import org.slf4j.LoggerFactory;
+
+/** Finds out whether shards can be opened as they lie on the disk, and gets what is missing with the help of the other members. */
+public final class ShardRecovery {
+    private static final Logger LOG = LoggerFactory.getLogger(ShardRecovery.class);
+
+    private final StoreFactory stores;
+    private final Joining joining;
+    /** The last entries of the logs whose term and vote are lost, by shard; until they are found. */
+    private final Map<UUID, TermIndex> lostVotes = new ConcurrentHashMap<>();
+
+    public ShardRecovery(StoreFactory stores, Joining joining) {
+        this.stores = stores;
+        this.joining = joining;
+    }
+
+    /** Whether a shard can be opened as it lies on the disk; what must not be is set aside. */
+    public boolean isWhole(int shard, ShardPlace place) throws IOException {
+        StoreCheck check = new StoreCheck(place, stores);
+        Finding found = check.find();
+        if (found.tornTail().isPresent() && found.condition() != StoreCheck.Condition.LOST) {
+            cutOff(shard, found.tornTail().get());
+        }
+        return switch (found.condition()) {
+            case NOTHING -> false;
+            case WHOLE -> true;
+            case VOTE_LOST -> {
+                lostVotes.put(place.group(), check.lastKnown());
+                yield false;
+            }
+            case FOREIGN_STORE -> {
+                LOG.atError()
+                        .addKeyValue("shard", shard)
+                        .addKeyValue("reason", found.reason())
+                        .addKeyValue("setAside", place.setAside(false))
+                        .log("the store is not that of the Raft log; it was set aside and is built again");
+                yield isWhole(shard, place);
+            }
+            case SHORT_LOG -> replaceShortLog(shard, place, found.reason());
+            case LOST -> {
+                setAsideAll(shard, place, found.reason());
+                yield false;
+            }
+        };
+    }
+
+    private static void cutOff(int shard, LogDamage tail) throws IOException {
+        tail.cutOff();
+        LOG.atWarn()
+                .addKeyValue("shard", shard)
+                .addKeyValue("index", tail.at().index())
+                .addKeyValue("file", tail.segment())
+                .addKeyValue("offset", tail.at().offset())
+                .log(
+                        "the log ended in an unfinished write, as after a power cut; it was never acknowledged and is cut off");
+    }
+
+    /** A single node has nothing better than its snapshot. Returns whether the shard can be opened now. */
+    private boolean replaceShortLog(int shard, ShardPlace place, String reason) throws IOException {
+        if (!joining.isAlone()) {
+            setAsideAll(shard, place, reason);
+            return false;
+        }
+        new LogOnDisk(place.log()).delete();
+        LOG.atError()
+                .addKeyValue("shard", shard)
+                .addKeyValue("reason", reason)
+                .log("the shard goes on from its snapshot; any later entry is lost");
+        return isWhole(shard, place);
+    }
+
+    private void setAsideAll(int shard, ShardPlace place, String reason) throws IOException {
+        if (joining.isAlone()) {
+            throw new IOException(
+                    "shard " + shard + " cannot be opened, since " + reason
+                            + ", and no other node has the shard: put back the files that were moved or deleted; for a damaged log or a backup, see docs/recovery.md");
+        }
+        LOG.atError()
+                .addKeyValue("shard", shard)
+                .addKeyValue("reason", reason)
+                .addKeyValue("setAside", place.setAside(true))
+                .log(
+                        "the store and the Raft log cannot be trusted; both were set aside and are fetched from the leader");
+    }
+
+    /** Gets what a shard lacks to be opened; returns when that is done, however long it takes. */
+    public void complete(int shard, ShardPlace place) throws IOException {
+        TermIndex last = lostVotes.get(place.group());
+        if (last == null) {
+            joining.join(shard, place);
+        } else {
+            joining.findTerm(shard, place, last.getTerm());
+        }
+    }
+
+    /** What this node says of a shard that is not open. */
+    public Standing standing(ShardPlace place) throws IOException {
+        Optional<TermIndex> last = Optional.ofNullable(lostVotes.get(place.group()));
+        if (last.isPresent()) {
+            return new Standing(
+                    Standing.Kind.VOTE_LOST, last.get().getTerm(), last.get().getIndex());
+        }
+        return place.isLost() ? Standing.LOST : Standing.NOTHING;
+    }
+}

@@ -1,0 +1,145 @@
+package io.muster.raft.peer;
+
+import io.muster.cluster.KnownNodes;
+import io.muster.cluster.NodeDirectory;
+import io.muster.cluster.NodeDirectory.Node;
+import io.muster.raft.config.RaftConfig;
+import io.muster.raft.config.RaftMember;
+import java.io.IOException;
+import java.time.Duration;
+import java.util.Collection;
+import java.util.List;
+import java.util.Map;
+import java.util.Optional;
+import java.util.Set;
+import java.util.TreeSet;
+import java.util.UUID;
+import java.util.concurrent.CompletableFuture;
+import java.util.concurrent.ConcurrentHashMap;
+import java.util.concurrent.ConcurrentSkipListMap;
+import java.util.concurrent.ExecutorService;
+import java.util.concurrent.Executors;
+import java.util.concurrent.TimeUnit;
+import java.util.function.Consumer;
+import java.util.function.Supplier;
+import java.util.stream.Collectors;
+import org.slf4j.Logger;
+import org.slf4j.LoggerFactory;
+
+/** Muster's own connections to the Raft ports of the nodes in the directory. Thread-safe. */
+public final class RaftPeers implements AutoCloseable {
+    private static final Logger LOG = LoggerFactory.getLogger(RaftPeers.class);
+    private static final long GRACE_MILLIS = 1_000;
+
+    private final RaftConfig config;
+    private final KnownNodes nodes;
+    private final RaftTransport transport;
+    private final Map<String, JoinPeer> byMemberId = new ConcurrentHashMap<>();
+    private final ExecutorService threads = Executors.newCachedThreadPool(task -> {
+        Thread thread = new Thread(task, "raft-join");
+        thread.setDaemon(true);
+        return thread;
+    });
+    private final Consumer<NodeDirectory> follower = this::follow;
+    private volatile Supplier<String> incarnation;
+
+    /** One blocking call. */
+    public interface Question<A> {
+        A ask(JoinPeer peer) throws IOException;
+    }
+
+    public RaftPeers(RaftConfig config, KnownNodes nodes) {
+        this.config = config;
+        this.nodes = nodes;
+        this.transport = new RaftTransport(config.cluster().credentials());
+        this.incarnation = nodes::incarnation;
+        nodes.follow(follower);
+    }
+
+    public KnownNodes nodes() {
+        return nodes;
+    }
+
+    public RaftTransport transport() {
+        return transport;
+    }
+
+    /** Sets the source of the incarnation that calls carry, Ratis's included. */
+    public void present(Supplier<String> source) {
+        incarnation = source;
+    }
+
+    private void follow(NodeDirectory directory) {
+        List<RaftMember> members = directory.nodes().stream()
+                .map(node -> new RaftMember(node.id(), node.raftAddress()))
+                .toList();
+        RaftCallHeaders.register(members, config.cluster().credentials(), () -> incarnation.get());
+        for (String memberId : List.copyOf(byMemberId.keySet())) {
+            if (directory.member(memberId).isEmpty()) {
+                Optional.ofNullable(byMemberId.remove(memberId)).ifPresent(JoinPeer::close);
+            }
+        }
+    }
+
+    /** @throws IOException if the directory has no such member */
+    public JoinPeer peer(String memberId) throws IOException {
+        Node node = nodes.current().member(memberId).orElseThrow(() -> new IOException("no member " + memberId));
+        return byMemberId.computeIfAbsent(
+                memberId, id -> new JoinPeer(config.self().id(), node.raftAddress(), transport));
+    }
+
+    /** The member ids of a directory's nodes, except those with this node's id. */
+    public Set<String> othersIn(NodeDirectory directory) {
+        return directory.nodes().stream()
+                .filter(node -> !node.id().equals(config.self().id()))
+                .map(Node::memberId)
+                .collect(Collectors.toCollection(TreeSet::new));
+    }
+
+    /** Asks these members at once, and waits for all. Those that do not answer are left out. */
+    public <A> Map<String, A> askAll(Set<String> memberIds, Question<A> question) {
+        Map<String, A> answers = new ConcurrentSkipListMap<>();
+        asking(memberIds, question, answers).join();
+        return answers;
+    }
+
+    private <A> CompletableFuture<Void> asking(Set<String> memberIds, Question<A> question, Map<String, A> answers) {
+        return CompletableFuture.allOf(memberIds.stream()
+                .map(id -> CompletableFuture.runAsync(() -> ask(id, question, answers), threads))
+                .toArray(CompletableFuture<?>[]::new));
+    }
+
+    private <A> void ask(String memberId, Question<A> question, Map<String, A> answers) {
+        try {
+            answers.put(memberId, question.ask(peer(memberId)));
+        } catch (IOException e) {
+            LOG.debug("{} does not answer", memberId, e);
+        }
+    }
+
+    /**
+     * Asks all other nodes for their directories, and adopts the newest. Blocks for up to {@code patience}, and for a second at most after
+     * the first answer, which shows that this process is no longer the slow one. A later answer is adopted, but not returned.
+     */
+    public Collection<NodesView> compareDirectories(Duration patience) {
+        UUID group = RaftConfig.groupId(config.cluster().name(), 0).getUuid();
+        Map<String, NodesView> views = new ConcurrentSkipListMap<>();
+        CompletableFuture<?> grace = new CompletableFuture<>();
+        Question<NodesView> question = peer -> {
+            NodesView view = peer.nodes(group, patience);
+            nodes.offer(view.directory());
+            var unused = grace.completeOnTimeout(null, GRACE_MILLIS, TimeUnit.MILLISECONDS);
+            return view;
+        };
+        CompletableFuture.anyOf(asking(othersIn(nodes.current()), question, views), grace)
+                .join();
+        return List.copyOf(views.values());
+    }
+
+    @Override
+    public void close() {
+        nodes.unfollow(follower);
+        threads.shutdown();
+        byMemberId.values().forEach(JoinPeer::close);
+    }
+}

@@ -1,0 +1,18 @@
+package io.muster.raft.peer;
+
+import java.io.IOException;
+import org.apache.ratis.protocol.RaftClientReply;
+
+/** Turns the failures that Ratis reports as values into exceptions. */
+public final class RatisReplies {
+    private RatisReplies() {}
+
+    /** @throws IOException with the complaint and the first line of the reason, unless the request succeeded */
+    public static void require(RaftClientReply reply, String complaint) throws IOException {
+        if (!reply.isSuccess()) {
+            String reason =
+                    String.valueOf(reply.getException()).lines().findFirst().orElse("no reason given");
+            throw new IOException(complaint + ": " + reason, reply.getException());
+        }
+    }
+}

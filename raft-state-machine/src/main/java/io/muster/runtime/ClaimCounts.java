@@ -1,6 +1,0 @@
-package io.muster.runtime;
-
-import io.muster.core.ClaimStatus;
-
-/** How many groups have each {@link ClaimStatus}, among those that a shard's leader has loaded. */
-public record ClaimCounts(int held, int waiting, int inTrouble) {}

@@ -1,8 +1,0 @@
-package io.muster.runtime;
-
-/** Generates unique ids; seeded in the simulation. */
-@FunctionalInterface
-public interface IdSource {
-    /** 22 URL-safe characters. */
-    String freshId();
-}

@@ -1,0 +1,93 @@
+package io.muster.runtime.budget;
+
+import io.muster.core.message.ClassicCommand;
+import io.muster.core.message.Command;
+import io.muster.core.message.CommitCommand;
+import io.muster.core.message.CommonRecord;
+import io.muster.core.message.ConsumerCommand;
+import io.muster.core.message.ConsumerGroupRecord;
+import io.muster.core.message.GroupCommand;
+import io.muster.core.message.GroupRecord;
+import io.muster.core.message.MemberHeartbeat;
+import io.muster.core.message.MemberProfile;
+import io.muster.core.message.Response;
+import io.muster.core.message.StreamsCommand;
+import io.muster.core.message.StreamsGroupRecord;
+import io.muster.core.state.Decision;
+import io.muster.core.state.Group;
+import io.muster.runtime.mailbox.PendingCommand;
+import java.util.ArrayList;
+import java.util.HashSet;
+import java.util.List;
+import java.util.Set;
+
+/**
+ * Finds the commands of a decision by which clients added state. Only these can be refused for lack of room: assignments, timers, usual
+ * commits and changes of topics go on.
+ */
+final class GrowthRequests {
+    /** Commits in flight are usual up to this much per member and per partition of the group. */
+    private static final long USUAL_COMMIT_BYTES = 1024;
+
+    private final Decision decision;
+    private final Set<Class<?>> recordTypes = new HashSet<>();
+    private final Set<String> newProfiles = new HashSet<>();
+    private final Set<String> newOffsets = new HashSet<>();
+    private final boolean unusualCommits;
+
+    GrowthRequests(Decision decision) {
+        this.decision = decision;
+        for (GroupRecord record : decision.records()) {
+            recordTypes.add(record.getClass());
+            if (record instanceof MemberProfile profile) {
+                newProfiles.add(profile.memberId());
+            } else if (record instanceof StreamsGroupRecord.TaskOffsetsSet offsets) {
+                newOffsets.add(offsets.memberId());
+            }
+        }
+        Group group = decision.after();
+        long usual = USUAL_COMMIT_BYTES * (1 + group.typed().members().size() + group.partitionCount());
+        this.unusualCommits = decision.memory().commits().heapBytes() > usual;
+    }
+
+    /** @param commands those of the decision */
+    List<PendingCommand> among(List<PendingCommand> commands) {
+        Set<Integer> refused = new HashSet<>();
+        decision.replies().stream()
+                .filter(reply -> reply.response() instanceof Response.Refused)
+                .forEach(reply -> refused.add(reply.arrival()));
+        List<PendingCommand> found = new ArrayList<>();
+        for (int i = 0; i < commands.size(); i++) {
+            if (!refused.contains(i) && addsState(commands.get(i))) {
+                found.add(commands.get(i));
+            }
+        }
+        return found;
+    }
+
+    /** Whether the heartbeat adds nothing but task offsets. */
+    boolean onlyReportsOffsets(MemberHeartbeat heartbeat) {
+        return !heartbeat.joins() && !newProfiles.contains(heartbeat.memberId());
+    }
+
+    private boolean addsState(PendingCommand pending) {
+        Command command = pending.command();
+        if (command instanceof MemberHeartbeat heartbeat) {
+            String memberId = heartbeat.memberId().isEmpty() ? pending.freshId() : heartbeat.memberId();
+            return !heartbeat.leaves()
+                    && !heartbeat.isKeepAlive()
+                    && (newProfiles.contains(memberId)
+                            || newOffsets.contains(memberId)
+                            || (heartbeat.joins() && recordTypes.contains(StreamsGroupRecord.TopologySet.class)));
+        } else if (command instanceof ClassicCommand.Join join) {
+            return newProfiles.contains(join.memberId());
+        } else if (command instanceof StreamsCommand.UpdateTopologyDescription) {
+            return recordTypes.contains(StreamsGroupRecord.TopologyDescriptionSet.class);
+        } else if (command instanceof ConsumerCommand.PatternsResolved) {
+            return recordTypes.contains(ConsumerGroupRecord.PatternResolved.class);
+        } else if (command instanceof GroupCommand.AlterConfigs) {
+            return recordTypes.contains(CommonRecord.ConfigsSet.class);
+        }
+        return command instanceof CommitCommand.Admit && unusualCommits;
+    }
+}

@@ -1,0 +1,46 @@
+package io.muster.runtime.budget;
+
+import io.muster.core.message.CommonRecord;
+import io.muster.core.message.MemberHeartbeat;
+import io.muster.core.message.Response;
+import io.muster.core.value.GroupError;
+import io.muster.runtime.log.AppliedGroups;
+import io.muster.runtime.mailbox.GroupMailbox;
+import io.muster.runtime.mailbox.GroupMailboxes;
+import io.muster.runtime.mailbox.PendingCommand;
+
+/** Refuses the joins that would create a group while the node has no room for one. */
+public final class NewGroupGate {
+    private static final Response.Refused NO_ROOM = new Response.Refused(
+            GroupError.COORDINATOR_NOT_AVAILABLE, "The coordinator's disk is nearly full, so it takes no new groups.");
+
+    private final AppliedGroups groups;
+    private volatile boolean closed;
+
+    public NewGroupGate(AppliedGroups groups) {
+        this.groups = groups;
+    }
+
+    /** Any thread. */
+    public void setClosed(boolean refusing) {
+        closed = refusing;
+    }
+
+    /** Returns whether the command was refused, with an error that clients retry. On the shard's thread. */
+    public boolean refuses(PendingCommand pending, GroupMailboxes mailboxes) {
+        if (!closed || !(pending.command() instanceof MemberHeartbeat heartbeat && heartbeat.joins())) {
+            return false;
+        }
+        String groupId = heartbeat.groupId();
+        boolean exists = mailboxes
+                .find(groupId)
+                .filter(GroupMailbox::isLoaded)
+                .map(mailbox -> mailbox.group().exists())
+                .orElseGet(() ->
+                        groups.load(groupId).records().stream().anyMatch(record -> !(record instanceof CommonRecord)));
+        if (!exists) {
+            pending.answer(NO_ROOM);
+        }
+        return !exists;
+    }
+}

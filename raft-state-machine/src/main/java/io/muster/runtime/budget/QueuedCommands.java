@@ -1,0 +1,95 @@
+package io.muster.runtime.budget;
+
+import io.muster.core.message.ClassicCommand;
+import io.muster.core.message.Command;
+import io.muster.core.message.MemberHeartbeat;
+import io.muster.core.state.HeapBytes;
+import io.muster.core.value.GroupError;
+import io.muster.runtime.mailbox.PendingCommand;
+import io.muster.support.ByteSizes;
+import java.util.HashMap;
+import java.util.Map;
+
+/**
+ * Bounds the heap of the commands that wait for an answer in all shards of a node. Small joins, large joins and other large commands
+ * each have a part, and one group gets half of a part. Other small commands are not counted, so members heartbeat and commit however full
+ * it is. Any thread.
+ */
+public final class QueuedCommands {
+    private static final long SMALL_BYTES = 4 * 1024;
+
+    /** Enough for a usual Streams topology. */
+    private static final long SMALL_JOIN_BYTES = 16 * 1024;
+
+    private final Part smallJoins;
+    private final Part largeJoins;
+    private final Part others;
+
+    public QueuedCommands(long limitBytes) {
+        this.smallJoins = new Part(limitBytes / 4);
+        this.largeJoins = new Part(limitBytes / 4);
+        this.others = new Part(limitBytes / 2);
+    }
+
+    public long usedBytes() {
+        return smallJoins.usedBytes() + largeJoins.usedBytes() + others.usedBytes();
+    }
+
+    /** Counts the command until it is answered, or refuses it with an error that clients retry. */
+    public boolean refuses(PendingCommand pending) {
+        Command command = pending.command();
+        if (command instanceof MemberHeartbeat heartbeat && heartbeat.isKeepAlive()) {
+            return false;
+        }
+        boolean joins = command instanceof ClassicCommand.Join
+                || (command instanceof MemberHeartbeat heartbeat && heartbeat.joins());
+        long bytes = HeapBytes.of(command);
+        if (!joins && bytes <= SMALL_BYTES) {
+            return false;
+        }
+        Part part = joins ? partOfJoin(bytes) : others;
+        String groupId = command.groupId();
+        if (!part.take(groupId, bytes)) {
+            pending.refuse(
+                    GroupError.COORDINATOR_LOAD_IN_PROGRESS,
+                    "Too many such requests wait for the coordinator. The limit is " + ByteSizes.text(part.limitBytes)
+                            + ", and half of that for one group (QUEUED_REQUEST_BYTES).");
+            return true;
+        }
+        var unused = pending.answer().whenComplete((response, failure) -> part.add(groupId, -bytes));
+        return false;
+    }
+
+    private Part partOfJoin(long bytes) {
+        return bytes <= SMALL_JOIN_BYTES ? smallJoins : largeJoins;
+    }
+
+    private static final class Part {
+        final long limitBytes;
+        private final Map<String, Long> byGroup = new HashMap<>();
+        private long usedBytes;
+
+        Part(long limitBytes) {
+            this.limitBytes = limitBytes;
+        }
+
+        synchronized long usedBytes() {
+            return usedBytes;
+        }
+
+        /** The last one in may pass the part's limit, and a group's first command may pass its half, so that none is too large. */
+        synchronized boolean take(String groupId, long bytes) {
+            long held = byGroup.getOrDefault(groupId, 0L);
+            if (usedBytes >= limitBytes || (held > 0 && held + bytes > limitBytes / 2)) {
+                return false;
+            }
+            add(groupId, bytes);
+            return true;
+        }
+
+        synchronized void add(String groupId, long bytes) {
+            usedBytes += bytes;
+            byGroup.merge(groupId, bytes, (held, more) -> held + more == 0 ? null : held + more);
+        }
+    }
+}

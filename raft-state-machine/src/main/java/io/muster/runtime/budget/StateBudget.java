@@ -1,0 +1,246 @@
+package io.muster.runtime.budget;
+
+import io.muster.core.message.Command;
+import io.muster.core.message.CommitCommand;
+import io.muster.core.message.GroupCommand;
+import io.muster.core.message.MemberHeartbeat;
+import io.muster.core.message.StreamsCommand;
+import io.muster.core.message.StreamsHeartbeat;
+import io.muster.core.state.Decision;
+import io.muster.core.state.Group;
+import io.muster.core.state.GroupWeight;
+import io.muster.core.state.HeapBytes;
+import io.muster.core.value.Claim;
+import io.muster.core.value.GroupError;
+import io.muster.runtime.budget.StateAccounts.Verdict;
+import io.muster.runtime.mailbox.GroupMailbox;
+import io.muster.runtime.mailbox.PendingCommand;
+import io.muster.runtime.mailbox.PendingReplies;
+import io.muster.runtime.port.Clock;
+import io.muster.support.ByteSizes;
+import java.util.ArrayList;
+import java.util.Collection;
+import java.util.Comparator;
+import java.util.IdentityHashMap;
+import java.util.List;
+import java.util.concurrent.atomic.LongAdder;
+import java.util.function.BiFunction;
+import java.util.function.Consumer;
+import org.slf4j.Logger;
+import org.slf4j.LoggerFactory;
+
+/**
+ * Refuses new state that a group or its shard has no room for (ADR 18). A decision is weighed after it is made and before it is proposed,
+ * so what counts is what the request causes, not its size. Confined to the shard's thread, except for the public methods.
+ */
+public final class StateBudget {
+    private static final Logger LOG = LoggerFactory.getLogger(StateBudget.class);
+    private static final long LOG_INTERVAL_MILLIS = 60_000;
+
+    private final int shard;
+    private final ShardMemory limits;
+    private final Clock clock;
+    private final LongAdder refusals = new LongAdder();
+    private StateAccounts accounts;
+    private long nextLogMillis = Long.MIN_VALUE;
+    private volatile long usedBytes;
+
+    public StateBudget(int shard, ShardMemory limits, Clock clock) {
+        this.shard = shard;
+        this.limits = limits;
+        this.clock = clock;
+        this.accounts = new StateAccounts(limits);
+    }
+
+    /** What the shard's groups are charged; 0 on a node that does not lead it. It rises while a new leader loads them. */
+    public long usedBytes() {
+        return usedBytes;
+    }
+
+    public long limitBytes() {
+        return limits.shardBytes();
+    }
+
+    /** How many requests were refused, or lost their task offsets, for lack of room. */
+    public long refusals() {
+        return refusals.sum();
+    }
+
+    /** Takes the ids of all groups that the store holds at the start of a leadership. */
+    public void scanned(Collection<String> groupIds) {
+        accounts.scanned(groupIds);
+    }
+
+    /** A leadership ends. */
+    public void end() {
+        accounts = accounts.next();
+        usedBytes = 0;
+    }
+
+    /** Has the store weighed, unless this node knows that the shard has room. A leadership that ends meanwhile voids the result. */
+    public void weigh(StoreScale scale) {
+        if (accounts.needsWeighing()) {
+            scale.weigh(accounts.beginWeighing());
+        }
+    }
+
+    /** Ends a round of decisions. */
+    public void publish() {
+        accounts.expire(clock.monotonicMillis());
+        usedBytes = accounts.used();
+    }
+
+    /** Refuses a join that is sure to found a group without room, before the brokers are asked for its claim and topics. */
+    public boolean refusesNewGroup(PendingCommand pending) {
+        if (!(pending.command() instanceof MemberHeartbeat heartbeat
+                && heartbeat.joins()
+                && accounts.isUnknown(heartbeat.groupId()))) {
+            return false;
+        }
+        long weight = GroupWeight.MIN_BYTES + HeapBytes.of(heartbeat);
+        Verdict verdict = accounts.judge(heartbeat.groupId(), weight, false);
+        if (!verdict.fits()) {
+            refuse(pending, verdict, weight, true);
+        }
+        return !verdict.fits();
+    }
+
+    /** Loads the group if it is not in memory, and charges it as it is applied. */
+    public void load(GroupMailbox mailbox, Consumer<GroupMailbox> loader) {
+        accounts.visited(mailbox.groupId());
+        loader.accept(mailbox);
+        charge(mailbox.group(), mailbox.weight());
+    }
+
+    /**
+     * Decides on the commands. If the result has no room, refuses the heavier half of those that added state, and decides on the others
+     * again. Returns the decision that stands, with its commands.
+     */
+    public PendingReplies decide(
+            GroupMailbox mailbox,
+            List<PendingCommand> arrived,
+            BiFunction<GroupMailbox, List<PendingCommand>, Decision> decider) {
+        List<PendingCommand> commands = arrived;
+        while (true) {
+            Decision decision = decider.apply(mailbox, commands);
+            long weight = mailbox.weigh(decision);
+            Verdict verdict = weight <= mailbox.weight()
+                    ? Verdict.FITS
+                    : accounts.judge(mailbox.groupId(), weight, mailbox.group().exists());
+            if (!verdict.fits()) {
+                GrowthRequests growth = new GrowthRequests(decision);
+                List<PendingCommand> causes = growth.among(commands);
+                if (!causes.isEmpty()) {
+                    commands = withoutHeavierHalf(commands, causes, growth, verdict, weight);
+                    continue;
+                }
+                if (decision.memory().connections().bytes()
+                        > mailbox.memory().connections().bytes()) {
+                    decision = withFewestConnections(decision);
+                    weight = mailbox.weigh(decision);
+                }
+            }
+            if (takesHeap(decision.after())) {
+                accounts.grant(mailbox.groupId(), weight, verdict);
+                charge(decision.after(), weight);
+            }
+            return new PendingReplies(decision, commands);
+        }
+    }
+
+    /** A leave or a commit cannot be refused, so a group without room remembers less of who has sent them. */
+    private static Decision withFewestConnections(Decision decision) {
+        return decision.withMemory(decision.memory()
+                .withConnections(decision.memory().connections().leastFor(decision.after())));
+    }
+
+    private void charge(Group group, long weight) {
+        if (takesHeap(group)) {
+            accounts.set(group.id(), weight, clock.monotonicMillis());
+        } else {
+            accounts.close(group.id());
+        }
+    }
+
+    /** The configs and the history of a group that does not exist stay in the store. */
+    private static boolean takesHeap(Group group) {
+        return group.exists() || !(group.claim() instanceof Claim.None);
+    }
+
+    private List<PendingCommand> withoutHeavierHalf(
+            List<PendingCommand> commands,
+            List<PendingCommand> causes,
+            GrowthRequests growth,
+            Verdict verdict,
+            long weight) {
+        IdentityHashMap<PendingCommand, Long> dropped = new IdentityHashMap<>();
+        causes.forEach(cause -> dropped.put(cause, HeapBytes.of(cause.command())));
+        causes.stream()
+                .sorted(Comparator.comparingLong(cause -> dropped.getOrDefault(cause, 0L)))
+                .limit(causes.size() / 2)
+                .toList()
+                .forEach(dropped::remove);
+        List<PendingCommand> kept = new ArrayList<>();
+        for (PendingCommand pending : commands) {
+            if (!dropped.containsKey(pending)) {
+                kept.add(pending);
+            } else if (pending.command() instanceof StreamsHeartbeat heartbeat
+                    && growth.onlyReportsOffsets(heartbeat)
+                    && !heartbeat.offsets().equals(StreamsHeartbeat.OffsetReport.UNCHANGED)) {
+                // Offsets only advise the assignor, and refusing the heartbeat would end the member's session.
+                report(heartbeat.groupId(), message(verdict, weight));
+                kept.add(pending.with(heartbeat.withoutOffsets()));
+            } else {
+                refuse(pending, verdict, weight, causes.size() == 1);
+            }
+        }
+        return kept;
+    }
+
+    /** @param alone whether no other request shares the blame; otherwise the client may succeed if it retries */
+    private void refuse(PendingCommand pending, Verdict verdict, long weight, boolean alone) {
+        String message = message(verdict, weight);
+        report(pending.command().groupId(), message);
+        pending.refuse(alone ? error(pending.command(), verdict) : GroupError.COORDINATOR_LOAD_IN_PROGRESS, message);
+    }
+
+    /** A full group fails its client, as with Kafka's maximum size. A full shard is not this client's fault, so it retries. */
+    private static GroupError error(Command command, Verdict verdict) {
+        if (verdict == Verdict.LOADING || command instanceof CommitCommand) {
+            return GroupError.COORDINATOR_LOAD_IN_PROGRESS;
+        } else if (command instanceof StreamsCommand.UpdateTopologyDescription) {
+            return GroupError.STREAMS_TOPOLOGY_DESCRIPTION_UPDATE_FAILED;
+        } else if (verdict == Verdict.SHARD_FULL) {
+            return GroupError.COORDINATOR_NOT_AVAILABLE;
+        }
+        return command instanceof GroupCommand.AlterConfigs
+                ? GroupError.INVALID_CONFIG
+                : GroupError.GROUP_MAX_SIZE_REACHED;
+    }
+
+    private String message(Verdict verdict, long weight) {
+        if (verdict == Verdict.LOADING) {
+            return "The coordinator is still loading its groups, and takes little new state until it has them all.";
+        } else if (verdict == Verdict.GROUP_FULL) {
+            return "The group would take " + ByteSizes.text(weight) + " of the coordinator's heap, and the limit is "
+                    + ByteSizes.text(limits.groupBytes()) + " (GROUP_STATE_BYTES). A larger MUSTER_HEAP raises it.";
+        }
+        return "The coordinator has no room for the group to take " + ByteSizes.text(weight) + ": the groups of shard "
+                + shard + " take " + ByteSizes.text(accounts.used()) + " of its heap, and the limit is "
+                + ByteSizes.text(limits.shardBytes())
+                + " (SHARD_STATE_BYTES). Delete unused groups, or raise MUSTER_HEAP.";
+    }
+
+    private void report(String groupId, String reason) {
+        refusals.increment();
+        long now = clock.monotonicMillis();
+        if (now >= nextLogMillis) {
+            nextLogMillis = now + LOG_INTERVAL_MILLIS;
+            LOG.atWarn()
+                    .addKeyValue("groupId", groupId)
+                    .addKeyValue("shard", shard)
+                    .addKeyValue("reason", reason)
+                    .log("new state is refused; this is logged once a minute");
+        }
+    }
+}

@@ -1,0 +1,51 @@
+package io.muster.runtime.log;
+
+import io.muster.cluster.ClusterIdentity;
+import io.muster.core.message.GroupRecord;
+import io.muster.core.value.HistoryEntry;
+import java.util.List;
+import java.util.Optional;
+import java.util.OptionalLong;
+import java.util.function.Consumer;
+
+/** The groups of a shard as they are applied on this node. Any thread. */
+public interface AppliedGroups {
+    /** The current records of a group, in replay order; empty for an unknown group. */
+    StoredGroup load(String groupId);
+
+    /** The history of a group, oldest first; at most {@link HistoryEntry#LIMIT} entries. */
+    List<HistoryEntry> history(String groupId);
+
+    /** The shard's feature level, see {@link io.muster.core.message.FeatureLevel}. */
+    int featureLevel();
+
+    /** The cluster's identity; empty before the shard's first entry. */
+    Optional<ClusterIdentity> identity();
+
+    /** The marks of the shard's leaderships, oldest first; see {@link io.muster.core.value.ClaimMarks}. */
+    List<String> claimMarks();
+
+    /** Whether no entry of Muster's was ever applied to the shard. */
+    boolean isNew();
+
+    /** Visits the ids of all groups that exist, in a fixed order. */
+    void forEachId(Consumer<String> visitor);
+
+    /** Visits what is left of groups that do not exist, in a fixed order. */
+    void forEachRemnant(Consumer<Remnant> visitor);
+
+    /**
+     * What is left of a group that does not exist.
+     *
+     * @param claimed whether a claim is recorded for it
+     * @param historyEndsAtMillis time of the last line of its history, milliseconds since 1970; empty if it has none
+     */
+    record Remnant(String groupId, boolean claimed, OptionalLong historyEndsAtMillis) {}
+
+    /** @param token {@link Token#NONE} if the group does not exist */
+    record StoredGroup(Token token, List<GroupRecord> records) {
+        public StoredGroup {
+            records = List.copyOf(records);
+        }
+    }
+}

@@ -1,0 +1,373 @@
+package io.muster.runtime.mailbox;
+
+import io.muster.core.claim.ClaimStatus;
+import io.muster.core.message.MemberHeartbeat;
+import io.muster.core.state.Decision;
+import io.muster.core.state.Group;
+import io.muster.core.state.GroupWeight;
+import io.muster.core.state.KnownConnections;
+import io.muster.core.state.LeaderMemory;
+import io.muster.core.value.Claim;
+import io.muster.core.value.TimerKey;
+import io.muster.runtime.log.Token;
+import io.muster.runtime.port.Clock;
+import java.util.ArrayList;
+import java.util.Collections;
+import java.util.HashMap;
+import java.util.List;
+import java.util.Map;
+import java.util.SortedSet;
+import java.util.TreeSet;
+import org.jspecify.annotations.Nullable;
+
+/**
+ * One group on its leader: what is known of it, and the commands that wait for a decision. While a proposal is in flight nothing
+ * is decided. Confined to the shard's thread.
+ */
+public final class GroupMailbox {
+    /** How long a join may wait for the look at its group, milliseconds: a little less than a gateway waits for an answer. */
+    private static final long LOOK_PATIENCE_MILLIS = 8_000;
+
+    private final String groupId;
+    private final ClaimTally claims;
+    private final ArrivalQueue arrived = new ArrivalQueue();
+    private final List<PendingCommand> waiting = new ArrayList<>();
+
+    private SortedSet<String> topicsNeeded = Collections.emptySortedSet();
+    private @Nullable Group group;
+    private SortedSet<String> groupTopics = Collections.emptySortedSet();
+    private Token token = Token.NONE;
+    private GroupWeight weight = GroupWeight.NONE;
+
+    /** Of the group after the last decision. */
+    private GroupWeight decidedWeight = GroupWeight.NONE;
+
+    private LeaderMemory memory = LeaderMemory.UNKNOWN;
+
+    /** By member id; null if the group has changed since the last one. */
+    private @Nullable Map<String, CachedKeepAlive> keepAlives;
+
+    /** Whether the last decision covered part of a split batch, without the waiting commands. */
+    private boolean waitingLeftOut;
+
+    /** Whether the last decision covered part of a split batch. */
+    private boolean tookPart;
+
+    /** The answers of the last whole batch on which a decision failed. They identify its commands. */
+    private List<?> failedBatch = List.of();
+
+    private boolean inFlight;
+    private boolean doubted;
+    private boolean forgotten;
+    private long neededUntilMillis = LeaderMemory.NEVER;
+    private boolean toBeVisited;
+    private ClaimStatus countedClaim = ClaimStatus.NONE;
+    private boolean retired;
+
+    public GroupMailbox(String groupId, ClaimTally claims) {
+        this.groupId = groupId;
+        this.claims = claims;
+    }
+
+    /** Takes the group's claim out of the tally, because the shard no longer holds this mailbox. */
+    void retire() {
+        retired = true;
+        countClaim();
+    }
+
+    private void countClaim() {
+        ClaimStatus status = retired || group == null ? ClaimStatus.NONE : ClaimStatus.of(group, memory);
+        claims.move(countedClaim, status);
+        countedClaim = status;
+    }
+
+    public String groupId() {
+        return groupId;
+    }
+
+    public ClaimStatus claimStatus() {
+        return countedClaim;
+    }
+
+    public boolean isLoaded() {
+        return group != null;
+    }
+
+    /**
+     * Installs the group as it was read from the store.
+     *
+     * @param leadsSinceMillis when this leadership began, by the leader's monotonic clock
+     * @param nowMillis the current monotonic time; if the group was dropped from memory, its connections are known only from now on
+     */
+    public void load(Group loaded, Token loadedToken, long leadsSinceMillis, long nowMillis) {
+        group = loaded;
+        groupTopics = topicsOf(loaded);
+        token = loadedToken;
+        weight = GroupWeight.of(loaded);
+        memory = LeaderMemory.UNKNOWN.withConnections(
+                KnownConnections.completeSince(forgotten ? nowMillis : leadsSinceMillis));
+        countClaim();
+    }
+
+    /** Forgets what is known of the group; it is loaded again before the next decision. */
+    public void forget() {
+        keepAlives = null;
+        group = null;
+        groupTopics = Collections.emptySortedSet();
+        token = Token.NONE;
+        memory = LeaderMemory.UNKNOWN;
+        doubted = false;
+        forgotten = true;
+        countClaim();
+    }
+
+    public Group group() {
+        if (group == null) {
+            throw new IllegalStateException("group " + groupId + " is not loaded");
+        }
+        return group;
+    }
+
+    public Token token() {
+        return token;
+    }
+
+    public LeaderMemory memory() {
+        return memory;
+    }
+
+    public GroupWeight groupWeight() {
+        return weight;
+    }
+
+    /** The heap that the loaded group takes, with its commits in flight and its connections, in bytes. */
+    public long weight() {
+        return weight.bytes() + GroupWeight.of(memory, group());
+    }
+
+    /** The weight after a decision on the loaded group, which becomes its weight if the decision is {@linkplain #applied applied}. */
+    public long weigh(Decision decision) {
+        decidedWeight = weight.after(group(), decision);
+        return decidedWeight.bytes() + GroupWeight.of(decision.memory(), decision.after());
+    }
+
+    public void remember(LeaderMemory next) {
+        if (!next.answersKeepAlivesLike(memory)) {
+            keepAlives = null;
+        }
+        memory = next;
+        countClaim();
+    }
+
+    /** Keeps a member's last keep-alive until the group changes. */
+    public void keep(CachedKeepAlive last) {
+        if (keepAlives == null) {
+            keepAlives = new HashMap<>(4);
+        }
+        keepAlives.put(last.heartbeat().memberId(), last);
+    }
+
+    /** The decision on this heartbeat may have superseded the connection of the member's last keep-alive. */
+    public void dropKeepAliveOfOtherConnection(MemberHeartbeat heartbeat) {
+        if (keepAlives != null) {
+            String connectionId = heartbeat.connection().id();
+            keepAlives.computeIfPresent(
+                    heartbeat.memberId(),
+                    (id, last) -> last.heartbeat().connection().id().equals(connectionId) ? last : null);
+        }
+    }
+
+    /** The member's last keep-alive; null if the group has changed since, or if an earlier command is still unanswered. */
+    public @Nullable CachedKeepAlive lastKeepAlive(String memberId) {
+        return keepAlives == null || inFlight || hasMore() || hasWaiting() ? null : keepAlives.get(memberId);
+    }
+
+    /** The decision's records are applied. */
+    public void applied(Decision decision, Token next) {
+        keepAlives = null;
+        group = decision.after();
+        groupTopics = topicsOf(group);
+        token = next;
+        weight = decidedWeight;
+        memory = decision.memory();
+        countClaim();
+    }
+
+    public boolean isInFlight() {
+        return inFlight;
+    }
+
+    public void setInFlight(boolean next) {
+        inFlight = next;
+    }
+
+    /** Notes that the group needs a visit; returns true if none is scheduled yet. */
+    public boolean awaitVisit() {
+        boolean arrange = !toBeVisited;
+        toBeVisited = true;
+        return arrange;
+    }
+
+    /** Notes that the scheduled visit has started. */
+    public void visited() {
+        toBeVisited = false;
+    }
+
+    /** Notes that the leader memory records an effect that never started. */
+    public void doubt() {
+        doubted = true;
+    }
+
+    public boolean isDoubted() {
+        return doubted;
+    }
+
+    public void add(PendingCommand command) {
+        arrived.add(command);
+    }
+
+    /** Puts commands back in front of all others, to be decided again. */
+    public void putBack(List<PendingCommand> commands) {
+        arrived.putBack(commands);
+    }
+
+    /**
+     * Puts an oversized batch back, to be decided in parts. Waiting commands are excluded until it is done; otherwise a waiting part
+     * would rejoin the rest and be too large again, forever.
+     */
+    public void split(List<PendingCommand> tooLarge) {
+        arrived.split(tooLarge);
+    }
+
+    /**
+     * Splits the batch that was taken last, to find the command that made its decision fail. Returns false if there is nothing left to
+     * find: the batch is one command, or its commands each wait when alone, and have now failed together again.
+     */
+    public boolean splitFailed(List<PendingCommand> failed) {
+        if (failed.size() <= 1) {
+            return false;
+        }
+        if (!tookPart) {
+            List<?> answers = failed.stream().map(PendingCommand::answer).toList();
+            if (answers.equals(failedBatch)) {
+                return false;
+            }
+            failedBatch = answers;
+        }
+        split(failed);
+        return true;
+    }
+
+    /** Drops a fired timer that has since been re-armed or cancelled. */
+    public void withdraw(TimerKey timer) {
+        arrived.withdraw(timer);
+    }
+
+    /** Whether there are new commands, or waiting ones that the last decision left out. */
+    public boolean hasMore() {
+        return !arrived.isEmpty() || waitingLeftOut;
+    }
+
+    public boolean hasWaiting() {
+        return !waiting.isEmpty();
+    }
+
+    /** Takes all commands, the longest waiting first. */
+    public List<PendingCommand> takeAll() {
+        waitingLeftOut = false;
+        List<PendingCommand> taken = takeWaiting();
+        taken.addAll(arrived.takeAll());
+        return taken;
+    }
+
+    /** Takes the commands of the next decision: those that wait and a batch of arrivals, or the next part of a split batch. */
+    public List<PendingCommand> take() {
+        tookPart = arrived.isSplit();
+        if (!tookPart) {
+            waitingLeftOut = false;
+            List<PendingCommand> taken = takeWaiting();
+            taken.addAll(arrived.takeBatch());
+            return taken;
+        }
+        waitingLeftOut = hasWaiting();
+        return arrived.takePart();
+    }
+
+    /** Takes the commands that earlier decisions left to wait. */
+    public List<PendingCommand> takeWaiting() {
+        List<PendingCommand> taken = new ArrayList<>(waiting);
+        waiting.clear();
+        topicsNeeded = Collections.emptySortedSet();
+        return taken;
+    }
+
+    public void leaveWaiting(List<PendingCommand> commands, SortedSet<String> topics) {
+        waiting.addAll(commands);
+        SortedSet<String> needed = new TreeSet<>(topicsNeeded);
+        needed.addAll(topics);
+        topicsNeeded = needed;
+    }
+
+    /** The earliest deadline of the waiting commands, in monotonic milliseconds. */
+    public long firstPatienceEnd() {
+        return waiting.stream().mapToLong(this::patienceEnd).min().orElse(Long.MAX_VALUE);
+    }
+
+    /**
+     * When the command may wait no longer, monotonic milliseconds. A look that is slow and has not failed means load, and a refused join
+     * would add to it: its client searches for the coordinator and joins again.
+     */
+    public long patienceEnd(PendingCommand command) {
+        return awaitsLook()
+                ? Math.max(command.patienceEndsMillis(), command.arrivedAtMillis() + LOOK_PATIENCE_MILLIS)
+                : command.patienceEndsMillis();
+    }
+
+    private boolean awaitsLook() {
+        return group != null
+                && group.claim() instanceof Claim.None
+                && group.typed().isEmpty()
+                && memory.claim().firstJoin().equals(LeaderMemory.FirstJoin.NONE)
+                && memory.claim().trouble().failures() == 0;
+    }
+
+    /** The topics that the group and its waiting commands need to know about. */
+    public SortedSet<String> interest() {
+        if (topicsNeeded.isEmpty()) {
+            return groupTopics;
+        }
+        SortedSet<String> interest = new TreeSet<>(topicsNeeded);
+        interest.addAll(groupTopics);
+        return interest;
+    }
+
+    /** Whether the mailbox can be dropped: nothing is pending, here or upstream, and the group does not exist. */
+    public boolean isIdleAndAbsent() {
+        return !inFlight
+                && arrived.isEmpty()
+                && waiting.isEmpty()
+                && group != null
+                && !group.exists()
+                && group.claim() instanceof Claim.None
+                && memory.claim().operation().isEmpty();
+    }
+
+    /** Keeps the group in memory until this time, in monotonic milliseconds. */
+    public void keepUntil(long millis) {
+        neededUntilMillis = millis;
+    }
+
+    /** Whether the group is dormant, nothing is pending, and nobody has asked for it lately (ADR 6). */
+    public boolean isEvictable(Clock clock) {
+        return memory.awaitsOnlyRelease()
+                && group().isDormant()
+                && !inFlight
+                && arrived.isEmpty()
+                && waiting.isEmpty()
+                && neededUntilMillis <= clock.monotonicMillis();
+    }
+
+    private static SortedSet<String> topicsOf(Group group) {
+        return group.isDormant() ? Collections.emptySortedSet() : group.typed().topicsOfInterest();
+    }
+}

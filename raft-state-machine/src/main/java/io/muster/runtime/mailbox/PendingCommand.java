@@ -1,0 +1,45 @@
+package io.muster.runtime.mailbox;
+
+import io.muster.core.message.Arrival;
+import io.muster.core.message.Command;
+import io.muster.core.message.CommitCommand;
+import io.muster.core.message.InternalCommand;
+import io.muster.core.message.Response;
+import io.muster.core.value.GroupError;
+import java.util.concurrent.CompletableFuture;
+
+/**
+ * A command that is not answered yet.
+ *
+ * @param arrivedAtMillis monotonic time of its arrival
+ * @param patienceEndsMillis monotonic time from which it may wait no longer
+ */
+public record PendingCommand(
+        Command command,
+        long arrivedAtMillis,
+        long patienceEndsMillis,
+        String freshId,
+        CompletableFuture<Response> answer) {
+
+    /** Another command that gets the same answer. */
+    public PendingCommand with(Command next) {
+        return new PendingCommand(next, arrivedAtMillis, patienceEndsMillis, freshId, answer);
+    }
+
+    public Arrival arrival(boolean mayWait) {
+        return new Arrival(command, arrivedAtMillis, freshId, mayWait);
+    }
+
+    /** Whether the sender uses the answer. Answers to internal commands are ignored. */
+    boolean isAnswerRead() {
+        return !(command instanceof InternalCommand || command instanceof CommitCommand.Settled);
+    }
+
+    public void answer(Response response) {
+        answer.complete(response);
+    }
+
+    public void refuse(GroupError error, String message) {
+        answer.complete(new Response.Refused(error, message));
+    }
+}

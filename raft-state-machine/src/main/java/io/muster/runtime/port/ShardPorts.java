@@ -1,0 +1,23 @@
+package io.muster.runtime.port;
+
+import io.muster.cluster.ClusterIdentity;
+import io.muster.runtime.log.AppliedGroups;
+import io.muster.runtime.log.ReplicatedLog;
+
+/**
+ * The external dependencies of a shard's leader.
+ *
+ * @param founding what a shard that has no identity yet is founded with
+ */
+public record ShardPorts(
+        ReplicatedLog log,
+        AppliedGroups groups,
+        UpstreamPorts upstream,
+        ShardAnnouncements announcements,
+        TimerService timers,
+        Clock clock,
+        IdSource ids,
+        ClusterIdentity founding) {
+    /** The ways to the upstream cluster, both through a gateway. */
+    public record UpstreamPorts(UpstreamClaims claims, TopicWatch topics) {}
+}

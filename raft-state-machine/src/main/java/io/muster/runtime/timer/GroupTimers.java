@@ -1,0 +1,139 @@
+package io.muster.runtime.timer;
+
+import io.muster.core.value.TimerChange;
+import io.muster.core.value.TimerKey;
+import io.muster.runtime.port.Clock;
+import io.muster.runtime.port.TimerService;
+import java.util.List;
+import java.util.Map;
+import java.util.function.Predicate;
+
+/**
+ * The timers of a shard's groups, on the leader's clock. After a pause of the machine or process, every timer restarts in full, because
+ * no heartbeat could arrive. Confined to the shard's thread.
+ */
+public final class GroupTimers {
+    private final ShardTimers timers = new ShardTimers();
+    private final Clock clock;
+    private final TimerService service;
+    private final StandstillWatch watch;
+    private int standstillsSeen;
+    private long wakeUpMillis = Long.MAX_VALUE;
+
+    /** @param look makes the shard check its timers; called on any thread */
+    public GroupTimers(Clock clock, TimerService service, Runnable look) {
+        this.clock = clock;
+        this.service = service;
+        this.watch = new StandstillWatch(clock, service, look);
+    }
+
+    /** Starts watching for pauses. */
+    public void begin() {
+        standstillsSeen = watch.standstills();
+        watch.start();
+    }
+
+    /** Forgets all timers. */
+    public void end() {
+        watch.stop();
+        timers.clear();
+    }
+
+    /** See {@link ShardTimers#takeDue}. Must be called whenever a group is no longer busy. */
+    public List<ShardTimers.Due> takeDue(Predicate<String> busy) {
+        timers.resume(busy);
+        long now = clock.monotonicMillis();
+        if (watch.isDoubtful(now)) {
+            return List.of();
+        }
+        int standstills = watch.standstills();
+        if (standstills != standstillsSeen) {
+            standstillsSeen = standstills;
+            restartAll();
+        }
+        return timers.takeDue(now, busy);
+    }
+
+    /** Gives every timer its full delay again, after a time in which no heartbeat was accepted. */
+    public void restartAll() {
+        timers.restartAll(clock.monotonicMillis());
+    }
+
+    public void apply(String groupId, List<TimerChange> changes) {
+        long now = clock.monotonicMillis();
+        for (TimerChange change : changes) {
+            TimerId id = new TimerId(groupId, change.key());
+            if (change instanceof TimerChange.Arm arm) {
+                timers.arm(id, now, arm.delayMillis(), arm.epoch());
+            } else if (change instanceof TimerChange.ArmUnlessArmed arm) {
+                if (timers.find(id).isEmpty()) {
+                    timers.arm(id, now, arm.delayMillis(), arm.epoch());
+                }
+            } else {
+                timers.cancel(id);
+            }
+        }
+    }
+
+    /** Arms a timer for the earliest deadline of the group's waiting commands; {@link Long#MAX_VALUE} if none waits. */
+    public void followPatience(String groupId, long deadlineMillis) {
+        TimerId id = TimerId.patience(groupId);
+        timers.cancel(id);
+        if (deadlineMillis != Long.MAX_VALUE) {
+            long now = clock.monotonicMillis();
+            timers.arm(id, now, Math.max(0, deadlineMillis - now), 0);
+        }
+    }
+
+    /** The session timer of a member whose heartbeat was just accepted. */
+    public ShardTimers.Armed sessionOf(String groupId, String memberId) {
+        return timers.find(new TimerId(groupId, new TimerKey(TimerKey.Kind.SESSION, memberId)))
+                .orElseThrow();
+    }
+
+    /** Records an accepted heartbeat, if its member has a session. */
+    public void recordHeartbeat(String groupId, String memberId, long atMillis) {
+        timers.find(new TimerId(groupId, new TimerKey(TimerKey.Kind.SESSION, memberId)))
+                .ifPresent(session -> session.heard(atMillis));
+    }
+
+    /** By member id, in milliseconds since 1970. */
+    public Map<String, Long> lastHeartbeats(String groupId) {
+        return timers.lastHeartbeats(groupId, clock.wallMillis() - clock.monotonicMillis());
+    }
+
+    /** When the group's timers fire, in milliseconds since 1970. */
+    public Map<TimerKey, Long> dueTimes(String groupId) {
+        return timers.dueTimes(groupId, clock.wallMillis() - clock.monotonicMillis());
+    }
+
+    public boolean isArmed(String groupId, TimerKey key) {
+        return timers.find(new TimerId(groupId, key)).isPresent();
+    }
+
+    public void cancelAll(String groupId) {
+        timers.cancelAll(groupId);
+    }
+
+    /** Schedules {@code look} for when the next timer is due. */
+    public void scheduleLook(Runnable look) {
+        long now = clock.monotonicMillis();
+        long soonest = watch.isDoubtful(now) ? now + StandstillWatch.TICK_MILLIS : now + 1;
+        long wanted = Math.max(timers.nextMillis(), soonest);
+        if (wanted == Long.MAX_VALUE) {
+            return;
+        }
+        if (wakeUpMillis > now && wakeUpMillis <= wanted) {
+            return;
+        }
+        wakeUpMillis = wanted;
+        service.schedule(
+                () -> {
+                    if (wakeUpMillis == wanted) {
+                        wakeUpMillis = Long.MAX_VALUE;
+                    }
+                    look.run();
+                },
+                wanted - now);
+    }
+}

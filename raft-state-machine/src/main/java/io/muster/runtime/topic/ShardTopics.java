@@ -1,0 +1,102 @@
+package io.muster.runtime.topic;
+
+import io.muster.core.collection.NameSet;
+import io.muster.core.limit.ClientLimit;
+import io.muster.core.state.LeaderMemory;
+import io.muster.core.value.TopicCatalogue;
+import io.muster.runtime.mailbox.GroupMailbox;
+import io.muster.runtime.port.TopicReport;
+import io.muster.runtime.port.TopicWatch;
+import java.util.List;
+import java.util.SortedSet;
+import java.util.TreeSet;
+
+/** The shard's topic catalogue and each group's interest in it. Confined to the shard's thread. */
+public final class ShardTopics {
+    private final TopicRegistry registry = new TopicRegistry();
+    private final TopicInterest interest = new TopicInterest();
+    private final TopicWatch watch;
+    private final TopicDeadlines deadlines;
+
+    private NameSet watched = NameSet.EMPTY;
+    private boolean interestChanged;
+    private long version;
+    private long createdAtMillis = LeaderMemory.NEVER;
+
+    public ShardTopics(int shard, TopicWatch watch) {
+        this.watch = watch;
+        this.deadlines = new TopicDeadlines(shard);
+    }
+
+    public TopicDeadlines deadlines() {
+        return deadlines;
+    }
+
+    public TopicCatalogue catalogue() {
+        return registry.catalogue();
+    }
+
+    /** Rises whenever a watched topic changes, or topics are created. */
+    public long version() {
+        return version;
+    }
+
+    /** A gateway saw topics being created. */
+    public void created(long nowMillis) {
+        createdAtMillis = nowMillis;
+        version++;
+    }
+
+    /** When a gateway last saw topics being created, monotonic milliseconds; {@link LeaderMemory#NEVER} if none did. */
+    public long createdAtMillis() {
+        return createdAtMillis;
+    }
+
+    /** Applies a report; returns the groups whose topics changed. */
+    public SortedSet<String> apply(TopicReport report, long nowMillis) {
+        SortedSet<String> groupIds = new TreeSet<>();
+        SortedSet<String> changed = registry.apply(report, nowMillis);
+        deadlines.reported(report, nowMillis);
+        version += changed.size();
+        changed.forEach(name -> groupIds.addAll(interest.groupsInterestedIn(name)));
+        // A late report may name topics that are no longer watched.
+        registry.forget(changed.stream().filter(name -> !watched.contains(name)).toList());
+        return groupIds;
+    }
+
+    public void noteInterest(GroupMailbox mailbox) {
+        onInterest(interest.set(mailbox.groupId(), mailbox.interest()));
+    }
+
+    /** Keeps the group's interest while its decision is in flight. It is recomputed afterwards. */
+    public void keepInterest(GroupMailbox mailbox) {
+        onInterest(interest.add(mailbox.groupId(), mailbox.interest()));
+    }
+
+    private void onInterest(boolean changed) {
+        interestChanged |= changed;
+        registry.setWatchFull(interest.topics().size() > ClientLimit.WATCHED_TOPICS.max());
+    }
+
+    /** Tells the watch which topics matter, if that changed, and checks that it reports on them. */
+    public void publish(long nowMillis) {
+        if (interestChanged) {
+            interestChanged = false;
+            List<String> dropped = watched.notIn(interest.topics());
+            registry.forget(dropped);
+            deadlines.change(interest.topics().notIn(watched), dropped, nowMillis);
+            watched = interest.topics();
+            watch.watch(watched);
+        }
+        deadlines.check(nowMillis, interest);
+    }
+
+    public void clear() {
+        registry.clear();
+        interest.clear();
+        deadlines.clear();
+
+        watched = NameSet.EMPTY;
+        interestChanged = false;
+    }
+}

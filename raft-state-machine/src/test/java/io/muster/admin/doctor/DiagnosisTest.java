@@ -1,0 +1,268 @@
+package io.muster.admin.doctor;
+
+import static org.assertj.core.api.Assertions.assertThat;
+
+import io.muster.admin.doctor.Examination.Sample;
+import io.muster.rpc.proto.AdminWire.CheckResult;
+import io.muster.rpc.proto.AdminWire.CheckResult.Severity;
+import io.muster.rpc.proto.AdminWire.ClaimCounts;
+import io.muster.rpc.proto.AdminWire.ClusterStatusResponse;
+import io.muster.rpc.proto.AdminWire.DiskStatus;
+import io.muster.rpc.proto.AdminWire.NodeFactsResponse;
+import io.muster.rpc.proto.AdminWire.NodeFactsResponse.Certificate;
+import io.muster.rpc.proto.AdminWire.NodeState;
+import io.muster.rpc.proto.AdminWire.ShardState;
+import io.muster.runtime.query.ShardHealth;
+import io.muster.runtime.query.ShardHealth.FailingGroup;
+import io.muster.runtime.query.ShardHealth.OverdueTopics;
+import io.muster.runtime.query.ShardHealth.StuckThread;
+import io.muster.session.ConnectedGateways;
+import io.muster.wire.ShardHealthCodec;
+import java.time.Duration;
+import java.util.List;
+import java.util.Map;
+import java.util.Optional;
+import java.util.TreeMap;
+import java.util.stream.IntStream;
+import org.junit.jupiter.api.BeforeEach;
+import org.junit.jupiter.api.Test;
+
+/** Three healthy nodes a, b and c, led by a. Each test spoils something, and lists all results that are not OK. */
+class DiagnosisTest {
+    private final Map<String, NodeState.Builder> nodes = new TreeMap<>();
+    private final Map<String, NodeFactsResponse.Builder> facts = new TreeMap<>();
+    private long roundTripMillis = 10;
+
+    @BeforeEach
+    void healthyCluster() {
+        for (String id : List.of("a", "b", "c")) {
+            nodes.put(
+                    id,
+                    NodeState.newBuilder()
+                            .setNodeId(id)
+                            .setRpcAddress(id + ":7070")
+                            .setReachable(true)
+                            .setGateways(3)
+                            .setDisk(disk(DiskStatus.State.STATE_OK, 10_000))
+                            .setSupportedFeatureLevel(5)
+                            .addShards(ShardState.newBuilder()
+                                    .setRole("FOLLOWER")
+                                    .setLeaderId("a")
+                                    .setTerm(2)
+                                    .setFeatureLevel(5)
+                                    .setCommitIndex(5_000)
+                                    .setAppliedIndex(4_990)));
+            facts.put(
+                    id,
+                    NodeFactsResponse.newBuilder()
+                            .setVersion("1.1.0")
+                            .putGatewayVersions("gateway", "1.1.0")
+                            .putSettings("raft.warmUp", "true"));
+        }
+        shard("a").setRole("LEADER").setClaims(ClaimCounts.newBuilder().setHeld(7));
+    }
+
+    @Test
+    void healthyCluster_hasOneOkPerCheck() {
+        assertThat(results()).extracting(CheckResult::getCheck).hasSize(14).doesNotHaveDuplicates();
+        assertThat(remarks()).isEmpty();
+    }
+
+    @Test
+    void halfUpgradedCluster_hasOnlyANote() {
+        facts.remove("c");
+        nodes.get("c").setSupportedFeatureLevel(4);
+        nodes.keySet().forEach(id -> shard(id).setFeatureLevel(4));
+
+        assertThat(remarks())
+                .containsExactly(
+                        "NOTE versions: the nodes differ: 1.1.0 (reads level 5) on a, b; an unknown version (reads level 4) on c");
+    }
+
+    @Test
+    void upgradedCluster_isRemindedOfItsGatewaysAndItsLevel() {
+        nodes.keySet().forEach(id -> shard(id).setFeatureLevel(4));
+        facts.get("a").putGatewayVersions("edge", "");
+
+        assertThat(remarks())
+                .containsExactly(
+                        "NOTE versions: gateways differ from the nodes: an older version on edge",
+                        "NOTE levels: the cluster is at feature level 4, and all nodes read 5");
+    }
+
+    @Test
+    void evenNumberOfNodes_hasANote() {
+        nodes.put("d", nodes.get("c").clone().setNodeId("d"));
+        facts.put("d", facts.get("c"));
+
+        assertThat(remarks()).containsExactly("NOTE quorum: 4 nodes survive no more failures than 3");
+    }
+
+    @Test
+    void lostQuorum_isAProblem() {
+        for (String id : List.of("a", "b")) {
+            nodes.get(id).setReachable(false).setTrouble("refused").clearShards();
+            facts.remove(id);
+        }
+
+        assertThat(remarks())
+                .contains(
+                        "PROBLEM quorum: a does not answer at a:7070: refused",
+                        "PROBLEM quorum: b does not answer at b:7070: refused",
+                        "PROBLEM quorum: shard 0 has no leader");
+    }
+
+    @Test
+    void nodeThatHasJustStarted_holdsUpTheNextStep() {
+        shard("c").setLeaderId("").setTerm(1).setAppliedIndex(1_000).setCommitIndex(1_000);
+        nodes.get("c").setGateways(1);
+
+        assertThat(remarks())
+                .containsExactly(
+                        "WARNING quorum: c does not follow the leader of shard 0",
+                        "WARNING lag: c is 4000 entries behind in shard 0",
+                        "WARNING upstream: only 1 of 3 gateways are connected to c");
+    }
+
+    @Test
+    void upstreamAway_isNamedOncePerGateway() {
+        nodes.values().forEach(node -> node.addGatewayTroubles("b-1: " + ConnectedGateways.UPSTREAM_AWAY));
+        shard("a").getClaimsBuilder().setInTrouble(2);
+
+        assertThat(remarks())
+                .containsExactly(
+                        "WARNING claims: 2 claim(s) are in trouble, which can hold up commits and hand-overs",
+                        "PROBLEM upstream: gateway b-1: upstream cannot be reached");
+    }
+
+    @Test
+    void disksAndCertificates_warnBeforeTheyAreAProblem() {
+        nodes.get("a").setDisk(disk(DiskStatus.State.STATE_LOW, 500));
+        nodes.get("b").setDisk(disk(DiskStatus.State.STATE_REFUSING_NEW_GROUPS, 100));
+        facts.get("a").addCertificates(certificate(Certificate.Kind.KIND_NODE, 10));
+        facts.get("b").addCertificates(certificate(Certificate.Kind.KIND_GATEWAY, -1));
+        facts.get("c").addCertificates(certificate(Certificate.Kind.KIND_AUTHORITY, 31));
+
+        assertThat(remarks())
+                .containsExactly(
+                        "WARNING disk: a has 500 MB free",
+                        "PROBLEM disk: b has 100 MB free, and refuses new groups",
+                        "WARNING certificates: the cluster certificate of a expires at 1970-01-11T00:00:00Z",
+                        "PROBLEM certificates: the gateway's certificate of b expired at 1969-12-31T00:00:00Z");
+    }
+
+    @Test
+    void clockThatIsAhead_isFound_butASlowAnswerIsNoSkew() {
+        facts.get("b").setClockMillis(4_000);
+        assertThat(remarks()).containsExactly("WARNING clocks: the clock of b is 4 s ahead of that of a");
+
+        roundTripMillis = 4_500;
+        assertThat(remarks()).isEmpty();
+    }
+
+    @Test
+    void differingSetting_isNamed_butNotOneThatOthersLack() {
+        facts.get("c").putSettings("raft.warmUp", "false").putSettings("raft.newKey", "1");
+
+        assertThat(remarks()).containsExactly("NOTE configuration: raft.warmUp is false on c; true on a, b");
+    }
+
+    @Test
+    void interruptedRaise_isAWarning() {
+        nodes.keySet()
+                .forEach(id -> nodes.get(id)
+                        .addShards(shard(id).build().toBuilder().setShard(1).setFeatureLevel(4)));
+
+        assertThat(remarks()).containsExactly("WARNING levels: the shards are at feature levels from 4 to 5");
+    }
+
+    @Test
+    void stuckThread_isAProblem_onALeaderOrAFollower() {
+        for (String id : List.of("a", "b")) {
+            Optional<StuckThread> stuck = Optional.of(new StuckThread(id.equals("a") ? "orders" : ""));
+            report(id, new ShardHealth(stuck, List.of(), Optional.empty(), 0, 0));
+        }
+
+        assertThat(remarks())
+                .containsExactly(
+                        "PROBLEM threads: the thread of shard 0 is stuck on a in a decision on group orders, and no other node has taken the shard over",
+                        "PROBLEM threads: the thread of shard 0 is stuck on b");
+    }
+
+    @Test
+    void failingGroupAndOverdueTopics_areWarnings_thatNameTheGroup() {
+        report(
+                "a",
+                new ShardHealth(Optional.empty(), failing(1), Optional.of(new OverdueTopics(2, "orders", "g")), 0, 0));
+
+        assertThat(remarks())
+                .containsExactly(
+                        "WARNING decisions: 3 decision(s) on group g0 have failed on a, the last with java.lang.StackOverflowError",
+                        "WARNING topics: shard 0 gets no reports on 2 topic(s), such as orders of group g");
+    }
+
+    @Test
+    void manyFailingGroups_areAProblemOfTheNode() {
+        report("a", new ShardHealth(Optional.empty(), failing(40), Optional.empty(), 0, 0));
+
+        assertThat(remarks()).hasSize(6).endsWith("PROBLEM decisions: decisions on 40 groups of shard 0 fail on a");
+    }
+
+    @Test
+    void shardNearItsBudget_isMeasuredAgainstTheSmallestHeap() {
+        report("a", new ShardHealth(Optional.empty(), List.of(), Optional.empty(), 85 << 20, 200 << 20));
+        assertThat(remarks()).isEmpty();
+
+        shard("b").setStateBudgetBytes(100 << 20);
+        assertThat(remarks())
+                .containsExactly("WARNING memory: the groups of shard 0 take 85% of the 100 MB that b has for them");
+
+        shard("a").setStateBytes(99 << 20);
+        assertThat(remarks())
+                .containsExactly("PROBLEM memory: the groups of shard 0 take 99% of the 100 MB that b has for them");
+    }
+
+    private static List<FailingGroup> failing(int groups) {
+        return IntStream.range(0, groups)
+                .mapToObj(number -> new FailingGroup("g" + number, 3, StackOverflowError.class.getName()))
+                .toList();
+    }
+
+    private void report(String node, ShardHealth health) {
+        shard(node).mergeFrom(ShardHealthCodec.encode(health).build());
+    }
+
+    private ShardState.Builder shard(String node) {
+        return nodes.get(node).getShardsBuilder(0);
+    }
+
+    private static DiskStatus.Builder disk(DiskStatus.State state, long freeMegabytes) {
+        return DiskStatus.newBuilder().setState(state).setFreeBytes(freeMegabytes << 20);
+    }
+
+    private static Certificate.Builder certificate(Certificate.Kind kind, int days) {
+        return Certificate.newBuilder()
+                .setKind(kind)
+                .setExpiresAtMillis(Duration.ofDays(days).toMillis());
+    }
+
+    private List<CheckResult> results() {
+        ClusterStatusResponse.Builder status =
+                ClusterStatusResponse.newBuilder().setShards(nodes.get("c").getShardsCount());
+        nodes.values().forEach(status::addNodes);
+        Map<String, Sample> samples = new TreeMap<>();
+        facts.forEach((id, each) -> samples.put(id, new Sample(each.build(), 0, roundTripMillis)));
+        return Diagnosis.of(new Examination(status.build(), samples)).getResultsList();
+    }
+
+    private List<String> remarks() {
+        return results().stream()
+                .filter(result -> result.getSeverity() != Severity.SEVERITY_OK)
+                .map(result -> "%s %s: %s"
+                        .formatted(
+                                result.getSeverity().name().replace("SEVERITY_", ""),
+                                result.getCheck(),
+                                result.getSummary()))
+                .toList();
+    }
+}

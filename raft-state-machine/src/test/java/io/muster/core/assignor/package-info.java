@@ -1,5 +1,0 @@
-/** Tests of the assignors. */
-@NullMarked
-package io.muster.core.assignor;
-
-import org.jspecify.annotations.NullMarked;

@@ -1,0 +1,56 @@
+package io.muster.core.message;
+
+import io.muster.admin.explain.Explanations;
+import io.muster.admin.explain.WhatIf;
+import io.muster.rpc.proto.AdminWire;
+import io.muster.runtime.query.LeaderSnapshot;
+import java.util.ArrayList;
+import java.util.List;
+import java.util.Map;
+import java.util.Optional;
+import java.util.stream.Stream;
+
+/** Writes down what {@code explain} and {@code what-if} answer in a story. */
+final class ExplanationText {
+    private ExplanationText() {}
+
+    static List<String> explain(LeaderSnapshot snapshot) {
+        AdminWire.GroupExplanation explanation = Explanations.of(snapshot);
+        List<String> lines = new ArrayList<>(List.of(explanation.getSummary()));
+        explanation.getWaitsList().forEach(wait -> add(lines, "waits", wait));
+        explanation.getFindingsList().forEach(finding -> add(lines, "finds", finding));
+        return lines;
+    }
+
+    private static void add(List<String> lines, String verb, AdminWire.Finding finding) {
+        lines.add("%s %s, %s: %s"
+                .formatted(
+                        verb,
+                        finding.getKind(),
+                        finding.getSeverity().name().replace("SEVERITY_", ""),
+                        finding.getText()));
+        if (!finding.getAdvice().isEmpty()) {
+            lines.add("  try: " + finding.getAdvice());
+        }
+    }
+
+    static List<String> whatIf(LeaderSnapshot snapshot, Map<String, String> options) {
+        AdminWire.WhatIfRequest.Builder request = AdminWire.WhatIfRequest.newBuilder()
+                .setAdd(Integer.parseInt(options.getOrDefault("add", "0")))
+                .setThreads(Integer.parseInt(options.getOrDefault("threads", "0")))
+                .setAssignor(options.getOrDefault("assignor", ""));
+        Optional.ofNullable(options.get("remove")).ifPresent(names -> request.addAllRemove(List.of(names.split(","))));
+        try {
+            AdminWire.WhatIfResponse answer =
+                    WhatIf.of(snapshot, request.build()).orElseThrow();
+            return Stream.concat(
+                            answer.getMembersList().stream()
+                                    .map(each -> each.getMemberId() + " gains " + each.getGains() + ", loses "
+                                            + each.getLoses()),
+                            answer.getNotesList().stream())
+                    .toList();
+        } catch (WhatIf.UnfitRequestException e) {
+            return List.of("refused, " + e.field() + ": " + e.getMessage());
+        }
+    }
+}

@@ -1,0 +1,429 @@
+package io.muster.core.message;
+
+import io.muster.core.GroupEngine;
+import io.muster.core.GroupSnapshot;
+import io.muster.core.claim.ClaimLogic;
+import io.muster.core.claim.ClaimStatus;
+import io.muster.core.consumer.ConsumerGroupLogic;
+import io.muster.core.message.InternalCommand.ClaimReported;
+import io.muster.core.message.InternalCommand.Loaded;
+import io.muster.core.message.InternalCommand.TimerFired;
+import io.muster.core.state.Decision;
+import io.muster.core.state.DecisionContext;
+import io.muster.core.state.Derivation;
+import io.muster.core.state.Group;
+import io.muster.core.state.KnownConnections;
+import io.muster.core.state.LeaderMemory;
+import io.muster.core.streams.StreamsGroupLogic;
+import io.muster.core.value.ClaimIdentity;
+import io.muster.core.value.ClassicGroup;
+import io.muster.core.value.CoordinatorConfig;
+import io.muster.core.value.HistoryEntry;
+import io.muster.core.value.OffsetsDigest;
+import io.muster.core.value.PartitionRacks;
+import io.muster.core.value.ShardTime;
+import io.muster.core.value.TimerChange;
+import io.muster.core.value.TimerKey;
+import io.muster.core.value.TopicCatalogue;
+import io.muster.core.value.TopicCatalogue.Absent;
+import io.muster.core.value.TopicCatalogue.Present;
+import io.muster.core.value.TopicInfo;
+import io.muster.runtime.query.LeaderSnapshot;
+import java.nio.charset.StandardCharsets;
+import java.util.ArrayDeque;
+import java.util.ArrayList;
+import java.util.Comparator;
+import java.util.Deque;
+import java.util.HashMap;
+import java.util.List;
+import java.util.Map;
+import java.util.Optional;
+import java.util.TreeMap;
+import java.util.UUID;
+
+/**
+ * A group as one leader decides on it. Keeps what a mailbox keeps (arrivals that wait), fires the timers that decisions arm in
+ * virtual time, and reports to the claim unless upstream is away.
+ */
+public final class GroupStory {
+    /** What one decision did. */
+    public record Scene(List<Arrival> arrivals, Decision decision) {}
+
+    private record Armed(long atMillis, int epoch) {}
+
+    private record Opened(long atMillis, ShardTime heard) {}
+
+    public static final String GROUP = "g";
+
+    private final GroupEngine engine;
+    private final ReusableReplies reusable;
+    private final Map<TimerKey, Armed> timers = new HashMap<>();
+    private final List<Arrival> waiting = new ArrayList<>();
+    private final Deque<ClaimOperation> asked = new ArrayDeque<>();
+    private final TreeMap<String, TopicCatalogue.Knowledge> topics = new TreeMap<>();
+    private final Deque<TargetComputation> computations = new ArrayDeque<>();
+    private final TreeMap<Long, HistoryEntry> history = new TreeMap<>();
+    private CoordinatorConfig config = CoordinatorConfig.defaults("blue");
+    private Map<String, TopicCatalogue.Knowledge> catalogued = Map.of();
+    private TopicCatalogue catalogue = TopicCatalogue.EMPTY;
+    private Group group = Group.absent(GROUP);
+    private LeaderMemory memory = LeaderMemory.UNKNOWN;
+    private long nowMillis = 1_000_000;
+    /** How far the leader's wall clock is ahead of its monotonic one; leaders differ in this. */
+    private long wallAheadMillis = 1_000_000_000;
+
+    private long topicsCreatedAtMillis = LeaderMemory.NEVER;
+    private final Map<String, Opened> connections = new HashMap<>();
+    private ShardTime time = new ShardTime(0, 1, 0);
+    private ShardTime announced = time;
+    private int featureLevel = FeatureLevel.SUPPORTED;
+    private int identities;
+    private Upstream upstream = Upstream.THERE;
+    private boolean open = true;
+    private Optional<ClassicGroup> occupants = Optional.empty();
+    private int claimGeneration = 1;
+    private OffsetsDigest offsets = OffsetsDigest.EMPTY;
+
+    /** What the upstream cluster does with what is asked of it. */
+    private enum Upstream {
+        THERE,
+        AWAY,
+        /** It lists our member, and does not answer its join yet. */
+        LOCKING
+    }
+
+    public GroupStory() {
+        ClaimLogic claims = new ClaimLogic();
+        this.engine = new GroupEngine(new ConsumerGroupLogic(claims), new StreamsGroupLogic(claims), claims);
+        this.reusable = new ReusableReplies(engine);
+    }
+
+    public Group group() {
+        return group;
+    }
+
+    public LeaderMemory memory() {
+        return memory;
+    }
+
+    public void topic(String name, int partitions) {
+        topic(name, partitions, PartitionRacks.UNKNOWN);
+    }
+
+    public void topic(String name, int partitions, PartitionRacks racks) {
+        topics.put(name, new Present(new TopicInfo(name, idOf(name), partitions, racks)));
+    }
+
+    public static UUID idOf(String topic) {
+        return UUID.nameUUIDFromBytes(topic.getBytes(StandardCharsets.UTF_8));
+    }
+
+    public void absent(String name) {
+        topics.put(name, new Absent());
+    }
+
+    public void forgetTopic(String name) {
+        topics.remove(name);
+    }
+
+    public void upstreamAway(boolean away) {
+        upstream = away ? Upstream.AWAY : Upstream.THERE;
+    }
+
+    /** {@code away}, {@code back}, {@code locks} (lists our member and leaves its join unanswered) or {@code drops} (what was asked); {@code opens} when it has no member of ours any more, and others commit;
+     * {@code vacant} when the look of an unanswered join finds nobody. While it is away, {@code answers} answers one operation, and {@code lists-us},
+     * {@code has-others}, {@code cannot-convert} and {@code forgets-us} give it another outcome. */
+    public List<Scene> upstream(String what) {
+        switch (what) {
+            case "away", "back" -> upstreamAway(what.equals("away"));
+            case "opens" -> {
+                open = true;
+                offsets = new OffsetsDigest(offsets.value() + 1);
+            }
+            case "vacant" -> {
+                return report(asked.getFirst(), new ClaimOutcome.Vacant(offsets));
+            }
+            case "answers" -> {
+                ClaimOperation operation = asked.removeFirst();
+                return report(operation, outcome(operation));
+            }
+            case "lists-us" -> {
+                occupants = Optional.empty();
+                return report(asked.getFirst(), new ClaimOutcome.Locked());
+            }
+            case "has-others" -> {
+                return report(
+                        asked.removeFirst(),
+                        new ClaimOutcome.OwnedElsewhere(ClaimOutcome.Occupants.CLASSIC_CONSUMERS, "others"));
+            }
+            case "cannot-convert" -> {
+                return report(
+                        asked.removeFirst(),
+                        new ClaimOutcome.OwnedElsewhere(
+                                ClaimOutcome.Occupants.UNCONVERTIBLE_CONSUMERS, "of a reason."));
+            }
+            case "forgets-us" -> {
+                open = true;
+                return report(asked.removeFirst(), new ClaimOutcome.Lost("no member of ours", true));
+            }
+            case "counts-a-generation" -> claimGeneration++;
+            case "locks" -> upstream = Upstream.LOCKING;
+            case "drops" -> {
+                upstream = Upstream.AWAY;
+                open = true;
+                return report(asked.removeFirst(), new ClaimOutcome.Unavailable("dropped"));
+            }
+            default -> throw new IllegalArgumentException("upstream does not do this: " + what);
+        }
+        return hearUpstream();
+    }
+
+    /** Classic consumers live in the group upstream until they are taken over. */
+    public void occupy(ClassicGroup classic) {
+        occupants = Optional.of(classic);
+        claimGeneration = classic.generation() + 2;
+    }
+
+    /** Decides on the commands together with what waits, then on what upstream says; what waits is offered again. */
+    public List<Scene> decide(List<? extends Command> commands) {
+        List<Scene> scenes = new ArrayList<>();
+        scenes.add(once(commands));
+        scenes.addAll(hearUpstream());
+        return scenes;
+    }
+
+    /** Reports to the claim what was asked of upstream. */
+    public List<Scene> hearUpstream() {
+        List<Scene> scenes = new ArrayList<>();
+        if (upstream == Upstream.LOCKING && asked.peekFirst() instanceof ClaimOperation.Join join) {
+            upstream = Upstream.AWAY;
+            open = false;
+            scenes.addAll(report(join, new ClaimOutcome.Locked()));
+        }
+        while (upstream == Upstream.THERE && !asked.isEmpty()) {
+            ClaimOperation operation = asked.removeFirst();
+            scenes.addAll(report(operation, outcome(operation)));
+        }
+        return scenes;
+    }
+
+    private List<Scene> report(ClaimOperation operation, ClaimOutcome outcome) {
+        List<Scene> scenes = new ArrayList<>();
+        scenes.add(once(List.of(new ClaimReported(GROUP, operation, outcome))));
+        if (!waiting.isEmpty()) {
+            scenes.add(once(List.of()));
+        }
+        return scenes;
+    }
+
+    /** Lets time pass, timer by timer. */
+    public List<Scene> pass(long millis) {
+        long until = nowMillis + millis;
+        List<Scene> scenes = new ArrayList<>();
+        Optional<Map.Entry<TimerKey, Armed>> due = nextDue(until);
+        while (due.isPresent()) {
+            TimerKey key = due.get().getKey();
+            Armed armed = due.get().getValue();
+            timers.remove(key);
+            nowMillis = Math.max(nowMillis, armed.atMillis());
+            scenes.addAll(decide(List.of(new TimerFired(GROUP, key, armed.epoch()))));
+            due = nextDue(until);
+        }
+        nowMillis = until;
+        return scenes;
+    }
+
+    public void featureLevel(int level) {
+        featureLevel = level;
+    }
+
+    /** A gateway sees topics being created. */
+    public void topicsAreCreated() {
+        topicsCreatedAtMillis = nowMillis;
+    }
+
+    /** The leader's wall clock jumps, or a leader with another one follows; nothing else changes. */
+    public void wallClockJumps(long millis) {
+        wallAheadMillis += millis;
+    }
+
+    /** A new leader: what the log keeps stays, the rest is forgotten. */
+    public List<Scene> newLeader() {
+        memory = LeaderMemory.UNKNOWN.withConnections(KnownConnections.completeSince(nowMillis));
+        time = new ShardTime(0, time.term() + 1, 0);
+        announced = time;
+        timers.clear();
+        waiting.clear();
+        asked.clear();
+        return decide(List.of(new Loaded(GROUP, 0)));
+    }
+
+    /** Ends the patience of all that waits. */
+    public List<Scene> losePatience() {
+        waiting.replaceAll(
+                arrival -> new Arrival(arrival.command(), arrival.arrivedAtMillis(), arrival.freshId(), false));
+        return decide(List.of());
+    }
+
+    private Scene once(List<? extends Command> commands) {
+        List<Arrival> arrivals = new ArrayList<>(waiting);
+        commands.forEach(command -> arrivals.add(new Arrival(command, nowMillis, "fresh", true)));
+        if (!catalogued.equals(topics)) {
+            catalogued = new TreeMap<>(topics);
+            catalogue = TopicCatalogue.EMPTY.with(topics);
+        }
+        time = new ShardTime(0, time.term(), time.number() + 1);
+        Decision decision = engine.decide(group, arrivals, context(memory));
+        checkFolds(decision);
+        decision.records().stream()
+                .filter(CommonRecord.HistoryAppended.class::isInstance)
+                .map(record -> ((CommonRecord.HistoryAppended) record).entry())
+                .forEach(entry -> history.put(entry.sequence(), entry));
+        checkDerivedValues(arrivals, decision);
+        group = decision.after();
+        memory = decision.memory();
+        if (memory.connections().toAnnounce().hasReached(announced)) {
+            announced = memory.connections().toAnnounce();
+        }
+        waiting.clear();
+        decision.waiting().forEach(index -> waiting.add(arrivals.get(index)));
+        decision.timers().stream()
+                .filter(change -> !bringsClaimForward(decision, change))
+                .forEach(this::change);
+        decision.effects().forEach(this::start);
+        reusable.check(group, context(memory), arrivals);
+        return new Scene(arrivals, decision);
+    }
+
+    /** The fence that lists a group's partitions at the brokers would be part of every story. ListedPartitionsTest has it. */
+    private static boolean bringsClaimForward(Decision decision, TimerChange change) {
+        return change.key().kind() == TimerKey.Kind.CLAIM_HEARTBEAT
+                && decision.memory().claim().listing().update() == LeaderMemory.ClaimListing.Update.DUE;
+    }
+
+    private DecisionContext context(LeaderMemory remembered) {
+        return new DecisionContext(
+                nowMillis,
+                nowMillis + wallAheadMillis,
+                topicsCreatedAtMillis,
+                catalogue,
+                config,
+                remembered,
+                featureLevel,
+                time);
+    }
+
+    /** Opens a client's connection to a gateway that has heard all announcements. */
+    public void connect(String name) {
+        connections.put(name, new Opened(nowMillis, announced));
+    }
+
+    /**
+     * The connection as its gateway reports it; one that the story did not open is new.
+     *
+     * @param delayMillis how long the request has been on its way from the gateway
+     */
+    public MemberRequest.Connection connection(String name, long delayMillis) {
+        Opened opened = connections.get(name);
+        return opened == null
+                ? MemberRequest.Connection.justOpened(name)
+                : new MemberRequest.Connection(
+                        name, nowMillis - delayMillis - opened.atMillis(), List.of(opened.heard()));
+    }
+
+    /** What the leader would hand to an operator's call. */
+    LeaderSnapshot snapshot() {
+        Map<TimerKey, Long> due = new HashMap<>();
+        timers.forEach((key, armed) -> due.put(key, armed.atMillis() + wallAheadMillis));
+        return new LeaderSnapshot(
+                new GroupSnapshot(engine, group, context(memory), List.copyOf(history.values())),
+                ClaimStatus.of(group, memory),
+                Map.of(),
+                due,
+                nowMillis + wallAheadMillis);
+    }
+
+    /** Decides on the command, and discards the outcome. */
+    Decision preview(Command command) {
+        return engine.decide(group, List.of(new Arrival(command, nowMillis, "", true)), context(memory));
+    }
+
+    private void checkDerivedValues(List<Arrival> arrivals, Decision decision) {
+        Decision fresh = engine.decide(group, arrivals, context(memory.withDerived(Derivation.Results.NONE)));
+        if (!fresh.records().equals(decision.records()) || !fresh.replies().equals(decision.replies())) {
+            throw new AssertionError("a derived value is stale: " + arrivals);
+        }
+    }
+
+    private void start(Effect effect) {
+        if (effect instanceof Effect.ClaimUpstream claim && !(claim.operation() instanceof ClaimOperation.Hurry)) {
+            asked.add(claim.operation());
+        } else if (effect instanceof Effect.ComputeTarget compute) {
+            computations.add(compute.computation());
+        }
+    }
+
+    /** Targets are computed aside from now on, whatever their size. */
+    public void computeAside() {
+        config = config.withLargeTargetSize(0);
+    }
+
+    /** Computes the target that was asked for first, and reports it. */
+    public List<Scene> compute() {
+        return decide(List.of(new InternalCommand.TargetComputed(
+                GROUP, Optional.of(computations.removeFirst().compute()))));
+    }
+
+    private void checkFolds(Decision decision) {
+        Group folded = group;
+        for (GroupRecord record : decision.records()) {
+            folded = engine.evolve(folded, record);
+        }
+        if (!folded.equals(decision.after())) {
+            throw new AssertionError("records do not give the draft: " + decision.records());
+        }
+    }
+
+    private void change(TimerChange change) {
+        if (change instanceof TimerChange.Arm arm) {
+            timers.put(arm.key(), new Armed(nowMillis + arm.delayMillis(), arm.epoch()));
+        } else if (change instanceof TimerChange.ArmUnlessArmed arm) {
+            timers.putIfAbsent(arm.key(), new Armed(nowMillis + arm.delayMillis(), arm.epoch()));
+        } else {
+            timers.remove(change.key());
+        }
+    }
+
+    private Optional<Map.Entry<TimerKey, Armed>> nextDue(long until) {
+        return timers.entrySet().stream()
+                .filter(entry -> entry.getValue().atMillis() <= until)
+                .map(entry -> Map.entry(entry.getKey(), entry.getValue()))
+                .min(Comparator.<Map.Entry<TimerKey, Armed>>comparingLong(
+                                entry -> entry.getValue().atMillis())
+                        .thenComparing(entry -> entry.getKey().toString()));
+    }
+
+    private ClaimOutcome outcome(ClaimOperation operation) {
+        if (operation instanceof ClaimOperation.Heartbeat) {
+            return new ClaimOutcome.HeartbeatOk();
+        } else if (operation instanceof ClaimOperation.Look) {
+            return new ClaimOutcome.Absent();
+        } else if (operation instanceof ClaimOperation.AskGateways) {
+            return new ClaimOutcome.Observed(ObservedGroup.NOTHING);
+        } else if (operation instanceof ClaimOperation.ReadMembers) {
+            return new ClaimOutcome.Convertible(occupants.orElseThrow());
+        } else if (operation instanceof ClaimOperation.TakeOver takeOver) {
+            occupants = Optional.empty();
+            return outcome(new ClaimOperation.Join(takeOver.sessionTimeoutMillis()));
+        } else if (occupants.isPresent()) {
+            return new ClaimOutcome.OwnedElsewhere(ClaimOutcome.Occupants.CLASSIC_CONSUMERS, "others");
+        }
+        boolean inPlace = !open;
+        open = operation instanceof ClaimOperation.Leave;
+        ClaimIdentity identity = new ClaimIdentity("claim-" + ++identities, claimGeneration);
+        if (operation instanceof ClaimOperation.Join join) {
+            return new ClaimOutcome.Joined(identity, join.sessionTimeoutMillis(), inPlace, offsets);
+        }
+        return open ? new ClaimOutcome.Left() : new ClaimOutcome.Fenced(identity, inPlace);
+    }
+}

@@ -1,0 +1,180 @@
+package io.muster.core.message;
+
+import io.muster.core.message.GroupStory.Scene;
+import io.muster.core.state.Decision;
+import io.muster.core.value.ConnectionUse;
+import io.muster.core.value.HistoryEntry;
+import io.muster.core.value.TaskAssignment;
+import io.muster.core.value.TimerChange;
+import io.muster.core.value.TimerKey;
+import java.util.ArrayList;
+import java.util.HashMap;
+import java.util.List;
+import java.util.Map;
+import java.util.Optional;
+import java.util.regex.Pattern;
+import java.util.stream.Collectors;
+
+/** Writes down what a decision did, briefly; remembers the epochs that members were told. */
+public final class StoryText {
+    /** How what only groups of one type have is written. */
+    public interface TypeFormat {
+        /** Empty for a record that is written as it is. */
+        Optional<String> record(GroupRecord record);
+
+        /** Empty for a response of another type. */
+        Optional<String> response(Response response, Command command);
+    }
+
+    private static final Pattern CLAIM_PRELUDE =
+            Pattern.compile("^! Join\n((?:\\S* waits\n)+(?:needs .*\n)?)\\+ claim: Held\n\\1");
+
+    private final Map<String, Integer> epochs = new HashMap<>();
+    private final TypeFormat format;
+
+    public StoryText(TypeFormat format) {
+        this.format = format;
+    }
+
+    /** The epoch that a member was told last; 1 if none was. */
+    public int epochOf(String memberId) {
+        return epochs.getOrDefault(memberId, 1);
+    }
+
+    /** The lines of one step. A claim that is taken at the first attempt, while joins wait for it, is shortened to one line. */
+    public List<String> briefLines(List<Scene> scenes) {
+        String all = scenes.stream()
+                .flatMap(scene -> lines(scene).stream())
+                .map(line -> line + "\n")
+                .collect(Collectors.joining());
+        return CLAIM_PRELUDE.matcher(all).replaceFirst("(claimed)\n").lines().toList();
+    }
+
+    private List<String> lines(Scene scene) {
+        Decision decision = scene.decision();
+        List<String> lines = new ArrayList<>();
+        decision.records().forEach(record -> lines.add("+ " + record(record)));
+        decision.timers().stream()
+                .filter(change -> isShown(change.key().kind()))
+                .forEach(change -> lines.add("@ " + timer(change)));
+        decision.effects().forEach(effect -> lines.add("! " + effect(effect)));
+        for (Decision.Reply reply : decision.replies()) {
+            Command command = scene.arrivals().get(reply.arrival()).command();
+            if (!(command instanceof InternalCommand)) {
+                lines.add(sender(command) + ": " + response(reply.response(), command));
+            }
+        }
+        decision.waiting()
+                .forEach(index -> lines.add(sender(scene.arrivals().get(index).command()) + " waits"));
+        if (!scene.arrivals().isEmpty() && lines.isEmpty()) {
+            lines.add("-");
+        }
+        if (!decision.topicsNeeded().isEmpty()) {
+            lines.add("needs " + decision.topicsNeeded());
+        }
+        return lines;
+    }
+
+    private static boolean isShown(TimerKey.Kind kind) {
+        return kind != TimerKey.Kind.SESSION && !kind.name().startsWith("CLAIM");
+    }
+
+    private static String timer(TimerChange change) {
+        String what = (change.key().kind() + " " + change.key().subject()).strip();
+        if (change instanceof TimerChange.ArmUnlessArmed arm) {
+            return what + " in " + arm.delayMillis() + " ms, unless it runs";
+        }
+        return change instanceof TimerChange.Arm arm ? what + " in " + arm.delayMillis() + " ms" : what + " cancelled";
+    }
+
+    private static String effect(Effect effect) {
+        if (effect instanceof Effect.ClaimUpstream claim
+                && claim.operation() instanceof ClaimOperation.TakeOver takeOver) {
+            return "TakeOver of "
+                    + takeOver.members().stream()
+                            .map(key -> key.memberId() + key.instanceId())
+                            .toList();
+        }
+        if (effect instanceof Effect.ClaimUpstream claim && claim.operation() instanceof ClaimOperation.Hurry) {
+            return "Hurry";
+        }
+        return effect instanceof Effect.ClaimUpstream claim
+                ? claim.operation().getClass().getSimpleName()
+                : effect.getClass().getSimpleName();
+    }
+
+    private static String sender(Command command) {
+        if (command instanceof MemberHeartbeat heartbeat) {
+            return heartbeat.memberId();
+        }
+        if (command instanceof ClassicCommand classic) {
+            return classic.memberId();
+        }
+        if (command instanceof CommitCommand.Admit admit) {
+            return "commit " + admit.admissionId();
+        }
+        return command.getClass().getSimpleName();
+    }
+
+    private String record(GroupRecord record) {
+        if (record instanceof GroupRecord.OfRemoval removed) {
+            return "gone: " + removed.memberId();
+        } else if (record instanceof CommonRecord.HistoryAppended appended) {
+            HistoryEntry entry = appended.entry();
+            if (entry.endsRebalance()) {
+                return "at rest: " + entry.ending().kind() + " "
+                        + (entry.ending().atMillis() - entry.atMillis()) + " ms after the last entry";
+            }
+            String text = entry.groupEpoch() + " " + entry.reason() + " " + entry.memberId() + " " + entry.detail();
+            return "history: epoch " + text.strip();
+        } else if (record instanceof CommonRecord.FreezeSet set) {
+            return "frozen: for " + set.terms().durationMillis() + " ms";
+        } else if (record instanceof CommonRecord.VacancySet set) {
+            TaskAssignment share = set.vacancy().share();
+            return "vacancy: of " + set.vacancy().origin().memberId() + " "
+                    + share.active().byKey()
+                    + (share.standby().isEmpty()
+                            ? ""
+                            : ", standby " + share.standby().byKey());
+        } else if (record instanceof CommonRecord.ClaimSet set) {
+            return "claim: " + set.claim().getClass().getSimpleName();
+        } else if (record instanceof CommonRecord.CommitConnectionSet set) {
+            return set.connections().byPurpose().entrySet().stream()
+                    .map(entry -> (entry.getKey().equals(ConnectionUse.COMMITS) ? "commits" : entry.getKey()) + ": "
+                            + set.memberId() + " by " + entry.getValue().id())
+                    .collect(Collectors.joining(", "));
+        } else if (record instanceof CommonRecord.TopicBasisSet set) {
+            return "basis: "
+                    + set.topics().values().stream()
+                            .map(topic -> topic.name() + "=" + topic.partitions()
+                                    + (topic.racks().isKnown() ? " in " + topic.racks() : ""))
+                            .toList();
+        }
+        return format.record(record).orElseGet(record::toString);
+    }
+
+    private String response(Response response, Command command) {
+        if (response instanceof Response.Refused refused) {
+            return refused.error() + " " + refused.message();
+        } else if (response instanceof Response.CommitAdmitted admitted) {
+            return "admitted as " + admitted.identity().memberId();
+        } else if (response instanceof Response.CommitRefused refused) {
+            return refused.error().toString();
+        } else if (response instanceof Response.MembersRemoved removed) {
+            return removed.results().stream()
+                    .map(result ->
+                            result.error() == null ? "removed" : result.error().toString())
+                    .toList()
+                    .toString();
+        } else if (response instanceof Response.TopicsAllowed topics) {
+            return "may delete the offsets of " + topics.allowed();
+        } else if (response instanceof Response.ConsumerHeartbeatAnswer answer) {
+            epochs.put(answer.memberId(), answer.memberEpoch());
+        } else if (response instanceof Response.ClassicJoined joined) {
+            epochs.put(sender(command), joined.generation());
+        } else if (response instanceof Response.StreamsHeartbeatAnswer answer) {
+            epochs.put(answer.memberId(), answer.memberEpoch());
+        }
+        return format.response(response, command).orElse("done");
+    }
+}

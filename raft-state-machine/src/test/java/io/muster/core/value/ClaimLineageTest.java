@@ -1,0 +1,45 @@
+package io.muster.core.value;
+
+import static org.assertj.core.api.Assertions.assertThat;
+
+import java.util.List;
+import org.junit.jupiter.api.Test;
+
+final class ClaimLineageTest {
+    private final ClaimLineage founded = ClaimLineage.latest(List.of("of-an-older-version"), "origin");
+
+    @Test
+    void restoredCluster_takesClaimsThatAreYoungerThanItsBackup_andKeepsThem() {
+        ClaimLineage restored = founded.restoredAt(500);
+
+        assertThat(marks(restored).forbid(founded.mark("later"))).isFalse();
+        assertThat(marks(founded).forbid(restored.mark("later"))).isTrue();
+    }
+
+    @Test
+    void secondRestore_ofOneBackup_supersedesTheFirst() {
+        assertThat(marks(founded.restoredAt(600)).forbid(founded.restoredAt(500).mark("x")))
+                .isFalse();
+        assertThat(marks(founded.restoredAt(500).restoredAt(7))
+                        .forbid(founded.restoredAt(500).mark("x")))
+                .isFalse();
+    }
+
+    @Test
+    void claimsOfAClone_andOfAnUnrelatedCluster_stayForbidden() {
+        assertThat(marks(founded).forbid(founded.mark("clone"))).isTrue();
+        assertThat(marks(founded.restoredAt(500)).forbid(new ClaimLineage("other", 0).mark("x")))
+                .isTrue();
+        assertThat(marks(founded.restoredAt(500)).forbid("plain")).isTrue();
+    }
+
+    @Test
+    void lineage_outlastsALeaderOfAnOlderVersion() {
+        assertThat(ClaimLineage.latest(List.of(founded.mark("a"), "plain"), "fresh"))
+                .isEqualTo(founded);
+    }
+
+    private static ClaimMarks marks(ClaimLineage lineage) {
+        return new ClaimMarks(lineage.mark("own"), List.of(lineage.mark("own")), false);
+    }
+}

@@ -1,0 +1,121 @@
+package io.muster.runtime.query;
+
+import static io.muster.runtime.SampleHeartbeats.beat;
+import static org.assertj.core.api.Assertions.assertThat;
+
+import io.muster.core.message.ConsumerHeartbeat;
+import io.muster.core.message.GroupCommand;
+import io.muster.core.message.MemberHeartbeat;
+import io.muster.core.state.Group;
+import io.muster.core.value.CoordinatorConfig;
+import io.muster.runtime.log.ShardFixture;
+import java.util.List;
+import java.util.Objects;
+import java.util.concurrent.atomic.AtomicReference;
+import org.junit.jupiter.api.BeforeEach;
+import org.junit.jupiter.api.Test;
+
+/** A shard with more groups than a new leader reads at once. */
+final class ManyGroupsTest {
+    private static final int GROUPS = 100;
+    private static final CoordinatorConfig.TypeDefaults DEFAULTS = CoordinatorConfig.TypeDefaults.KAFKA;
+
+    private final ShardFixture shard = new ShardFixture();
+
+    @BeforeEach
+    void createGroups() {
+        shard.lead();
+        for (int i = 0; i < GROUPS; i++) {
+            shard.joined("g" + i, "m");
+        }
+    }
+
+    @Test
+    void list_ofANewLeader_readsTheStoreOnlyOnce() {
+        shard.lead();
+        List<GroupSummary> first = shard.list();
+        int reads = shard.loads() + shard.scans();
+
+        assertThat(shard.list()).hasSize(GROUPS).isEqualTo(first);
+        assertThat(shard.loads() + shard.scans()).isEqualTo(reads);
+    }
+
+    @Test
+    void list_showsWhatChangedSinceTheLastOne() {
+        // Given
+        shard.lead();
+        shard.list();
+
+        // When
+        shard.joined("a", "m");
+        shard.ask(beat("g0", "m", ConsumerHeartbeat.LEAVE_EPOCH));
+        shard.ask(new GroupCommand.Delete("g0"));
+        shard.joined("g1", "n");
+
+        // Then
+        assertThat(shard.list())
+                .extracting(group -> group.groupId() + ":" + group.members())
+                .startsWith("a:1", "g1:2", "g10:1");
+    }
+
+    @Test
+    void directory_listedBeforeItsScan_keepsAChangeThatOvertakesItsRead() {
+        // Given
+        AtomicReference<Runnable> duringRead = new AtomicReference<>();
+        GroupDirectory directory = new GroupDirectory(shard, id -> {
+            Objects.requireNonNull(duringRead.get()).run();
+            return shard.leader().settledGroup(id).orElseThrow();
+        });
+        duringRead.set(() -> directory.note(Group.absent("g0")));
+
+        // When
+        assertThat(directory.list(GroupSelection.ALL)).hasSize(GROUPS);
+
+        // Then
+        assertThat(directory.list(GroupSelection.ALL))
+                .extracting(GroupSummary::groupId)
+                .doesNotContain("g0");
+    }
+
+    @Test
+    void newLeader_leavesTheFirstHeartbeatsAlone_andVisitsAllWithinASession() {
+        int loads = shard.loads();
+        int scans = shard.scans();
+
+        shard.lead();
+        shard.run(DEFAULTS.heartbeatIntervalMillis() - 100);
+        assertThat(shard.loads()).isEqualTo(loads);
+        assertThat(shard.scans()).as("only the ids are scanned").isEqualTo(scans + 1);
+
+        shard.run(DEFAULTS.sessionTimeoutMillis() / 2);
+        assertThat(shard.loads()).isEqualTo(loads + GROUPS);
+        assertThat(shard.scans()).as("the remnants follow").isEqualTo(scans + 2);
+
+        shard.run(DEFAULTS.sessionTimeoutMillis());
+        assertThat(shard.list()).hasSize(GROUPS).allMatch(group -> group.members() == 0);
+    }
+
+    @Test
+    void visits_doNotPileUp_whileTheThreadIsBusy() {
+        shard.lead();
+        int loads = shard.loads();
+
+        shard.work(DEFAULTS.sessionTimeoutMillis());
+        shard.run(10);
+
+        assertThat(shard.loads() - loads).isBetween(1, 20);
+    }
+
+    @Test
+    void sender_thatIsKept_sharesTheStringsOfItsGroup() {
+        Group group = shard.leader().settledGroup("g0").orElseThrow();
+        MemberHeartbeat.Sender sent = beat("g0", "m", 1).sender();
+
+        MemberHeartbeat.Sender kept = group.intern(sent);
+
+        assertThat(kept).isEqualTo(sent);
+        assertThat(kept.groupId()).isSameAs(group.id());
+        assertThat(kept.client())
+                .isSameAs(group.typed().find("m").orElseThrow().profile().client());
+    }
+}

@@ -1,0 +1,69 @@
+package io.muster.runtime.query;
+
+import static org.assertj.core.api.Assertions.assertThat;
+
+import io.muster.codec.RestoredRecords;
+import io.muster.core.message.Response;
+import io.muster.core.message.StreamsGroupRecord;
+import io.muster.core.value.GroupError;
+import io.muster.core.value.GroupState;
+import io.muster.core.value.HistoryEntry;
+import io.muster.runtime.SampleHeartbeats;
+import io.muster.runtime.log.ShardFixture;
+import java.time.Duration;
+import java.util.List;
+import org.junit.jupiter.api.BeforeEach;
+import org.junit.jupiter.api.Test;
+
+final class RestoredShardTest {
+    private final ShardFixture old = new ShardFixture();
+    private final ShardFixture restored = new ShardFixture();
+    private int epoch;
+
+    @BeforeEach
+    void restore() {
+        old.lead();
+        epoch = old.joined("g", "m").memberEpoch();
+        old.ask(SampleHeartbeats.streams("s", "thread", 0, "orders"));
+        restored.restoreFrom(old);
+        restored.lead();
+    }
+
+    @Test
+    void members_rejoinAboveEveryEpochOfTheOldCluster_andGetPartitionsAfterAFence() {
+        assertUnknown(restored.ask(SampleHeartbeats.beat("g", "m", epoch)));
+        assertUnknown(restored.ask(SampleHeartbeats.beat("g", "m", epoch + 3)));
+        assertUnknown(restored.ask(SampleHeartbeats.streams("s", "thread", epoch, "orders")));
+
+        assertThat(restored.joined("g", "m").memberEpoch()).isGreaterThan(epoch + RestoredRecords.EPOCH_JUMP);
+        restored.run(100);
+        assertThat(restored.fenced()).contains("g");
+    }
+
+    @Test
+    void groups_keepTopologyAndHistory_andSayWhatHappened() {
+        List<HistoryEntry> history = restored.history("g");
+
+        assertThat(restored.list()).extracting(GroupSummary::state).containsExactly(GroupState.EMPTY, GroupState.EMPTY);
+        assertThat(restored.records("s")).hasAtLeastOneElementOfType(StreamsGroupRecord.TopologySet.class);
+        assertThat(history.subList(0, history.size() - 1)).isEqualTo(old.history("g"));
+        assertThat(history.get(history.size() - 1).detail()).startsWith("restored from the backup of 1970-");
+    }
+
+    @Test
+    void memberOfAGroupThatTheBackupLacks_isToldToRejoin_forAWeek() {
+        assertUnknown(restored.ask(SampleHeartbeats.beat("younger", "m", 4)));
+
+        restored.standStill(Duration.ofDays(8).toMillis());
+
+        assertThat(((Response.Refused) restored.ask(SampleHeartbeats.beat("younger", "m", 4))).error())
+                .isEqualTo(GroupError.GROUP_ID_NOT_FOUND);
+    }
+
+    private static void assertUnknown(Response answer) {
+        assertThat(answer)
+                .isInstanceOfSatisfying(
+                        Response.Refused.class,
+                        refused -> assertThat(refused.error()).isEqualTo(GroupError.UNKNOWN_MEMBER_ID));
+    }
+}

@@ -1,0 +1,243 @@
+package io.muster.runtime.timer;
+
+import static io.muster.runtime.SampleHeartbeats.beat;
+import static io.muster.runtime.SampleHeartbeats.join;
+import static org.assertj.core.api.Assertions.assertThat;
+
+import io.muster.core.message.CommonRecord.SessionRemainderSet;
+import io.muster.core.message.MemberHeartbeat;
+import io.muster.core.message.Response;
+import io.muster.core.message.Response.ConsumerHeartbeatAnswer;
+import io.muster.core.value.CoordinatorConfig;
+import io.muster.core.value.HistoryEntry;
+import io.muster.runtime.SampleHeartbeats;
+import io.muster.runtime.log.ShardFixture;
+import java.util.concurrent.CompletableFuture;
+import java.util.stream.IntStream;
+import org.junit.jupiter.api.Test;
+
+/** When members that are silent expire, whatever the leader and its machine go through. */
+final class MemberExpiryTest {
+    private static final long SESSION_MILLIS =
+            CoordinatorConfig.defaults("test").consumer().sessionTimeoutMillis();
+
+    private final ShardFixture shard = new ShardFixture();
+
+    @Test
+    void silentMember_expires_afterItsSession() {
+        shard.lead();
+        shard.joined("g", "m");
+
+        shard.run(SESSION_MILLIS - 1_000);
+        assertThat(shard.members("g")).containsExactly("m");
+        shard.run(2_000);
+
+        assertThat(shard.members("g")).isEmpty();
+    }
+
+    @Test
+    void standstillOfTheLeader_expiresNobody() {
+        shard.lead();
+        int epoch = shard.joined("g", "m").memberEpoch();
+
+        shard.standStill(2 * SESSION_MILLIS);
+        shard.run(1_000);
+
+        assertThat(shard.ask(beat("g", "m", epoch))).isInstanceOf(ConsumerHeartbeatAnswer.class);
+        shard.run(SESSION_MILLIS + 1_000);
+        assertThat(shard.members("g")).isEmpty();
+    }
+
+    @Test
+    void standstill_thatTheShardSeesFirst_expiresNobody() {
+        shard.lead();
+        int epoch = shard.joined("g", "m").memberEpoch();
+
+        shard.standStill(2 * SESSION_MILLIS);
+        shard.runShardFirst(1_000);
+        shard.run(1_000);
+
+        assertThat(shard.ask(beat("g", "m", epoch))).isInstanceOf(ConsumerHeartbeatAnswer.class);
+    }
+
+    @Test
+    void shardThatIsBusyAllTheTime_expiresSilentMembers() {
+        shard.lead();
+        shard.joined("g", "m");
+
+        for (long passed = 0; passed < SESSION_MILLIS + 3_000; passed += 3_000) {
+            shard.work(3_000);
+            shard.run(0);
+        }
+        shard.run(10);
+
+        assertThat(shard.members("g")).isEmpty();
+    }
+
+    @Test
+    void groupThatAlwaysHasArrivals_expiresSilentMembers() {
+        shard.lead();
+        int epoch = shard.joined("g", "silent").memberEpoch();
+        for (int i = 0; i < 3; i++) {
+            epoch = shard.joined("g", "loud").memberEpoch();
+        }
+
+        for (long passed = 0; passed < SESSION_MILLIS + 1_000; passed += 100) {
+            shard.work(100);
+            CompletableFuture<Response> unused = shard.leader().submit(beat("g", "loud", epoch));
+            shard.run(0);
+        }
+
+        assertThat(shard.members("g")).containsExactly("loud");
+    }
+
+    @Test
+    void memberWithAnOddName_expires() {
+        shard.lead();
+        shard.joined("g", "\0patience");
+        shard.run(SESSION_MILLIS + 1_000);
+
+        assertThat(shard.members("g")).isEmpty();
+    }
+
+    @Test
+    void sessionOfADeadMember_countsThroughFailOvers() {
+        shard.lead();
+        shard.joined("g", "m");
+
+        failOverAfter(SESSION_MILLIS / 3 + 100, 0);
+        failOverAfter(SESSION_MILLIS / 3 + 100, 0);
+        shard.run(SESSION_MILLIS / 3 - 1_000);
+        assertThat(shard.members("g")).containsExactly("m");
+        shard.run(7_000);
+
+        assertThat(shard.members("g")).isEmpty();
+        assertThat(shard.records("g")).noneMatch(SessionRemainderSet.class::isInstance);
+    }
+
+    @Test
+    void timeWithoutALeader_doesNotCount_andThreeHeartbeatIntervalsAreAlwaysLeft() {
+        shard.lead();
+        shard.joined("g", "m");
+
+        failOverAfter(SESSION_MILLIS - 1_000, 10 * SESSION_MILLIS);
+        failOverAfter(14_000, 10 * SESSION_MILLIS);
+        shard.run(14_000);
+
+        assertThat(shard.members("g")).containsExactly("m");
+    }
+
+    @Test
+    void silentMemberThatIsHeardAgain_hasItsFullSessionAtTheNextLeader() {
+        shard.lead();
+        int epoch = shard.joined("g", "m").memberEpoch();
+        shard.ask(beat("g", "m", epoch));
+        shard.run(SESSION_MILLIS - 1_000);
+        shard.ask(beat("g", "m", epoch));
+
+        failOverAfter(0, 0);
+        shard.run(SESSION_MILLIS - 1_000);
+
+        assertThat(shard.members("g")).containsExactly("m");
+    }
+
+    @Test
+    void staticMemberThatLeavesJustAsItsSilenceIsNoticed_hasItsFullSessionToComeBack() {
+        shard.lead();
+        shard.ask(SampleHeartbeats.ofInstance(join("g", "m"), "i"));
+        shard.work(SESSION_MILLIS - 1_000);
+        shard.ask(SampleHeartbeats.ofInstance(beat("g", "m", MemberHeartbeat.TEMPORARY_LEAVE_EPOCH), "i"));
+
+        failOverAfter(0, 0);
+        shard.run(SESSION_MILLIS - 1_000);
+
+        assertThat(shard.members("g")).containsExactly("m");
+    }
+
+    @Test
+    void memberThatMissesEveryOtherHeartbeat_writesNothing() {
+        shard.lead();
+        int epoch = shard.joined("g", "m").memberEpoch();
+        shard.runUntilFenced("g");
+        shard.ask(beat("g", "m", epoch));
+        int entries = shard.entries();
+
+        for (int i = 0; i < 10; i++) {
+            shard.run(10_000);
+            shard.ask(beat("g", "m", epoch));
+        }
+
+        assertThat(shard.entries()).isEqualTo(entries);
+    }
+
+    @Test
+    void newLeader_armsTheTimersOfGroupsThatNobodyAsksFor() {
+        shard.lead();
+        shard.joined("g", "m");
+
+        shard.leader().leaderLost();
+        shard.lead();
+        shard.run(2 * SESSION_MILLIS);
+
+        assertThat(shard.members("g")).isEmpty();
+    }
+
+    @Test
+    void heartbeatThatLiesInTheMailbox_keepsTheSessionAlive() {
+        shard.lead();
+        int epoch = shard.joined("g", "m").memberEpoch();
+        shard.run(SESSION_MILLIS - 300);
+
+        shard.holdOutcomes();
+        CompletableFuture<Response> other = shard.leader().submit(join("g", "n"));
+        shard.run(1);
+        CompletableFuture<Response> beat = shard.leader().submit(beat("g", "m", epoch));
+        shard.run(1_000);
+        shard.letOutcomesGo();
+        shard.run(100);
+
+        assertThat(other).isDone();
+        assertThat(beat).isCompletedWithValueMatching(answer -> answer instanceof ConsumerHeartbeatAnswer);
+        assertThat(shard.members("g")).contains("m");
+    }
+
+    @Test
+    void massExpiry_isDecidedInSlices_withOneHistoryEntryEach() {
+        shard.lead();
+        IntStream.range(0, 1_000).forEach(i -> {
+            var unused = shard.leader().submit(join("g", "m" + i));
+        });
+        shard.run(SESSION_MILLIS - 1_000);
+        assertThat(shard.members("g")).hasSize(1_000);
+
+        shard.run(3_000);
+
+        assertThat(shard.members("g")).isEmpty();
+        assertThat(shard.history("g"))
+                .filteredOn(entry -> entry.reason() == HistoryEntry.Reason.SESSION_EXPIRED)
+                .hasSize(1_000 / ShardTimers.MOST_AT_ONCE)
+                .allMatch(entry -> entry.detail().endsWith("with 49 more"));
+    }
+
+    @Test
+    void sessionThatEndsDuringAProposal_expiresAfterIt() {
+        shard.lead();
+        shard.joined("g", "m");
+        shard.run(SESSION_MILLIS - 300);
+        shard.holdOutcomes();
+        var unused = shard.leader().submit(join("g", "n"));
+        shard.run(1_000);
+
+        shard.letOutcomesGo();
+        shard.run(2);
+
+        assertThat(shard.members("g")).containsExactly("n");
+    }
+
+    private void failOverAfter(long ledMillis, long leaderlessMillis) {
+        shard.run(ledMillis);
+        shard.leader().leaderLost();
+        shard.run(leaderlessMillis);
+        shard.lead();
+    }
+}

@@ -1,0 +1,96 @@
+package io.muster.gateway;
+
+import io.muster.gateway.config.GatewayConfig;
+import io.muster.gateway.config.GatewayLocation;
+import io.muster.gateway.coordinator.AdvertisedGateway;
+import io.muster.gateway.coordinator.Coordinator;
+import io.muster.gateway.kafka.VirtualBrokers;
+import io.muster.session.AddressScheme;
+import io.muster.session.BootstrapServers;
+import io.muster.session.GatewayPresence;
+import java.util.ArrayList;
+import java.util.List;
+import java.util.Map;
+import java.util.Optional;
+import java.util.Set;
+import java.util.SortedMap;
+import java.util.TreeMap;
+import java.util.TreeSet;
+import org.slf4j.Logger;
+import org.slf4j.LoggerFactory;
+
+/** Offers a gateway's open ports to the other gateways, and shows theirs to its clients. Does nothing under {@code advertise: self}. */
+final class Advertisement implements AdvertisedGateway {
+    private static final Logger LOG = LoggerFactory.getLogger(Advertisement.class);
+
+    private final GatewayConfig config;
+    private final GatewayPorts ports;
+    private final VirtualBrokers brokers;
+    private final Coordinator coordinator;
+    private volatile boolean withdrawn;
+    private volatile List<GatewayPresence> live = List.of();
+
+    Advertisement(GatewayConfig config, GatewayPorts ports, VirtualBrokers brokers, Coordinator coordinator) {
+        this.config = config;
+        this.ports = ports;
+        this.brokers = brokers;
+        this.coordinator = coordinator;
+    }
+
+    void announce() {
+        if (config.advertise() == GatewayConfig.Advertise.ALL) {
+            coordinator.advertise(this);
+        }
+    }
+
+    /** Tells all gateways to name this one no longer. */
+    void withdraw() {
+        withdrawn = true;
+        announce();
+    }
+
+    @Override
+    public GatewayPresence presence(boolean cutOff) {
+        return offer(withdrawn ? Set.of() : brokers.ids(), cutOff);
+    }
+
+    /** The open ports, by broker id. */
+    SortedMap<Integer, Integer> brokerPorts() {
+        return offer(brokers.ids(), false).brokerPorts();
+    }
+
+    /** The nodes may not list this gateway yet, or list it as it was before a restart. */
+    String bootstrapServers() {
+        GatewayPresence own = presence(false);
+        List<GatewayPresence> gateways = new ArrayList<>(live);
+        gateways.removeIf(gateway -> gateway.address().equals(own.address()));
+        gateways.add(own);
+        return BootstrapServers.over(gateways);
+    }
+
+    private GatewayPresence offer(Set<Integer> brokerIds, boolean cutOff) {
+        GatewayLocation location = config.location();
+        AddressScheme addresses = ports.table().addresses();
+        Map<Integer, Integer> spare = new TreeMap<>(addresses.sparePorts());
+        spare.keySet().retainAll(brokerIds);
+        Set<Integer> inRack = new TreeSet<>(brokerIds);
+        inRack.removeIf(id -> !brokers.isInRack(id, location.rack()));
+        return new GatewayPresence(
+                location.host(),
+                location.basePort(),
+                brokerIds,
+                cutOff,
+                Optional.of(new GatewayPresence.Details(ports.bootstrapPort(), spare, location.rack(), inRack)));
+    }
+
+    @Override
+    public void liveGateways(List<GatewayPresence> gateways) {
+        brokers.showAt(BrokerSpread.over(gateways));
+        brokers.lostGateways().onLive(gateways, System.nanoTime());
+        live = gateways;
+        LOG.atInfo()
+                .addKeyValue("bootstrap.servers", bootstrapServers())
+                .addKeyValue("gateways", gateways)
+                .log("the live gateways changed");
+    }
+}

@@ -1,0 +1,50 @@
+package io.muster.gateway;
+
+import io.muster.gateway.channel.CloseReason;
+import io.muster.gateway.config.ConnectionLimits;
+import io.netty.channel.socket.SocketChannel;
+import java.net.InetAddress;
+import java.util.HashMap;
+import java.util.Map;
+import java.util.Optional;
+
+/** Counts the open client connections, and closes new ones beyond the limits. Thread-safe. */
+final class ConnectionQuota {
+    private final ConnectionLimits.OpenConnections limits;
+    private final Map<InetAddress, Integer> byAddress = new HashMap<>();
+    private int total;
+
+    ConnectionQuota(ConnectionLimits.OpenConnections limits) {
+        this.limits = limits;
+    }
+
+    /** Counts a new connection until it ends, or closes it. Returns whether it stays. */
+    boolean admit(SocketChannel client) {
+        InetAddress address = client.remoteAddress().getAddress();
+        Optional<CloseReason> refusal = tryAdd(address);
+        if (refusal.isPresent()) {
+            refusal.get().close(client);
+            return false;
+        }
+        var unused = client.closeFuture().addListener(closed -> remove(address));
+        return true;
+    }
+
+    private synchronized Optional<CloseReason> tryAdd(InetAddress address) {
+        if (total >= limits.total()) {
+            return Optional.of(CloseReason.MAX_CONNECTIONS);
+        }
+        if (byAddress.getOrDefault(address, 0) >= limits.perAddress()) {
+            return Optional.of(CloseReason.MAX_CONNECTIONS_PER_ADDRESS);
+        }
+        total++;
+        byAddress.merge(address, 1, Integer::sum);
+        return Optional.empty();
+    }
+
+    private synchronized void remove(InetAddress address) {
+        total--;
+        byAddress.merge(address, -1, Integer::sum);
+        byAddress.remove(address, 0);
+    }
+}

@@ -1,0 +1,359 @@
+package io.muster.gateway;
+
+import io.muster.core.value.CoordinatorConfig;
+import io.muster.gateway.broker.KnownBrokers;
+import io.muster.gateway.broker.metadata.BrokerGroupReader;
+import io.muster.gateway.broker.metadata.BrokerWatch;
+import io.muster.gateway.broker.metadata.ControllerClient;
+import io.muster.gateway.broker.metadata.EndOffsetReader;
+import io.muster.gateway.channel.CloseReason;
+import io.muster.gateway.channel.HostNames;
+import io.muster.gateway.channel.ReadGate;
+import io.muster.gateway.channel.Transport;
+import io.muster.gateway.config.ConnectionPatience;
+import io.muster.gateway.config.GatewayConfig;
+import io.muster.gateway.config.IdentityRules;
+import io.muster.gateway.config.TlsConfig;
+import io.muster.gateway.config.UpstreamConfig;
+import io.muster.gateway.connection.ClientConnection;
+import io.muster.gateway.connection.ConnectionTimes;
+import io.muster.gateway.connection.Freshness;
+import io.muster.gateway.connection.GatewayMeters;
+import io.muster.gateway.connection.Services;
+import io.muster.gateway.connection.UpstreamBrokers;
+import io.muster.gateway.connection.UpstreamWiring;
+import io.muster.gateway.coordinator.Coordinator;
+import io.muster.gateway.frame.ClientFrames;
+import io.muster.gateway.frame.DecodedMemory;
+import io.muster.gateway.frame.KafkaFrameDecoder;
+import io.muster.gateway.frame.ReplyMemory;
+import io.muster.gateway.frame.RequestMemory;
+import io.muster.gateway.kafka.ApiDispatcher;
+import io.muster.gateway.kafka.UpstreamVersions;
+import io.muster.gateway.kafka.VirtualBrokers;
+import io.muster.gateway.kafka.api.ApiRegistry;
+import io.muster.gateway.kafka.offsets.TopicNames;
+import io.muster.gateway.kafka.permissions.PermissionMemory;
+import io.muster.gateway.kafka.permissions.PermissionRefresh;
+import io.muster.gateway.metrics.Meters;
+import io.muster.gateway.proxy.BrokerPulse;
+import io.muster.gateway.proxy.ScramLogin;
+import io.muster.gateway.proxy.UpstreamTls;
+import io.muster.gateway.tls.ClientTls;
+import io.netty.channel.Channel;
+import io.netty.channel.ChannelOption;
+import io.netty.channel.group.ChannelGroup;
+import io.netty.channel.group.DefaultChannelGroup;
+import io.netty.channel.socket.SocketChannel;
+import io.netty.handler.flush.FlushConsolidationHandler;
+import io.netty.util.concurrent.EventExecutor;
+import io.netty.util.concurrent.GlobalEventExecutor;
+import java.io.IOException;
+import java.time.Duration;
+import java.time.Instant;
+import java.util.List;
+import java.util.Optional;
+import java.util.Set;
+import java.util.SortedMap;
+import java.util.SortedSet;
+import java.util.concurrent.CompletableFuture;
+import java.util.concurrent.CompletionException;
+import java.util.concurrent.ConcurrentHashMap;
+import java.util.concurrent.TimeUnit;
+import java.util.concurrent.atomic.LongAdder;
+import java.util.function.Consumer;
+import java.util.function.LongSupplier;
+import org.slf4j.Logger;
+import org.slf4j.LoggerFactory;
+
+/** A gateway: it listens on a bootstrap port and a port for each broker of the upstream cluster, or on one for all. */
+public final class Gateway implements AutoCloseable {
+    private static final Logger LOG = LoggerFactory.getLogger(Gateway.class);
+    /** Replies to requests that arrived together are sent together, this many at a time. */
+    private static final int FLUSH_AFTER = 64;
+
+    private static final long CLOSE_SECONDS = 5;
+    private static final Duration DRAIN_STEP = Duration.ofMillis(10);
+
+    private final GatewayConfig config;
+    private final Optional<ClientTls> tls;
+    private final GatewayPorts ports;
+    private final Services services;
+    private final ConnectionQuota quota;
+    private final SharedPort sharedPort;
+    private final BootstrapBrokers bootstrap;
+    private final BrokerWatch watch;
+    private final GatewayTroubles troubles;
+    private final Advertisement advertisement;
+    private final EndOffsetReader endOffsets;
+    private final ControllerClient controller;
+    private final BrokerGroupReader brokerGroups;
+    private final HostNames names = new HostNames();
+    private final ConnectionLog connectionLog = new ConnectionLog(System::nanoTime);
+    private final Set<ClientConnection> unfinished = ConcurrentHashMap.newKeySet();
+    private final ChannelGroup channels = new DefaultChannelGroup(GlobalEventExecutor.INSTANCE);
+    private volatile Optional<GatewayMeters> meters = Optional.empty();
+
+    /**
+     * Makes a gateway; it does nothing before {@link #start}.
+     *
+     * @param defaults the cluster's defaults, which describe answers show
+     */
+    public Gateway(GatewayConfig config, UpstreamConfig upstream, Coordinator coordinator, CoordinatorConfig defaults) {
+        this(config, upstream, new KnownBrokers(upstream), coordinator, defaults);
+    }
+
+    /** @param known is kept current, for the other parts of the process */
+    public Gateway(
+            GatewayConfig config,
+            UpstreamConfig upstream,
+            KnownBrokers known,
+            Coordinator coordinator,
+            CoordinatorConfig defaults) {
+        this(config, upstream, known, coordinator, defaults, System::nanoTime);
+    }
+
+    /** @param loopClock measures pauses and the age of requests, in nanoseconds */
+    Gateway(
+            GatewayConfig config,
+            UpstreamConfig upstream,
+            KnownBrokers known,
+            Coordinator coordinator,
+            CoordinatorConfig defaults,
+            LongSupplier loopClock) {
+        IdentityRules.check(config.tls(), upstream);
+        IdentityRules.warn(config.tls(), upstream);
+        this.config = config;
+        this.tls = config.tls().map(ClientTls::new);
+        Transport transport = Transport.best();
+        this.ports = new GatewayPorts(config, transport, loopClock, this::accept);
+        this.troubles = new GatewayTroubles(coordinator::troubles);
+        VirtualBrokers brokers =
+                new VirtualBrokers(ports.table()::addressOf, new BrokerListeners(), troubles::brokersLeftOut);
+        UpstreamVersions versions = new UpstreamVersions();
+        ReplyMemory replies = new ReplyMemory(config.limits().replyMemoryBytes(), System::nanoTime);
+        UpstreamWiring wiring = new UpstreamWiring(transport, names, UpstreamTls.of(upstream), replies);
+        BrokerPulse pulse = new BrokerPulse(() -> wiring.on(ports.nextLoop()), brokers::upstreamOf, System::nanoTime);
+        this.bootstrap = new BootstrapBrokers(brokers, pulse::probe);
+        this.sharedPort = new SharedPort(config.location().addresses(), brokers, bootstrap);
+        this.quota = new ConnectionQuota(config.limits().connections());
+        this.endOffsets = new EndOffsetReader(upstream, known);
+        this.controller = new ControllerClient(upstream, known);
+        this.brokerGroups = new BrokerGroupReader(upstream, brokers);
+        this.services = new Services(
+                new ApiDispatcher(ApiRegistry.all(new ApiRegistry.Parts(
+                        coordinator,
+                        brokers,
+                        versions,
+                        endOffsets,
+                        controller,
+                        brokerGroups,
+                        defaults,
+                        pulse::isSilent))),
+                new UpstreamBrokers(brokers, versions, pulse, wiring, !upstream.asksForNames()),
+                new ClientFrames(
+                        config.limits(),
+                        new RequestMemory(config.limits().requestMemoryBytes(), System::nanoTime),
+                        DecodedMemory.ofHeap(),
+                        PermissionMemory.ofHeap(),
+                        replies),
+                ConnectionPatience.of(config.patience(), defaults),
+                new Services.Offsets(coordinator, new TopicNames()),
+                PermissionRefresh.every(config.permissionRefresh()),
+                new LongAdder());
+        this.advertisement = new Advertisement(config, ports, brokers, coordinator);
+        this.watch = new BrokerWatch(upstream, known, brokers, versions, troubles);
+    }
+
+    /** Starts; completes when the ports of the first brokers are open, exceptionally if none or a required one cannot be. */
+    public CompletableFuture<Void> start() {
+        if (!ports.hasAddress()) {
+            return CompletableFuture.failedFuture(
+                    new IllegalStateException("there is no address " + config.bindHost()));
+        }
+        try {
+            config.location()
+                    .bootstrap()
+                    .ifPresent(port -> ports.openBootstrapPort(port, bootstrap).join());
+        } catch (CompletionException e) {
+            return CompletableFuture.failedFuture(e);
+        }
+        advertisement.announce();
+        return watch.start();
+    }
+
+    /** Publishes the gateway's metrics. Call it once, before {@link #start}; without it nothing is measured. */
+    public void measure(Meters target) {
+        meters = Optional.of(new GatewayMeters(target, services.patience().request()));
+        target.flag(
+                "muster.gateway.upstream.reachable",
+                "Whether a broker answered the last check",
+                this::isUpstreamReachable);
+        target.counter(
+                "muster.gateway.client.abandoned.connections",
+                "Connections whose requests were dropped, because their client may have repeated them elsewhere",
+                this::abandonedConnections);
+        target.gauge(
+                "muster.gateway.request.memory.bytes",
+                "Memory of incomplete and large requests",
+                services.frames().requests()::usedBytes);
+        target.gauge(
+                "muster.gateway.reply.memory.bytes",
+                "Memory of unread replies",
+                services.frames().replies()::usedBytes);
+    }
+
+    /** Whether a broker answered the gateway's last look at the cluster. */
+    public boolean isUpstreamReachable() {
+        return troubles.isUpstreamReachable();
+    }
+
+    /** The open ports, by broker id. */
+    public SortedMap<Integer, Integer> brokerPorts() {
+        return advertisement.brokerPorts();
+    }
+
+    /** The clients' {@code bootstrap.servers}: this gateway, and the live ones that it knows by now. */
+    public String bootstrapServers() {
+        return advertisement.bootstrapServers();
+    }
+
+    /** When the certificate that clients are shown now expires; empty without TLS. */
+    public Optional<Instant> certificateExpiry() {
+        return tls.map(ClientTls::expiry);
+    }
+
+    /** Whether clients can connect for at least one broker. */
+    public boolean isListening() {
+        return !services.upstream().addresses().ids().isEmpty();
+    }
+
+    /**
+     * Rehearses the arrival of many clients, if a port is open and needs no certificate (ADR 14). Blocks for some
+     * seconds.
+     *
+     * @return whether it ran to its end; a lost connection ends it early
+     */
+    public boolean warmUp() {
+        SortedSet<Integer> brokerIds = services.upstream().addresses().ids();
+        boolean needsCertificate = config.tls().flatMap(TlsConfig::clients).isPresent();
+        if (brokerIds.isEmpty() || needsCertificate) {
+            return false;
+        }
+        try {
+            new WarmUpClient(
+                            ports.localAddress(brokerIds.first()),
+                            config.tls(),
+                            services.upstream().anonymous())
+                    .run();
+            return true;
+        } catch (IOException e) {
+            LOG.atInfo().addKeyValue("reason", e).log("the gateway's warm-up ended early");
+            return false;
+        }
+    }
+
+    /** The number of client connections, including closed ones with unfinished requests. */
+    public int unfinishedConnections() {
+        return unfinished.size();
+    }
+
+    /** See {@link GatewayPorts#loops}. */
+    List<EventExecutor> loops() {
+        return ports.loops();
+    }
+
+    /** Connections whose requests were given up as stale or unfinished, since the start. */
+    public long abandonedConnections() {
+        return services.abandoned().sum();
+    }
+
+    /** Has all gateways send new clients elsewhere. Returns at once, and goes on serving. */
+    public void withdraw() {
+        advertisement.withdraw();
+    }
+
+    /**
+     * Closes the ports, and then each connection between two requests. The connections end one by one, within half of {@code patience}, so
+     * that their clients do not queue up at the other gateways. Returns when all are closed, or after {@code patience}.
+     */
+    public void drain(Duration patience) {
+        withdraw();
+        ports.stopListening();
+        List<ClientConnection> connections = List.copyOf(unfinished);
+        for (int i = 0; i < connections.size(); i++) {
+            long stepNanos = Math.min(DRAIN_STEP.toNanos(), patience.toNanos() / 2 / connections.size());
+            connections.get(i).drainAfter(Duration.ofNanos(i * stepNanos));
+        }
+        var unusedClients = channels.newCloseFuture().awaitUninterruptibly(patience.toMillis());
+    }
+
+    @Override
+    public void close() {
+        watch.close();
+        endOffsets.close();
+        controller.close();
+        brokerGroups.close();
+        ports.stopListening();
+        channels.forEach(channel -> CloseReason.GATEWAY_STOPPING.note(channel, null));
+        var unusedClosed = channels.close().awaitUninterruptibly(CLOSE_SECONDS, TimeUnit.SECONDS);
+        CompletableFuture.allOf(
+                        unfinished.stream().map(ClientConnection::finished).toArray(CompletableFuture[]::new))
+                .completeOnTimeout(null, CLOSE_SECONDS, TimeUnit.SECONDS)
+                .join();
+        names.close();
+        tls.ifPresent(ClientTls::close);
+        services.upstream().wiring().tls().ifPresent(UpstreamTls::close);
+        ports.close();
+    }
+
+    private void accept(SocketChannel channel, BrokerChoice choice) {
+        connectionLog.watch(channel);
+        meters.ifPresent(measuring -> measuring.watch(channel));
+        if (!quota.admit(channel)) {
+            return;
+        }
+        Transport.sizeBuffers(channel.config());
+        Freshness freshness = ports.freshnessOf(channel);
+        Consumer<Optional<ScramLogin>> serve = login -> AwaitedBroker.serve(
+                channel, choice.of(channel), freshness, brokerId -> serve(channel, brokerId, login, freshness));
+        channels.add(channel);
+        if (tls.isPresent()) {
+            tls.get().accept(channel, serve);
+        } else {
+            serve.accept(Optional.empty());
+        }
+        channel.pipeline().addFirst(freshness);
+    }
+
+    private void serve(Channel channel, int brokerId, Optional<ScramLogin> login, Freshness freshness) {
+        ClientConnection connection = new ClientConnection(channel, brokerId, services, freshness);
+        login.ifPresent(connection::logInBy);
+        unfinished.add(connection);
+        var unused = connection.finished().thenRun(() -> unfinished.remove(connection));
+        channel.config().setOption(ChannelOption.ALLOW_HALF_CLOSURE, true); // the decoder closes it
+        KafkaFrameDecoder requests = services.frames().requestsOf(channel, connection::isLoggedIn);
+        ConnectionTimes times =
+                ConnectionTimes.of(config.limits(), requests, ReadGate.of(channel), connection::owesReplies);
+        channel.pipeline()
+                .addLast(
+                        new FlushConsolidationHandler(FLUSH_AFTER, false),
+                        requests,
+                        times,
+                        connection.untakenReplies(),
+                        connection);
+    }
+
+    private final class BrokerListeners implements VirtualBrokers.Listeners {
+        @Override
+        public CompletableFuture<Void> open(int brokerId) {
+            return ports.openPort(brokerId, sharedPort);
+        }
+
+        @Override
+        public void close(int brokerId) {
+            ports.closePort(brokerId);
+            unfinished.stream().filter(client -> client.brokerId() == brokerId).forEach(ClientConnection::brokerGone);
+        }
+    }
+}

@@ -1,0 +1,269 @@
+package io.muster.gateway;
+
+import io.muster.gateway.channel.ClockedLoops;
+import io.muster.gateway.channel.LoopClock;
+import io.muster.gateway.channel.Transport;
+import io.muster.gateway.config.GatewayConfig;
+import io.muster.gateway.config.GatewayLocation;
+import io.muster.gateway.config.GatewayLocation.BootstrapPort;
+import io.muster.gateway.connection.Freshness;
+import io.muster.gateway.kafka.BrokerAddress;
+import io.netty.bootstrap.ServerBootstrap;
+import io.netty.channel.Channel;
+import io.netty.channel.ChannelFuture;
+import io.netty.channel.ChannelHandlerContext;
+import io.netty.channel.ChannelInboundHandlerAdapter;
+import io.netty.channel.ChannelInitializer;
+import io.netty.channel.ChannelOption;
+import io.netty.channel.EventLoop;
+import io.netty.channel.EventLoopGroup;
+import io.netty.channel.MultiThreadIoEventLoopGroup;
+import io.netty.channel.group.ChannelGroup;
+import io.netty.channel.group.DefaultChannelGroup;
+import io.netty.channel.socket.SocketChannel;
+import io.netty.util.AttributeKey;
+import io.netty.util.concurrent.DefaultEventExecutor;
+import io.netty.util.concurrent.DefaultThreadFactory;
+import io.netty.util.concurrent.EventExecutor;
+import io.netty.util.concurrent.GlobalEventExecutor;
+import java.io.IOException;
+import java.net.InetAddress;
+import java.net.InetSocketAddress;
+import java.util.ArrayList;
+import java.util.HashSet;
+import java.util.List;
+import java.util.Map;
+import java.util.Objects;
+import java.util.OptionalInt;
+import java.util.Set;
+import java.util.concurrent.CompletableFuture;
+import java.util.concurrent.ConcurrentHashMap;
+import java.util.concurrent.TimeUnit;
+import java.util.function.BiConsumer;
+import java.util.function.LongSupplier;
+import java.util.function.Supplier;
+import org.slf4j.Logger;
+import org.slf4j.LoggerFactory;
+
+/** The listening sockets of a gateway, and its event loops. Thread-safe. */
+final class GatewayPorts implements AutoCloseable {
+    private static final Logger LOG = LoggerFactory.getLogger(GatewayPorts.class);
+    private static final int BACKLOG = 1024;
+    private static final long CLOSE_SECONDS = 5;
+
+    /** So many ports in a row fail only for a reason that the next one would share. */
+    private static final int MAX_SPARE_ATTEMPTS = 50;
+
+    /** Netty accepts only a few connections for each event, so only a poll without events shows that none waits. */
+    private static final int FULL_ACCEPT_POLL = 1;
+
+    private static final AttributeKey<Freshness.Accepted> ACCEPTED =
+            AttributeKey.valueOf(GatewayPorts.class, "accepted");
+
+    private final GatewayConfig config;
+    private final PortTable table;
+    private final InetSocketAddress bindAddress;
+    private final Transport transport;
+    private final BiConsumer<SocketChannel, BrokerChoice> accept;
+    private final ClockedLoops acceptorClocks;
+    private final ClockedLoops workerClocks;
+    private final EventLoopGroup acceptors;
+    private final EventLoopGroup workers;
+    private final EventExecutor fileThread = new DefaultEventExecutor(new DefaultThreadFactory("gateway-ports", true));
+    private final Map<Integer, Channel> byBroker = new ConcurrentHashMap<>();
+    private final ChannelGroup channels = new DefaultChannelGroup(GlobalEventExecutor.INSTANCE, true);
+    private volatile int bootstrapPort;
+
+    /** @param accept takes a new connection, and the way to find its broker */
+    GatewayPorts(
+            GatewayConfig config,
+            Transport transport,
+            LongSupplier nanoClock,
+            BiConsumer<SocketChannel, BrokerChoice> accept) {
+        this.config = config;
+        this.table = new PortTable(config.location());
+        this.bindAddress = new InetSocketAddress(config.bindHost(), 0);
+        this.transport = transport;
+        this.accept = accept;
+        Supplier<LoopClock> clocks =
+                () -> new LoopClock(nanoClock, config.limits().timeouts().staleAfter());
+        this.acceptorClocks = new ClockedLoops(transport.ioHandlers(), FULL_ACCEPT_POLL, clocks);
+        this.workerClocks = new ClockedLoops(transport.ioHandlers(), transport.fullPoll(), clocks);
+        this.acceptors = new MultiThreadIoEventLoopGroup(1, new DefaultThreadFactory("gateway-accept"), acceptorClocks);
+        this.workers = new MultiThreadIoEventLoopGroup(
+                Runtime.getRuntime().availableProcessors(), new DefaultThreadFactory("gateway"), workerClocks);
+    }
+
+    boolean hasAddress() {
+        return !bindAddress.isUnresolved();
+    }
+
+    /** The brokers' ports, whether they are open or not. */
+    PortTable table() {
+        return table;
+    }
+
+    /** 0 unless one is open. */
+    int bootstrapPort() {
+        return bootstrapPort;
+    }
+
+    EventLoop nextLoop() {
+        return workers.next();
+    }
+
+    /** Must be called once for a new connection, while it is taken. */
+    Freshness freshnessOf(Channel client) {
+        return new Freshness(
+                client,
+                workerClocks.clockOf(client.eventLoop()),
+                client.attr(ACCEPTED).get());
+    }
+
+    /** All event loops, the one that accepts connections first. */
+    List<EventExecutor> loops() {
+        List<EventExecutor> all = new ArrayList<>();
+        acceptors.forEach(all::add);
+        workers.forEach(all::add);
+        return all;
+    }
+
+    /** Where this process reaches a broker's port. TLS sends the address's name, which chooses the broker on a shared port. */
+    InetSocketAddress localAddress(int brokerId) throws IOException {
+        InetAddress host = bindAddress.getAddress().isAnyLocalAddress()
+                ? InetAddress.getLoopbackAddress()
+                : bindAddress.getAddress();
+        BrokerAddress shown = table.addressOf(brokerId);
+        return new InetSocketAddress(
+                table.addresses().sharesPort() ? InetAddress.getByAddress(shown.host(), host.getAddress()) : host,
+                shown.port());
+    }
+
+    /** @param shared is used if all brokers have one port */
+    CompletableFuture<Void> openPort(int brokerId, SharedPort shared) {
+        GatewayLocation location = config.location();
+        if (location.addresses().sharesPort()) {
+            return shared.open(() -> listen(location.basePort(), "*", shared::brokerOf));
+        }
+        OptionalInt port = table.reserve(brokerId);
+        if (port.isEmpty()) {
+            return CompletableFuture.failedFuture(new IllegalStateException("the ports " + location.basePort() + " to "
+                    + location.maxPort() + " belong to other brokers; raise gateway.maxPort"));
+        }
+        return openOwnPort(brokerId, port.getAsInt(), new HashSet<>());
+    }
+
+    /** @param refused the spare ports that could not be opened before this one */
+    private CompletableFuture<Void> openOwnPort(int brokerId, int port, Set<Integer> refused) {
+        return listen(
+                        port,
+                        Integer.toString(brokerId),
+                        client -> CompletableFuture.completedFuture(OptionalInt.of(brokerId)))
+                .thenCompose(listener -> {
+                    byBroker.put(brokerId, listener);
+                    return confirm(brokerId);
+                })
+                .exceptionallyCompose(failure -> {
+                    refused.add(port);
+                    OptionalInt next = table.exchange(brokerId, refused);
+                    return next.isPresent() && refused.size() < MAX_SPARE_ATTEMPTS
+                            ? openOwnPort(brokerId, next.getAsInt(), refused)
+                            : CompletableFuture.failedFuture(failure);
+                });
+    }
+
+    /** A slow disk must not hold up the thread that accepts connections, nor a port that follows from its broker's id. */
+    private CompletableFuture<Void> confirm(int brokerId) {
+        CompletableFuture<Void> stored = CompletableFuture.runAsync(() -> table.confirm(brokerId), fileThread);
+        return table.addresses().sparePorts().containsKey(brokerId) ? stored : CompletableFuture.completedFuture(null);
+    }
+
+    /** Fails only if the port is required. The default one is not tried again: its owner might only be restarting. */
+    CompletableFuture<Void> openBootstrapPort(BootstrapPort bootstrap, BrokerChoice choice) {
+        return listen(bootstrap.port(), "any", choice)
+                .thenRun(() -> bootstrapPort = bootstrap.port())
+                .exceptionally(failure -> {
+                    Throwable cause = Objects.requireNonNullElse(failure.getCause(), failure);
+                    Throwable reason = Objects.requireNonNullElse(cause.getCause(), cause);
+                    if (bootstrap.required()) {
+                        throw new IllegalStateException(
+                                "cannot listen on " + config.bindHost() + ":" + bootstrap.port()
+                                        + " as the bootstrap port: " + reason.getMessage(),
+                                reason);
+                    }
+                    LOG.atWarn()
+                            .addKeyValue("port", bootstrap.port())
+                            .addKeyValue("reason", reason.getMessage())
+                            .log(
+                                    "the gateway goes on without a bootstrap port; choose another with gateway.bootstrapPort");
+                    return null;
+                });
+    }
+
+    void closePort(int brokerId) {
+        Channel listener = byBroker.remove(brokerId);
+        if (listener != null) {
+            var unused = listener.close();
+        }
+    }
+
+    /** Closes all ports for good. Accepted connections go on. */
+    void stopListening() {
+        var unused = channels.close().awaitUninterruptibly(CLOSE_SECONDS, TimeUnit.SECONDS);
+    }
+
+    @Override
+    public void close() {
+        var unusedAcceptors = acceptors.shutdownGracefully(0, CLOSE_SECONDS, TimeUnit.SECONDS);
+        var unusedFile = fileThread
+                .shutdownGracefully(0, CLOSE_SECONDS, TimeUnit.SECONDS)
+                .awaitUninterruptibly(CLOSE_SECONDS, TimeUnit.SECONDS);
+        var unusedWorkers = workers.shutdownGracefully(0, CLOSE_SECONDS, TimeUnit.SECONDS)
+                .awaitUninterruptibly(CLOSE_SECONDS, TimeUnit.SECONDS);
+    }
+
+    /** @param broker whose port it is, for people */
+    private CompletableFuture<Channel> listen(int port, String broker, BrokerChoice brokerOf) {
+        CompletableFuture<Channel> opened = new CompletableFuture<>();
+        ChannelFuture bound = new ServerBootstrap()
+                .group(acceptors, workers)
+                .channel(transport.serverType())
+                .option(ChannelOption.SO_BACKLOG, BACKLOG)
+                .option(ChannelOption.SO_REUSEADDR, true)
+                .childOption(ChannelOption.TCP_NODELAY, true)
+                .handler(new AcceptTimes())
+                .childHandler(new ChannelInitializer<SocketChannel>() {
+                    @Override
+                    protected void initChannel(SocketChannel channel) {
+                        accept.accept(channel, brokerOf);
+                    }
+                })
+                .bind(new InetSocketAddress(bindAddress.getAddress(), port));
+        var unused = bound.addListener(done -> {
+            if (bound.isSuccess()) {
+                channels.add(bound.channel());
+
+                LOG.atInfo()
+                        .addKeyValue("broker", broker)
+                        .addKeyValue("port", port)
+                        .log("listening");
+                opened.complete(bound.channel());
+            } else {
+                opened.completeExceptionally(new IllegalStateException(
+                        "cannot listen on " + config.bindHost() + ":" + port + " for broker " + broker + ": "
+                                + bound.cause().getMessage(),
+                        bound.cause()));
+            }
+        });
+        return opened;
+    }
+
+    private final class AcceptTimes extends ChannelInboundHandlerAdapter {
+        @Override
+        public void channelRead(ChannelHandlerContext context, Object client) {
+            LoopClock clock = acceptorClocks.clockOf(context.channel().eventLoop());
+            ((Channel) client).attr(ACCEPTED).set(Freshness.Accepted.now(clock));
+            context.fireChannelRead(client);
+        }
+    }
+}

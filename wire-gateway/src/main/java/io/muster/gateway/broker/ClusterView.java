@@ -1,0 +1,58 @@
+package io.muster.gateway.broker;
+
+import io.muster.gateway.kafka.BrokerAddress;
+import java.util.Collections;
+import java.util.List;
+import java.util.Map;
+import java.util.TreeMap;
+import java.util.stream.Collectors;
+import org.apache.kafka.common.Node;
+import org.apache.kafka.common.message.ApiVersionsResponseData;
+import org.apache.kafka.common.message.MetadataRequestData;
+import org.apache.kafka.common.requests.ApiVersionsRequest;
+import org.apache.kafka.common.requests.ApiVersionsResponse;
+import org.apache.kafka.common.requests.MetadataRequest;
+import org.apache.kafka.common.requests.MetadataResponse;
+import org.jspecify.annotations.Nullable;
+
+/**
+ * What one broker said about its cluster.
+ *
+ * @param clusterId null if upstream has none
+ * @param brokers the live brokers, by id
+ * @param racks of those brokers that have one, by id
+ * @param versions of the broker that answered
+ */
+public record ClusterView(
+        @Nullable String clusterId,
+        Map<Integer, BrokerAddress> brokers,
+        Map<Integer, String> racks,
+        ApiVersionsResponseData versions) {
+    public static final int TIMEOUT_MILLIS = 5_000;
+
+    public ClusterView {
+        brokers = Collections.unmodifiableMap(new TreeMap<>(brokers));
+        racks = Collections.unmodifiableMap(new TreeMap<>(racks));
+    }
+
+    /** A view without racks. */
+    public ClusterView(
+            @Nullable String clusterId, Map<Integer, BrokerAddress> brokers, ApiVersionsResponseData versions) {
+        this(clusterId, brokers, Map.of(), versions);
+    }
+
+    /** Asks the broker, which needs no permission. */
+    public static ClusterView of(Node broker, BrokerSession session) throws UpstreamException {
+        MetadataRequestData noTopics =
+                new MetadataRequestData().setTopics(List.of()).setAllowAutoTopicCreation(false);
+        MetadataResponse metadata = session.metadata(broker, new MetadataRequest.Builder(noTopics), TIMEOUT_MILLIS);
+        ApiVersionsResponse supported =
+                (ApiVersionsResponse) session.call(broker, new ApiVersionsRequest.Builder(), TIMEOUT_MILLIS);
+        return new ClusterView(
+                metadata.clusterId(),
+                metadata.brokers().stream()
+                        .collect(Collectors.toMap(Node::id, one -> new BrokerAddress(one.host(), one.port()))),
+                metadata.brokers().stream().filter(Node::hasRack).collect(Collectors.toMap(Node::id, Node::rack)),
+                supported.data());
+    }
+}

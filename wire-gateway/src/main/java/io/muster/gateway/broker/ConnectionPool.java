@@ -1,0 +1,176 @@
+package io.muster.gateway.broker;
+
+import java.time.Duration;
+import java.util.ArrayDeque;
+import java.util.ArrayList;
+import java.util.Deque;
+import java.util.List;
+import java.util.NavigableMap;
+import java.util.Queue;
+import java.util.TreeMap;
+import java.util.concurrent.CompletableFuture;
+import java.util.function.Function;
+import org.apache.kafka.common.Node;
+import org.apache.kafka.common.requests.AbstractRequest;
+import org.apache.kafka.common.requests.AbstractResponse;
+
+/**
+ * A bounded number of connections to one broker, opened as needed and closed when idle. Each has one user at a time; other users wait
+ * in order, the deferred ones last. Confined to the network's thread.
+ */
+public final class ConnectionPool {
+    /** How long a request may take unless the broker delays it on purpose, milliseconds. */
+    public static final int TIMEOUT_MILLIS = 10_000;
+
+    private static final int CONNECT_TIMEOUT_MILLIS = 5_000;
+    private static final Duration IDLE = Duration.ofSeconds(30);
+
+    /** A broker's listen backlog is 50 by default, and clients need it too. */
+    private static final int MOST_OPENING = 8;
+
+    private final BrokerNetwork network;
+    private final Node broker;
+    private final int limit;
+    private final Duration idleTimeout;
+    private final Queue<CompletableFuture<Node>> waiting = new ArrayDeque<>();
+    private final NavigableMap<Long, CompletableFuture<Node>> deferred = new TreeMap<>();
+    private final Deque<Idle> idle = new ArrayDeque<>();
+    private final Deque<Node> closed = new ArrayDeque<>();
+    private long lastTicket;
+    private int opening;
+    private int inUse;
+    private boolean sweepScheduled;
+
+    /** Set after a failure until the other attempts end. New attempts would keep the users of a silent broker waiting for ever. */
+    private boolean openingPaused;
+
+    private record Idle(Node connection, long sinceNanos) {}
+
+    public ConnectionPool(BrokerNetwork network, Node broker, int limit) {
+        this(network, broker, limit, IDLE);
+    }
+
+    /** @param idleTimeout an unused connection is closed after one to two times this */
+    ConnectionPool(BrokerNetwork network, Node broker, int limit, Duration idleTimeout) {
+        this.network = network;
+        this.broker = broker;
+        this.limit = limit;
+        this.idleTimeout = idleTimeout;
+    }
+
+    /** Sends one request on the next free connection. */
+    public CompletableFuture<AbstractResponse> call(AbstractRequest.Builder<?> request, int timeoutMillis) {
+        return use(connection -> network.call(connection, request, timeoutMillis));
+    }
+
+    /** Lends an open connection to {@code user} until its future completes. Fails if the broker cannot be reached. */
+    public <T> CompletableFuture<T> use(Function<Node, CompletableFuture<T>> user) {
+        CompletableFuture<Node> turn = new CompletableFuture<>();
+        waiting.add(turn);
+        return lend(turn, user);
+    }
+
+    /**
+     * As {@link #use}, but behind all other users until {@code hurried} completes. Deferred users leave half of the connections free, so that
+     * others need not wait for one.
+     */
+    public <T> CompletableFuture<T> useLater(CompletableFuture<?> hurried, Function<Node, CompletableFuture<T>> user) {
+        CompletableFuture<Node> turn = new CompletableFuture<>();
+        long ticket = ++lastTicket;
+        deferred.put(ticket, turn);
+        CompletableFuture<T> result = lend(turn, user);
+        var unused = hurried.thenRun(() -> {
+            if (deferred.remove(ticket) != null) {
+                waiting.add(turn);
+                dispatch();
+            }
+        });
+        return result;
+    }
+
+    private <T> CompletableFuture<T> lend(CompletableFuture<Node> turn, Function<Node, CompletableFuture<T>> user) {
+        CompletableFuture<T> result = turn.thenCompose(user);
+        // The release is a task of its own: thousands of users that end at once would otherwise overflow the stack.
+        var unused = turn.thenCompose(
+                connection -> result.whenCompleteAsync((value, failure) -> release(connection), network));
+        dispatch();
+        return result;
+    }
+
+    private void dispatch() {
+        while (usersDue() > 0 && !idle.isEmpty()) {
+            Node connection = idle.removeLast().connection();
+            if (network.isOpen(connection)) {
+                inUse++;
+                nextUser().complete(connection);
+            } else {
+                closed.add(connection);
+            }
+        }
+        while (!openingPaused && opening < Math.min(MOST_OPENING, usersDue()) && opening + inUse < limit) {
+            open(closed.isEmpty() ? network.newConnection(broker) : closed.removeLast());
+        }
+    }
+
+    private int usersDue() {
+        int freeForDeferred = Math.max(0, (limit + 1) / 2 - inUse);
+        return waiting.size() + Math.min(deferred.size(), freeForDeferred);
+    }
+
+    private CompletableFuture<Node> nextUser() {
+        return waiting.isEmpty() ? deferred.pollFirstEntry().getValue() : waiting.remove();
+    }
+
+    private void open(Node connection) {
+        opening++;
+        var unused = network.open(connection, CONNECT_TIMEOUT_MILLIS).whenComplete((opened, failure) -> {
+            opening--;
+            openingPaused = failure != null && inUse == 0 && opening > 0;
+            if (failure == null) {
+                offer(connection);
+            } else {
+                closed.add(connection);
+                notOpened(failure);
+            }
+        });
+    }
+
+    /** A broker may limit connections: users go on waiting while others are open or opening. */
+    private void notOpened(Throwable failure) {
+        if (inUse == 0 && opening == 0) {
+            List<CompletableFuture<Node>> failed = new ArrayList<>(waiting);
+            failed.addAll(deferred.values());
+            waiting.clear();
+            deferred.clear();
+            failed.forEach(turn -> turn.completeExceptionally(failure));
+        }
+    }
+
+    private void release(Node connection) {
+        inUse--;
+        offer(connection);
+    }
+
+    private void offer(Node connection) {
+        idle.add(new Idle(connection, System.nanoTime()));
+        dispatch();
+        scheduleSweep();
+    }
+
+    private void scheduleSweep() {
+        if (!sweepScheduled && !idle.isEmpty()) {
+            sweepScheduled = true;
+            network.schedule(idleTimeout.toMillis(), this::sweep);
+        }
+    }
+
+    private void sweep() {
+        sweepScheduled = false;
+        while (!idle.isEmpty() && System.nanoTime() - idle.getFirst().sinceNanos() >= idleTimeout.toNanos()) {
+            Node connection = idle.removeFirst().connection();
+            network.disconnect(connection);
+            closed.add(connection);
+        }
+        scheduleSweep();
+    }
+}

@@ -1,0 +1,93 @@
+package io.muster.gateway.broker;
+
+import java.util.HashMap;
+import java.util.Iterator;
+import java.util.List;
+import java.util.Map;
+import java.util.concurrent.CompletableFuture;
+import java.util.stream.Collectors;
+import org.apache.kafka.common.Node;
+import org.apache.kafka.common.message.FindCoordinatorRequestData;
+import org.apache.kafka.common.message.FindCoordinatorResponseData.Coordinator;
+import org.apache.kafka.common.protocol.Errors;
+import org.apache.kafka.common.requests.FindCoordinatorRequest;
+import org.apache.kafka.common.requests.FindCoordinatorRequest.CoordinatorType;
+import org.apache.kafka.common.requests.FindCoordinatorResponse;
+
+/** Finds and remembers which upstream broker coordinates which group. Confined to the network's thread. */
+public final class CoordinatorLookup {
+    private static final int TIMEOUT_MILLIS = 5_000;
+    private static final int GROUPS_PER_REQUEST = 500;
+
+    private final Map<String, Node> known = new HashMap<>();
+    private final Map<Node, ConnectionPool> pools = new HashMap<>();
+    private final BrokerNetwork network;
+    private final KnownBrokers brokers;
+    private final BatchedQuery<Coordinator> query;
+    private int turn;
+
+    public CoordinatorLookup(BrokerNetwork network, KnownBrokers brokers) {
+        this.network = network;
+        this.brokers = brokers;
+        this.query = new BatchedQuery<>(
+                network,
+                GROUPS_PER_REQUEST,
+                groupIds -> ask(groupIds, brokers.candidates(turn).iterator()));
+    }
+
+    /** The group's coordinator; fails with {@link UpstreamException} if no broker can be asked or upstream has none. */
+    public CompletableFuture<Node> find(String groupId) {
+        Node before = known.get(groupId);
+        return before != null
+                ? CompletableFuture.completedFuture(before)
+                : query.ask(groupId).thenCompose(found -> remember(groupId, found));
+    }
+
+    public void forget(String groupId) {
+        known.remove(groupId);
+    }
+
+    private CompletableFuture<Map<String, Coordinator>> ask(List<String> groupIds, Iterator<Node> candidates) {
+        Node broker = candidates.next();
+        FindCoordinatorRequestData data = new FindCoordinatorRequestData()
+                .setKeyType(CoordinatorType.GROUP.id())
+                .setCoordinatorKeys(groupIds);
+        return pools.computeIfAbsent(broker, added -> new ConnectionPool(network, added, 1))
+                .call(new FindCoordinatorRequest.Builder(data), TIMEOUT_MILLIS)
+                .thenApply(response -> onAnswer(broker, byGroup((FindCoordinatorResponse) response, groupIds)))
+                .exceptionallyCompose(failure -> {
+                    if (!(UpstreamException.unwrap(failure) instanceof UpstreamException)) {
+                        return CompletableFuture.failedFuture(failure);
+                    }
+                    brokers.onFailure(broker);
+                    return candidates.hasNext() ? ask(groupIds, candidates) : CompletableFuture.failedFuture(failure);
+                });
+    }
+
+    /** A broker that is starting or lags knows no coordinator, so the retry goes to another. */
+    private Map<String, Coordinator> onAnswer(Node broker, Map<String, Coordinator> answer) {
+        if (answer.values().stream().allMatch(one -> one.errorCode() == Errors.COORDINATOR_NOT_AVAILABLE.code())) {
+            turn++;
+        }
+        brokers.onAnswer(broker);
+        return answer;
+    }
+
+    /** Before version 4 the answer is about one group and does not name it. */
+    private static Map<String, Coordinator> byGroup(FindCoordinatorResponse response, List<String> groupIds) {
+        return groupIds.size() == 1
+                ? Map.of(groupIds.get(0), response.coordinators().get(0))
+                : response.coordinators().stream().collect(Collectors.toMap(Coordinator::key, found -> found));
+    }
+
+    private CompletableFuture<Node> remember(String groupId, Coordinator found) {
+        Errors error = Errors.forCode(found.errorCode());
+        if (error != Errors.NONE) {
+            return CompletableFuture.failedFuture(
+                    new UpstreamException("upstream has no coordinator of group " + groupId + ": " + error.message()));
+        }
+        Node broker = new Node(found.nodeId(), found.host(), found.port());
+        known.put(groupId, broker);
+        return CompletableFuture.completedFuture(broker);
+    }
+}

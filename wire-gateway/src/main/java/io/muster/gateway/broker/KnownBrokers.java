@@ -1,0 +1,169 @@
+package io.muster.gateway.broker;
+
+import io.muster.gateway.channel.FailureOrder;
+import io.muster.gateway.config.UpstreamConfig;
+import io.muster.gateway.kafka.BrokerAddress;
+import java.util.ArrayList;
+import java.util.Collections;
+import java.util.List;
+import java.util.Map;
+import java.util.function.Predicate;
+import java.util.stream.Stream;
+import org.apache.kafka.common.Node;
+import org.apache.kafka.common.requests.MetadataRequest;
+import org.apache.kafka.common.requests.MetadataResponse;
+import org.apache.kafka.common.utils.Utils;
+import org.jspecify.annotations.Nullable;
+
+/**
+ * Whom Muster's own calls ask when any broker will do (ADR 11). A process has one, which a {@code BrokerWatch} or a {@code BrokerRefresh}
+ * keeps current. Thread-safe.
+ */
+public final class KnownBrokers {
+    private final List<Node> bootstrap = new ArrayList<>();
+    private final FailureOrder<Node> failures = new FailureOrder<>();
+    private volatile Cluster cluster = new Cluster(null, List.of(), List.of());
+
+    /** @param absent those that the cluster does not list now, and that may come back */
+    private record Cluster(@Nullable String id, List<Node> listed, List<Node> absent) {}
+
+    /** A call that any broker can answer. */
+    public interface Call<T> {
+        T to(Node broker) throws UpstreamException;
+    }
+
+    /** Begins with the bootstrap servers, and the brokers that the process knew before its restart. */
+    public KnownBrokers(UpstreamConfig config) {
+        // Ids below zero keep these apart from the brokers' own.
+        for (String server : config.bootstrapServers()) {
+            bootstrap.add(new Node(-1 - bootstrap.size(), Utils.getHost(server), Utils.getPort(server)));
+        }
+        BrokerFile.of(config)
+                .flatMap(BrokerFile::read)
+                .ifPresent(stored -> cluster = new Cluster(stored.clusterId(), List.of(), nodes(stored.brokers())));
+    }
+
+    /** The brokers' own addresses, as {@code host:port}. */
+    public List<String> addresses() {
+        return brokers().stream()
+                .map(broker -> Utils.formatAddress(broker.host(), broker.port()))
+                .toList();
+    }
+
+    public List<Node> bootstrap() {
+        return List.copyOf(bootstrap);
+    }
+
+    /** Those that the cluster lists, and then the absent ones. */
+    public List<Node> brokers() {
+        Cluster now = cluster;
+        return Stream.concat(now.listed().stream(), now.absent().stream()).toList();
+    }
+
+    /** All addresses, in the order in which to try them. Listed brokers come first, because their cluster id is checked. */
+    public List<Node> candidates() {
+        Cluster now = cluster;
+        return failures.sort(Stream.of(now.listed(), bootstrap, now.absent())
+                .flatMap(List::stream)
+                .toList());
+    }
+
+    /** The same, but the answering brokers take turns to come first, so that one that lags does not always answer. */
+    public List<Node> candidates(int turn) {
+        List<Node> answering = new ArrayList<>(answering());
+        Collections.rotate(answering, -turn);
+        return Stream.concat(answering.stream(), candidates().stream())
+                .distinct()
+                .toList();
+    }
+
+    /** The listed brokers whose last call did not fail. */
+    public List<Node> answering() {
+        return cluster.listed().stream()
+                .filter(broker -> !failures.hasFailed(broker))
+                .toList();
+    }
+
+    /**
+     * Replaces the brokers.
+     *
+     * @param usable those to ask, listed in the view or not
+     */
+    public void update(ClusterView view, Map<Integer, BrokerAddress> usable) {
+        List<Node> all = nodes(usable);
+        cluster = new Cluster(
+                view.clusterId(),
+                all.stream().filter(one -> view.brokers().containsKey(one.id())).toList(),
+                all.stream()
+                        .filter(one -> !view.brokers().containsKey(one.id()))
+                        .toList());
+    }
+
+    /** Returns the first answer of the {@link #candidates}, or throws the first failure. */
+    public <T> T askAny(Call<T> call) throws UpstreamException {
+        return askAny(candidates(), call);
+    }
+
+    /** Tries these brokers in order. */
+    public <T> T askAny(List<Node> brokers, Call<T> call) throws UpstreamException {
+        return askUntil(brokers, call, answer -> true);
+    }
+
+    /** Returns the first useful answer, or else the last one. A broker with a useless answer has not failed. */
+    public <T> T askUntil(List<Node> brokers, Call<T> call, Predicate<T> useful) throws UpstreamException {
+        UpstreamException first = null;
+        T last = null;
+        for (Node broker : brokers) {
+            try {
+                last = ask(broker, call);
+                if (useful.test(last)) {
+                    break;
+                }
+            } catch (UpstreamException e) {
+                first = first == null ? e : first;
+            }
+        }
+        if (last != null) {
+            return last;
+        }
+        throw first == null ? new UpstreamException("there is no broker to ask") : first;
+    }
+
+    /** Asks one broker, and notes whether it answers. */
+    public <T> T ask(Node broker, Call<T> call) throws UpstreamException {
+        try {
+            T answer = call.to(broker);
+            onAnswer(broker);
+            return answer;
+        } catch (UpstreamException e) {
+            onFailure(broker);
+            throw e;
+        }
+    }
+
+    /** As {@link BrokerSession#metadata}, but an answer from another cluster is a failure too. */
+    public MetadataResponse metadata(BrokerSession session, Node broker, List<String> topics, int timeoutMillis)
+            throws UpstreamException {
+        MetadataResponse answer = session.metadata(broker, new MetadataRequest.Builder(topics, false), timeoutMillis);
+        String own = cluster.id();
+        if (own != null && answer.clusterId() != null && !own.equals(answer.clusterId())) {
+            throw session.giveUp(broker, "broker " + broker + " belongs to another cluster");
+        }
+        return answer;
+    }
+
+    void onAnswer(Node broker) {
+        failures.onSuccess(broker);
+    }
+
+    void onFailure(Node broker) {
+        failures.onFailure(broker);
+    }
+
+    public static List<Node> nodes(Map<Integer, BrokerAddress> brokers) {
+        return brokers.entrySet().stream()
+                .map(one -> new Node(
+                        one.getKey(), one.getValue().host(), one.getValue().port()))
+                .toList();
+    }
+}

@@ -1,0 +1,285 @@
+package io.muster.gateway.broker.claim;
+
+import static java.util.concurrent.CompletableFuture.completedFuture;
+
+import io.muster.core.message.ClaimOperation;
+import io.muster.core.message.ClaimOutcome;
+import io.muster.core.message.ClaimOutcome.Occupants;
+import io.muster.core.message.GroupCommand.MemberKey;
+import io.muster.core.value.ClaimLineage;
+import io.muster.core.value.ClaimMarks;
+import io.muster.core.value.OffsetsDigest;
+import io.muster.gateway.broker.BrokerNetwork;
+import io.muster.gateway.broker.ConnectionPool;
+import java.util.ArrayList;
+import java.util.List;
+import java.util.concurrent.CompletableFuture;
+import java.util.function.Function;
+import java.util.function.Supplier;
+import org.apache.kafka.common.Node;
+import org.apache.kafka.common.message.DescribeGroupsResponseData.DescribedGroup;
+import org.apache.kafka.common.protocol.Errors;
+
+/**
+ * Executes the claim operations of one broker, on connections and in queues that no other broker shares. A first join blocks its
+ * connection for the broker's initial rebalance delay, so first joins have connections of their own. Confined to the network's thread.
+ */
+final class BrokerClaims {
+
+    private static final int OTHER_CONNECTIONS = 32;
+
+    /** Up to this many deferred joins at once are never a burst of new groups. */
+    private static final int BURST_JOINS = 16;
+
+    private final Shared shared;
+    private final ConnectionPool joins;
+    private final ConnectionPool others;
+    private final GroupLooks looks;
+    private final BurstPause pause;
+    private int promptJoins;
+
+    /**
+     * What the brokers of a cluster have in common.
+     *
+     * @param joinConnections the most connections for first joins, per broker
+     */
+    record Shared(BrokerNetwork network, String claimName, SessionTimeouts timeouts, int joinConnections) {}
+
+    /** The ways to one broker. */
+    record Connections(ConnectionPool joins, ConnectionPool others, GroupLooks looks) {}
+
+    /** Opens no connection yet. */
+    BrokerClaims(Node broker, Shared shared) {
+        this.shared = shared;
+        this.joins = new ConnectionPool(shared.network(), broker, shared.joinConnections());
+        this.others = new ConnectionPool(shared.network(), broker, OTHER_CONNECTIONS);
+        this.looks = new GroupLooks(shared.network(), broker);
+        this.pause = new BurstPause(shared.network()::schedule);
+    }
+
+    /** Gives the end of the operation, or fails if the broker did not answer. */
+    CompletableFuture<ClaimOutcome> execute(ClaimTask task) {
+        return task.operation().accept(new ClaimOperation.Handler<CompletableFuture<ClaimOutcome>>() {
+            @Override
+            public CompletableFuture<ClaimOutcome> on(ClaimOperation.Join join) {
+                return join.deferrable() ? lookAndJoin(task, join) : joinNow(task, join);
+            }
+
+            @Override
+            public CompletableFuture<ClaimOutcome> on(ClaimOperation.Hurry hurry) {
+                throw new IllegalArgumentException("a hurry is never sent to a broker");
+            }
+
+            @Override
+            public CompletableFuture<ClaimOutcome> on(ClaimOperation.Fence fence) {
+                return others.use(connection -> unlessStranger(
+                        task,
+                        fence.replaced().memberId(),
+                        group -> conversation(connection, task).fence(fence, group)));
+            }
+
+            @Override
+            public CompletableFuture<ClaimOutcome> on(ClaimOperation.Heartbeat heartbeat) {
+                return others.use(connection -> conversation(connection, task).heartbeat(heartbeat.identity()));
+            }
+
+            @Override
+            public CompletableFuture<ClaimOutcome> on(ClaimOperation.Leave leave) {
+                return leave.successors().count() == 0 ? leave(task, leave) : handBack(task, leave);
+            }
+
+            @Override
+            public CompletableFuture<ClaimOutcome> on(ClaimOperation.Look look) {
+                return looks.describe(task.groupId()).thenApply(BrokerClaims::presence);
+            }
+
+            @Override
+            public CompletableFuture<ClaimOutcome> on(ClaimOperation.AskGateways ask) {
+                throw new IllegalArgumentException("a gateway answers this without a broker");
+            }
+
+            @Override
+            public CompletableFuture<ClaimOutcome> on(ClaimOperation.ReadMembers read) {
+                return looks.describe(task.groupId()).thenCompose(group -> readMembers(task, read, group));
+            }
+
+            @Override
+            public CompletableFuture<ClaimOutcome> on(ClaimOperation.TakeOver takeOver) {
+                return takeOver(task, takeOver);
+            }
+        });
+    }
+
+    private CompletableFuture<ClaimOutcome> readMembers(
+            ClaimTask task, ClaimOperation.ReadMembers read, DescribedGroup group) {
+        ClassicConversion conversion = new ClassicConversion(group, read);
+        ClaimOutcome outcome = conversion.outcome();
+        return read.asked().intercepts() && outcome instanceof ClaimOutcome.Convertible
+                ? remove(task, conversion.pendingMembers()).thenApply(removed -> outcome)
+                : completedFuture(outcome);
+    }
+
+    private CompletableFuture<ClaimOutcome> takeOver(ClaimTask task, ClaimOperation.TakeOver takeOver) {
+        ClaimOperation.Join join = new ClaimOperation.Join(takeOver.sessionTimeoutMillis());
+        PlaceholderMember placeholder = placeholder(task);
+        return placeholder.enterBeside(takeOver.members(), takeOver.protocols()).thenCompose(entered -> {
+            if (entered) {
+                return remove(task, takeOver.members())
+                        .thenCompose(removed -> placeholder.leftAlone())
+                        .thenCompose(alone -> joinThen(task, join, () -> {
+                            var unused = placeholder.leave();
+                        }))
+                        .thenCompose(outcome -> outcome instanceof ClaimOutcome.OwnedElsewhere
+                                ? placeholder.leave().thenApply(left -> outcome)
+                                : completedFuture(outcome));
+            }
+            List<MemberKey> members = new ArrayList<>(takeOver.members());
+            members.add(placeholder.key());
+            return remove(task, members).thenCompose(removed -> joinNow(task, join));
+        });
+    }
+
+    private CompletableFuture<ClaimOutcome> leave(ClaimTask task, ClaimOperation.Leave leave) {
+        return others.use(connection -> conversation(connection, task).leave(leave.identity()));
+    }
+
+    /**
+     * Ends once the broker has stored the group without the claim, which a change of its coordinator would otherwise bring back. The
+     * placeholder then stays for the successors, so that one rebalance serves them all.
+     */
+    private CompletableFuture<ClaimOutcome> handBack(ClaimTask task, ClaimOperation.Leave leave) {
+        PlaceholderMember placeholder = placeholder(task);
+        List<MemberKey> claim = List.of(new MemberKey(leave.identity().memberId(), ""));
+        return placeholder
+                .enterBeside(claim, leave.successors().protocols())
+                .thenCompose(entered -> leave(task, leave)
+                        .thenCompose(outcome -> entered && outcome instanceof ClaimOutcome.Left
+                                ? keepForSuccessors(placeholder, leave).thenApply(kept -> outcome)
+                                : placeholder.leave().thenApply(left -> outcome)));
+    }
+
+    private static CompletableFuture<Void> keepForSuccessors(
+            PlaceholderMember placeholder, ClaimOperation.Leave leave) {
+        return placeholder.leftAlone().thenCompose(stored -> {
+            if (stored != Errors.NONE) {
+                return placeholder.leave();
+            }
+            var unused = placeholder.leaveFor(leave.successors().count());
+            return completedFuture(null);
+        });
+    }
+
+    private PlaceholderMember placeholder(ClaimTask task) {
+        return new PlaceholderMember(shared, new Connections(joins, others, looks), task);
+    }
+
+    private CompletableFuture<?> remove(ClaimTask task, List<MemberKey> members) {
+        return members.isEmpty()
+                ? completedFuture(members)
+                : others.use(connection -> conversation(connection, task).remove(members));
+    }
+
+    private CompletableFuture<ClaimOutcome> lookAndJoin(ClaimTask task, ClaimOperation.Join join) {
+        return looks.describe(task.groupId())
+                .thenCompose(group -> GroupLooks.isVacant(group) ? joinLater(task, join, group) : joinNow(task, join))
+                .thenCompose(outcome -> outcome instanceof ClaimOutcome.Joined joined
+                        ? withOffsets(task, joined)
+                        : completedFuture(outcome));
+    }
+
+    /** The claim is held even if the offsets cannot be read. Members that were served before it then rejoin. */
+    private CompletableFuture<ClaimOutcome> withOffsets(ClaimTask task, ClaimOutcome.Joined joined) {
+        return looks.offsets(task.groupId())
+                .exceptionallyCompose(failure -> looks.offsets(task.groupId()))
+                .handle((offsets, failure) -> failure == null ? joined.withOffsets(offsets) : joined);
+    }
+
+    private CompletableFuture<ClaimOutcome> joinLater(ClaimTask task, ClaimOperation.Join join, DescribedGroup vacant) {
+        CompletableFuture<OffsetsDigest> offsets =
+                GroupLooks.isDead(vacant) ? completedFuture(OffsetsDigest.EMPTY) : looks.offsets(task.groupId());
+        return offsets.thenCompose(digest -> {
+            task.progress(new ClaimOutcome.Vacant(digest));
+            return yieldingInABurst(
+                    task,
+                    () -> joins.useLater(task.hurried(), connection -> joinUnlessOvertaken(connection, task, join)));
+        });
+    }
+
+    /** Claims compete with the members' own joins for the processors of nodes and brokers, so most of a burst's claims pause first. */
+    private CompletableFuture<ClaimOutcome> yieldingInABurst(
+            ClaimTask task, Supplier<CompletableFuture<ClaimOutcome>> join) {
+        if (promptJoins < Math.max(BURST_JOINS, shared.joinConnections() / 4)) {
+            promptJoins++;
+            return join.get().whenComplete((outcome, failure) -> promptJoins--);
+        }
+        CompletableFuture<Boolean> pauseOver = task.hurried().copy();
+        pause.add(() -> pauseOver.complete(true));
+        return pauseOver.thenCompose(over -> join.get());
+    }
+
+    /** The look may be minutes old. A member of our name that came since is a later leader's or another cluster's, and must stay. */
+    private CompletableFuture<ClaimOutcome> joinUnlessOvertaken(
+            Node connection, ClaimTask task, ClaimOperation.Join join) {
+        return looks.describe(task.groupId())
+                .thenCompose(group -> hasOurMember(group)
+                        ? completedFuture(
+                                new ClaimOutcome.Unavailable("another join of " + shared.claimName() + " came first"))
+                        : conversation(connection, task).join(join.sessionTimeoutMillis(), group));
+    }
+
+    /** Reports when the broker lists our member, though it has not answered the join: from then on nobody else gets in. */
+    private CompletableFuture<ClaimOutcome> joinNow(ClaimTask task, ClaimOperation.Join join) {
+        return joinThen(task, join, () -> task.progress(new ClaimOutcome.Locked()));
+    }
+
+    private CompletableFuture<ClaimOutcome> joinThen(ClaimTask task, ClaimOperation.Join join, Runnable whenListed) {
+        return joins.use(connection -> unlessStranger(task, "", group -> {
+            var unused = looks.await(task.groupId(), this::hasOurMember, task::hasEnded)
+                    .thenAccept(listed -> {
+                        if (listed) {
+                            whenListed.run();
+                        }
+                    });
+            return conversation(connection, task).join(join.sessionTimeoutMillis(), group);
+        }));
+    }
+
+    /** A broker lets anyone with our instance id replace our member, so another cluster of our name has to be seen before. */
+    private CompletableFuture<ClaimOutcome> unlessStranger(
+            ClaimTask task, String memberId, Function<DescribedGroup, CompletableFuture<ClaimOutcome>> next) {
+        return looks.describe(task.groupId())
+                .thenCompose(group -> ClaimMetadata.stranger(group, shared.claimName(), memberId, task.marks())
+                        .map(mark -> completedFuture(ownedByStranger(mark, task.marks())))
+                        .orElseGet(() -> next.apply(group)));
+    }
+
+    private ClaimOutcome ownedByStranger(String mark, ClaimMarks own) {
+        if (ClaimLineage.supersedes(mark, own.current())) {
+            return new ClaimOutcome.OwnedElsewhere(
+                    Occupants.CONSUMERS,
+                    "a cluster that was restored from a backup has replaced this one (mark " + mark
+                            + "): stop this one for good");
+        }
+        return new ClaimOutcome.OwnedElsewhere(
+                Occupants.CONSUMERS,
+                "another Muster cluster claims it under the same name, " + shared.claimName() + " (mark " + mark
+                        + "): give this one another cluster.name, or see cluster.takeOverClaims");
+    }
+
+    private boolean hasOurMember(DescribedGroup group) {
+        return GroupLooks.lists(group, shared.claimName());
+    }
+
+    /** A group of which offsets are left stands there as an empty classic one. */
+    private static ClaimOutcome presence(DescribedGroup group) {
+        Errors error = Errors.forCode(group.errorCode());
+        if (error != Errors.NONE && error != Errors.GROUP_ID_NOT_FOUND) {
+            return ClaimConversation.unavailable(group.groupId(), error);
+        }
+        return GroupLooks.isDead(group) ? new ClaimOutcome.Absent() : new ClaimOutcome.Present();
+    }
+
+    private ClaimConversation conversation(Node connection, ClaimTask task) {
+        return new ClaimConversation(shared, connection, looks, task);
+    }
+}

@@ -1,0 +1,249 @@
+package io.muster.gateway.broker.metadata;
+
+import io.muster.core.collection.NameSet;
+import io.muster.core.value.TopicInfo;
+import io.muster.gateway.broker.BrokerNetwork;
+import io.muster.gateway.broker.BrokerSession;
+import io.muster.gateway.broker.KnownBrokers;
+import io.muster.gateway.broker.UpstreamException;
+import io.muster.gateway.config.UpstreamConfig;
+import io.muster.gateway.coordinator.TopicLease;
+import io.muster.gateway.coordinator.TopicWatcher;
+import io.muster.runtime.port.TopicReport;
+import io.muster.support.DaemonThreads;
+import java.util.ArrayDeque;
+import java.util.ArrayList;
+import java.util.Collection;
+import java.util.HashMap;
+import java.util.List;
+import java.util.Map;
+import java.util.Queue;
+import java.util.Set;
+import java.util.TreeSet;
+import java.util.concurrent.Executors;
+import java.util.concurrent.RejectedExecutionException;
+import java.util.concurrent.ScheduledExecutorService;
+import java.util.concurrent.TimeUnit;
+import java.util.function.Consumer;
+import java.util.stream.Collectors;
+import org.apache.kafka.common.Node;
+import org.slf4j.Logger;
+import org.slf4j.LoggerFactory;
+
+/**
+ * Polls upstream metadata for the topics leased to this gateway, rotating through the brokers. Reports what has changed; the shard
+ * decides how many answers must agree.
+ */
+public final class TopicPoller implements TopicWatcher, AutoCloseable {
+    private static final Logger LOG = LoggerFactory.getLogger(TopicPoller.class);
+    private static final int TIMEOUT_MILLIS = 5_000;
+    private static final long RETRY_MILLIS = 250;
+
+    /** Kafka's messages keep topics in a table that probes linearly, here and on the broker. Clients can choose names that collide. */
+    private static final int NAMES_PER_REQUEST = 250;
+
+    /** Keeps a report well below the size of a message to a node, and the wait of other groups short. */
+    private static final int CHARACTERS_PER_PORTION = 1_000_000;
+
+    /** What a name costs in a report besides its characters. */
+    private static final int NAME_OVERHEAD = 20;
+
+    /** Brokers learn of a change one by one, so poll after each of these delays, in milliseconds. */
+    private static final long[] LOOKS_MILLIS = {0, 50, 150, 400, 1_000};
+
+    private final ScheduledExecutorService thread =
+            Executors.newSingleThreadScheduledExecutor(DaemonThreads.named("topic-poller"));
+    private final Map<TopicLease, Watch> watches = new HashMap<>();
+    /** The portions that the current look at all topics has yet to ask about. */
+    private final Queue<List<String>> round = new ArrayDeque<>();
+
+    private final BrokerSession session;
+    private final BrokerRacks racks = new BrokerRacks();
+    private final KnownBrokers brokers;
+    private int turn;
+    private boolean complained;
+
+    /** The names and the receiver of one lease. */
+    private record Watch(NameSet names, Consumer<TopicReport> report, ReportedTopics reported) {
+        List<String> among(Collection<String> some) {
+            return some.stream().filter(names::contains).toList();
+        }
+
+        void reportChanges(List<String> asked, TopicFindings findings) {
+            TopicReport due = reported.due(findings.about(among(asked), Set.of()), System.nanoTime());
+            if (!due.present().isEmpty() || !due.absent().isEmpty()) {
+                report.accept(due);
+            }
+        }
+    }
+
+    /** @param pollIntervalMillis time between two looks at all topics, milliseconds */
+    public TopicPoller(UpstreamConfig config, KnownBrokers brokers, long pollIntervalMillis) {
+        this.session = new BrokerSession(config);
+        this.brokers = brokers;
+        var unused = thread.scheduleWithFixedDelay(
+                guarded(this::pollAll), pollIntervalMillis, pollIntervalMillis, TimeUnit.MILLISECONDS);
+    }
+
+    @Override
+    public void watch(TopicLease lease, Set<String> names, Consumer<TopicReport> report) {
+        run(
+                () -> {
+                    Watch before = watches.getOrDefault(lease, new Watch(NameSet.EMPTY, report, new ReportedTopics()));
+                    NameSet now = NameSet.copyOf(names);
+                    before.reported().forget(before.names().notIn(now));
+                    watches.put(lease, new Watch(now, report, before.reported()));
+                    pollInPortions(lease, now.notIn(before.names()), Set.of());
+                },
+                0);
+    }
+
+    @Override
+    public void look(TopicLease lease, Set<String> names, Set<String> deleted) {
+        for (long delay : LOOKS_MILLIS) {
+            run(() -> pollInPortions(lease, names, deleted), delay);
+        }
+    }
+
+    @Override
+    public void end(TopicLease lease) {
+        run(() -> watches.remove(lease), 0);
+    }
+
+    @Override
+    public void close() {
+        thread.shutdown();
+        session.interrupt();
+        if (BrokerNetwork.ends(thread)) {
+            session.close();
+        }
+    }
+
+    private void run(Runnable task, long delayMillis) {
+        try {
+            var unused = thread.schedule(guarded(task), delayMillis, TimeUnit.MILLISECONDS);
+        } catch (RejectedExecutionException e) {
+            LOG.debug("the topic poller is stopping", e);
+        }
+    }
+
+    /** A bug in one look must not end the polling. */
+    private static Runnable guarded(Runnable task) {
+        return () -> {
+            try {
+                task.run();
+            } catch (RuntimeException e) {
+                LOG.error("a look at upstream topics failed", e);
+            }
+        };
+    }
+
+    private void pollAll() {
+        if (round.isEmpty()) {
+            Set<String> names = new TreeSet<>();
+            watches.values().forEach(watch -> names.addAll(watch.names()));
+            round.addAll(portions(names));
+            continueRound();
+        }
+    }
+
+    /** Each portion is a task of its own, so that a group's first look at its topics does not wait for the whole round. */
+    private void continueRound() {
+        List<String> names = round.poll();
+        if (names == null) {
+            return;
+        }
+        if (!round.isEmpty()) {
+            run(this::continueRound, 0);
+        }
+        try {
+            TopicFindings findings = ask(names, Set.of());
+            watches.values()
+                    .forEach(watch ->
+                            guarded(() -> watch.reportChanges(names, findings)).run());
+        } catch (UpstreamException e) {
+            complain(e);
+        }
+    }
+
+    private void pollInPortions(TopicLease lease, Collection<String> names, Set<String> deleted) {
+        portions(names).forEach(portion -> run(() -> poll(lease, portion, deleted), 0));
+    }
+
+    private void poll(TopicLease lease, List<String> portion, Set<String> deleted) {
+        Watch watch = watches.get(lease);
+        List<String> names = watch == null ? List.of() : watch.among(portion);
+        if (watch == null || names.isEmpty()) {
+            return;
+        }
+        watch.reported().forget(names);
+        try {
+            watch.report().accept(ask(names, deleted).about(names, deleted));
+        } catch (UpstreamException e) {
+            complain(e);
+            run(() -> poll(lease, names, deleted), RETRY_MILLIS);
+        }
+    }
+
+    private static List<List<String>> portions(Collection<String> names) {
+        List<List<String>> portions = new ArrayList<>();
+        int room = 0;
+        for (String name : names) {
+            if (room <= 0) {
+                portions.add(new ArrayList<>());
+                room = CHARACTERS_PER_PORTION;
+            }
+            portions.get(portions.size() - 1).add(name);
+            room -= name.length() + NAME_OVERHEAD;
+        }
+        return portions;
+    }
+
+    /** An illegal name is absent without asking: it may not even fit into a request, which would then fail for all names. */
+    private TopicFindings ask(List<String> names, Set<String> deleted) throws UpstreamException {
+        Map<Boolean, List<String>> legal = names.stream().collect(Collectors.partitioningBy(TopicInfo::isLegalName));
+        TopicFindings findings = brokers.askAny(brokers.candidates(turn++), broker -> {
+            TopicFindings first = ask(broker, legal.getOrDefault(true, List.of()));
+            confirmAbsences(first, broker, deleted);
+            return first;
+        });
+        findings.absent().addAll(legal.getOrDefault(false, List.of()));
+        complained = false;
+        return findings;
+    }
+
+    /** A broker that lags denies topics that exist, and groups would lose their partitions. So a second one is asked, if one answers. */
+    private void confirmAbsences(TopicFindings findings, Node asked, Set<String> deleted) {
+        List<String> denied = findings.absent().stream()
+                .filter(name -> !deleted.contains(name))
+                .toList();
+        List<Node> others =
+                brokers.answering().stream().filter(one -> !one.equals(asked)).toList();
+        if (denied.isEmpty() || others.isEmpty()) {
+            return;
+        }
+        try {
+            TopicFindings second = brokers.askAny(others, broker -> ask(broker, denied));
+            denied.stream().filter(name -> !second.absent().contains(name)).forEach(findings.absent()::remove);
+            findings.present().putAll(second.present());
+        } catch (UpstreamException e) {
+            LOG.debug("no second broker answers", e);
+        }
+    }
+
+    private TopicFindings ask(Node broker, List<String> names) throws UpstreamException {
+        TopicFindings findings = TopicFindings.none();
+        for (int first = 0; first < names.size(); first += NAMES_PER_REQUEST) {
+            List<String> some = names.subList(first, Math.min(names.size(), first + NAMES_PER_REQUEST));
+            findings.add(brokers.metadata(session, broker, some, TIMEOUT_MILLIS), racks);
+        }
+        return findings;
+    }
+
+    private void complain(UpstreamException failure) {
+        if (!complained) {
+            complained = true;
+            LOG.atWarn().addKeyValue("reason", failure.getMessage()).log("upstream topics cannot be looked at");
+        }
+    }
+}

@@ -1,0 +1,45 @@
+package io.muster.gateway.config;
+
+import java.util.TreeMap;
+import org.apache.kafka.clients.admin.AdminClientConfig;
+import org.apache.kafka.common.config.ConfigDef;
+
+/** Loads the classes that client properties name. Kafka's client would miss a login module only when it logs in. */
+public final class PluginClasses {
+
+    private PluginClasses() {}
+
+    /** @throws IllegalArgumentException with one line, if a class is missing, or one that it needs */
+    public static void check(UpstreamConfig config) {
+        var keys = AdminClientConfig.configDef().configKeys();
+        new TreeMap<>(config.clientProperties()).forEach((key, value) -> {
+            ConfigDef.ConfigKey known = keys.get(key);
+            if (known != null && known.type == ConfigDef.Type.CLASS) {
+                load(key, value.strip());
+            }
+        });
+        if (config.asksForNames()) {
+            JaasSyntax.loginModule(config.clientProperties()).ifPresent(name -> load(JaasSyntax.KEY, name));
+        }
+    }
+
+    /** What to tell an operator of a class that was not found. */
+    public static String missing(String name) {
+        return "there is no class " + name.replace('/', '.') + "; put its jar in "
+                + System.getProperty("muster.plugins", "the directory plugins");
+    }
+
+    private static void load(String key, String name) {
+        String prefix = "upstream.properties: " + key + ": ";
+        try {
+            var unused = Class.forName(name);
+        } catch (ClassNotFoundException e) {
+            throw new IllegalArgumentException(prefix + missing(name), e);
+        } catch (LinkageError e) {
+            String reason = e.getCause() instanceof ClassNotFoundException needed
+                    ? missing(String.valueOf(needed.getMessage()))
+                    : e.toString();
+            throw new IllegalArgumentException(prefix + name + " cannot be loaded: " + reason, e);
+        }
+    }
+}

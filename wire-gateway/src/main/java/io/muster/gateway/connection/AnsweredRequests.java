@@ -1,0 +1,139 @@
+package io.muster.gateway.connection;
+
+import io.muster.gateway.channel.LoopThread;
+import io.muster.gateway.connection.ConnectionMetrics.Outcome;
+import io.muster.gateway.frame.ResponseOrderer;
+import io.muster.gateway.kafka.ClientSoftware;
+import io.muster.gateway.kafka.Route;
+import io.muster.gateway.kafka.message.ErrorResponses;
+import io.muster.gateway.kafka.message.KafkaRequest;
+import io.muster.gateway.kafka.order.Concern;
+import io.muster.gateway.proxy.BrokerSilentException;
+import io.netty.buffer.ByteBuf;
+import java.time.Duration;
+import java.util.Optional;
+import java.util.concurrent.CompletableFuture;
+import java.util.concurrent.CompletionException;
+import java.util.function.Supplier;
+import org.apache.kafka.common.message.ConsumerGroupHeartbeatResponseData;
+import org.apache.kafka.common.protocol.ApiKeys;
+import org.apache.kafka.common.protocol.ApiMessage;
+import org.apache.kafka.common.protocol.Errors;
+
+/** The requests of one client that Muster answers by itself. Used on the client's event loop only. */
+final class AnsweredRequests {
+    /** librdkafka waits one heartbeat interval, by default 5 s, and is fenced if it then misses a new epoch (ADR 8). */
+    private static final Duration MAX_HEARTBEAT_DELAY = Duration.ofSeconds(4);
+
+    private static final Duration MIN_HEARTBEAT_DELAY = Duration.ofSeconds(1);
+
+    private final LoopThread thread;
+    private final ConnectionEnd end;
+    private final ConnectionMetrics metrics;
+    private final ConnectionRefusals refusals;
+    private final Supplier<ClientSoftware> software;
+    private final Runnable whenAnswered;
+    private int unanswered;
+
+    /** @param whenAnswered runs whenever a request is answered or abandoned */
+    AnsweredRequests(
+            LoopThread thread,
+            ConnectionEnd end,
+            ConnectionRefusals refusals,
+            Supplier<ClientSoftware> software,
+            Runnable whenAnswered) {
+        this.refusals = refusals;
+        this.software = software;
+        this.thread = thread;
+        this.end = end;
+        this.metrics = ConnectionMetrics.of(end.channel());
+        this.whenAnswered = whenAnswered;
+    }
+
+    /** Whether some have no answer yet. */
+    boolean any() {
+        return unanswered > 0;
+    }
+
+    /**
+     * Lets a commit or an offset fetch be answered with a retriable error if it holds up a heartbeat. A commit of the brokers' own groups
+     * is not, because no fence would keep it from overwriting its repetition.
+     */
+    void allowEarlyRefusal(KafkaRequest request, Concern concern, ResponseOrderer.Slot slot) {
+        if (request.api() == ApiKeys.OFFSET_FETCH || (request.api() == ApiKeys.OFFSET_COMMIT && !concern.passes())) {
+            request.readBody()
+                    .ifPresent(body -> slot.earlyRefusal(() -> {
+                        request.markRefusedEarly();
+                        return frame(request, ErrorResponses.of(request, body, Errors.COORDINATOR_NOT_AVAILABLE));
+                    }));
+        }
+    }
+
+    /** Completes when the request has taken effect, or never will; the response goes to the slot. */
+    CompletableFuture<?> answer(KafkaRequest request, Route.Answer answer, Receipt receipt) {
+        ResponseOrderer.Slot slot = receipt.slot();
+        Optional<Supplier<ByteBuf>> late = answer.late().map(body -> () -> frame(request, body.get()));
+        unanswered++;
+        return answer.message()
+                .whenComplete((body, failure) -> thread.execute(() -> {
+                    unanswered--;
+                    receipt.entry().finish();
+                    whenAnswered.run();
+                    end.guard(request.api(), () -> {
+                        if (failure == null) {
+                            slot.complete(frame(request, body), late);
+                            metrics.answered(request, body);
+                            if (slot.isWaiting() && body instanceof ConsumerGroupHeartbeatResponseData heartbeat) {
+                                sendWhenDue(heartbeat, slot);
+                            }
+                        } else {
+                            refuse(request, failure, slot);
+                        }
+                    });
+                }));
+    }
+
+    /** Has the requests before a consumer's successful heartbeat refused once its response is due. */
+    private void sendWhenDue(ConsumerGroupHeartbeatResponseData heartbeat, ResponseOrderer.Slot slot) {
+        if (heartbeat.errorCode() != Errors.NONE.code()) {
+            return;
+        }
+        long dueNanos = maxDelay(heartbeat.heartbeatIntervalMs()).toNanos();
+        // When the heartbeat was slow itself, the requests before it are usually about to finish too.
+        Duration rest = Duration.ofNanos(Math.max(dueNanos / 8, dueNanos - slot.ageNanos()));
+        var unused = thread.schedule(rest, () -> end.guard(ApiKeys.CONSUMER_GROUP_HEARTBEAT, slot::refuseEarlier));
+    }
+
+    /** Other clients wait longer than their interval, so a short one need not cost them a commit. */
+    private Duration maxDelay(int intervalMillis) {
+        if (software.get() != ClientSoftware.LIBRDKAFKA) {
+            return MAX_HEARTBEAT_DELAY;
+        }
+        long millis = Math.min(MAX_HEARTBEAT_DELAY.toMillis(), intervalMillis * 4L / 5);
+        return Duration.ofMillis(Math.max(MIN_HEARTBEAT_DELAY.toMillis(), millis));
+    }
+
+    private void refuse(KafkaRequest request, Throwable failure, ResponseOrderer.Slot slot) {
+        Optional<ApiMessage> refusal = refusal(request, failure);
+        metrics.finished(request, refusal.isPresent() ? Outcome.FALLBACK : Outcome.FAILED);
+        if (refusal.isPresent()) {
+            slot.complete(frame(request, refusal.get()), Optional.empty());
+        } else {
+            end.unanswered(request.api(), failure);
+        }
+    }
+
+    /** A client that waits for a silent broker gets a retriable error. */
+    private static Optional<ApiMessage> refusal(KafkaRequest request, Throwable failure) {
+        Throwable cause = failure instanceof CompletionException ? failure.getCause() : failure;
+        return cause instanceof BrokerSilentException
+                ? request.readBody()
+                        .flatMap(body -> ErrorResponses.ifAffordable(request, body, Errors.COORDINATOR_NOT_AVAILABLE))
+                : Optional.empty();
+    }
+
+    private ByteBuf frame(KafkaRequest request, ApiMessage body) {
+        refusals.sent(request, body);
+        return ResponseFrames.frame(request, body, end.channel().alloc());
+    }
+}

@@ -1,0 +1,48 @@
+package io.muster.gateway.connection;
+
+import io.muster.gateway.channel.LargeFrame;
+import io.netty.buffer.ByteBuf;
+import io.netty.channel.Channel;
+import io.netty.channel.ChannelFuture;
+import io.netty.channel.ChannelFutureListener;
+import java.util.function.Consumer;
+
+/**
+ * Sends a large request to its broker while it still arrives from the client (ADR 11). Confined to the client's event
+ * loop.
+ */
+final class StreamedRequest implements LargeFrame.Receiver {
+    private final Channel client;
+    private final Consumer<ByteBuf> send;
+    private final Consumer<ByteBuf> finish;
+    private final Runnable ended;
+    private final ChannelFutureListener brokenOff;
+
+    /**
+     * @param send sends any piece but the last
+     * @param finish sends the last piece, with which the request counts as arrived
+     * @param ended runs once: at the last piece, or when the client is gone before it
+     */
+    StreamedRequest(Channel client, Consumer<ByteBuf> send, Consumer<ByteBuf> finish, Runnable ended) {
+        this.client = client;
+        this.send = send;
+        this.finish = finish;
+        this.ended = ended;
+        this.brokenOff = closed -> ended.run();
+        var unused = client.closeFuture().addListener(brokenOff);
+    }
+
+    /** Does not wait for the piece to be sent, because {@link BackPressure} stops the client while upstream is full. */
+    @Override
+    public ChannelFuture next(ByteBuf piece) {
+        send.accept(piece);
+        return client.newSucceededFuture();
+    }
+
+    @Override
+    public void last(ByteBuf piece) {
+        var unused = client.closeFuture().removeListener(brokenOff);
+        ended.run();
+        finish.accept(piece);
+    }
+}

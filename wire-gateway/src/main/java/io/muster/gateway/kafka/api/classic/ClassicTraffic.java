@@ -1,0 +1,237 @@
+package io.muster.gateway.kafka.api.classic;
+
+import io.muster.core.message.ClassicCommand;
+import io.muster.core.message.ObservedGroup;
+import io.muster.core.message.Response;
+import io.muster.core.value.ClassicProfile;
+import io.muster.core.value.ClassicSubscription;
+import io.muster.gateway.coordinator.Coordinator;
+import io.muster.gateway.kafka.ClientSession;
+import io.muster.gateway.kafka.Route;
+import io.muster.gateway.kafka.api.common.Answers;
+import io.muster.gateway.kafka.api.common.GroupErrors;
+import io.muster.gateway.kafka.api.common.HiddenMembers;
+import io.muster.gateway.kafka.api.common.MemberRequests;
+import io.muster.gateway.kafka.api.common.Ownership;
+import io.muster.gateway.kafka.message.EmbeddedProtocol;
+import io.muster.gateway.kafka.message.KafkaFrames;
+import io.muster.gateway.kafka.message.KafkaRequest;
+import java.nio.ByteBuffer;
+import java.util.ArrayList;
+import java.util.Comparator;
+import java.util.List;
+import java.util.Optional;
+import java.util.concurrent.CompletableFuture;
+import java.util.function.Function;
+import org.apache.kafka.common.message.HeartbeatRequestData;
+import org.apache.kafka.common.message.HeartbeatResponseData;
+import org.apache.kafka.common.message.JoinGroupRequestData;
+import org.apache.kafka.common.message.JoinGroupResponseData;
+import org.apache.kafka.common.message.SyncGroupRequestData;
+import org.apache.kafka.common.message.SyncGroupResponseData;
+import org.apache.kafka.common.protocol.ApiKeys;
+import org.apache.kafka.common.protocol.ApiMessage;
+import org.apache.kafka.common.protocol.Errors;
+
+/**
+ * Passes the requests of a classic group's members to the broker, and notes what its answers show of them (ADR 15). An
+ * answer that arrives after Muster has begun to take the group over no longer holds, and the member is told to rejoin,
+ * as Kafka tells it.
+ */
+final class ClassicTraffic {
+    /** A member id that no group has. */
+    static final String NOBODY = "?";
+
+    private static final short FIRST_JOIN_WITH_NULL_PROTOCOL = 7;
+
+    private final Coordinator coordinator;
+
+    ClassicTraffic(Coordinator coordinator) {
+        this.coordinator = coordinator;
+    }
+
+    /**
+     * A request for the broker.
+     *
+     * @param answered turns the broker's answer into another; empty keeps it
+     * @param reviewed has the last word on a refusal
+     */
+    record Passage(
+            ApiKeys api,
+            short version,
+            ApiMessage request,
+            Function<ApiMessage, Optional<ApiMessage>> answered,
+            Function<ApiMessage, CompletableFuture<ApiMessage>> reviewed)
+            implements Route.ResponseRewrite {
+        Passage(ApiKeys api, short version, ApiMessage request, Function<ApiMessage, Optional<ApiMessage>> answered) {
+            this(api, version, request, answered, CompletableFuture::completedFuture);
+        }
+
+        /** Passes the client's own frame. */
+        Route route() {
+            return Route.Pass.rewritten(this);
+        }
+
+        @Override
+        public Optional<ApiMessage> rewrite(ByteBuffer body) {
+            ApiMessage answer = KafkaFrames.readResponse(body, api, version);
+            return answered.apply(answer).or(() -> GroupErrors.ifRefusal(request, answer));
+        }
+
+        @Override
+        public CompletableFuture<ApiMessage> review(ApiMessage rewritten) {
+            return reviewed.apply(rewritten);
+        }
+
+        /** Sends the request anew, after Muster has found that it is not its own. */
+        CompletableFuture<ApiMessage> send(ClientSession session) {
+            return session.upstream()
+                    .call(api, version, request)
+                    .thenCompose(answer -> review(answered.apply(answer).orElse(answer)));
+        }
+    }
+
+    Passage join(JoinGroupRequestData asked, short version) {
+        coordinator.observedGroups().joinPassed(asked.groupId(), asked.rebalanceTimeoutMs());
+        Function<ApiMessage, Optional<ApiMessage>> answered = answer -> {
+            Optional<Errors> instead = joined(asked, (JoinGroupResponseData) answer);
+            coordinator.observedGroups().joinAnswered(asked.groupId());
+            if (instead.isEmpty() && HiddenMembers.removeFrom((JoinGroupResponseData) answer)) {
+                return Optional.of(answer);
+            }
+            return instead.map(error -> joinRefusal(error, version)
+                    .setMemberId(asked.memberId())
+                    .setThrottleTimeMs(((JoinGroupResponseData) answer).throttleTimeMs()));
+        };
+        return new Passage(
+                ApiKeys.JOIN_GROUP,
+                version,
+                asked,
+                answered,
+                answer -> unlessByANewClaim(asked, (JoinGroupResponseData) answer));
+    }
+
+    /**
+     * INCONSISTENT_GROUP_PROTOCOL ends a consumer, and the broker may have a claim before this gateway hears of its group. So the refusal
+     * stands only if the coordinator knows nothing of the group.
+     */
+    private CompletableFuture<ApiMessage> unlessByANewClaim(JoinGroupRequestData asked, JoinGroupResponseData answer) {
+        if (answer.errorCode() != Errors.INCONSISTENT_GROUP_PROTOCOL.code()
+                || !asked.protocolType().equals(ClassicCommand.CONSUMER_PROTOCOL)) {
+            return CompletableFuture.completedFuture(answer);
+        }
+        return coordinator
+                .submit(new ClassicCommand.Heartbeat(new ClassicCommand.Sender(asked.groupId(), NOBODY, null), -1))
+                .thenApply(response -> Answers.isNotFound(response)
+                        ? answer
+                        : answer.setErrorCode(Errors.COORDINATOR_NOT_AVAILABLE.code()));
+    }
+
+    Passage sync(SyncGroupRequestData asked, short version) {
+        return new Passage(
+                ApiKeys.SYNC_GROUP,
+                version,
+                asked,
+                answer -> synced(asked, (SyncGroupResponseData) answer)
+                        ? Optional.empty()
+                        : Optional.of(new SyncGroupResponseData()
+                                .setThrottleTimeMs(((SyncGroupResponseData) answer).throttleTimeMs())
+                                .setErrorCode(Errors.REBALANCE_IN_PROGRESS.code())));
+    }
+
+    Passage heartbeat(HeartbeatRequestData asked, short version) {
+        return new Passage(ApiKeys.HEARTBEAT, version, asked, answer -> {
+            Errors error = Errors.forCode(((HeartbeatResponseData) answer).errorCode());
+            if (error == Errors.NONE || error == Errors.REBALANCE_IN_PROGRESS) {
+                note(
+                        asked.groupId(),
+                        new ObservedGroup.Member(asked.memberId(), asked.generationId(), null, null, false));
+            }
+            return error == Errors.UNKNOWN_MEMBER_ID && coordinator.owns(asked.groupId())
+                    ? Optional.of(((HeartbeatResponseData) answer).setErrorCode(Errors.REBALANCE_IN_PROGRESS.code()))
+                    : Optional.empty();
+        });
+    }
+
+    /** Whether the coordinator decides. While nobody can say whose the group is, the broker does: it refuses members of claimed groups. */
+    boolean isForCoordinator(String groupId) {
+        return Ownership.isForCoordinator(coordinator, groupId);
+    }
+
+    /** Whether the request is for the broker after all, by the coordinator's answer or for lack of one. */
+    boolean isForBroker(String groupId, Response response) {
+        return Answers.isNotFound(response) || (response instanceof Response.Refused && !coordinator.owns(groupId));
+    }
+
+    /** Asks the coordinator, through a change of leader if the group is known to be Muster's. */
+    CompletableFuture<Response> ask(ClassicCommand command, KafkaRequest request, ClientSession session) {
+        return coordinator.owns(command.groupId())
+                ? MemberRequests.ask(command, session, request.deadlineNanos())
+                : MemberRequests.submit(coordinator, command, session);
+    }
+
+    static JoinGroupResponseData joinRefusal(Errors error, short version) {
+        return new JoinGroupResponseData()
+                .setErrorCode(error.code())
+                .setProtocolName(version < FIRST_JOIN_WITH_NULL_PROTOCOL ? "" : null)
+                .setMemberId("");
+    }
+
+    /** The error to answer instead, if any. */
+    private Optional<Errors> joined(JoinGroupRequestData asked, JoinGroupResponseData answer) {
+        Errors error = Errors.forCode(answer.errorCode());
+        String groupId = asked.groupId();
+        if (error == Errors.NONE || error == Errors.MEMBER_ID_REQUIRED) {
+            boolean holds = !asked.protocolType().equals(ClassicCommand.CONSUMER_PROTOCOL)
+                    || note(groupId, member(asked, answer))
+                    || error == Errors.MEMBER_ID_REQUIRED;
+            return holds ? Optional.empty() : Optional.of(Errors.REBALANCE_IN_PROGRESS);
+        }
+        if (error == Errors.INCONSISTENT_GROUP_PROTOCOL
+                && (!coordinator.ownershipKnown(groupId)
+                        || coordinator.observedGroups().wasJustReleased(groupId))) {
+            // It may be the claim's refusal, which would end the client.
+            return Optional.of(Errors.COORDINATOR_NOT_AVAILABLE);
+        }
+        boolean mayBeTheClaims = error == Errors.UNKNOWN_MEMBER_ID || error == Errors.INCONSISTENT_GROUP_PROTOCOL;
+        return mayBeTheClaims && coordinator.owns(groupId)
+                ? Optional.of(Errors.REBALANCE_IN_PROGRESS)
+                : Optional.empty();
+    }
+
+    /** The protocol that the broker has chosen goes first, because the member names it in SyncGroup. A join that passed unread has none. */
+    private static ObservedGroup.Member member(JoinGroupRequestData asked, JoinGroupResponseData answer) {
+        if (asked.protocols().isEmpty()) {
+            return new ObservedGroup.Member(answer.memberId(), answer.generationId(), null, null, false);
+        }
+        ClassicSubscription said = EmbeddedProtocol.subscription(asked);
+        ClassicProfile profile = said.profile();
+        List<String> protocols = new ArrayList<>(profile.protocols());
+        protocols.sort(Comparator.comparing(name -> !name.equals(answer.protocolName())));
+        ClassicSubscription subscription = new ClassicSubscription(
+                new ClassicProfile(profile.sessionTimeoutMillis(), protocols, profile.version()),
+                said.rebalanceTimeoutMillis(),
+                said.topics(),
+                said.rackId(),
+                said.owned());
+        return new ObservedGroup.Member(answer.memberId(), answer.generationId(), subscription, null, false);
+    }
+
+    /** Whether the answer holds. */
+    private boolean synced(SyncGroupRequestData asked, SyncGroupResponseData answer) {
+        Errors error = Errors.forCode(answer.errorCode());
+        if (error != Errors.NONE) {
+            return error != Errors.UNKNOWN_MEMBER_ID || !coordinator.owns(asked.groupId());
+        }
+        return EmbeddedProtocol.assignment(answer.assignment())
+                .map(read -> note(
+                        asked.groupId(),
+                        new ObservedGroup.Member(
+                                asked.memberId(), asked.generationId(), null, read.partitions(), read.hasUserData())))
+                .orElseGet(() -> coordinator.observedGroups().noteUnknown(asked.groupId(), coordinator::owns));
+    }
+
+    private boolean note(String groupId, ObservedGroup.Member member) {
+        return coordinator.observedGroups().note(groupId, member, coordinator::owns);
+    }
+}

@@ -1,0 +1,72 @@
+package io.muster.gateway.kafka.api.classic;
+
+import io.muster.core.message.ClassicCommand;
+import io.muster.core.message.Response;
+import io.muster.gateway.coordinator.Coordinator;
+import io.muster.gateway.kafka.Api;
+import io.muster.gateway.kafka.ClientSession;
+import io.muster.gateway.kafka.Route;
+import io.muster.gateway.kafka.api.common.Answers;
+import io.muster.gateway.kafka.message.ErrorMapper;
+import io.muster.gateway.kafka.message.KafkaRequest;
+import io.muster.gateway.kafka.message.MalformedRequestException;
+import io.muster.gateway.kafka.order.Concern;
+import java.util.concurrent.CompletableFuture;
+import org.apache.kafka.common.message.HeartbeatRequestData;
+import org.apache.kafka.common.message.HeartbeatResponseData;
+import org.apache.kafka.common.protocol.ApiKeys;
+import org.apache.kafka.common.protocol.ApiMessage;
+import org.apache.kafka.common.protocol.Errors;
+
+/** Heartbeat of the classic protocol: answered for the classic members of an owned group, and passed for any other group. */
+public final class HeartbeatApi implements Api {
+    private final ClassicTraffic traffic;
+
+    public HeartbeatApi(Coordinator coordinator) {
+        this.traffic = new ClassicTraffic(coordinator);
+    }
+
+    @Override
+    public ApiKeys key() {
+        return ApiKeys.HEARTBEAT;
+    }
+
+    @Override
+    public Concern concern(KafkaRequest request) throws MalformedRequestException {
+        String groupId = request.body(HeartbeatRequestData.class).groupId();
+        return Concern.of(Concern.Kind.CLASSIC_HEARTBEAT, groupId, !traffic.isForCoordinator(groupId));
+    }
+
+    @Override
+    public Route route(KafkaRequest request, ClientSession session) throws MalformedRequestException {
+        HeartbeatRequestData asked = request.body(HeartbeatRequestData.class);
+        if (!traffic.isForCoordinator(asked.groupId())) {
+            return traffic.heartbeat(asked, request.version()).route();
+        }
+        return Route.Answer.of(
+                session.permissions().couldRead(asked.groupId())
+                        ? decide(asked, request, session)
+                        : Answers.forReader(
+                                session, asked.groupId(), () -> decide(asked, request, session), HeartbeatApi::answer));
+    }
+
+    private CompletableFuture<ApiMessage> decide(
+            HeartbeatRequestData asked, KafkaRequest request, ClientSession session) {
+        ClassicCommand command = new ClassicCommand.Heartbeat(
+                new ClassicCommand.Sender(asked.groupId(), asked.memberId(), asked.groupInstanceId()),
+                asked.generationId());
+        return traffic.ask(command, request, session).thenCompose(response -> {
+            if (traffic.isForBroker(asked.groupId(), response)) {
+                return traffic.heartbeat(asked, request.version()).send(session);
+            }
+            return CompletableFuture.completedFuture(answer(
+                    response instanceof Response.Done
+                            ? Errors.NONE
+                            : ErrorMapper.errorOf(Answers.refusal(response).error())));
+        });
+    }
+
+    private static ApiMessage answer(Errors error) {
+        return new HeartbeatResponseData().setErrorCode(error.code());
+    }
+}

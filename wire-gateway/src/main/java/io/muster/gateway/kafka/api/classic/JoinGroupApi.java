@@ -1,0 +1,168 @@
+package io.muster.gateway.kafka.api.classic;
+
+import io.muster.core.message.ClassicCommand;
+import io.muster.core.message.GroupCommand;
+import io.muster.core.message.Response;
+import io.muster.gateway.coordinator.Coordinator;
+import io.muster.gateway.kafka.Api;
+import io.muster.gateway.kafka.ClientSession;
+import io.muster.gateway.kafka.Route;
+import io.muster.gateway.kafka.api.common.Answers;
+import io.muster.gateway.kafka.message.EmbeddedProtocol;
+import io.muster.gateway.kafka.message.ErrorMapper;
+import io.muster.gateway.kafka.message.KafkaRequest;
+import io.muster.gateway.kafka.message.MalformedRequestException;
+import io.muster.gateway.kafka.order.Concern;
+import java.util.Set;
+import java.util.concurrent.CompletableFuture;
+import org.apache.kafka.common.message.JoinGroupRequestData;
+import org.apache.kafka.common.message.JoinGroupRequestData.JoinGroupRequestProtocolCollection;
+import org.apache.kafka.common.message.JoinGroupResponseData;
+import org.apache.kafka.common.protocol.ApiKeys;
+import org.apache.kafka.common.protocol.ApiMessage;
+import org.apache.kafka.common.protocol.Errors;
+
+/**
+ * JoinGroup (classic protocol). An owned consumer group with members takes the classic member in (ADR 15). An empty
+ * group is released to the brokers, just as Kafka converts it to a classic group. Joins of any other group are passed,
+ * at any size.
+ */
+public final class JoinGroupApi implements Api {
+    private static final short FIRST_THAT_LEARNS_ID = 4;
+
+    /** Errors that concern the group rather than the request or the client. */
+    private static final Set<Errors> ABOUT_THE_GROUP = Set.of(
+            Errors.NONE, Errors.INCONSISTENT_GROUP_PROTOCOL, Errors.UNKNOWN_MEMBER_ID, Errors.GROUP_MAX_SIZE_REACHED);
+
+    private final ClassicTraffic traffic;
+
+    public JoinGroupApi(Coordinator coordinator) {
+        this.traffic = new ClassicTraffic(coordinator);
+    }
+
+    @Override
+    public ApiKeys key() {
+        return ApiKeys.JOIN_GROUP;
+    }
+
+    @Override
+    public Concern concern(KafkaRequest request) throws MalformedRequestException {
+        String groupId = withoutProtocols(request).groupId();
+        return Concern.of(Concern.Kind.CLASSIC, groupId, !traffic.isForCoordinator(groupId));
+    }
+
+    @Override
+    public Route route(KafkaRequest request, ClientSession session) throws MalformedRequestException {
+        JoinGroupRequestData head = withoutProtocols(request);
+        if (!traffic.isForCoordinator(head.groupId())) {
+            JoinGroupRequestData asked =
+                    request.bodyIfAffordable(JoinGroupRequestData.class).orElse(head);
+            return traffic.join(asked, request.version()).route();
+        }
+        Join join = new Join(traffic, request.body(JoinGroupRequestData.class), request, session);
+        return Route.Answer.of(join.ofNoProtocol()
+                .thenCompose(upstream -> ABOUT_THE_GROUP.contains(Errors.forCode(upstream.errorCode()))
+                        ? join.decide()
+                        : CompletableFuture.<ApiMessage>completedFuture(upstream)));
+    }
+
+    private static JoinGroupRequestData withoutProtocols(KafkaRequest request) throws MalformedRequestException {
+        return request.fieldsBefore("protocols", JoinGroupRequestData.class);
+    }
+
+    /** One request on its way. */
+    private record Join(
+            ClassicTraffic traffic, JoinGroupRequestData asked, KafkaRequest request, ClientSession session) {
+        /**
+         * Probes the broker with a join that has no protocol and so cannot succeed. The broker checks permissions and the session
+         * timeout first, and creates no group for an unknown member.
+         */
+        CompletableFuture<JoinGroupResponseData> ofNoProtocol() {
+            JoinGroupRequestData nobody = asked.duplicate()
+                    .setMemberId(ClassicTraffic.NOBODY)
+                    .setProtocolType("")
+                    .setProtocols(new JoinGroupRequestProtocolCollection());
+            return session.upstream()
+                    .call(ApiKeys.JOIN_GROUP, request.version(), nobody)
+                    .thenApply(answer -> {
+                        JoinGroupResponseData said = (JoinGroupResponseData) answer;
+                        return said.memberId().equals(ClassicTraffic.NOBODY)
+                                ? said.setMemberId(asked.memberId())
+                                : said;
+                    });
+        }
+
+        CompletableFuture<ApiMessage> decide() {
+            ClassicCommand.Join command = new ClassicCommand.Join(
+                    new ClassicCommand.Sender(
+                            asked.groupId(),
+                            isNew() ? session.thread().newId() : asked.memberId(),
+                            asked.groupInstanceId()),
+                    isNew(),
+                    request.version() >= FIRST_THAT_LEARNS_ID,
+                    session.client(request),
+                    asked.protocolType(),
+                    EmbeddedProtocol.subscription(asked));
+            return traffic.ask(command, request, session).thenCompose(response -> decided(command, response));
+        }
+
+        private CompletableFuture<ApiMessage> decided(ClassicCommand.Join command, Response response) {
+            if (response instanceof Response.JoinUpstream upstream) {
+                return upstream.groupIsEmpty() ? joinEmptyGroup() : joinAnew();
+            }
+            return traffic.isForBroker(asked.groupId(), response)
+                    ? pass()
+                    : CompletableFuture.completedFuture(answer(command, response));
+        }
+
+        private ApiMessage answer(ClassicCommand.Join command, Response response) {
+            if (response instanceof Response.ClassicJoined joined) {
+                return new JoinGroupResponseData()
+                        .setMemberId(command.memberId())
+                        .setGenerationId(joined.generation())
+                        .setProtocolType(ClassicCommand.CONSUMER_PROTOCOL)
+                        .setProtocolName(
+                                command.subscription().profile().protocols().get(0));
+            }
+            Errors error = ErrorMapper.errorOf(Answers.refusal(response).error());
+            return refusal(error).setMemberId(error == Errors.MEMBER_ID_REQUIRED ? command.memberId() : "");
+        }
+
+        /**
+         * A static member must drop its old id itself. Otherwise it would repeat an unanswered join with that id, and the broker would
+         * end it with FENCED_INSTANCE_ID.
+         */
+        private CompletableFuture<ApiMessage> joinAnew() {
+            return asked.groupInstanceId() == null || isNew()
+                    ? new Join(traffic, asked.duplicate().setMemberId(""), request, session).decide()
+                    : CompletableFuture.completedFuture(
+                            refusal(Errors.UNKNOWN_MEMBER_ID).setMemberId(asked.memberId()));
+        }
+
+        private CompletableFuture<ApiMessage> joinEmptyGroup() {
+            if (asked.protocolType().isEmpty() || asked.protocols().isEmpty()) {
+                return CompletableFuture.completedFuture(refusal(Errors.INCONSISTENT_GROUP_PROTOCOL));
+            }
+            if (!isNew()) {
+                return CompletableFuture.completedFuture(
+                        refusal(Errors.UNKNOWN_MEMBER_ID).setMemberId(asked.memberId()));
+            }
+            return session.ask(new GroupCommand.Release(asked.groupId()), request)
+                    .thenCompose(response -> response instanceof Response.Done || Answers.isNotFound(response)
+                            ? pass()
+                            : CompletableFuture.completedFuture(refusal(Errors.COORDINATOR_NOT_AVAILABLE)));
+        }
+
+        private boolean isNew() {
+            return asked.memberId().isEmpty();
+        }
+
+        private CompletableFuture<ApiMessage> pass() {
+            return traffic.join(asked, request.version()).send(session);
+        }
+
+        private JoinGroupResponseData refusal(Errors error) {
+            return ClassicTraffic.joinRefusal(error, request.version());
+        }
+    }
+}

@@ -1,0 +1,98 @@
+package io.muster.gateway.kafka.api.classic;
+
+import io.muster.core.message.GroupCommand;
+import io.muster.core.message.GroupCommand.MemberKey;
+import io.muster.core.message.MemberRequest;
+import io.muster.core.message.Response;
+import io.muster.core.value.GroupError;
+import io.muster.gateway.coordinator.Coordinator;
+import io.muster.gateway.kafka.Api;
+import io.muster.gateway.kafka.ClientSession;
+import io.muster.gateway.kafka.Route;
+import io.muster.gateway.kafka.api.common.Answers;
+import io.muster.gateway.kafka.api.common.GroupErrors;
+import io.muster.gateway.kafka.api.common.MemberRequests;
+import io.muster.gateway.kafka.message.ErrorMapper;
+import io.muster.gateway.kafka.message.KafkaRequest;
+import io.muster.gateway.kafka.message.MalformedRequestException;
+import io.muster.gateway.kafka.order.Concern;
+import java.util.List;
+import java.util.concurrent.CompletableFuture;
+import org.apache.kafka.common.message.LeaveGroupRequestData;
+import org.apache.kafka.common.message.LeaveGroupRequestData.MemberIdentity;
+import org.apache.kafka.common.message.LeaveGroupResponseData;
+import org.apache.kafka.common.message.LeaveGroupResponseData.MemberResponse;
+import org.apache.kafka.common.protocol.ApiKeys;
+import org.apache.kafka.common.protocol.ApiMessage;
+
+/** LeaveGroup: removes members of an owned group. Requests for other groups are forwarded. */
+public final class LeaveGroupApi implements Api {
+    private static final short FIRST_WITH_MEMBERS = 3;
+
+    private final Coordinator coordinator;
+
+    public LeaveGroupApi(Coordinator coordinator) {
+        this.coordinator = coordinator;
+    }
+
+    @Override
+    public ApiKeys key() {
+        return ApiKeys.LEAVE_GROUP;
+    }
+
+    @Override
+    public Concern concern(KafkaRequest request) throws MalformedRequestException {
+        String groupId = request.body(LeaveGroupRequestData.class).groupId();
+        return Concern.of(Concern.Kind.WRITE, groupId, !coordinator.owns(groupId));
+    }
+
+    @Override
+    public Route route(KafkaRequest request, ClientSession session) throws MalformedRequestException {
+        LeaveGroupRequestData asked = request.body(LeaveGroupRequestData.class);
+        if (!coordinator.owns(asked.groupId())) {
+            return GroupErrors.passNotingRefusals(request, asked);
+        }
+        List<MemberKey> members = request.version() < FIRST_WITH_MEMBERS
+                ? List.of(new MemberKey(asked.memberId(), ""))
+                : asked.members().stream().map(LeaveGroupApi::key).toList();
+        MemberRequest command = new GroupCommand.RemoveMembers(asked.groupId(), members, false);
+        return Route.Answer.of(Answers.forReader(
+                session,
+                asked.groupId(),
+                () -> MemberRequests.ask(command, session, request.deadlineNanos())
+                        .thenCompose(response -> Answers.isNotFound(response)
+                                ? session.upstream().call(key(), request.version(), asked)
+                                : CompletableFuture.completedFuture(answer(response, request.version()))),
+                error -> new LeaveGroupResponseData().setErrorCode(error.code())));
+    }
+
+    private static MemberKey key(MemberIdentity member) {
+        String instanceId = member.groupInstanceId();
+        return new MemberKey(member.memberId(), instanceId == null ? "" : instanceId);
+    }
+
+    private static ApiMessage answer(Response response, short version) {
+        LeaveGroupResponseData data = new LeaveGroupResponseData();
+        if (!(response instanceof Response.MembersRemoved removed)) {
+            return data.setErrorCode(
+                    ErrorMapper.codeOf(Answers.refusal(response).error()));
+        }
+        if (version < FIRST_WITH_MEMBERS) {
+            return data.setErrorCode(codeOf(removed.results().get(0)));
+        }
+        return data.setMembers(removed.results().stream()
+                .map(result -> new MemberResponse()
+                        .setMemberId(result.member().memberId())
+                        .setGroupInstanceId(
+                                result.member().instanceId().isEmpty()
+                                        ? null
+                                        : result.member().instanceId())
+                        .setErrorCode(codeOf(result)))
+                .toList());
+    }
+
+    private static short codeOf(Response.MemberResult result) {
+        GroupError error = result.error();
+        return error == null ? 0 : ErrorMapper.codeOf(error);
+    }
+}

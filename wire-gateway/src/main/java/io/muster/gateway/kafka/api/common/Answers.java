@@ -1,0 +1,78 @@
+package io.muster.gateway.kafka.api.common;
+
+import io.muster.core.message.Response;
+import io.muster.core.value.GroupError;
+import io.muster.gateway.kafka.ClientSession;
+import java.time.Duration;
+import java.util.ArrayList;
+import java.util.List;
+import java.util.concurrent.CompletableFuture;
+import java.util.concurrent.Executor;
+import java.util.function.Function;
+import java.util.function.Supplier;
+import org.apache.kafka.common.protocol.ApiMessage;
+import org.apache.kafka.common.protocol.Errors;
+
+/** Answers that come from the coordinator. */
+public final class Answers {
+    /** The timeout of a permission check; shorter than any session. */
+    public static final Duration PERMISSION_TIMEOUT = Duration.ofSeconds(3);
+
+    private static final int ITEMS_PER_TURN = 2_000;
+
+    private Answers() {}
+
+    /** The refusal in a response, or that of a response of the wrong kind. */
+    public static Response.Refused refusal(Response response) {
+        return response instanceof Response.Refused refused
+                ? refused
+                : new Response.Refused(GroupError.COORDINATOR_NOT_AVAILABLE, "The coordinator gave no fitting answer.");
+    }
+
+    /** Whether the coordinator says that it has no such group. */
+    public static boolean isNotFound(Response response) {
+        return response instanceof Response.Refused refused && refused.error() == GroupError.GROUP_ID_NOT_FOUND;
+    }
+
+    /** Answers only if the client may READ the group. Otherwise refuses, with a retriable error if the broker does not respond. */
+    public static CompletableFuture<ApiMessage> forReader(
+            ClientSession session,
+            String groupId,
+            Supplier<CompletableFuture<ApiMessage>> answer,
+            Function<Errors, ApiMessage> refusal) {
+        CompletableFuture<Errors> checked = session.permissions()
+                .mayRead(groupId)
+                .thenApply(may -> may ? Errors.NONE : Errors.GROUP_AUTHORIZATION_FAILED);
+        return session.thread()
+                .orTimeout(checked, PERMISSION_TIMEOUT)
+                .exceptionally(unknown -> Errors.COORDINATOR_NOT_AVAILABLE)
+                .thenCompose(error ->
+                        error == Errors.NONE ? answer.get() : CompletableFuture.completedFuture(refusal.apply(error)));
+    }
+
+    /**
+     * Asks about many items, a limited number at a time, so that other clients' commands get between them. The answers are in order.
+     *
+     * @param thread starts all turns but the first
+     */
+    public static <I, T> CompletableFuture<List<T>> inTurns(
+            List<I> items, Function<I, CompletableFuture<T>> ask, Executor thread) {
+        List<T> answers = new ArrayList<>();
+        Function<Integer, CompletableFuture<Void>> turn =
+                from -> all(items.subList(from, Math.min(items.size(), from + ITEMS_PER_TURN)).stream()
+                                .map(ask)
+                                .toList())
+                        .thenAccept(answers::addAll);
+        CompletableFuture<Void> last = turn.apply(0);
+        for (int next = ITEMS_PER_TURN; next < items.size(); next += ITEMS_PER_TURN) {
+            int from = next;
+            last = last.thenComposeAsync(done -> turn.apply(from), thread);
+        }
+        return last.thenApply(done -> answers);
+    }
+
+    public static <T> CompletableFuture<List<T>> all(List<CompletableFuture<T>> futures) {
+        return CompletableFuture.allOf(futures.toArray(CompletableFuture[]::new))
+                .thenApply(done -> futures.stream().map(CompletableFuture::join).toList());
+    }
+}

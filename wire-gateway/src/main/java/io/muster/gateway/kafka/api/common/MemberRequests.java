@@ -1,0 +1,37 @@
+package io.muster.gateway.kafka.api.common;
+
+import io.muster.core.message.MemberRequest;
+import io.muster.core.message.Response;
+import io.muster.core.value.GroupError;
+import io.muster.gateway.coordinator.Coordinator;
+import io.muster.gateway.kafka.ClientSession;
+import java.util.concurrent.CancellationException;
+import java.util.concurrent.CompletableFuture;
+
+/**
+ * Sends a member's own requests to the coordinator, with the connection that they came on. If the member has moved to a newer
+ * connection, the answer fails, which closes this one: no error makes every client reconnect (ADR 4). Answers come on the connection's thread.
+ */
+public final class MemberRequests {
+    private MemberRequests() {}
+
+    /** Asks once. */
+    public static CompletableFuture<Response> submit(
+            Coordinator coordinator, MemberRequest request, ClientSession session) {
+        return coordinator
+                .submit(session.offsets().onThisConnection(request), session::isFresh)
+                .thenApplyAsync(MemberRequests::unlessSuperseded, session.thread());
+    }
+
+    /** Retries transient refusals until the deadline; for requests that may be decided twice. */
+    public static CompletableFuture<Response> ask(MemberRequest request, ClientSession session, long deadlineNanos) {
+        return session.offsets().ask(request, deadlineNanos).thenApply(MemberRequests::unlessSuperseded);
+    }
+
+    private static Response unlessSuperseded(Response response) {
+        if (response instanceof Response.Refused refused && refused.error() == GroupError.CONNECTION_SUPERSEDED) {
+            throw new CancellationException("the member has moved to a connection that was opened later");
+        }
+        return response;
+    }
+}

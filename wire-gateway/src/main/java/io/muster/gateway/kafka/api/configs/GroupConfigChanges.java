@@ -1,0 +1,86 @@
+package io.muster.gateway.kafka.api.configs;
+
+import io.muster.core.message.GroupCommand;
+import io.muster.core.message.Response;
+import io.muster.core.state.GroupConfigs;
+import io.muster.gateway.kafka.ClientSession;
+import io.muster.gateway.kafka.api.common.Answers;
+import io.muster.gateway.kafka.api.configs.GroupConfigChange.Refusal;
+import io.muster.gateway.kafka.message.ErrorMapper;
+import io.muster.gateway.kafka.message.KafkaRequest;
+import java.util.Optional;
+import java.util.concurrent.CompletableFuture;
+import org.apache.kafka.common.config.ConfigResource;
+import org.apache.kafka.common.protocol.Errors;
+
+/**
+ * Changes group configs in three steps: Muster validates, upstream authorizes the client and applies its part, then Muster applies its
+ * part in Raft.
+ */
+final class GroupConfigChanges {
+    static final byte GROUP = ConfigResource.Type.GROUP.id();
+
+    private static final Refusal NOT_ALLOWED =
+            new Refusal(Errors.CLUSTER_AUTHORIZATION_FAILED.code(), Optional.of("Cluster authorization failed."));
+
+    private final ClientSession session;
+    private final KafkaRequest request;
+
+    GroupConfigChanges(ClientSession session, KafkaRequest request) {
+        this.session = session;
+        this.request = request;
+    }
+
+    /** Whether upstream stores the config, as it does for share groups. */
+    static boolean isUpstreams(String name) {
+        return !GroupConfigs.isKept(name);
+    }
+
+    /** Validates a change that has not been refused yet. */
+    CompletableFuture<GroupConfigChange> checked(GroupConfigChange change) {
+        if (change.refusal().isPresent() || change.own().isEmpty()) {
+            return CompletableFuture.completedFuture(change);
+        }
+        return submit(change, true).thenApply(change::withRefusal);
+    }
+
+    /**
+     * Applies a validated change after upstream has applied its part. Skips a refused change.
+     *
+     * @param upstream upstream's result for the group
+     * @return why it was not made, empty if it was
+     */
+    CompletableFuture<Optional<Refusal>> made(GroupConfigChange change, Refusal upstream, boolean validateOnly) {
+        if (change.refusal().isPresent()) {
+            return CompletableFuture.completedFuture(change.refusal());
+        }
+        return refusal(change, upstream)
+                .thenCompose(refusal ->
+                        refusal.isPresent() || validateOnly || change.own().isEmpty()
+                                ? CompletableFuture.completedFuture(refusal)
+                                : submit(change, false));
+    }
+
+    private CompletableFuture<Optional<Refusal>> refusal(GroupConfigChange change, Refusal upstream) {
+        if (upstream.errorCode() == Errors.NONE.code()) {
+            return CompletableFuture.completedFuture(Optional.empty());
+        }
+        if (change.hasUpstreams() || GroupConfigRights.isFinal(upstream.errorCode(), session.upstream())) {
+            return CompletableFuture.completedFuture(Optional.of(upstream));
+        }
+        return session.permissions()
+                .mayAlterClusterConfigs()
+                .thenApply(may -> may ? Optional.empty() : Optional.of(NOT_ALLOWED));
+    }
+
+    private CompletableFuture<Optional<Refusal>> submit(GroupConfigChange change, boolean validateOnly) {
+        return session.ask(new GroupCommand.AlterConfigs(change.groupId(), change.own(), validateOnly), request)
+                .thenApply(response -> response instanceof Response.Done
+                        ? Optional.empty()
+                        : Optional.of(refusal(Answers.refusal(response))));
+    }
+
+    private static Refusal refusal(Response.Refused refused) {
+        return new Refusal(ErrorMapper.codeOf(refused.error()), Optional.of(refused.message()));
+    }
+}

@@ -1,0 +1,151 @@
+package io.muster.gateway.kafka.api.groups;
+
+import io.muster.core.collection.Partitions;
+import io.muster.core.message.GroupDescription;
+import io.muster.core.value.GroupType;
+import io.muster.gateway.coordinator.Coordinator;
+import io.muster.gateway.kafka.Api;
+import io.muster.gateway.kafka.ClientSession;
+import io.muster.gateway.kafka.Route;
+import io.muster.gateway.kafka.api.common.GroupListLimits;
+import io.muster.gateway.kafka.api.common.Kafka;
+import io.muster.gateway.kafka.message.ErrorResponses;
+import io.muster.gateway.kafka.message.KafkaRequest;
+import io.muster.gateway.kafka.message.MalformedRequestException;
+import io.muster.gateway.kafka.order.Concern;
+import java.util.HashMap;
+import java.util.List;
+import java.util.Map;
+import java.util.Optional;
+import java.util.Set;
+import java.util.SortedMap;
+import java.util.UUID;
+import java.util.stream.Collectors;
+import java.util.stream.Stream;
+import org.apache.kafka.common.message.ConsumerGroupDescribeRequestData;
+import org.apache.kafka.common.message.ConsumerGroupDescribeResponseData;
+import org.apache.kafka.common.message.ConsumerGroupDescribeResponseData.Assignment;
+import org.apache.kafka.common.message.ConsumerGroupDescribeResponseData.DescribedGroup;
+import org.apache.kafka.common.message.ConsumerGroupDescribeResponseData.Member;
+import org.apache.kafka.common.message.ConsumerGroupDescribeResponseData.TopicPartitions;
+import org.apache.kafka.common.protocol.ApiKeys;
+import org.apache.kafka.common.protocol.ApiMessage;
+import org.apache.kafka.common.protocol.Errors;
+
+/** ConsumerGroupDescribe (KIP-848), for Muster's groups and for those that run on the brokers. */
+public final class ConsumerGroupDescribeApi implements Api {
+    private static final byte CLASSIC_MEMBER = 0;
+    private static final byte MODERN_MEMBER = 1;
+
+    private final DescribePipeline<GroupDescription.Consumer> pipeline;
+
+    public ConsumerGroupDescribeApi(Coordinator coordinator) {
+        this.pipeline = new DescribePipeline<>(
+                coordinator, GroupType.CONSUMER, GroupDescription.Consumer.class, ConsumerGroupDescribeApi::topics);
+    }
+
+    @Override
+    public ApiKeys key() {
+        return ApiKeys.CONSUMER_GROUP_DESCRIBE;
+    }
+
+    @Override
+    public Concern concern(KafkaRequest request) throws MalformedRequestException {
+        List<String> groupIds =
+                request.body(ConsumerGroupDescribeRequestData.class).groupIds();
+        return Concern.of(Concern.Kind.DESCRIBE, groupIds, false);
+    }
+
+    @Override
+    public Optional<ApiMessage> late(KafkaRequest request) throws MalformedRequestException {
+        return Optional.of(
+                ErrorResponses.of(request, request.body(ApiMessage.class), Errors.COORDINATOR_NOT_AVAILABLE));
+    }
+
+    @Override
+    public Route route(KafkaRequest request, ClientSession session) throws MalformedRequestException {
+        ConsumerGroupDescribeRequestData asked = request.body(ConsumerGroupDescribeRequestData.class);
+        return Route.Answer.of(pipeline.describe(GroupListLimits.toDescribe(request, asked.groupIds()), session)
+                .thenCompose(outcomes -> pipeline.askBroker(
+                                outcomes,
+                                request,
+                                session.upstream(),
+                                (groupIds, version) -> asked.duplicate().setGroupIds(groupIds))
+                        .thenApply(broker -> merged(outcomes, broker, asked, request.version()))));
+    }
+
+    private static ApiMessage merged(
+            List<DescribePipeline.Outcome<GroupDescription.Consumer>> outcomes,
+            Optional<ApiMessage> broker,
+            ConsumerGroupDescribeRequestData asked,
+            short version) {
+        Map<String, DescribedGroup> theirs = new HashMap<>();
+        broker.ifPresent(response -> ((ConsumerGroupDescribeResponseData) response)
+                .groups().stream()
+                        .filter(group -> DescribePipeline.overrides(group.errorCode()))
+                        .forEach(group -> theirs.put(group.groupId(), group)));
+        return new ConsumerGroupDescribeResponseData()
+                .setGroups(outcomes.stream()
+                        .map(outcome -> theirs.getOrDefault(
+                                outcome.groupId(), group(outcome, asked.includeAuthorizedOperations(), version)))
+                        .toList());
+    }
+
+    private static Set<String> topics(GroupDescription.Consumer group) {
+        return group.members().stream()
+                .flatMap(member -> Stream.of(member.assignment(), member.targetAssignment()))
+                .flatMap(assignment -> assignment.byKey().keySet().stream())
+                .map(id -> group.topicNames().getOrDefault(id, ""))
+                .filter(name -> !name.isEmpty())
+                .collect(Collectors.toSet());
+    }
+
+    private static DescribedGroup group(
+            DescribePipeline.Outcome<GroupDescription.Consumer> outcome, boolean withOperations, short version) {
+        DescribedGroup described = new DescribedGroup()
+                .setGroupId(outcome.groupId())
+                .setErrorCode(outcome.error().code())
+                .setErrorMessage(outcome.message());
+        GroupDescription.Consumer group = outcome.group();
+        if (group == null) {
+            return described;
+        }
+        if (withOperations) {
+            described.setAuthorizedOperations(outcome.operations());
+        }
+        return described
+                .setGroupState(group.state().kafkaName())
+                .setGroupEpoch(group.groupEpoch())
+                .setAssignmentEpoch(group.assignmentEpoch())
+                .setAssignorName(group.assignorName())
+                .setMembers(group.members().stream()
+                        .map(member -> member(member, group.topicNames(), version))
+                        .toList());
+    }
+
+    private static Member member(
+            GroupDescription.DescribedConsumerMember member, SortedMap<UUID, String> names, short version) {
+        Member described = new Member()
+                .setMemberId(member.memberId())
+                .setInstanceId(member.instanceId())
+                .setRackId(member.rackId())
+                .setMemberEpoch(member.memberEpoch())
+                .setClientId(member.client().clientId())
+                .setClientHost(member.client().clientHost())
+                .setSubscribedTopicNames(member.subscribedTopicNames())
+                .setSubscribedTopicRegex(member.subscribedTopicRegex())
+                .setAssignment(assignment(member.assignment(), names))
+                .setTargetAssignment(assignment(member.targetAssignment(), names));
+        return version == 0 ? described : described.setMemberType(member.classic() ? CLASSIC_MEMBER : MODERN_MEMBER);
+    }
+
+    private static Assignment assignment(Partitions<UUID> partitions, SortedMap<UUID, String> names) {
+        return new Assignment()
+                .setTopicPartitions(Kafka.entries(
+                        partitions,
+                        (id, numbers) -> new TopicPartitions()
+                                .setTopicId(Kafka.uuid(id))
+                                .setTopicName(names.getOrDefault(id, ""))
+                                .setPartitions(numbers)));
+    }
+}

@@ -1,0 +1,109 @@
+package io.muster.gateway.kafka.api.heartbeat;
+
+import io.muster.core.message.Response;
+import io.muster.core.message.StreamsHeartbeat;
+import io.muster.core.message.StreamsLimits;
+import io.muster.core.value.GroupError;
+import io.muster.gateway.coordinator.Coordinator;
+import io.muster.gateway.kafka.Api;
+import io.muster.gateway.kafka.ClientSession;
+import io.muster.gateway.kafka.Route;
+import io.muster.gateway.kafka.message.KafkaRequest;
+import io.muster.gateway.kafka.message.MalformedRequestException;
+import io.muster.gateway.kafka.order.Concern;
+import io.muster.gateway.kafka.permissions.RememberedMembers;
+import java.util.Optional;
+import java.util.Set;
+import java.util.concurrent.CompletableFuture;
+import org.apache.kafka.common.message.StreamsGroupHeartbeatRequestData;
+import org.apache.kafka.common.message.StreamsGroupHeartbeatResponseData;
+import org.apache.kafka.common.protocol.ApiKeys;
+import org.apache.kafka.common.protocol.ApiMessage;
+import org.apache.kafka.common.protocol.Errors;
+
+/**
+ * StreamsGroupHeartbeat (KIP-1071), decided in Raft on arrival; missing internal topics are created on the client's connection, and
+ * ends of changelogs that a decision needs are read.
+ */
+public final class StreamsGroupHeartbeatApi implements Api {
+    private final HeartbeatPipeline pipeline;
+    private final StreamsFollowUps followUps;
+
+    public StreamsGroupHeartbeatApi(Coordinator coordinator, StreamsFollowUps followUps, RememberedMembers remembered) {
+        this.pipeline = new HeartbeatPipeline(coordinator, remembered);
+        this.followUps = followUps;
+    }
+
+    @Override
+    public ApiKeys key() {
+        return ApiKeys.STREAMS_GROUP_HEARTBEAT;
+    }
+
+    @Override
+    public Concern concern(KafkaRequest request) throws MalformedRequestException {
+        StreamsGroupHeartbeatRequestData asked = request.body(StreamsGroupHeartbeatRequestData.class);
+        return pipeline.concern(
+                asked.groupId(),
+                Concern.heartbeat(
+                        asked.groupId(),
+                        asked.memberId(),
+                        asked.instanceId(),
+                        asked.memberEpoch(),
+                        asked.activeTasks() != null || asked.standbyTasks() != null || asked.warmupTasks() != null));
+    }
+
+    @Override
+    public Route route(KafkaRequest request, ClientSession session) throws MalformedRequestException {
+        StreamsGroupHeartbeatRequestData asked = request.body(StreamsGroupHeartbeatRequestData.class);
+        Optional<Response.Refused> refusal = StreamsRequests.excess(asked)
+                .or(() -> StreamsRequests.ambiguity(asked)
+                        .map(message -> new Response.Refused(GroupError.INVALID_REQUEST, message)));
+        if (refusal.isPresent()) {
+            return Route.Answer.of(StreamsAnswers.heartbeat(refusal.get(), request.version()));
+        }
+        StreamsHeartbeat command = StreamsRequests.heartbeat(asked, session.client(request), request.version());
+        Optional<Response.Refused> excess = StreamsLimits.refusal(command);
+        if (excess.isPresent()) {
+            return Route.Answer.of(StreamsAnswers.heartbeat(excess.get(), request.version()));
+        }
+        return pipeline.route(new Received(command, followUps, session), session, request.deadlineNanos());
+    }
+
+    /** One heartbeat, and what follows from its answer. */
+    private record Received(StreamsHeartbeat command, StreamsFollowUps followUps, ClientSession session)
+            implements GroupHeartbeat {
+        @Override
+        public Set<String> topics() {
+            return StreamsRequests.topics(command.topology());
+        }
+
+        @Override
+        public Response left() {
+            return Response.StreamsHeartbeatAnswer.left(command.memberId(), command.memberEpoch());
+        }
+
+        @Override
+        public Optional<String> liveMemberId(Response answer) {
+            return answer instanceof Response.StreamsHeartbeatAnswer member && member.memberEpoch() > 0
+                    ? Optional.of(member.memberId())
+                    : Optional.empty();
+        }
+
+        @Override
+        public CompletableFuture<Response> follow(Response answer) {
+            return answer instanceof Response.StreamsHeartbeatAnswer member
+                    ? followUps.follow(command.groupId(), member, session)
+                    : CompletableFuture.completedFuture(answer);
+        }
+
+        @Override
+        public ApiMessage answer(Response answer) {
+            return StreamsAnswers.heartbeat(answer, (short) command.apiVersion());
+        }
+
+        @Override
+        public ApiMessage refusal(Errors error) {
+            return new StreamsGroupHeartbeatResponseData().setErrorCode(error.code());
+        }
+    }
+}

@@ -1,0 +1,197 @@
+package io.muster.gateway.kafka.api.offsets;
+
+import io.muster.core.message.CommitCommand;
+import io.muster.core.message.Response;
+import io.muster.core.value.GroupError;
+import io.muster.gateway.coordinator.Coordinator;
+import io.muster.gateway.kafka.Api;
+import io.muster.gateway.kafka.ClientSession;
+import io.muster.gateway.kafka.Route;
+import io.muster.gateway.kafka.api.common.GroupsUpstream;
+import io.muster.gateway.kafka.api.common.Ownership;
+import io.muster.gateway.kafka.message.ErrorMapper;
+import io.muster.gateway.kafka.message.KafkaRequest;
+import io.muster.gateway.kafka.message.MalformedRequestException;
+import io.muster.gateway.kafka.offsets.OffsetRequests;
+import io.muster.gateway.kafka.order.Concern;
+import java.util.List;
+import java.util.Set;
+import java.util.SortedMap;
+import java.util.SortedSet;
+import java.util.TreeSet;
+import java.util.concurrent.CompletableFuture;
+import java.util.stream.Collectors;
+import org.apache.kafka.common.message.OffsetDeleteRequestData;
+import org.apache.kafka.common.message.OffsetDeleteRequestData.OffsetDeleteRequestTopic;
+import org.apache.kafka.common.message.OffsetDeleteResponseData;
+import org.apache.kafka.common.message.OffsetDeleteResponseData.OffsetDeleteResponsePartition;
+import org.apache.kafka.common.message.OffsetDeleteResponseData.OffsetDeleteResponseTopic;
+import org.apache.kafka.common.protocol.ApiKeys;
+import org.apache.kafka.common.protocol.ApiMessage;
+import org.apache.kafka.common.protocol.Errors;
+
+/**
+ * OffsetDelete for a group that Muster owns: topics that its members consume are refused; for the others the claim steps aside,
+ * since upstream deletes no offset under it, and comes back afterwards.
+ */
+public final class OffsetDeleteApi implements Api {
+    private static final short VERSION = 0;
+
+    private final Coordinator coordinator;
+
+    public OffsetDeleteApi(Coordinator coordinator) {
+        this.coordinator = coordinator;
+    }
+
+    @Override
+    public ApiKeys key() {
+        return ApiKeys.OFFSET_DELETE;
+    }
+
+    @Override
+    public Concern concern(KafkaRequest request) throws MalformedRequestException {
+        String groupId = groupId(request);
+        return Concern.of(Concern.Kind.WRITE, groupId, !concernsMuster(groupId));
+    }
+
+    @Override
+    public Route route(KafkaRequest request, ClientSession session) throws MalformedRequestException {
+        return concernsMuster(groupId(request))
+                ? Route.Answer.of(answer(session, request.body(OffsetDeleteRequestData.class), request.deadlineNanos()))
+                : Route.Pass.UNREAD;
+    }
+
+    /** The topics of the brokers' groups are not read, so no limit applies to them. */
+    private static String groupId(KafkaRequest request) throws MalformedRequestException {
+        return request.fieldsBefore("topics", OffsetDeleteRequestData.class).groupId();
+    }
+
+    private boolean concernsMuster(String groupId) {
+        return Ownership.mayBeOwned(coordinator, groupId) || wasJustReleased(groupId);
+    }
+
+    private boolean wasJustReleased(String groupId) {
+        return coordinator.observedGroups().wasJustReleased(groupId);
+    }
+
+    /** Checks permissions first, so the claim is never released for a request that will be refused. */
+    private CompletableFuture<ApiMessage> answer(
+            ClientSession session, OffsetDeleteRequestData request, long deadlineNanos) {
+        return session.permissions().deletionErrors(List.of(request.groupId())).thenCompose(groups -> {
+            Errors withheld = groups.getOrDefault(request.groupId(), Errors.COORDINATOR_NOT_AVAILABLE);
+            if (withheld != Errors.NONE) {
+                return CompletableFuture.completedFuture(new OffsetDeleteResponseData().setErrorCode(withheld.code()));
+            }
+            List<String> names = request.topics().stream()
+                    .map(OffsetDeleteRequestTopic::name)
+                    .toList();
+            return session.permissions()
+                    .readErrors(names)
+                    .thenCompose(errors -> withoutRefused(session, request, errors, deadlineNanos));
+        });
+    }
+
+    private CompletableFuture<ApiMessage> withoutRefused(
+            ClientSession session,
+            OffsetDeleteRequestData request,
+            SortedMap<String, Errors> errors,
+            long deadlineNanos) {
+        OffsetDeleteRequestData readable = request.duplicate();
+        readable.topics().removeIf(topic -> errors.containsKey(topic.name()));
+        CompletableFuture<ApiMessage> answer =
+                readable.topics().isEmpty() && !request.topics().isEmpty()
+                        ? CompletableFuture.completedFuture(new OffsetDeleteResponseData())
+                        : admitted(session, readable, deadlineNanos);
+        return answer.thenApply(message -> {
+            OffsetDeleteResponseData all = (OffsetDeleteResponseData) message;
+            if (all.errorCode() == Errors.NONE.code()) {
+                request.topics().stream()
+                        .filter(topic -> errors.containsKey(topic.name())
+                                && !topic.partitions().isEmpty())
+                        .forEach(topic ->
+                                all.topics().add(refused(topic, errors.getOrDefault(topic.name(), Errors.NONE))));
+            }
+            return all;
+        });
+    }
+
+    private CompletableFuture<ApiMessage> admitted(
+            ClientSession session, OffsetDeleteRequestData request, long deadlineNanos) {
+        if (!Ownership.mayBeOwned(coordinator, request.groupId())) {
+            return byBroker(session.offsets(), request);
+        }
+        String admissionId = session.offsets().freshAdmissionId();
+        Set<String> topics =
+                request.topics().stream().map(OffsetDeleteRequestTopic::name).collect(Collectors.toSet());
+        return session.offsets()
+                .ask(new CommitCommand.AdmitDelete(request.groupId(), admissionId, topics), deadlineNanos)
+                .thenCompose(response -> judged(session, request, admissionId, response));
+    }
+
+    private CompletableFuture<ApiMessage> judged(
+            ClientSession session, OffsetDeleteRequestData request, String admissionId, Response response) {
+        OffsetRequests connection = session.offsets();
+        if (response instanceof Response.TopicsAllowed allowed) {
+            return delete(connection, request, admissionId, allowed.allowed())
+                    .thenApply(answer -> withSubscribed(answer, request, allowed.allowed()));
+        }
+        if (response instanceof Response.CommitRefused refused && !refused.claimed()) {
+            return byBroker(connection, request);
+        }
+        GroupError error = response instanceof Response.CommitRefused refused
+                ? refused.error()
+                : response instanceof Response.Refused other ? other.error() : GroupError.COORDINATOR_NOT_AVAILABLE;
+        return CompletableFuture.completedFuture(
+                new OffsetDeleteResponseData().setErrorCode(ErrorMapper.codeOf(error)));
+    }
+
+    /** The group is the brokers'. If Muster had it until just now, its members may still be on their way there. */
+    private CompletableFuture<ApiMessage> byBroker(OffsetRequests connection, OffsetDeleteRequestData request) {
+        String groupId = request.groupId();
+        CompletableFuture<Errors> obstacle = coordinator.owns(groupId) || wasJustReleased(groupId)
+                ? GroupsUpstream.obstacleToDeletion(groupId, connection.upstream())
+                : CompletableFuture.completedFuture(Errors.NONE);
+        return obstacle.thenCompose(error -> error == Errors.NONE
+                ? connection.upstream().call(ApiKeys.OFFSET_DELETE, VERSION, request)
+                : CompletableFuture.completedFuture(
+                        error == Errors.GROUP_SUBSCRIBED_TO_TOPIC
+                                ? withSubscribed(new OffsetDeleteResponseData(), request, new TreeSet<>())
+                                : new OffsetDeleteResponseData().setErrorCode(error.code())));
+    }
+
+    private static CompletableFuture<OffsetDeleteResponseData> delete(
+            OffsetRequests connection, OffsetDeleteRequestData request, String admissionId, SortedSet<String> allowed) {
+        OffsetDeleteRequestData some = request.duplicate();
+        some.topics().removeIf(topic -> !allowed.contains(topic.name()));
+        if (some.topics().isEmpty()) {
+            return CompletableFuture.completedFuture(new OffsetDeleteResponseData());
+        }
+        return connection
+                .upstream()
+                .call(ApiKeys.OFFSET_DELETE, VERSION, some)
+                .whenComplete((answer, failure) -> connection.settled(request.groupId(), admissionId))
+                .thenApply(OffsetDeleteResponseData.class::cast);
+    }
+
+    /** Adds the topics that members consume. */
+    private static OffsetDeleteResponseData withSubscribed(
+            OffsetDeleteResponseData answer, OffsetDeleteRequestData request, SortedSet<String> allowed) {
+        if (answer.errorCode() == Errors.NONE.code()) {
+            request.topics().stream()
+                    .filter(topic -> !allowed.contains(topic.name())
+                            && !topic.partitions().isEmpty())
+                    .forEach(topic -> answer.topics().add(refused(topic, Errors.GROUP_SUBSCRIBED_TO_TOPIC)));
+        }
+        return answer;
+    }
+
+    private static OffsetDeleteResponseTopic refused(OffsetDeleteRequestTopic topic, Errors error) {
+        OffsetDeleteResponseTopic refused = new OffsetDeleteResponseTopic().setName(topic.name());
+        topic.partitions()
+                .forEach(partition -> refused.partitions()
+                        .add(new OffsetDeleteResponsePartition()
+                                .setPartitionIndex(partition.partitionIndex())
+                                .setErrorCode(error.code())));
+        return refused;
+    }
+}

@@ -1,0 +1,167 @@
+package io.muster.gateway.kafka.api.proxy;
+
+import io.muster.gateway.kafka.Api;
+import io.muster.gateway.kafka.BrokerAddress;
+import io.muster.gateway.kafka.LiveBrokers;
+import io.muster.gateway.kafka.VirtualBrokers;
+import io.muster.gateway.kafka.api.common.Rewriting;
+import java.util.Collection;
+import java.util.List;
+import java.util.Optional;
+import java.util.function.BiConsumer;
+import java.util.function.Function;
+import java.util.function.ToIntFunction;
+import org.apache.kafka.common.message.DescribeClusterResponseData;
+import org.apache.kafka.common.message.DescribeClusterResponseData.DescribeClusterBroker;
+import org.apache.kafka.common.message.FetchResponseData;
+import org.apache.kafka.common.message.MetadataResponseData.MetadataResponseBroker;
+import org.apache.kafka.common.message.ProduceResponseData;
+import org.apache.kafka.common.message.ShareAcknowledgeResponseData;
+import org.apache.kafka.common.message.ShareFetchResponseData;
+import org.apache.kafka.common.protocol.ApiKeys;
+
+/** Replaces broker addresses in responses with gateway addresses. */
+public final class AddressRewrites {
+    private static final int FIRST_PRODUCE_WITH_ENDPOINTS = 10;
+    private static final int FIRST_FETCH_WITH_ENDPOINTS = 16;
+    private static final byte BROKERS = 1;
+
+    private static final Named<MetadataResponseBroker> METADATA = new Named<>(
+            MetadataResponseBroker::nodeId,
+            MetadataResponseBroker::host,
+            MetadataResponseBroker::port,
+            (broker, at) -> broker.setHost(at.host()).setPort(at.port()));
+    private static final Named<DescribeClusterBroker> CLUSTER = new Named<>(
+            DescribeClusterBroker::brokerId,
+            DescribeClusterBroker::host,
+            DescribeClusterBroker::port,
+            (broker, at) -> broker.setHost(at.host()).setPort(at.port()));
+    private static final Named<FetchResponseData.NodeEndpoint> FETCH = new Named<>(
+            FetchResponseData.NodeEndpoint::nodeId,
+            FetchResponseData.NodeEndpoint::host,
+            FetchResponseData.NodeEndpoint::port,
+            (node, at) -> node.setHost(at.host()).setPort(at.port()));
+    private static final Named<ShareFetchResponseData.NodeEndpoint> SHARE_FETCH = new Named<>(
+            ShareFetchResponseData.NodeEndpoint::nodeId,
+            ShareFetchResponseData.NodeEndpoint::host,
+            ShareFetchResponseData.NodeEndpoint::port,
+            (node, at) -> node.setHost(at.host()).setPort(at.port()));
+    private static final Named<ShareAcknowledgeResponseData.NodeEndpoint> SHARE_ACKNOWLEDGE = new Named<>(
+            ShareAcknowledgeResponseData.NodeEndpoint::nodeId,
+            ShareAcknowledgeResponseData.NodeEndpoint::host,
+            ShareAcknowledgeResponseData.NodeEndpoint::port,
+            (node, at) -> node.setHost(at.host()).setPort(at.port()));
+    private static final Named<ProduceResponseData.NodeEndpoint> PRODUCE = new Named<>(
+            ProduceResponseData.NodeEndpoint::nodeId,
+            ProduceResponseData.NodeEndpoint::host,
+            ProduceResponseData.NodeEndpoint::port,
+            (node, at) -> node.setHost(at.host()).setPort(at.port()));
+
+    private AddressRewrites() {}
+
+    public static Api metadata(LiveBrokers live) {
+        VirtualBrokers brokers = live.brokers();
+        MetadataRewriting rewriting = new MetadataRewriting(answer -> {
+            if (brokers.isForeign(answer.clusterId())) {
+                // Clients ignore an answer without brokers.
+                answer.brokers().clear();
+            }
+            METADATA.move(brokers, answer.brokers());
+            answer.setControllerId(controller(
+                    answer.controllerId(),
+                    answer.brokers().stream()
+                            .map(MetadataResponseBroker::nodeId)
+                            .toList()));
+        });
+        return SilentAnswers.metadata(new LoweredMetadata(rewriting), live);
+    }
+
+    /** Controllers, which version 1 can ask for, have no port at the gateway and are left out. */
+    public static Api describeCluster(VirtualBrokers brokers) {
+        return new Rewriting(ApiKeys.DESCRIBE_CLUSTER, 0, response -> {
+            DescribeClusterResponseData answer = (DescribeClusterResponseData) response;
+            if (answer.endpointType() != BROKERS || brokers.isForeign(answer.clusterId())) {
+                answer.brokers().clear();
+            }
+            // A removed broker stays registered as a fenced one, which must not open its port again.
+            answer.brokers()
+                    .removeIf(broker -> broker.isFenced()
+                            && brokers.upstreamOf(broker.brokerId()).isEmpty());
+            CLUSTER.move(brokers, answer.brokers());
+            answer.setControllerId(controller(
+                    answer.controllerId(),
+                    answer.brokers().stream()
+                            .filter(broker -> !broker.isFenced())
+                            .map(DescribeClusterBroker::brokerId)
+                            .toList()));
+            return true;
+        });
+    }
+
+    public static Api fetch(LiveBrokers live) {
+        return SilentAnswers.fetch(
+                new EndpointRewriting(
+                        ApiKeys.FETCH,
+                        FIRST_FETCH_WITH_ENDPOINTS,
+                        response -> FETCH.move(live.brokers(), ((FetchResponseData) response).nodeEndpoints())),
+                live);
+    }
+
+    /** ListOffsets. */
+    public static Api listOffsets() {
+        return SilentAnswers.ofLeaders(ApiKeys.LIST_OFFSETS);
+    }
+
+    /** OffsetForLeaderEpoch. */
+    public static Api leaderEpochs() {
+        return SilentAnswers.ofLeaders(ApiKeys.OFFSET_FOR_LEADER_EPOCH);
+    }
+
+    public static Api shareFetch(VirtualBrokers brokers) {
+        return new Rewriting(
+                ApiKeys.SHARE_FETCH,
+                0,
+                response -> SHARE_FETCH.move(brokers, ((ShareFetchResponseData) response).nodeEndpoints()));
+    }
+
+    public static Api shareAcknowledge(VirtualBrokers brokers) {
+        return new Rewriting(
+                ApiKeys.SHARE_ACKNOWLEDGE,
+                0,
+                response -> SHARE_ACKNOWLEDGE.move(brokers, ((ShareAcknowledgeResponseData) response).nodeEndpoints()));
+    }
+
+    static Api produce(VirtualBrokers brokers) {
+        return new EndpointRewriting(
+                ApiKeys.PRODUCE,
+                FIRST_PRODUCE_WITH_ENDPOINTS,
+                response -> PRODUCE.move(brokers, ((ProduceResponseData) response).nodeEndpoints()));
+    }
+
+    /** With KRaft any broker accepts requests for the controller, so one that is left out can be replaced. */
+    private static int controller(int brokerId, List<Integer> shown) {
+        return brokerId < 0 || shown.contains(brokerId)
+                ? brokerId
+                : shown.stream().findFirst().orElse(-1);
+    }
+
+    /** How one kind of response names brokers. */
+    private record Named<N>(
+            ToIntFunction<N> id, Function<N, String> host, ToIntFunction<N> port, BiConsumer<N, BrokerAddress> set) {
+        /**
+         * Rewrites broker addresses. Brokers without a gateway port are removed; an upstream address is never exposed.
+         *
+         * @return whether any was named
+         */
+        boolean move(VirtualBrokers brokers, Collection<N> named) {
+            boolean any = !named.isEmpty();
+            named.removeIf(one -> {
+                brokers.learn(id.applyAsInt(one), host.apply(one), port.applyAsInt(one));
+                Optional<BrokerAddress> here = brokers.shown(id.applyAsInt(one));
+                here.ifPresent(at -> set.accept(one, at));
+                return here.isEmpty();
+            });
+            return any;
+        }
+    }
+}

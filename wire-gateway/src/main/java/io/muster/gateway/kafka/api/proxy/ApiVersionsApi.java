@@ -1,0 +1,146 @@
+package io.muster.gateway.kafka.api.proxy;
+
+import io.muster.gateway.kafka.Api;
+import io.muster.gateway.kafka.ClientSession;
+import io.muster.gateway.kafka.ClientSoftware;
+import io.muster.gateway.kafka.CoordinatorAlias;
+import io.muster.gateway.kafka.Route;
+import io.muster.gateway.kafka.UpstreamVersions;
+import io.muster.gateway.kafka.message.KafkaFrames;
+import io.muster.gateway.kafka.message.KafkaRequest;
+import io.muster.gateway.kafka.message.MalformedRequestException;
+import io.muster.gateway.kafka.message.PinnedVersions;
+import java.nio.ByteBuffer;
+import java.util.EnumSet;
+import java.util.Optional;
+import java.util.Set;
+import org.apache.kafka.common.message.ApiVersionsRequestData;
+import org.apache.kafka.common.message.ApiVersionsResponseData;
+import org.apache.kafka.common.message.ApiVersionsResponseData.ApiVersion;
+import org.apache.kafka.common.message.ApiVersionsResponseData.ApiVersionCollection;
+import org.apache.kafka.common.protocol.ApiKeys;
+import org.apache.kafka.common.protocol.Errors;
+
+/**
+ * ApiVersions: forwards the request, limits the answer to the pinned versions, and adds Muster's own versions of the group APIs.
+ * Features are left unchanged.
+ */
+public final class ApiVersionsApi implements Api {
+    /** Answered by Muster, whatever upstream has. */
+    private static final Set<ApiKeys> ANSWERED = EnumSet.of(
+            ApiKeys.CONSUMER_GROUP_HEARTBEAT,
+            ApiKeys.CONSUMER_GROUP_DESCRIBE,
+            ApiKeys.STREAMS_GROUP_HEARTBEAT,
+            ApiKeys.STREAMS_GROUP_DESCRIBE,
+            ApiKeys.STREAMS_GROUP_TOPOLOGY_DESCRIPTION_UPDATE,
+            ApiKeys.LIST_CONFIG_RESOURCES);
+
+    /** Downgraded to a version that upstream supports, so clients may use all of Muster's versions. */
+    private static final Set<ApiKeys> LOWERED = EnumSet.of(ApiKeys.LIST_GROUPS, ApiKeys.DESCRIBE_GROUPS);
+
+    /** Their responses name brokers in every version, so a version that Muster cannot read must not pass. */
+    private static final Set<ApiKeys> ALWAYS_READ = EnumSet.of(ApiKeys.SHARE_FETCH, ApiKeys.SHARE_ACKNOWLEDGE);
+
+    /** Later versions of Produce and Fetch name topics by id. Upstream would not know an id that Muster has made up. */
+    private static final short LAST_RECORDS_BY_NAME = 12;
+
+    /** Versions with a member epoch; the next ones name topics by id. */
+    private static final short LAST_OFFSETS_BY_NAME = 9;
+
+    /** From here on upstream adds partitions to transactions itself. */
+    private static final short FIRST_THAT_ADDS_PARTITIONS = 5;
+
+    private final UpstreamVersions versions;
+
+    public ApiVersionsApi(UpstreamVersions versions) {
+        this.versions = versions;
+    }
+
+    @Override
+    public ApiKeys key() {
+        return ApiKeys.API_VERSIONS;
+    }
+
+    @Override
+    public Route route(KafkaRequest request, ClientSession session) throws MalformedRequestException {
+        if (!PinnedVersions.isSupported(key(), request.version())) {
+            return Route.Answer.of(unsupported());
+        }
+        ApiVersionsRequestData asked = request.body(ApiVersionsRequestData.class);
+        session.introduced(ClientSoftware.of(asked.clientSoftwareName(), asked.clientSoftwareVersion()));
+        if (CoordinatorAlias.mayBe(asked.nodeId()) && session.upstream().maxVersion(key()) >= request.version()) {
+            return withoutAlias(asked, request.version(), session);
+        }
+        Route.Pass pass = Route.Pass.rewritten(
+                body -> rewrite(body, request.version(), session.brokerId()).map(ApiVersionsResponseData.class::cast));
+        return versions.isEmpty()
+                ? pass
+                : pass.orWhenAway(() -> shown(versions.of(session.brokerId()).orElseGet(ApiVersionsResponseData::new)));
+    }
+
+    /** A broker that is asked for another id than its own makes the client bootstrap again (KIP-1242). */
+    private Route withoutAlias(ApiVersionsRequestData asked, short version, ClientSession session) {
+        return Route.Answer.of(session.upstream()
+                .call(key(), version, asked.duplicate().setNodeId(session.brokerId()))
+                .thenApply(ApiVersionsResponseData.class::cast)
+                .thenApply(answer -> answer.errorCode() == Errors.NONE.code() ? shown(answer) : answer));
+    }
+
+    /** Kafka answers any version with an error in version 0 that names this API only. */
+    private ApiVersionsResponseData unsupported() {
+        ApiVersionsResponseData answer = new ApiVersionsResponseData().setErrorCode(Errors.UNSUPPORTED_VERSION.code());
+        answer.apiKeys().add(range(key()));
+        return answer;
+    }
+
+    private Optional<ApiVersionsResponseData> rewrite(ByteBuffer body, short version, int brokerId) {
+        if (body.getShort(body.position()) != Errors.NONE.code()) {
+            return Optional.empty();
+        }
+        ApiVersionsResponseData answer =
+                (ApiVersionsResponseData) KafkaFrames.readResponse(body, ApiKeys.API_VERSIONS, version);
+        versions.learn(brokerId, answer);
+        return Optional.of(shown(answer));
+    }
+
+    /** Upstream's answer as clients are to see it. */
+    static ApiVersionsResponseData shown(ApiVersionsResponseData upstream) {
+        ApiVersionCollection shown = new ApiVersionCollection(upstream.apiKeys().size() + ANSWERED.size());
+        ApiVersion metadata = upstream.apiKeys().find(ApiKeys.METADATA.id);
+        boolean namesById = metadata != null && metadata.maxVersion() >= LoweredMetadata.FIRST_WITH_LOOKUP_BY_ID;
+        for (ApiVersion range : upstream.apiKeys()) {
+            if (ApiKeys.hasId(range.apiKey()) && !ANSWERED.contains(ApiKeys.forId(range.apiKey()))) {
+                ApiVersion both = intersection(range, ApiKeys.forId(range.apiKey()), namesById);
+                if (both.minVersion() <= both.maxVersion()) {
+                    shown.add(both);
+                }
+            }
+        }
+        ANSWERED.forEach(api -> shown.add(range(api)));
+        return upstream.setApiKeys(shown);
+    }
+
+    private static ApiVersion intersection(ApiVersion upstream, ApiKeys api, boolean namesById) {
+        short min = ALWAYS_READ.contains(api)
+                ? (short) Math.max(upstream.minVersion(), api.oldestVersion())
+                : upstream.minVersion();
+        short max = (short) Math.min(upstream.maxVersion(), PinnedVersions.latest(api));
+        if (LOWERED.contains(api) || (api == ApiKeys.METADATA && !namesById)) {
+            max = PinnedVersions.latest(api);
+        } else if ((api == ApiKeys.PRODUCE || api == ApiKeys.FETCH) && !namesById) {
+            max = (short) Math.min(max, LAST_RECORDS_BY_NAME);
+        } else if (api == ApiKeys.OFFSET_COMMIT || api == ApiKeys.OFFSET_FETCH) {
+            max = namesById ? PinnedVersions.latest(api) : (short) Math.max(max, LAST_OFFSETS_BY_NAME);
+        } else if (api == ApiKeys.TXN_OFFSET_COMMIT && namesById && max >= FIRST_THAT_ADDS_PARTITIONS) {
+            max = PinnedVersions.latest(api);
+        }
+        return new ApiVersion().setApiKey(api.id).setMinVersion(min).setMaxVersion(max);
+    }
+
+    private static ApiVersion range(ApiKeys api) {
+        return new ApiVersion()
+                .setApiKey(api.id)
+                .setMinVersion(api.oldestVersion())
+                .setMaxVersion(PinnedVersions.latest(api));
+    }
+}

@@ -1,0 +1,162 @@
+package io.muster.gateway.kafka.api.proxy;
+
+import io.muster.gateway.kafka.Api;
+import io.muster.gateway.kafka.BrokerAddress;
+import io.muster.gateway.kafka.ClientSession;
+import io.muster.gateway.kafka.CoordinatorAlias;
+import io.muster.gateway.kafka.LiveBrokers;
+import io.muster.gateway.kafka.Route;
+import io.muster.gateway.kafka.VirtualBrokers;
+import io.muster.gateway.kafka.api.common.Rewriting;
+import io.muster.gateway.kafka.message.KafkaRequest;
+import io.muster.gateway.kafka.message.MalformedRequestException;
+import java.util.Optional;
+import java.util.function.Consumer;
+import org.apache.kafka.common.message.FindCoordinatorRequestData;
+import org.apache.kafka.common.message.FindCoordinatorResponseData;
+import org.apache.kafka.common.message.FindCoordinatorResponseData.Coordinator;
+import org.apache.kafka.common.protocol.ApiKeys;
+import org.apache.kafka.common.protocol.ApiMessage;
+import org.apache.kafka.common.protocol.Errors;
+
+/**
+ * FindCoordinator: upstream's answer with the gateway's addresses. Every port answers heartbeats, so the client's current port is the
+ * fallback when upstream names no coordinator or cannot be asked. A silent coordinator is replaced with a live broker, if there is one.
+ * {@link StuckClients} get an answer that makes them leave a lost gateway.
+ */
+public final class FindCoordinatorApi implements Api {
+    private static final byte GROUP = 0;
+    private static final byte TRANSACTION = 1;
+    private static final short FIRST_WITH_KEYS = 4;
+
+    private final VirtualBrokers brokers;
+    private final LiveBrokers live;
+    private final StuckClients stuck;
+
+    public FindCoordinatorApi(LiveBrokers live) {
+        this.brokers = live.brokers();
+        this.live = live;
+        this.stuck = new StuckClients(brokers.lostGateways());
+    }
+
+    @Override
+    public ApiKeys key() {
+        return ApiKeys.FIND_COORDINATOR;
+    }
+
+    @Override
+    public Route route(KafkaRequest request, ClientSession session) throws MalformedRequestException {
+        FindCoordinatorRequestData asked = request.body(FindCoordinatorRequestData.class);
+        boolean group = asked.keyType() == GROUP;
+        Consumer<Coordinator> change = one -> {
+            rewrite(one, group, session);
+            freeIfStuck(one, request, asked, session);
+        };
+        Route.Pass pass = Route.Pass.rewritten(Rewriting.rewrite(
+                key(), request.version(), answer -> changeEach((FindCoordinatorResponseData) answer, change)));
+        return group ? pass.orWhenAway(() -> here(asked, request.version(), session)) : pass;
+    }
+
+    private static boolean changeEach(FindCoordinatorResponseData answer, Consumer<Coordinator> change) {
+        answer.coordinators().forEach(change);
+        if (answer.coordinators().isEmpty()) {
+            Coordinator one = new Coordinator()
+                    .setErrorCode(answer.errorCode())
+                    .setErrorMessage(answer.errorMessage())
+                    .setNodeId(answer.nodeId())
+                    .setHost(answer.host())
+                    .setPort(answer.port());
+            change.accept(one);
+            answer.setErrorCode(one.errorCode())
+                    .setErrorMessage(one.errorMessage())
+                    .setNodeId(one.nodeId())
+                    .setHost(one.host())
+                    .setPort(one.port());
+        }
+        return true;
+    }
+
+    private void rewrite(Coordinator one, boolean group, ClientSession session) {
+        if (one.errorCode() == Errors.NONE.code() && !one.host().isEmpty()) {
+            brokers.learn(one.nodeId(), one.host(), one.port());
+            int shown = group && live.silent(one.nodeId()) ? alive(session) : one.nodeId();
+            one.setNodeId(shown);
+            show(one, shown);
+        }
+        if (group && one.errorCode() == Errors.COORDINATOR_NOT_AVAILABLE.code()) {
+            one.setErrorCode(Errors.NONE.code()).setErrorMessage("").setNodeId(alive(session));
+            show(one, alive(session));
+        }
+    }
+
+    /** Treats a coordinator without a gateway port as missing. */
+    private void show(Coordinator one, int brokerId) {
+        Optional<BrokerAddress> here = brokers.shown(brokerId);
+        if (here.isPresent()) {
+            one.setHost(here.get().host()).setPort(here.get().port());
+        } else {
+            refuse(one);
+        }
+    }
+
+    private static void refuse(Coordinator one) {
+        one.setErrorCode(Errors.COORDINATOR_NOT_AVAILABLE.code())
+                .setErrorMessage(Errors.COORDINATOR_NOT_AVAILABLE.message())
+                .setNodeId(-1)
+                .setHost("")
+                .setPort(-1);
+    }
+
+    /** Only tools ask for several keys at once. */
+    private void freeIfStuck(
+            Coordinator one, KafkaRequest request, FindCoordinatorRequestData asked, ClientSession session) {
+        boolean group = asked.keyType() == GROUP;
+        if (one.errorCode() != Errors.NONE.code()
+                || asked.coordinatorKeys().size() > 1
+                || !(group || asked.keyType() == TRANSACTION)) {
+            return;
+        }
+        BrokerAddress address = new BrokerAddress(one.host(), one.port());
+        String key = request.version() < FIRST_WITH_KEYS ? asked.key() : one.key();
+        StuckClients.Lookup lookup = new StuckClients.Lookup(
+                session.client(request), session.software(), request.version(), group, key, address);
+        StuckClients.Remedy remedy = stuck.remedy(lookup, session.cachedCoordinators(), System.nanoTime());
+        if (remedy == StuckClients.Remedy.REFUSAL) {
+            refuse(one);
+        } else if (remedy == StuckClients.Remedy.ALIAS) {
+            // Another gateway may run a release that knows no aliases.
+            CoordinatorAlias alias =
+                    new CoordinatorAlias(brokers.shownHere(one.nodeId()).orElse(address));
+            one.setNodeId(alias.id())
+                    .setHost(alias.address().host())
+                    .setPort(alias.address().port());
+            if (!lookup.isOld()) {
+                session.cachedCoordinators().onAlias(alias, System.nanoTime());
+            }
+        }
+    }
+
+    /** The client's current broker or, if it is silent, a live one if there is any. */
+    private int alive(ClientSession session) {
+        return live.orAnother(session.brokerId());
+    }
+
+    private ApiMessage here(FindCoordinatorRequestData asked, short version, ClientSession session) {
+        FindCoordinatorResponseData answer = new FindCoordinatorResponseData();
+        if (version < FIRST_WITH_KEYS) {
+            Coordinator one = new Coordinator().setNodeId(alive(session));
+            show(one, alive(session));
+            return answer.setErrorCode(one.errorCode())
+                    .setErrorMessage("")
+                    .setNodeId(one.nodeId())
+                    .setHost(one.host())
+                    .setPort(one.port());
+        }
+        asked.coordinatorKeys().forEach(id -> {
+            Coordinator one = new Coordinator().setKey(id).setErrorMessage("").setNodeId(alive(session));
+            show(one, alive(session));
+            answer.coordinators().add(one);
+        });
+        return answer;
+    }
+}

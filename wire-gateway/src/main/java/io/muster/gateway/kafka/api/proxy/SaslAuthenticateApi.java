@@ -1,0 +1,27 @@
+package io.muster.gateway.kafka.api.proxy;
+
+import io.muster.gateway.kafka.Api;
+import io.muster.gateway.kafka.ClientSession;
+import io.muster.gateway.kafka.Route;
+import io.muster.gateway.kafka.message.KafkaFrames;
+import io.muster.gateway.kafka.message.KafkaRequest;
+import java.util.Optional;
+import org.apache.kafka.common.message.SaslAuthenticateResponseData;
+import org.apache.kafka.common.protocol.ApiKeys;
+
+/** Forwards SaslAuthenticate, and reports the broker's answer to the connection. */
+public final class SaslAuthenticateApi implements Api {
+    @Override
+    public ApiKeys key() {
+        return ApiKeys.SASL_AUTHENTICATE;
+    }
+
+    @Override
+    public Route route(KafkaRequest request, ClientSession session) {
+        return Route.Pass.rewritten(body -> {
+            session.authenticated(
+                    (SaslAuthenticateResponseData) KafkaFrames.readResponse(body, key(), request.version()));
+            return Optional.empty();
+        });
+    }
+}

@@ -1,0 +1,20 @@
+package io.muster.gateway.kafka.message;
+
+import java.nio.charset.StandardCharsets;
+import java.util.UUID;
+import org.apache.kafka.common.Uuid;
+import org.apache.kafka.common.message.MetadataResponseData.MetadataResponseTopic;
+
+/** Ids for the topics of an upstream that has none. KIP-848 assigns partitions by topic id (ADR 11). */
+public final class TopicIds {
+    private TopicIds() {}
+
+    /** Upstream's id of an existing topic, or else one derived from its name. Groups store these ids, so the derivation must never change. */
+    public static Uuid of(MetadataResponseTopic topic) {
+        if (!Uuid.ZERO_UUID.equals(topic.topicId())) {
+            return topic.topicId();
+        }
+        UUID derived = UUID.nameUUIDFromBytes(("muster-topic:" + topic.name()).getBytes(StandardCharsets.UTF_8));
+        return new Uuid(derived.getMostSignificantBits(), derived.getLeastSignificantBits());
+    }
+}

@@ -1,0 +1,79 @@
+package io.muster.gateway.proxy;
+
+import io.muster.gateway.channel.TlsLayer;
+import io.muster.gateway.config.UpstreamConfig;
+import io.muster.gateway.kafka.BrokerAddress;
+import io.netty.channel.Channel;
+import io.netty.handler.ssl.SslHandler;
+import java.time.Duration;
+import java.util.HashMap;
+import java.util.Map;
+import java.util.Optional;
+import javax.net.ssl.SSLException;
+import org.apache.kafka.clients.admin.AdminClientConfig;
+import org.apache.kafka.common.KafkaException;
+import org.apache.kafka.common.network.ConnectionMode;
+import org.apache.kafka.common.security.ssl.SslFactory;
+import org.slf4j.Logger;
+import org.slf4j.LoggerFactory;
+
+/**
+ * TLS on the clients' connections to the brokers. Kafka's own factory reads the {@code ssl.*} properties, so they mean the same as on
+ * Muster's own connections, host name verification included. Thread-safe.
+ */
+public final class UpstreamTls implements AutoCloseable {
+    private static final Logger LOG = LoggerFactory.getLogger(UpstreamTls.class);
+    private static final long WARNING_INTERVAL_NANOS = Duration.ofSeconds(10).toNanos();
+
+    private final SslFactory engines = new SslFactory(ConnectionMode.CLIENT);
+    private long warnedNanos = System.nanoTime() - WARNING_INTERVAL_NANOS;
+
+    private UpstreamTls(UpstreamConfig config) {
+        Map<String, Object> properties = new HashMap<>(config.clientProperties());
+        properties.put(AdminClientConfig.BOOTSTRAP_SERVERS_CONFIG, config.bootstrapServers());
+        AdminClientConfig parsed = new AdminClientConfig(properties);
+        Map<String, Object> values = new HashMap<>(parsed.originals());
+        values.putAll(parsed.values());
+        engines.configure(values);
+    }
+
+    /**
+     * Empty if the brokers do not speak TLS.
+     *
+     * @throws IllegalArgumentException if the properties are unusable
+     */
+    public static Optional<UpstreamTls> of(UpstreamConfig config) {
+        try {
+            return config.usesTls() ? Optional.of(new UpstreamTls(config)) : Optional.empty();
+        } catch (KafkaException e) {
+            throw new IllegalArgumentException("upstream.properties: " + e.getMessage(), e);
+        }
+    }
+
+    /** Requests wait for the handshake. It has no timeout, so that a silent broker is treated as it is without TLS (ADR 10). */
+    void secure(Channel channel, BrokerAddress broker) {
+        SslHandler tls = new SslHandler(engines.createSslEngine(broker.host(), broker.port()));
+        tls.setHandshakeTimeoutMillis(0);
+        var unused = tls.handshakeFuture().addListener(done -> {
+            if (done.cause() instanceof SSLException failure && channel.isActive()) {
+                warn(broker, failure);
+            }
+        });
+        TlsLayer.addTo(channel, tls);
+    }
+
+    private synchronized void warn(BrokerAddress broker, SSLException failure) {
+        if (System.nanoTime() - warnedNanos >= WARNING_INTERVAL_NANOS) {
+            warnedNanos = System.nanoTime();
+            LOG.atWarn()
+                    .addKeyValue("broker", broker)
+                    .addKeyValue("reason", failure.getMessage())
+                    .log("a TLS handshake with a broker failed");
+        }
+    }
+
+    @Override
+    public void close() {
+        engines.close();
+    }
+}

@@ -1,0 +1,90 @@
+package io.muster.gateway;
+
+import static org.assertj.core.api.Assertions.assertThat;
+
+import io.muster.gateway.config.GatewayConfig.Advertise;
+import io.muster.gateway.config.GatewayLocation;
+import io.muster.gateway.config.GatewayLocation.BootstrapPort;
+import io.muster.gateway.coordinator.AdvertisedGateway;
+import io.muster.session.GatewayPresence;
+import io.muster.session.GatewayPresence.Details;
+import java.time.Duration;
+import java.util.ArrayList;
+import java.util.List;
+import java.util.Map;
+import java.util.Optional;
+import java.util.Set;
+import java.util.function.UnaryOperator;
+import org.apache.kafka.common.message.MetadataRequestData;
+import org.apache.kafka.common.message.MetadataResponseData;
+import org.apache.kafka.common.protocol.ApiKeys;
+import org.junit.jupiter.api.Test;
+
+class AdvertisementTest {
+    private final List<AdvertisedGateway> announced = new ArrayList<>();
+    private final NoGroups cluster = new NoGroups() {
+        @Override
+        public void advertise(AdvertisedGateway gateway) {
+            announced.add(gateway);
+        }
+    };
+
+    @Test
+    void metadata_namesAnotherGateway_andThisOneWhenNoNodeAnswers() throws Exception {
+        try (StandInBroker broker = new StandInBroker();
+                OpenGateway gateway = OpenGateway.before(broker, cluster, UnaryOperator.identity());
+                RawClient client = new RawClient(gateway.port(0))) {
+            announced.get(0).liveGateways(List.of(new GatewayPresence("other", 100, Set.of(0), false)));
+            assertThat(brokersToldTo(client)).containsExactly("other:100");
+
+            announced.get(0).liveGateways(List.of());
+            assertThat(brokersToldTo(client)).containsExactly("127.0.0.1:" + gateway.port(0));
+        }
+    }
+
+    @Test
+    void gateway_offersItsOpenPorts_untilItDrains() throws Exception {
+        try (StandInBroker broker = new StandInBroker()) {
+            broker.names(70_000, broker.port());
+            MetadataResponseData racks = broker.metadata();
+            racks.brokers().forEach(one -> one.setRack(one.nodeId() == 0 ? "west" : "east"));
+            broker.answers(ApiKeys.METADATA, request -> Optional.of(racks));
+            int port = OpenGateway.freePorts();
+            GatewayLocation east = new GatewayLocation(
+                    "127.0.0.1",
+                    port,
+                    port + 1,
+                    Optional.of(new BootstrapPort(port + 2, true)),
+                    "east",
+                    Optional.empty());
+            try (OpenGateway gateway = OpenGateway.at(port, broker, cluster, config -> config.with(east))) {
+                Details details = new Details(port + 2, Map.of(70_000, port + 1), "east", Set.of(70_000));
+                assertThat(announced.remove(0).presence(false))
+                        .isEqualTo(
+                                new GatewayPresence("127.0.0.1", port, Set.of(0, 70_000), false, Optional.of(details)));
+
+                gateway.gateway().drain(Duration.ofSeconds(10));
+
+                assertThat(announced.remove(0).presence(false).brokerIds()).isEmpty();
+            }
+        }
+    }
+
+    @Test
+    void gateway_thatAdvertisesItself_isNotAnnounced() throws Exception {
+        try (StandInBroker broker = new StandInBroker();
+                OpenGateway gateway = OpenGateway.before(broker, cluster, config -> config.with(Advertise.SELF))) {
+            gateway.gateway().drain(Duration.ofSeconds(10));
+
+            assertThat(announced).isEmpty();
+        }
+    }
+
+    private static List<String> brokersToldTo(RawClient client) throws Exception {
+        client.send(ApiKeys.METADATA, 12, 7, new MetadataRequestData().setTopics(null));
+        MetadataResponseData answer = (MetadataResponseData) client.receive(ApiKeys.METADATA, 12);
+        return answer.brokers().stream()
+                .map(broker -> broker.host() + ":" + broker.port())
+                .toList();
+    }
+}

@@ -1,0 +1,40 @@
+package io.muster.gateway;
+
+import io.netty.util.concurrent.EventExecutor;
+import java.util.List;
+import java.util.concurrent.CompletableFuture;
+import java.util.concurrent.TimeUnit;
+
+/** Keeps event loops from running until it is closed. */
+final class HeldLoops implements AutoCloseable {
+    private final CompletableFuture<Void> released = new CompletableFuture<>();
+
+    HeldLoops(List<EventExecutor> loops) {
+        for (EventExecutor loop : loops) {
+            CompletableFuture<Void> held = new CompletableFuture<>();
+            loop.execute(() -> {
+                held.complete(null);
+                released.join();
+            });
+            held.join();
+        }
+    }
+
+    /** Waits until each loop has polled a few times. A task that a task schedules runs after the next poll. */
+    static void awaitPolls(List<EventExecutor> loops) {
+        for (EventExecutor loop : loops) {
+            for (int i = 0; i < 4; i++) {
+                CompletableFuture<Boolean> polled = new CompletableFuture<>();
+                loop.execute(() -> {
+                    var unused = loop.schedule(() -> polled.complete(true), 0, TimeUnit.NANOSECONDS);
+                });
+                polled.join();
+            }
+        }
+    }
+
+    @Override
+    public void close() {
+        released.complete(null);
+    }
+}

@@ -1,0 +1,359 @@
+package io.muster.gateway.broker;
+
+import static org.assertj.core.api.Assertions.assertThat;
+import static org.awaitility.Awaitility.await;
+
+import io.muster.core.collection.Partitions;
+import io.muster.core.message.ClaimOperation;
+import io.muster.core.message.ClaimOutcome;
+import io.muster.core.value.ClaimIdentity;
+import io.muster.core.value.ClaimMarks;
+import io.muster.core.value.TopicInfo;
+import io.muster.gateway.StandInBroker;
+import io.muster.gateway.broker.claim.UpstreamClaimExecutor;
+import io.muster.gateway.broker.metadata.BrokerRefresh;
+import io.muster.gateway.broker.metadata.BrokerWatch;
+import io.muster.gateway.broker.metadata.ControllerClient;
+import io.muster.gateway.broker.metadata.EndOffsetReader;
+import io.muster.gateway.broker.metadata.GroupOffsetReader;
+import io.muster.gateway.broker.metadata.TopicPoller;
+import io.muster.gateway.config.BrokerWatchConfig;
+import io.muster.gateway.config.UpstreamConfig;
+import io.muster.gateway.coordinator.ClaimExecutor;
+import io.muster.gateway.coordinator.TopicLease;
+import io.muster.gateway.kafka.BrokerAddress;
+import io.muster.gateway.kafka.UpstreamVersions;
+import io.muster.gateway.kafka.VirtualBrokers;
+import io.muster.runtime.port.TopicReport;
+import java.io.IOException;
+import java.nio.file.Files;
+import java.nio.file.Path;
+import java.time.Duration;
+import java.util.List;
+import java.util.Map;
+import java.util.Optional;
+import java.util.Set;
+import java.util.UUID;
+import java.util.concurrent.BlockingQueue;
+import java.util.concurrent.Callable;
+import java.util.concurrent.CompletableFuture;
+import java.util.concurrent.ConcurrentSkipListMap;
+import java.util.concurrent.CopyOnWriteArrayList;
+import java.util.concurrent.LinkedBlockingQueue;
+import java.util.concurrent.TimeUnit;
+import java.util.function.Supplier;
+import org.apache.kafka.common.Node;
+import org.apache.kafka.common.Uuid;
+import org.apache.kafka.common.message.CreateTopicsRequestData;
+import org.apache.kafka.common.message.CreateTopicsResponseData;
+import org.apache.kafka.common.message.FindCoordinatorResponseData;
+import org.apache.kafka.common.message.HeartbeatResponseData;
+import org.apache.kafka.common.message.ListOffsetsResponseData;
+import org.apache.kafka.common.message.ListOffsetsResponseData.ListOffsetsPartitionResponse;
+import org.apache.kafka.common.message.ListOffsetsResponseData.ListOffsetsTopicResponse;
+import org.apache.kafka.common.message.MetadataResponseData;
+import org.apache.kafka.common.message.MetadataResponseData.MetadataResponseBroker;
+import org.apache.kafka.common.message.MetadataResponseData.MetadataResponsePartition;
+import org.apache.kafka.common.message.MetadataResponseData.MetadataResponseTopic;
+import org.apache.kafka.common.message.OffsetFetchResponseData;
+import org.apache.kafka.common.message.OffsetFetchResponseData.OffsetFetchResponseGroup;
+import org.apache.kafka.common.protocol.ApiKeys;
+import org.apache.kafka.common.protocol.ApiMessage;
+import org.apache.kafka.common.protocol.Errors;
+import org.apache.kafka.common.requests.FindCoordinatorResponse;
+import org.junit.jupiter.api.AfterEach;
+import org.junit.jupiter.api.Test;
+import org.junit.jupiter.api.io.TempDir;
+
+/** Broker 0 is the only bootstrap server, and fails in various ways. Broker 1 has the topic, the group and the controller. */
+class KnownBrokersTest {
+    private static final Duration LIMIT = Duration.ofSeconds(30);
+    private static final Partitions<String> PARTITION = Partitions.copyOf(Map.of("t", List.of(0)));
+
+    private final StandInBroker first = new StandInBroker();
+    private final StandInBroker second = new StandInBroker();
+    private final Map<Integer, Integer> listed = new ConcurrentSkipListMap<>(Map.of(0, first.port(), 1, second.port()));
+    private final List<Boolean> answered = new CopyOnWriteArrayList<>();
+    private final Path file;
+    private final UpstreamConfig config;
+    private final KnownBrokers known;
+    private volatile Set<Integer> unreachable = Set.of();
+
+    KnownBrokersTest(@TempDir Path directory) throws IOException {
+        file = directory.resolve("brokers");
+        config = new UpstreamConfig(List.of("127.0.0.1:" + first.port()), "test", Map.of())
+                .with(new BrokerWatchConfig(Duration.ofMillis(50), Duration.ofHours(1), Optional.of(file)));
+        known = new KnownBrokers(config);
+        for (StandInBroker broker : List.of(first, second)) {
+            teach(broker, ApiKeys.METADATA, () -> metadata(topic()));
+            teach(broker, ApiKeys.FIND_COORDINATOR, () -> coordinator(Errors.NONE));
+        }
+        teach(second, ApiKeys.HEARTBEAT, HeartbeatResponseData::new);
+        teach(second, ApiKeys.CREATE_TOPICS, CreateTopicsResponseData::new);
+        teach(
+                second,
+                ApiKeys.OFFSET_FETCH,
+                () -> new OffsetFetchResponseData().setGroups(List.of(new OffsetFetchResponseGroup().setGroupId("g"))));
+        teach(
+                second,
+                ApiKeys.LIST_OFFSETS,
+                () -> new ListOffsetsResponseData()
+                        .setTopics(List.of(new ListOffsetsTopicResponse()
+                                .setName("t")
+                                .setPartitions(List.of(new ListOffsetsPartitionResponse().setOffset(7))))));
+    }
+
+    @AfterEach
+    void stop() throws IOException {
+        first.close();
+        second.close();
+    }
+
+    @Test
+    void everyCall_outlivesTheBootstrapServer_andARestartWithoutIt() throws Exception {
+        // Given
+        learnTheBrokers();
+
+        // When
+        first.close();
+
+        // Then
+        assertEveryCallWorks(known);
+        assertEveryCallWorks(new KnownBrokers(config));
+        answered.clear();
+        try (BrokerWatch watch = watch(new KnownBrokers(config))) {
+            await().atMost(LIMIT).until(watch.start()::isDone);
+            assertThat(answered).containsOnly(true);
+        }
+    }
+
+    @Test
+    void processWithoutAGateway_learnsTheBrokersToo() throws Exception {
+        // Given
+        BrokerRefresh refresh = new BrokerRefresh(config, known);
+        try (refresh) {
+            until(() -> Files.exists(file));
+        }
+
+        // When
+        first.close();
+
+        // Then
+        assertEveryCallWorks(known);
+    }
+
+    @Test
+    void startingBroker_thatNamesNoBroker_isPassedOver() throws Exception {
+        // Given
+        learnTheBrokers();
+
+        // When
+        teach(first, ApiKeys.METADATA, () -> {
+            MetadataResponseData empty = metadata(denied());
+            empty.brokers().clear();
+            return empty;
+        });
+
+        // Then
+        assertEveryCallWorks(known);
+    }
+
+    @Test
+    void brokerOfAnotherCluster_isNotBelieved() throws Exception {
+        learnTheBrokers();
+
+        teach(
+                first,
+                ApiKeys.METADATA,
+                () -> metadata(topic().setTopicId(new Uuid(9, 9))).setClusterId("red"));
+
+        assertThat(firstReport(known).present()).extracting(TopicInfo::id).containsExactly(new UUID(1, 1));
+    }
+
+    @Test
+    void topic_isAbsentOnlyIfASecondBrokerAgrees_orNoneAnswers() throws Exception {
+        // Given
+        learnTheBrokers();
+
+        // When one lags
+        teach(first, ApiKeys.METADATA, () -> metadata(denied()));
+
+        // Then
+        TopicReport report = firstReport(known);
+        assertThat(report.absent()).isEmpty();
+        assertThat(report.present()).hasSize(1);
+
+        // When
+        teach(second, ApiKeys.METADATA, () -> metadata(denied()));
+
+        // Then
+        assertThat(firstReport(known).absent()).containsExactly("t");
+        second.close();
+        assertThat(firstReport(known).absent()).containsExactly("t");
+    }
+
+    @Test
+    void claim_isRetriedAtAnotherBroker_ifOneKnowsNoCoordinator() throws Exception {
+        learnTheBrokers();
+        teach(first, ApiKeys.FIND_COORDINATOR, () -> coordinator(Errors.COORDINATOR_NOT_AVAILABLE));
+
+        try (UpstreamClaimExecutor claims = new UpstreamClaimExecutor(config, known, 1)) {
+            assertThat(heartbeat(claims)).isInstanceOf(ClaimOutcome.Unavailable.class);
+            assertThat(heartbeat(claims)).isInstanceOf(ClaimOutcome.HeartbeatOk.class);
+        }
+    }
+
+    @Test
+    void lagOfAGroupWithoutCoordinator_marksNoBrokerAsFailed() throws Exception {
+        learnTheBrokers();
+        try (GroupOffsetReader lag = new GroupOffsetReader(config, known)) {
+            teach(first, ApiKeys.FIND_COORDINATOR, () -> coordinator(Errors.COORDINATOR_NOT_AVAILABLE));
+            assertThat(lag.read("g", PARTITION).get(30, TimeUnit.SECONDS).partitions())
+                    .hasSize(1);
+
+            for (Errors error : List.of(Errors.COORDINATOR_NOT_AVAILABLE, Errors.GROUP_AUTHORIZATION_FAILED)) {
+                teach(second, ApiKeys.FIND_COORDINATOR, () -> coordinator(error));
+                assertThat(lag.read("g", PARTITION))
+                        .failsWithin(LIMIT)
+                        .withThrowableThat()
+                        .withMessageContaining(error.name());
+                assertThat(known.answering()).hasSize(2);
+            }
+        }
+    }
+
+    @Test
+    void brokerThatFailed_isAskedLast_untilItAnswers() throws Exception {
+        learnTheBrokers();
+        Node broker = known.candidates().get(0);
+
+        known.onFailure(broker);
+        assertThat(known.candidates(0)).endsWith(broker).hasSize(3);
+
+        known.onAnswer(broker);
+        assertThat(known.candidates(0)).startsWith(broker);
+    }
+
+    @Test
+    void check_fails_whileOnlyTheBootstrapAddressAnswers() throws Exception {
+        // Given
+        second.close();
+        listed.remove(0);
+
+        try (BrokerWatch watch = watch(known)) {
+            // When
+            watch.start().get(30, TimeUnit.SECONDS);
+
+            // Then
+            assertThat(answered).containsOnly(false);
+            listed.put(1, first.port());
+            until(() -> answered.contains(true));
+        }
+    }
+
+    @Test
+    void listedBroker_thatDoesNotAnswer_isReported_untilTheClusterDropsIt() throws Exception {
+        try (BrokerWatch watch = watch(known)) {
+            watch.start().get(30, TimeUnit.SECONDS);
+
+            second.close();
+            until(() -> unreachable.equals(Set.of(1)));
+
+            listed.remove(1);
+            until(() -> unreachable.isEmpty());
+        }
+    }
+
+    private void assertEveryCallWorks(KnownBrokers brokers) throws Exception {
+        assertThat(firstReport(brokers).present()).extracting(TopicInfo::name).containsExactly("t");
+        try (UpstreamClaimExecutor claims = new UpstreamClaimExecutor(config, brokers, 1);
+                EndOffsetReader ends = new EndOffsetReader(config, brokers);
+                GroupOffsetReader lag = new GroupOffsetReader(config, brokers);
+                ControllerClient controller = new ControllerClient(config, brokers)) {
+            assertThat(heartbeat(claims)).isInstanceOf(ClaimOutcome.HeartbeatOk.class);
+            assertThat(ends.read(PARTITION).get(30, TimeUnit.SECONDS))
+                    .extracting("offset")
+                    .containsExactly(7L);
+            assertThat(lag.read("g", PARTITION).get(30, TimeUnit.SECONDS).partitions())
+                    .hasSize(1);
+            assertThat(controller.create(new CreateTopicsRequestData())).succeedsWithin(LIMIT);
+        }
+    }
+
+    private TopicReport firstReport(KnownBrokers brokers) throws InterruptedException {
+        BlockingQueue<TopicReport> reports = new LinkedBlockingQueue<>();
+        try (TopicPoller poller = new TopicPoller(config, brokers, TimeUnit.DAYS.toMillis(1))) {
+            poller.watch(new TopicLease("node1", 0, 1), Set.of("t"), reports::add);
+            return Optional.ofNullable(reports.poll(30, TimeUnit.SECONDS)).orElseThrow();
+        }
+    }
+
+    private static ClaimOutcome heartbeat(UpstreamClaimExecutor claims) throws Exception {
+        CompletableFuture<ClaimOutcome> outcome = new CompletableFuture<>();
+        ClaimOperation heartbeat = new ClaimOperation.Heartbeat(new ClaimIdentity("m", 1));
+        claims.start(new ClaimExecutor.Task("g", heartbeat, ClaimMarks.NONE), () -> false, outcome::complete);
+        return outcome.get(30, TimeUnit.SECONDS);
+    }
+
+    /** Closing the watch can fail a call, which would change the order of the brokers. */
+    private void learnTheBrokers() throws Exception {
+        try (BrokerWatch watch = watch(known)) {
+            watch.start().get(30, TimeUnit.SECONDS);
+            until(() -> Files.exists(file));
+        }
+        known.candidates().forEach(known::onAnswer);
+    }
+
+    private BrokerWatch watch(KnownBrokers brokers) {
+        VirtualBrokers ports =
+                new VirtualBrokers("127.0.0.1", 1, id -> CompletableFuture.completedFuture(null), troubles -> {});
+        return new BrokerWatch(config, brokers, ports, new UpstreamVersions(), new BrokerWatch.Listener() {
+            @Override
+            public void upstreamAnswered(boolean now) {
+                answered.add(now);
+            }
+
+            @Override
+            public void brokersUnreachable(Map<Integer, BrokerAddress> addresses) {
+                unreachable = addresses.keySet();
+            }
+        });
+    }
+
+    private MetadataResponseData metadata(MetadataResponseTopic topic) {
+        MetadataResponseData answer =
+                new MetadataResponseData().setClusterId("blue").setControllerId(1);
+        listed.forEach((id, port) -> answer.brokers()
+                .add(new MetadataResponseBroker()
+                        .setNodeId(id)
+                        .setHost("127.0.0.1")
+                        .setPort(port)));
+        answer.topics().add(topic);
+        return answer;
+    }
+
+    private static MetadataResponseTopic topic() {
+        return new MetadataResponseTopic()
+                .setName("t")
+                .setTopicId(new Uuid(1, 1))
+                .setPartitions(List.of(new MetadataResponsePartition().setLeaderId(1)));
+    }
+
+    private static MetadataResponseTopic denied() {
+        return new MetadataResponseTopic().setName("t").setErrorCode(Errors.UNKNOWN_TOPIC_OR_PARTITION.code());
+    }
+
+    private ApiMessage coordinator(Errors error) {
+        Node node = new Node(1, "127.0.0.1", second.port());
+        return new FindCoordinatorResponseData()
+                .setCoordinators(List.of(FindCoordinatorResponse.prepareCoordinatorResponse(error, "g", node)));
+    }
+
+    private static void teach(StandInBroker broker, ApiKeys api, Supplier<ApiMessage> answer) {
+        broker.answers(api, request -> Optional.of(answer.get()));
+    }
+
+    private static void until(Callable<Boolean> condition) {
+        await().atMost(LIMIT).pollInterval(Duration.ofMillis(10)).until(condition);
+    }
+}

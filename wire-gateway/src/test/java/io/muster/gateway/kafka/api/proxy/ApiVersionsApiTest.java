@@ -1,0 +1,61 @@
+package io.muster.gateway.kafka.api.proxy;
+
+import static org.assertj.core.api.Assertions.assertThat;
+
+import io.muster.core.value.CoordinatorConfig;
+import io.muster.gateway.NoGroups;
+import io.muster.gateway.kafka.Api;
+import io.muster.gateway.kafka.UpstreamVersions;
+import io.muster.gateway.kafka.VirtualBrokers;
+import io.muster.gateway.kafka.api.ApiRegistry;
+import io.muster.gateway.kafka.message.PinnedVersions;
+import java.util.List;
+import java.util.Set;
+import java.util.concurrent.CompletableFuture;
+import java.util.stream.Stream;
+import org.apache.kafka.common.message.ApiVersionsResponseData;
+import org.apache.kafka.common.message.ApiVersionsResponseData.ApiVersion;
+import org.apache.kafka.common.protocol.ApiKeys;
+import org.junit.jupiter.api.Test;
+
+class ApiVersionsApiTest {
+    @Test
+    void everyApiOfTheGateway_isPinnedToAVersionThatKafkaClientsHas() {
+        // Given
+        List<Api> apis = ApiRegistry.all(new ApiRegistry.Parts(
+                new NoGroups(),
+                new VirtualBrokers("gateway", 1, id -> CompletableFuture.completedFuture(null), troubles -> {}),
+                new UpstreamVersions(),
+                partitions -> new CompletableFuture<>(),
+                request -> new CompletableFuture<>(),
+                (groupIds, brokerId) -> CompletableFuture.completedFuture(Set.of()),
+                CoordinatorConfig.defaults("blue"),
+                broker -> false));
+
+        // Then
+        assertThat(apis)
+                .extracting(Api::key)
+                .allMatch(PinnedVersions::isPinned)
+                .allMatch(api -> api.isVersionSupported(PinnedVersions.latest(api)));
+    }
+
+    @Test
+    void brokerOfALaterRelease_isShownWithThePinnedVersions() {
+        // Given
+        ApiVersionsResponseData later = new ApiVersionsResponseData();
+        Stream.of(ApiKeys.values())
+                .forEach(api ->
+                        later.apiKeys().add(new ApiVersion().setApiKey(api.id).setMaxVersion((short) 99)));
+
+        // When
+        ApiVersionsResponseData shown = ApiVersionsApi.shown(later);
+
+        // Then
+        assertThat(Stream.of(ApiKeys.values()).filter(PinnedVersions::isPinned))
+                .allMatch(api -> shown.apiKeys().find(api.id).maxVersion() == PinnedVersions.latest(api));
+        assertThat(shown.apiKeys().find(ApiKeys.CONSUMER_GROUP_HEARTBEAT.id).maxVersion())
+                .isOne();
+        assertThat(shown.apiKeys().find(ApiKeys.STREAMS_GROUP_HEARTBEAT.id).maxVersion())
+                .isOne();
+    }
+}

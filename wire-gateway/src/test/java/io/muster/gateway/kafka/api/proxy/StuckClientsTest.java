@@ -1,0 +1,189 @@
+package io.muster.gateway.kafka.api.proxy;
+
+import static io.muster.gateway.kafka.api.proxy.StuckClients.Remedy.ALIAS;
+import static io.muster.gateway.kafka.api.proxy.StuckClients.Remedy.NONE;
+import static io.muster.gateway.kafka.api.proxy.StuckClients.Remedy.REFUSAL;
+import static org.assertj.core.api.Assertions.assertThat;
+
+import io.muster.core.value.ClientInfo;
+import io.muster.gateway.kafka.BrokerAddress;
+import io.muster.gateway.kafka.CachedCoordinators;
+import io.muster.gateway.kafka.ClientSoftware;
+import io.muster.gateway.kafka.CoordinatorAlias;
+import io.muster.gateway.kafka.LostGateways;
+import io.muster.gateway.kafka.api.proxy.StuckClients.Lookup;
+import io.muster.gateway.kafka.api.proxy.StuckClients.Remedy;
+import io.muster.session.GatewayPresence;
+import java.time.Duration;
+import java.util.List;
+import java.util.Set;
+import java.util.stream.LongStream;
+import java.util.stream.Stream;
+import org.junit.jupiter.api.BeforeEach;
+import org.junit.jupiter.api.Test;
+
+/** Gateway {@code c} is lost at the time 0. librdkafka asks in version 2, franz-go and Java in later ones. */
+class StuckClientsTest {
+    private static final long HOUR = Duration.ofHours(1).toMillis();
+    private static final BrokerAddress ANSWER = new BrokerAddress("b", 9092);
+    private static final Lookup OLD_MEMBER = lookup(2, true, ANSWER);
+    private static final Lookup OLD_PRODUCER = lookup(2, false, ANSWER);
+    private static final Lookup MEMBER = lookup(6, true, ANSWER);
+    private static final Lookup PRODUCER = lookup(6, false, ANSWER);
+
+    private final LostGateways lost = new LostGateways();
+    private final StuckClients stuck = new StuckClients(lost);
+    private final CachedCoordinators connection = openedAt(-1);
+
+    @BeforeEach
+    void loseAGateway() {
+        lost.onLive(gateways("a", "b", "c"), nanos(-HOUR));
+        lost.onLive(gateways("a", "b"), 0);
+    }
+
+    @Test
+    void clientThatFollowsTheAnswer_isNeverDelayed() {
+        assertThat(ask(MEMBER, connection, 10, 110, 310, 700)).containsOnly(NONE);
+        assertThat(ask(PRODUCER, connection, 10, 110, 310, 700)).containsOnly(NONE);
+    }
+
+    @Test
+    void clientThatAsksSeldom_orGetsANewAnswer_isNotStuck() {
+        assertThat(ask(MEMBER, connection, 10, 70_000)).containsOnly(NONE);
+        assertThat(ask(lookup(6, true, new BrokerAddress("a", 9093)), connection, 71_000))
+                .containsOnly(NONE);
+    }
+
+    @Test
+    void oldMembersThatLookAlike_areRefusedOnceEach() {
+        assertThat(ask(OLD_MEMBER, connection, 10, 20, 1_500)).containsExactly(REFUSAL, NONE, NONE);
+        assertThat(ask(OLD_MEMBER, openedAt(-1), 1_501, 3_000)).containsExactly(REFUSAL, NONE);
+    }
+
+    @Test
+    void oldMemberOnANewConnection_isRefusedOnlyIfItKeepsAsking() {
+        assertThat(ask(OLD_MEMBER, openedAt(5), 10, 20, 1_000, 2_000)).containsExactly(NONE, NONE, REFUSAL, NONE);
+    }
+
+    @Test
+    void oldProducer_getsAnAliasAtOnce_andAgainIfItStaysStuck() {
+        assertThat(ask(OLD_PRODUCER, connection, 500, 1_000, 1_500, 5_000, 11_000, 11_500))
+                .containsExactly(ALIAS, NONE, NONE, NONE, ALIAS, NONE);
+    }
+
+    @Test
+    void oldProducerOnANewConnection_getsAnAliasOnlyIfItKeepsAsking() {
+        assertThat(ask(OLD_PRODUCER, openedAt(100), 200, 700, 2_000)).containsExactly(NONE, NONE, ALIAS);
+    }
+
+    @Test
+    void clientWithOutdatedMetadata_getsAnAlias_andThenTheTruthOnAnyConnection() {
+        // Given
+        connection.onMetadata(nanos(-1));
+
+        // Then
+        assertThat(ask(MEMBER, connection, 10, 1_000)).containsExactly(NONE, ALIAS);
+        assertThat(ask(MEMBER, openedAt(-1), 6_000)).containsExactly(NONE);
+    }
+
+    @Test
+    void javaClientThatPolls_alwaysGetsTheTruth() {
+        Lookup java = new Lookup(
+                MEMBER.client(),
+                ClientSoftware.of("apache-kafka-java", "4.4.0"),
+                MEMBER.version(),
+                true,
+                "key",
+                ANSWER);
+
+        assertThat(ask(java, connection, 10, 1_000, 30_000)).containsOnly(NONE);
+    }
+
+    @Test
+    void alias_isListedForAWhile() {
+        connection.onAlias(new CoordinatorAlias(ANSWER), nanos(1_000));
+
+        assertThat(connection.listedAlias(nanos(6_000))).contains(new CoordinatorAlias(ANSWER));
+        assertThat(connection.listedAlias(nanos(31_000))).isEmpty();
+    }
+
+    @Test
+    void clientWithPresentMetadata_isRefusedOncePerLoss() {
+        // Given
+        connection.onMetadata(nanos(5));
+        assertThat(ask(MEMBER, connection, 10, 1_000, 2_000)).containsExactly(NONE, REFUSAL, NONE);
+
+        // When
+        lost.onLive(gateways("b"), nanos(3_000));
+        connection.onMetadata(nanos(3_005));
+
+        // Then
+        assertThat(ask(MEMBER, connection, 4_000, 5_000)).containsExactly(REFUSAL, NONE);
+    }
+
+    @Test
+    void gatewayThatIsBack_endsAllRemedies() {
+        lost.onLive(gateways("a", "b", "c"), nanos(5));
+
+        assertThat(ask(OLD_PRODUCER, connection, 10, 1_000)).containsOnly(NONE);
+    }
+
+    @Test
+    void gatewayThatHasJustStarted_suspectsALoss_forOldClients() {
+        // Given
+        LostGateways none = new LostGateways();
+        none.onLive(gateways("a", "b"), 0);
+        StuckClients started = new StuckClients(none);
+
+        // Then
+        assertThat(ask(started, MEMBER, openedAt(5), 10, 1_000)).containsOnly(NONE);
+        assertThat(ask(started, OLD_MEMBER, openedAt(5), 2_000, 3_000)).containsExactly(NONE, REFUSAL);
+        assertThat(ask(started, OLD_MEMBER, openedAt(5), 121_000, 122_000)).containsOnly(NONE);
+    }
+
+    @Test
+    void floodOfKeys_pushesOutTheOldest() {
+        // Given
+        assertThat(ask(MEMBER, connection, 10)).containsExactly(NONE);
+
+        // When
+        for (int i = 0; i < 60_000; i++) {
+            stuck.remedy(
+                    new Lookup(MEMBER.client(), MEMBER.software(), MEMBER.version(), true, "" + i, ANSWER),
+                    connection,
+                    nanos(20));
+        }
+
+        // Then
+        assertThat(ask(MEMBER, connection, 1_000)).containsExactly(NONE);
+    }
+
+    private List<Remedy> ask(Lookup lookup, CachedCoordinators on, long... atMillis) {
+        return ask(stuck, lookup, on, atMillis);
+    }
+
+    private static List<Remedy> ask(StuckClients gateway, Lookup lookup, CachedCoordinators on, long... atMillis) {
+        return LongStream.of(atMillis)
+                .mapToObj(millis -> gateway.remedy(lookup, on, nanos(millis)))
+                .toList();
+    }
+
+    private static Lookup lookup(int version, boolean ofGroup, BrokerAddress answer) {
+        return new Lookup(
+                new ClientInfo("client", "/127.0.0.1"), ClientSoftware.OTHER, (short) version, ofGroup, "key", answer);
+    }
+
+    private static CachedCoordinators openedAt(long millis) {
+        return new CachedCoordinators(nanos(millis));
+    }
+
+    private static List<GatewayPresence> gateways(String... hosts) {
+        return Stream.of(hosts)
+                .map(host -> new GatewayPresence(host, 9092, Set.of(0), false))
+                .toList();
+    }
+
+    private static long nanos(long millis) {
+        return Duration.ofMillis(millis).toNanos();
+    }
+}

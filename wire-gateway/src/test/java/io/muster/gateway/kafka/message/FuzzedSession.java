@@ -1,0 +1,95 @@
+package io.muster.gateway.kafka.message;
+
+import static org.assertj.core.api.Assertions.assertThat;
+
+import io.muster.core.collection.Partitions;
+import io.muster.core.message.StreamsCommand.PartitionEnd;
+import io.muster.core.value.CoordinatorConfig;
+import io.muster.gateway.kafka.Api;
+import io.muster.gateway.kafka.ApiDispatcher;
+import io.muster.gateway.kafka.Route;
+import io.muster.gateway.kafka.UpstreamVersions;
+import io.muster.gateway.kafka.VirtualBrokers;
+import io.muster.gateway.kafka.api.ApiRegistry;
+import io.muster.gateway.kafka.api.OpenSession;
+import java.nio.ByteBuffer;
+import java.util.EnumSet;
+import java.util.List;
+import java.util.Optional;
+import java.util.Set;
+import java.util.concurrent.CompletableFuture;
+import java.util.stream.Collectors;
+import org.apache.kafka.common.protocol.ApiKeys;
+import org.apache.kafka.common.protocol.ApiMessage;
+
+/** A connection through which anything may come, before a broker that answers everything with an empty message. */
+final class FuzzedSession extends OpenSession {
+    private final ApiDispatcher dispatcher;
+    private final Set<ApiKeys> apis;
+
+    FuzzedSession(FuzzedGroups groups) {
+        super(groups);
+        VirtualBrokers brokers =
+                new VirtualBrokers("gateway", 19_092, id -> CompletableFuture.completedFuture(null), troubles -> {});
+        brokers.learn(0, "broker", 9092);
+        UpstreamVersions versions = new UpstreamVersions();
+        List<Api> all = ApiRegistry.all(new ApiRegistry.Parts(
+                groups,
+                brokers,
+                versions,
+                FuzzedSession::noEnds,
+                request -> new CompletableFuture<>(),
+                (groupIds, brokerId) -> CompletableFuture.completedFuture(Set.of()),
+                CoordinatorConfig.defaults("fuzz"),
+                broker -> false));
+        this.dispatcher = new ApiDispatcher(all);
+        this.apis = EnumSet.copyOf(all.stream().map(Api::key).collect(Collectors.toSet()));
+    }
+
+    ApiDispatcher dispatcher() {
+        return dispatcher;
+    }
+
+    /** Handles a frame without its length: "answered", "passed", "waits" or "malformed". */
+    String outcomeOf(byte[] frame) {
+        try {
+            KafkaRequest request = KafkaRequest.parse(ByteBuffer.wrap(frame));
+            dispatcher.concern(request);
+            Optional<ApiMessage> late = dispatcher.late(request);
+            late.ifPresent(answer -> write(request, answer));
+            Route route = dispatcher.route(request, this);
+            if (!(route instanceof Route.Answer answer)) {
+                return "passed";
+            }
+            answer.late().ifPresent(message -> write(request, message.get()));
+            var written = answer.message().thenAccept(message -> write(request, message));
+            if (!answer.message().isDone()) {
+                return "waits";
+            }
+            written.join();
+            return "answered";
+        } catch (MalformedRequestException e) {
+            assertThat(e.getMessage()).isNotNull();
+            return "malformed";
+        }
+    }
+
+    private static void write(KafkaRequest request, ApiMessage message) {
+        assertThat(KafkaFrames.response(request, message, ByteBuffer::allocate).position())
+                .isPositive();
+    }
+
+    Set<ApiKeys> apis() {
+        return apis;
+    }
+
+    @Override
+    public CompletableFuture<ApiMessage> call(ApiKeys api, short version, ApiMessage request) {
+        var unused = KafkaFrames.request(api, version, "client", 0, request);
+        return CompletableFuture.completedFuture(api.messageType.newResponse());
+    }
+
+    private static CompletableFuture<List<PartitionEnd>> noEnds(Partitions<String> partitions) {
+        return CompletableFuture.completedFuture(List.of());
+    }
+}
