@@ -18,7 +18,7 @@ import com.tngtech.archunit.junit.ArchTest;
 import com.tngtech.archunit.lang.ArchRule;
 import com.tngtech.archunit.lang.conditions.ArchConditions;
 import io.muster.codec.ValueCodec;
-import io.muster.core.collection.Copies;
+import io.muster.core.collection.SafeCopies;
 import io.muster.core.state.DecisionClock;
 import io.muster.core.state.DecisionContext;
 import io.muster.support.Backoff;
@@ -232,7 +232,7 @@ final class ArchitectureTest {
             .that()
             .resideOutsideOfPackages(packages("server server.config.. quickstart"))
             .and()
-            .doNotBelongToAnyOf(Copies.class)
+            .doNotBelongToAnyOf(SafeCopies.class)
             .should()
             .accessTargetWhere(
                     DescribedPredicate.describe(
@@ -241,7 +241,7 @@ final class ArchitectureTest {
                                     .getFullName()
                                     .matches(
                                             "java\\.util\\.((Set|Map)\\.copyOf|stream\\.Collectors\\.toUnmodifiable(Set|Map))\\(.*")))
-            .because("they take quadratic time for numbered names; use Copies");
+            .because("they take quadratic time for numbered names; use SafeCopies");
 
     private static void checkUsers(JavaClasses classes, String library, String users) {
         noClasses()

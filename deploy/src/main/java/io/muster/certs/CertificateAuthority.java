@@ -43,7 +43,7 @@ record CertificateAuthority(CertifiedKey own) {
 
     private static final SecureRandom RANDOM = new SecureRandom();
 
-    /** A new authority. Its name is unique, so that two can be told apart while one replaces the other. */
+    /** A new authority. Its name is unique, so that two can be distinguished while one replaces the other. */
     static CertificateAuthority create() throws GeneralSecurityException, IOException {
         KeyPair keys = newKeys();
         X500Name name = new X500Name("CN=Muster CA " + Long.toHexString(RANDOM.nextLong()));

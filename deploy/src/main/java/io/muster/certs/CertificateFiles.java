@@ -4,7 +4,7 @@ import io.muster.security.CertifiedKey;
 import io.muster.security.ClusterRole;
 import io.muster.server.config.SecretFile;
 import io.muster.server.config.TlsDirectory;
-import io.muster.server.config.yaml.ConfigException;
+import io.muster.server.config.yaml.InvalidConfigException;
 import java.io.IOException;
 import java.nio.file.Files;
 import java.nio.file.LinkOption;
@@ -36,9 +36,9 @@ public record CertificateFiles(Path directory, List<CertificateHolder> holders, 
     /**
      * Makes an authority in {@link #AUTHORITY_DIRECTORY} and issues the certificates from it.
      *
-     * @throws ConfigException if the directory is not empty or a name is taken
+     * @throws InvalidConfigException if the directory is not empty or a name is taken
      */
-    public void writeWithNewAuthority() throws ConfigException, GeneralSecurityException, IOException {
+    public void writeWithNewAuthority() throws InvalidConfigException, GeneralSecurityException, IOException {
         requireEmptyDirectory();
         CertificateAuthority authority = CertificateAuthority.create();
         check(authority);
@@ -50,33 +50,34 @@ public record CertificateFiles(Path directory, List<CertificateHolder> holders, 
     /**
      * Issues the certificates from the authority in this place.
      *
-     * @throws ConfigException if the authority cannot be read or expires too soon, or a name is taken
+     * @throws InvalidConfigException if the authority cannot be read or expires too soon, or a name is taken
      */
-    public void writeWithAuthority(Path place) throws ConfigException, GeneralSecurityException, IOException {
+    public void writeWithAuthority(Path place) throws InvalidConfigException, GeneralSecurityException, IOException {
         CertificateAuthority authority = new CertificateAuthority(
                 TlsDirectory.readKey("--ca", place.resolve(TlsDirectory.AUTHORITIES), place.resolve(AUTHORITY_KEY)));
         check(authority);
         issueAll(authority, place);
     }
 
-    private void requireEmptyDirectory() throws ConfigException, IOException {
+    private void requireEmptyDirectory() throws InvalidConfigException, IOException {
         try (Stream<Path> entries = Files.exists(directory) ? Files.list(directory) : Stream.empty()) {
             if (entries.findAny().isPresent()) {
-                throw new ConfigException(directory + " is not empty; to add certificates, name their CA with --ca");
+                throw new InvalidConfigException(
+                        directory + " is not empty; to add certificates, name their CA with --ca");
             }
         }
     }
 
-    private void check(CertificateAuthority authority) throws ConfigException {
+    private void check(CertificateAuthority authority) throws InvalidConfigException {
         Instant end = authority.own().certificate().getNotAfter().toInstant();
         if (expiry.isAfter(end)) {
-            throw new ConfigException("the CA expires at " + end + ", before the certificates would");
+            throw new InvalidConfigException("the CA expires at " + end + ", before the certificates would");
         }
         Set<String> names = new HashSet<>(Set.of(AUTHORITY_DIRECTORY));
         for (CertificateHolder holder : holders) {
             if (!names.add(holder.name())
                     || Files.exists(directory.resolve(holder.name()), LinkOption.NOFOLLOW_LINKS)) {
-                throw new ConfigException("the name " + holder.name() + " is taken in " + directory
+                throw new InvalidConfigException("the name " + holder.name() + " is taken in " + directory
                         + "; choose another name, or another directory with --out");
             }
         }

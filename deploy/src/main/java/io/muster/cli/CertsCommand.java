@@ -3,7 +3,7 @@ package io.muster.cli;
 import io.muster.certs.CertificateFiles;
 import io.muster.certs.CertificateHolder;
 import io.muster.security.ClusterRole;
-import io.muster.server.config.yaml.ConfigException;
+import io.muster.server.config.yaml.InvalidConfigException;
 import java.io.IOException;
 import java.io.PrintWriter;
 import java.nio.file.Path;
@@ -75,7 +75,7 @@ public final class CertsCommand implements Callable<Integer> {
             } else {
                 files.writeWithAuthority(authority);
             }
-        } catch (ConfigException e) {
+        } catch (InvalidConfigException e) {
             return fail(e.getMessage());
         } catch (IOException | GeneralSecurityException e) {
             return fail("the certificates cannot be written: " + e);
@@ -108,8 +108,8 @@ public final class CertsCommand implements Callable<Integer> {
         return Instant.now().truncatedTo(ChronoUnit.SECONDS).plus(Duration.ofDays(days));
     }
 
-    private int fail(@Nullable String complaint) {
-        spec.commandLine().getErr().println("muster: " + complaint);
+    private int fail(@Nullable String message) {
+        spec.commandLine().getErr().println("muster: " + message);
         return 1;
     }
 

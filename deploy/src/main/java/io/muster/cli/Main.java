@@ -60,12 +60,12 @@ public final class Main {
     /** Runs a command; returns its exit code. */
     public static int execute(String... arguments) {
         return new CommandLine(new Main())
-                .setParameterExceptionHandler(Main::complain)
+                .setParameterExceptionHandler(Main::printUsageError)
                 .execute(arguments);
     }
 
-    /** The whole help would push the complaint off the screen, so it follows only where it lists the missing command. */
-    private static int complain(ParameterException wrong, String[] arguments) {
+    /** The whole help would push the error off the screen, so it follows only where it lists the missing command. */
+    private static int printUsageError(ParameterException wrong, String[] arguments) {
         CommandLine command = wrong.getCommandLine();
         PrintWriter err = command.getErr();
         err.println(wrong.getMessage());

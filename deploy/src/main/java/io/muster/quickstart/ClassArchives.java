@@ -32,7 +32,7 @@ record ClassArchives(String prefix) {
     /**
      * As {@link #use}; if there is no archive yet, the child writes one when it stops cleanly.
      *
-     * @param child tells apart the files of children of one kind
+     * @param child distinguishes the files of children of one kind
      */
     List<String> useOrWrite(String kind, int child) {
         if (prefix.isEmpty() || Files.exists(archive(kind))) {

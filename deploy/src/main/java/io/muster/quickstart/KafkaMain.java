@@ -28,13 +28,14 @@ public final class KafkaMain {
     }
 
     private static void format(String properties, List<String> options) {
-        ByteArrayOutputStream said = new ByteArrayOutputStream();
+        ByteArrayOutputStream output = new ByteArrayOutputStream();
         List<String> args = new ArrayList<>(List.of(
                 "format", "--cluster-id", Uuid.randomUuid().toString(), "--config", properties, "--standalone"));
         args.addAll(options);
-        if (StorageTool.execute(args.toArray(String[]::new), new PrintStream(said, true, StandardCharsets.UTF_8))
+        if (StorageTool.execute(args.toArray(String[]::new), new PrintStream(output, true, StandardCharsets.UTF_8))
                 != 0) {
-            System.err.println("Kafka's data directory cannot be formatted: " + said.toString(StandardCharsets.UTF_8));
+            System.err.println(
+                    "Kafka's data directory cannot be formatted: " + output.toString(StandardCharsets.UTF_8));
             System.exit(1);
         }
     }

@@ -151,7 +151,7 @@ public final class Quickstart {
         return System.nanoTime() - begun < limit.toNanos();
     }
 
-    /** Tells people and scripts that the cluster is theirs. */
+    /** Prints how to use the cluster, and writes the same for scripts. */
     private void announce(QuickstartCluster cluster) throws QuickstartException, IOException, InterruptedException {
         QuickstartLayout layout = cluster.layout();
         NodeLayout leader = waiter.untilPresent(

@@ -5,7 +5,7 @@ import io.grpc.ManagedChannel;
 import io.grpc.Status;
 import io.grpc.StatusRuntimeException;
 import io.muster.quickstart.QuickstartLayout.NodeLayout;
-import io.muster.rpc.client.SecretProved;
+import io.muster.rpc.client.SecretClientInterceptor;
 import io.muster.rpc.proto.AdminServiceGrpc;
 import io.muster.rpc.proto.AdminServiceGrpc.AdminServiceBlockingStub;
 import io.muster.rpc.proto.AdminWire.GroupDetails;
@@ -76,7 +76,7 @@ final class QuickstartAdmin implements AutoCloseable {
     private ManagedChannel connect(NodeLayout node) {
         return Grpc.newChannelBuilderForAddress(
                         QuickstartLayout.HOST, node.rpcPort(), RpcCredentials.ofClient(credentials))
-                .intercept(new SecretProved(credentials))
+                .intercept(new SecretClientInterceptor(credentials))
                 .build();
     }
 

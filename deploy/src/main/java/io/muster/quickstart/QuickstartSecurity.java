@@ -6,7 +6,7 @@ import io.muster.security.ClusterCredentials;
 import io.muster.security.ClusterRole;
 import io.muster.server.config.SecretFile;
 import io.muster.server.config.TlsDirectory;
-import io.muster.server.config.yaml.ConfigException;
+import io.muster.server.config.yaml.InvalidConfigException;
 import java.io.IOException;
 import java.nio.file.Files;
 import java.nio.file.Path;
@@ -52,7 +52,7 @@ record QuickstartSecurity(Path directory, boolean tls) {
         holders.add(new CertificateHolder("reader", ClusterRole.READ, List.of()));
         try {
             new CertificateFiles(certificates(), holders, Instant.now().plus(VALIDITY)).writeWithNewAuthority();
-        } catch (ConfigException | GeneralSecurityException e) {
+        } catch (InvalidConfigException | GeneralSecurityException e) {
             throw new QuickstartException("the certificates cannot be made: " + e.getMessage(), e);
         }
     }
@@ -90,7 +90,7 @@ record QuickstartSecurity(Path directory, boolean tls) {
     ClusterCredentials adminCredentials() throws QuickstartException {
         try {
             return tls ? TlsDirectory.read("--data", operatorDirectory()) : SecretFile.read("--data", secretFile());
-        } catch (ConfigException e) {
+        } catch (InvalidConfigException e) {
             throw new QuickstartException("the operator's credentials cannot be read: " + e.getMessage(), e);
         }
     }

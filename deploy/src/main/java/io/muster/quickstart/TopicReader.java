@@ -33,8 +33,8 @@ final class TopicReader<V> implements AutoCloseable {
     }
 
     /** Delivers the records that arrived since the last call, waiting at most this long. */
-    void poll(Duration patience, BiConsumer<String, V> visitor) {
-        ConsumerRecords<String, V> records = consumer.poll(patience);
+    void poll(Duration timeout, BiConsumer<String, V> visitor) {
+        ConsumerRecords<String, V> records = consumer.poll(timeout);
         records.forEach(record -> visitor.accept(record.key(), record.value()));
     }
 

@@ -109,12 +109,12 @@ final class WordCountDemo implements AutoCloseable {
     }
 
     /** Reads on for at most this long; returns whether the counts are those of all sentences sent so far. */
-    boolean catchUp(Duration patience) throws QuickstartException {
+    boolean catchUp(Duration timeout) throws QuickstartException {
         if (streams.state() == KafkaStreams.State.ERROR) {
             throw new QuickstartException("the word-count application failed; its log says why");
         }
-        sentences.poll(patience.dividedBy(2), (key, sentence) -> seenSentences.add(sentence));
-        counts.poll(patience.dividedBy(2), seenCounts::put);
+        sentences.poll(timeout.dividedBy(2), (key, sentence) -> seenSentences.add(sentence));
+        counts.poll(timeout.dividedBy(2), seenCounts::put);
         return lastSentOffsets.entrySet().stream().allMatch(last -> sentences.hasRead(last.getKey(), last.getValue()))
                 && seenCounts.equals(WordCount.countsOf(seenSentences))
                 && sentences.atEnd();

@@ -70,7 +70,7 @@ final class CoordinatorNode implements AutoCloseable {
      * @param skippedEntries entries of the Raft logs that are passed over
      * @param meters where to publish metrics, if anywhere
      * @param brokers empty if the process has no gateway, and no brokers are configured
-     * @param stop stops the process in good order, once this node has been removed
+     * @param stop stops the process cleanly, once this node has been removed
      */
     record Host(
             Set<SkippedEntry> skippedEntries,
@@ -98,7 +98,7 @@ final class CoordinatorNode implements AutoCloseable {
                 host.fatalHandler());
         NodeIdentity identity = membership.identity();
         AdminPeers peers = new AdminPeers(List.of(), config.cluster().credentials());
-        identity.nodes().follow(directory -> peers.follow(AdminPeers.of(directory)));
+        identity.nodes().follow(directory -> peers.update(AdminPeers.of(directory)));
         this.admin = new AdminService(identity, shards, shards, peers, shards.gateways());
         admin.describe(environment(config, Optional::empty));
         this.refusals = RefusalFile.open(
@@ -197,18 +197,18 @@ final class CoordinatorNode implements AutoCloseable {
                     config.cluster().shards());
         } catch (IOException e) {
             throw new StartException(
-                    "the free space of " + config.node().dataDirectory() + " is unknown: " + rootOf(e), e);
+                    "the free space of " + config.node().dataDirectory() + " is unknown: " + rootMessage(e), e);
         }
     }
 
-    /** Answers other nodes who this one is; the rest is served once Raft runs. */
+    /** Serves only the greeting of other nodes; the other services are added once Raft runs. */
     private static RpcServer listen(MusterConfig config, ClusterMembership membership) throws StartException {
         InetSocketAddress address = config.bound(config.self().rpc());
         try {
             return new RpcServer(
                     address, config.cluster().credentials(), List.of(new PeerService(membership.identity())));
         } catch (IOException e) {
-            throw new StartException(config.self().rpc() + " cannot be listened on: " + rootOf(e), e);
+            throw new StartException(config.self().rpc() + " cannot be listened on: " + rootMessage(e), e);
         }
     }
 
@@ -305,7 +305,7 @@ final class CoordinatorNode implements AutoCloseable {
         shards.close();
     }
 
-    static String rootOf(Throwable failure) {
+    static String rootMessage(Throwable failure) {
         Throwable root = failure;
         while (root.getCause() != null) {
             root = root.getCause();

@@ -53,7 +53,7 @@ final class CoordinatorRun implements CoordinatorSupervisor.Run {
             FatalHandler failures)
             throws StartException {
         membership.markDirectory();
-        membership.meetPeers(
+        membership.greetPeers(
                 AdminPeers.of(membership.identity().nodes().current()),
                 config.cluster().credentials());
         CoordinatorRun run = new CoordinatorRun(startRaft(config, membership, failures), shards, meters);
@@ -63,7 +63,7 @@ final class CoordinatorRun implements CoordinatorSupervisor.Run {
             shards.attach(run.raft);
             run.stuckShards.start();
             meters.ifPresent(each -> ShardMeters.registerRaft(shards, run.raft, each));
-            if (config.pace().spreadLeaders()) {
+            if (config.timing().spreadLeaders()) {
                 run.spread.start(SPREAD_AFTER);
             }
             return run;
@@ -85,7 +85,8 @@ final class CoordinatorRun implements CoordinatorSupervisor.Run {
                 throw new StartException(String.valueOf(newer.get().getMessage()), e);
             }
             throw new StartException(
-                    "the Raft log in " + config.self().directory() + " cannot be opened: " + CoordinatorNode.rootOf(e),
+                    "the Raft log in " + config.self().directory() + " cannot be opened: "
+                            + CoordinatorNode.rootMessage(e),
                     e);
         }
     }
@@ -93,7 +94,7 @@ final class CoordinatorRun implements CoordinatorSupervisor.Run {
     /**
      * Takes part in changes of the cluster's nodes from now on.
      *
-     * @param stop stops the process in good order, once this node has been removed
+     * @param stop stops the process cleanly, once this node has been removed
      */
     void followNodes(Runnable stop, FatalHandler fatalHandler) {
         raft.changes().start(new NodeChanges.Host() {
@@ -103,13 +104,13 @@ final class CoordinatorRun implements CoordinatorSupervisor.Run {
             }
 
             @Override
-            public void removed(String reason) {
+            public void onRemoved(String reason) {
                 LOG.atWarn().addKeyValue("reason", reason).log("this node is no longer a member, and stops");
                 stop.run();
             }
 
             @Override
-            public void superseded(String reason) {
+            public void onSuperseded(String reason) {
                 fatalHandler.fatal(reason, null);
             }
         });

@@ -71,13 +71,13 @@ final class CoordinatorSupervisor implements AutoCloseable {
 
     private void wake() {
         try {
-            thread.execute(this::followDisk);
+            thread.execute(this::onDiskChanged);
         } catch (RejectedExecutionException e) {
             LOG.debug("the node has stopped", e);
         }
     }
 
-    private void followDisk() {
+    private void onDiskChanged() {
         try {
             Attempt attempt = current;
             if (attempt != null && (attempt.ended || isFull())) {
@@ -109,7 +109,7 @@ final class CoordinatorSupervisor implements AutoCloseable {
         try {
             attempt.run = starter.start(attempt);
         } catch (StartException | RuntimeException e) {
-            if (attempt.ended || disk.blame(e)) {
+            if (attempt.ended || disk.stopIfFull(e)) {
                 attempt.ended = true;
                 return;
             }
@@ -174,7 +174,7 @@ final class CoordinatorSupervisor implements AutoCloseable {
         public synchronized void fatal(String reason, @Nullable Throwable cause) {
             if (ended) {
                 LOG.debug("while the coordinator stops: {}", reason, cause);
-            } else if (disk.blame(cause)) {
+            } else if (disk.stopIfFull(cause)) {
                 ended = true;
                 wake();
             } else {

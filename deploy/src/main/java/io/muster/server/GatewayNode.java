@@ -3,7 +3,7 @@ package io.muster.server;
 import io.muster.cluster.NodeDirectory;
 import io.muster.gateway.Gateway;
 import io.muster.gateway.broker.KnownBrokers;
-import io.muster.gateway.broker.claim.UpstreamClaimExecutor;
+import io.muster.gateway.broker.claim.BrokerClaimExecutor;
 import io.muster.gateway.broker.metadata.TopicPoller;
 import io.muster.gateway.config.GatewayConfig;
 import io.muster.gateway.config.UpstreamConfig;
@@ -34,15 +34,15 @@ import java.util.stream.Collectors;
 import org.slf4j.Logger;
 import org.slf4j.LoggerFactory;
 
-/** The gateway of a process: its listeners, its sessions with the nodes, and what it does upstream for them. */
+/** The gateway of a process: its listeners, its sessions with the nodes, and its calls to the brokers on their behalf. */
 final class GatewayNode implements AutoCloseable {
     private static final Logger LOG = LoggerFactory.getLogger(GatewayNode.class);
-    private static final Duration FAILOVER_PATIENCE = Duration.ofSeconds(2);
-    private static final long LEAST_ANSWER_PATIENCE_MILLIS = 10_000;
+    private static final Duration FAILOVER_TIMEOUT = Duration.ofSeconds(2);
+    private static final long MIN_RESPONSE_TIMEOUT_MILLIS = 10_000;
 
     private static final long FIRST_LISTEN_SECONDS = 10;
 
-    private final UpstreamClaimExecutor claims;
+    private final BrokerClaimExecutor claims;
     private final TopicPoller topics;
     private final ClusterCoordinator coordinator;
     private final Gateway gateway;
@@ -51,7 +51,7 @@ final class GatewayNode implements AutoCloseable {
     private GatewayNode(MusterConfig config, KnownBrokers brokers, Optional<LocalCoordinator> own) {
         UpstreamConfig upstream = config.upstreamConfig();
         this.claims =
-                new UpstreamClaimExecutor(upstream, brokers, config.upstream().claimConnections());
+                new BrokerClaimExecutor(upstream, brokers, config.upstream().claimConnections());
         this.drainTimeout = config.gateway().limits().timeouts().drain();
         this.topics = new TopicPoller(upstream, brokers, config.upstream().topicPollMillis());
         this.coordinator = new ClusterCoordinator(
@@ -59,8 +59,8 @@ final class GatewayNode implements AutoCloseable {
                         config.cluster().identity(),
                         config.node().id() + "-" + new RandomIds().freshId(),
                         knownNodes(config, own),
-                        FAILOVER_PATIENCE,
-                        answerPatience(config),
+                        FAILOVER_TIMEOUT,
+                        responseTimeout(config),
                         config.cluster().credentials()),
                 own,
                 claims,
@@ -77,7 +77,7 @@ final class GatewayNode implements AutoCloseable {
                         .with(config.gateway().advertise())
                         .with(config.gateway().limits())
                         .withTls(config.gateway().tls())
-                        .withRequestPatience(Duration.ofMillis(config.gateway().retryTimeoutMillis()))
+                        .withRequestTimeout(Duration.ofMillis(config.gateway().retryTimeoutMillis()))
                         .withPermissionRefresh(
                                 Duration.ofMillis(config.gateway().permissionRefreshMillis())),
                 upstream,
@@ -148,9 +148,9 @@ final class GatewayNode implements AutoCloseable {
     }
 
     /** An error would only make the client ask a busy leader again. A dead or hung one is noticed by its stream, or by its successor. */
-    private static Duration answerPatience(MusterConfig config) {
+    private static Duration responseTimeout(MusterConfig config) {
         return Duration.ofMillis(
-                Math.max(LEAST_ANSWER_PATIENCE_MILLIS, config.gateway().retryTimeoutMillis()));
+                Math.max(MIN_RESPONSE_TIMEOUT_MILLIS, config.gateway().retryTimeoutMillis()));
     }
 
     private void measure(Meters meters) {

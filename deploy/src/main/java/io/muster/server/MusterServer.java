@@ -84,7 +84,7 @@ public final class MusterServer {
             ExpiryWarning.start(tls.expiry());
         }
         boolean oldFormat = config.needsMigration();
-        PidFile lock = PidFile.take(config.node().dataDirectory());
+        PidFile lock = PidFile.lock(config.node().dataDirectory());
         pidFile = lock;
         NativeLibraries.directory(config.node().dataDirectory()).ifPresent(MusterServer::unpackNettyIn);
         try {
@@ -111,7 +111,7 @@ public final class MusterServer {
         }
     }
 
-    /** Without its libraries Netty falls back, in silence, to slower sockets and TLS. Ratis has a Netty of its own. */
+    /** Without its libraries Netty silently falls back to slower sockets and TLS. Ratis has a Netty of its own. */
     private static void unpackNettyIn(Path directory) {
         for (String prefix : List.of("", "org.apache.ratis.thirdparty.")) {
             System.getProperties().putIfAbsent(prefix + "io.netty.native.workdir", directory.toString());
@@ -207,7 +207,7 @@ public final class MusterServer {
         for (Map.Entry<String, String> share : memory.shares().entrySet()) {
             line = line.addKeyValue(share.getKey(), share.getValue());
         }
-        line.log("the node's memory is divided");
+        line.log("the node's memory budget");
         memory.warning().ifPresent(LOG::warn);
     }
 

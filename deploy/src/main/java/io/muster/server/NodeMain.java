@@ -4,7 +4,7 @@ import io.muster.node.data.StartException;
 import io.muster.raft.config.SkippedEntry;
 import io.muster.server.config.ConfigFile;
 import io.muster.server.config.MusterConfig;
-import io.muster.server.config.yaml.ConfigException;
+import io.muster.server.config.yaml.InvalidConfigException;
 import io.muster.server.monitoring.JsonLogLayout;
 import java.io.PrintWriter;
 import java.nio.charset.StandardCharsets;
@@ -57,7 +57,7 @@ public final class NodeMain {
             server.announce();
             server.awaitStop();
             return 0;
-        } catch (ConfigException e) {
+        } catch (InvalidConfigException e) {
             e.faults().forEach(fault -> err.println("muster: " + fault));
             return 1;
         } catch (StartException e) {

@@ -2,7 +2,7 @@ package io.muster.server;
 
 import io.muster.codec.UnknownRecordException;
 import io.muster.node.data.DataFormat;
-import io.muster.node.data.Recovery;
+import io.muster.node.data.QuorumRecovery;
 import io.muster.node.data.StartException;
 import io.muster.server.config.MusterConfig;
 import io.muster.storage.StoreException;
@@ -11,7 +11,7 @@ import java.io.UncheckedIOException;
 import java.nio.file.Path;
 import java.util.List;
 
-/** Runs a {@link Recovery} under the lock that a server would take. */
+/** Runs a {@link QuorumRecovery} under the lock that a server would take. */
 public final class NodeRecovery {
     private NodeRecovery() {}
 
@@ -23,7 +23,7 @@ public final class NodeRecovery {
      * @param oldData where the node's former data is; empty if nothing was changed
      */
     public record Report(
-            List<Recovery.Shard> shards,
+            List<QuorumRecovery.Shard> shards,
             List<String> lostNodes,
             List<String> runningNodes,
             String incarnation,
@@ -34,7 +34,7 @@ public final class NodeRecovery {
     }
 
     /**
-     * @param confirmed false to only look
+     * @param confirmed false for a dry run
      * @throws StartException if the directory is in use, cannot be recovered, or another node runs; the message is one line
      */
     @SuppressWarnings("try") // the lock is only held
@@ -46,8 +46,8 @@ public final class NodeRecovery {
         try {
             NodeRestore.requireOwner(directory);
             new DataFormat(config.membership()).requireCurrent();
-            try (PidFile lock = PidFile.take(directory);
-                    Recovery recovery = Recovery.prepare(config.membership())) {
+            try (PidFile lock = PidFile.lock(directory);
+                    QuorumRecovery recovery = QuorumRecovery.prepare(config.membership())) {
                 return run(recovery, confirmed);
             }
         } catch (IOException | UncheckedIOException | StoreException | UnknownRecordException e) {
@@ -55,7 +55,7 @@ public final class NodeRecovery {
         }
     }
 
-    private static Report run(Recovery recovery, boolean confirmed) throws IOException, StartException {
+    private static Report run(QuorumRecovery recovery, boolean confirmed) throws IOException, StartException {
         List<String> running = recovery.runningNodes();
         if (!confirmed) {
             return new Report(recovery.shards(), recovery.lostNodes(), running, "", "");
@@ -66,7 +66,7 @@ public final class NodeRecovery {
                             + "): if the quorum is really lost, stop them first",
                     null);
         }
-        Path oldData = recovery.carryOut();
+        Path oldData = recovery.run();
         return new Report(recovery.shards(), recovery.lostNodes(), running, recovery.incarnation(), oldData.toString());
     }
 }

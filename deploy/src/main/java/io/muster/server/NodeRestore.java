@@ -26,7 +26,7 @@ public final class NodeRestore {
         }
         requireOwner(directory);
         requireNoOtherFormat(config);
-        try (PidFile lock = PidFile.take(directory)) {
+        try (PidFile lock = PidFile.lock(directory)) {
             return Restore.run(file, config.membership());
         }
     }

@@ -26,7 +26,7 @@ final class PidFile implements AutoCloseable {
     }
 
     /** @throws StartException if another process has the directory, or it cannot be written */
-    static PidFile take(Path dataDirectory) throws StartException {
+    static PidFile lock(Path dataDirectory) throws StartException {
         try {
             FileChannel channel = FileChannel.open(
                     dataDirectory.resolve("muster.lock"), StandardOpenOption.CREATE, StandardOpenOption.WRITE);
@@ -51,7 +51,7 @@ final class PidFile implements AutoCloseable {
         }
     }
 
-    /** Makes up for a write that has failed. */
+    /** Repeats a write that has failed. */
     void writeIfEmpty() {
         if (file.toFile().length() == 0) {
             write();

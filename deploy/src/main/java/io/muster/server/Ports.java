@@ -5,7 +5,7 @@ import java.io.IOException;
 import java.net.InetSocketAddress;
 import java.net.ServerSocket;
 
-/** Checks ports before anything is started on them, so that the complaint is short. */
+/** Checks ports before anything is started on them, so that the error message is short. */
 final class Ports {
     private Ports() {}
 

@@ -27,7 +27,7 @@ import io.muster.rpc.proto.PeerServiceGrpc;
 import io.muster.security.ClusterRole;
 import io.muster.security.ClusterTls;
 import io.muster.server.config.TlsDirectory;
-import io.muster.server.config.yaml.ConfigException;
+import io.muster.server.config.yaml.InvalidConfigException;
 import io.muster.testing.TestPorts;
 import java.io.File;
 import java.io.IOException;
@@ -52,12 +52,12 @@ import org.junit.jupiter.api.io.TempDir;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.CsvSource;
 
-/** What each certificate can do on a node's ports. The rpc port has no services here, so an admitted call hears that the node is starting. */
+/** What each certificate can do on a node's ports. The rpc port has no services here, so an allowed call fails with NODE_STARTING. */
 @Timeout(120)
 class MutualTlsTest {
     private static final String HOST = "127.0.0.1";
     private static final String STARTING = "the node is starting";
-    private static final List<String> STRANGERS = List.of("node/listener", "other/node/tls", "expired/tls", "none");
+    private static final List<String> UNTRUSTED = List.of("node/listener", "other/node/tls", "expired/tls", "none");
     private static final List<String> RAFT_METHODS = List.of(
             "ratis.grpc.RaftServerProtocolService/requestVote",
             "ratis.grpc.RaftClientProtocolService/unordered",
@@ -88,12 +88,12 @@ class MutualTlsTest {
     }
 
     @Test
-    void rpcPort_admitsEachRoleToItsMethodsOnly() throws Exception {
+    void rpcPort_allowsEachRoleToItsMethodsOnly() throws Exception {
         List<String> admin = AdminServiceGrpc.getServiceDescriptor().getMethods().stream()
                 .map(MethodDescriptor::getBareMethodName)
                 .toList();
         try (RpcServer node = rpcServer()) {
-            assertThat(admitted("reader/tls", node))
+            assertThat(allowed("reader/tls", node))
                     .containsExactlyInAnyOrder(
                             "ClusterStatus",
                             "NodeStatus",
@@ -110,22 +110,22 @@ class MutualTlsTest {
                             "WatchGroup",
                             "WatchCluster",
                             "GroupHistory");
-            assertThat(admitted("operator/tls", node)).containsExactlyElementsOf(admin);
-            assertThat(admitted("gateway/tls", node)).containsExactly("Connect");
-            assertThat(admitted("node/tls", node)).containsAll(admin).contains("Connect", "Greet", "Unlisted");
-            for (String stranger : STRANGERS) {
-                assertThat(admitted(stranger, node)).as(stranger).isEmpty();
+            assertThat(allowed("operator/tls", node)).containsExactlyElementsOf(admin);
+            assertThat(allowed("gateway/tls", node)).containsExactly("Connect");
+            assertThat(allowed("node/tls", node)).containsAll(admin).contains("Connect", "Greet", "Unlisted");
+            for (String untrusted : UNTRUSTED) {
+                assertThat(allowed(untrusted, node)).as(untrusted).isEmpty();
             }
         }
     }
 
     @Test
-    void raftPort_admitsNodesOnly(@TempDir Path data) throws Exception {
+    void raftPort_acceptsNodesOnly(@TempDir Path data) throws Exception {
         int port = TestPorts.findOne();
         RaftConfig config = new RaftConfig(
                 new RaftConfig.Cluster("test", 1, tls("node"), List.of(new RaftMember("node", HOST + ":" + port))),
                 new RaftConfig.Self("node", data, ""),
-                new RaftConfig.Pace(300, 600, true, false, false, 1_000),
+                new RaftConfig.Timing(300, 600, true, false, false, 1_000),
                 Set.of());
         RatisNode node = RatisNode.start(config, (reason, cause) -> {});
         try (node) {
@@ -138,9 +138,9 @@ class MutualTlsTest {
             // The guard lets only an authenticated node learn that it has called the wrong one.
             assertThat(call(channel("node/tls", port), RAFT_METHODS.get(0)).getCode())
                     .isEqualTo(Status.Code.FAILED_PRECONDITION);
-            for (String stranger : STRANGERS) {
-                assertThat(call(channel(stranger, port), RAFT_METHODS.get(0)).getCode())
-                        .as(stranger)
+            for (String untrusted : UNTRUSTED) {
+                assertThat(call(channel(untrusted, port), RAFT_METHODS.get(0)).getCode())
+                        .as(untrusted)
                         .isNotIn(Status.Code.OK, Status.Code.FAILED_PRECONDITION);
             }
         }
@@ -165,20 +165,20 @@ class MutualTlsTest {
         "expired/tls, PKIX path",
         "far/tls, No subject alternative"
     })
-    void serverThatIsNotTheNode_isNotBelieved(String holder, String complaint) throws Exception {
+    void serverThatIsNotTheNode_isRejected(String holder, String expectedError) throws Exception {
         Server impostor = Grpc.newServerBuilderForPort(
                         0, TlsServerCredentials.create(file(holder + ".crt"), file(holder + ".key")))
                 .build()
                 .start();
         try {
-            listGroups(impostor.getPort()).assertFailed(1, complaint);
+            listGroups(impostor.getPort()).assertFailed(1, expectedError);
         } finally {
             impostor.shutdownNow();
         }
     }
 
     @Test
-    void commandAndNodeThatDisagreeOnTls_areToldSo() throws Exception {
+    void commandAndNodeThatDisagreeOnTls_getAClearError() throws Exception {
         try (RpcServer secure = rpcServer();
                 RpcServer plain = new RpcServer(0, List.of())) {
             CommandRun.of("groups list --admin " + HOST + ":" + secure.port()).assertFailed(1, "give --tls-directory");
@@ -190,7 +190,7 @@ class MutualTlsTest {
         return CommandRun.of("groups list --admin %s --tls-directory %s", HOST + ":" + port, certs.resolve("reader"));
     }
 
-    private List<String> admitted(String holder, RpcServer node) throws IOException {
+    private List<String> allowed(String holder, RpcServer node) throws IOException {
         ManagedChannel channel = channel(holder, node.port());
         Stream<String> known = Stream.of(
                         AdminServiceGrpc.getServiceDescriptor(),
@@ -235,11 +235,11 @@ class MutualTlsTest {
         return channel;
     }
 
-    private static RpcServer rpcServer() throws IOException, ConfigException {
+    private static RpcServer rpcServer() throws IOException, InvalidConfigException {
         return new RpcServer(new InetSocketAddress(InetAddress.getLoopbackAddress(), 0), tls("node"), List.of());
     }
 
-    private static ClusterTls tls(String holder) throws ConfigException {
+    private static ClusterTls tls(String holder) throws InvalidConfigException {
         return TlsDirectory.read("", certs.resolve(holder));
     }
 

@@ -70,8 +70,8 @@ class CertsCommandTest {
                 "--reader r --operator r   | 1 | the name r is taken",
                 "--reader r --ca nowhere   | 1 | ca.key cannot be read",
             })
-    void certs_withAMistake_writesNothing(String options, int exit, String complaint) {
-        certs(options).assertFailed(exit, complaint);
+    void certs_withAMistake_writesNothing(String options, int exit, String expectedError) {
+        certs(options).assertFailed(exit, expectedError);
 
         assertThat(out).isEmptyDirectory();
     }

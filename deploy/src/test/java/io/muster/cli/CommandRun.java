@@ -24,7 +24,7 @@ public record CommandRun(int exit, String output) {
         return new CommandRun(exit, output.toString());
     }
 
-    /** The command line, with patience for nodes on a busy machine. */
+    /** The command line, with a long timeout for nodes on a busy machine. */
     public static CommandLine commandLine() {
         Properties defaults = new Properties();
         defaults.setProperty("connect-timeout", "20");
@@ -35,8 +35,8 @@ public record CommandRun(int exit, String output) {
         assertThat(exit).as(output).isZero();
     }
 
-    public void assertFailed(int code, String complaint) {
-        assertThat(output).contains(complaint);
+    public void assertFailed(int code, String expectedError) {
+        assertThat(output).contains(expectedError);
         assertThat(exit).isEqualTo(code);
     }
 }

@@ -123,7 +123,7 @@ class MainTest {
     }
 
     @Test
-    void adminAddress_whereNobodyListens_isToldInOneLine() {
+    void adminAddress_whereNobodyListens_isReportedInOneLine() {
         int exit = Main.execute("groups", "list", "--admin", "127.0.0.1:1");
 
         assertThat(exit).isEqualTo(1);

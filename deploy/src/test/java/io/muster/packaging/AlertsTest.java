@@ -15,7 +15,7 @@ import org.junit.jupiter.api.io.TempDir;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.CsvSource;
 
-/** Prometheus's own tool judges the alerts and panels. {@code MonitoringTest} compares them with a real scrape. */
+/** Prometheus's own tool validates the alerts and panels. {@code MonitoringTest} compares them with a real scrape. */
 class AlertsTest {
     private static final Path STORIES = Path.of("src/test/resources/packaging/alerts-test.yaml");
 

@@ -3,7 +3,7 @@ package io.muster.packaging;
 import io.muster.cli.CommandRun;
 import io.muster.server.config.ConfigFile;
 import io.muster.server.config.MusterConfig;
-import io.muster.server.config.yaml.ConfigException;
+import io.muster.server.config.yaml.InvalidConfigException;
 import java.io.IOException;
 import java.nio.file.Files;
 import java.nio.file.Path;
@@ -13,7 +13,7 @@ final class NodeFiles {
     private NodeFiles() {}
 
     /** @param scratch gets stand-ins for the container's data and TLS directories */
-    static MusterConfig parse(String yaml, Path scratch) throws IOException, ConfigException {
+    static MusterConfig parse(String yaml, Path scratch) throws IOException, InvalidConfigException {
         Path certs = scratch.resolve("certs");
         if (!Files.exists(certs)) {
             CommandRun.of("certs --out %s --node any=localhost", certs).assertSucceeded();

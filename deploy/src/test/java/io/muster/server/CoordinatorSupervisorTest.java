@@ -33,7 +33,7 @@ class CoordinatorSupervisorTest implements CoordinatorSupervisor.Run {
 
     @BeforeEach
     void prepare(@TempDir Path directory) throws IOException {
-        disk = DiskWatch.of(directory, new DiskLimits(0, 0, 0, DiskLimits.SMALLEST_LOG_BYTES), 1);
+        disk = DiskWatch.of(directory, new DiskLimits(0, 0, 0, DiskLimits.MIN_LOG_BYTES), 1);
         disk.start();
         supervisor = new CoordinatorSupervisor(disk, this::start, (reason, cause) -> events.add("exit: " + reason));
     }

@@ -9,7 +9,7 @@ import io.muster.gateway.channel.CloseReason;
 import io.muster.node.data.StartException;
 import io.muster.packaging.Scrape;
 import io.muster.server.config.ConfigFile;
-import io.muster.server.config.yaml.ConfigException;
+import io.muster.server.config.yaml.InvalidConfigException;
 import io.muster.testing.TestPorts;
 import java.io.IOException;
 import java.net.ServerSocket;
@@ -119,7 +119,7 @@ class MonitoringTest {
                 .containsExactlyInAnyOrder(CloseReason.values());
     }
 
-    private Future<?> start(String id, String role) throws IOException, ConfigException {
+    private Future<?> start(String id, String role) throws IOException, InvalidConfigException {
         Path data = Files.createDirectory(directory.resolve(id));
         Path file = Files.writeString(
                 directory.resolve(id + ".yaml"), """

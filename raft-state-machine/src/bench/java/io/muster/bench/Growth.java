@@ -101,7 +101,7 @@ public final class Growth {
                         new ConsumerHeartbeat(sender("m" + member, 0, 60_000), names, null, null, Partitions.none()))
                 .toList());
         group.decide(answers.stream()
-                .map(Response.ConsumerHeartbeatAnswer.class::cast)
+                .map(Response.ConsumerHeartbeatResponse.class::cast)
                 .map(answer -> new ConsumerHeartbeat(
                         sender(answer.memberId(), answer.memberEpoch(), -1), null, null, null, answer.assignment()))
                 .toList());

@@ -1,9 +1,9 @@
 package io.muster.bench;
 
 import io.muster.core.assignor.task.TaskAssignor;
-import io.muster.core.assignor.task.TaskAssignor.Copies;
 import io.muster.core.assignor.task.TaskAssignor.LocalState;
 import io.muster.core.assignor.task.TaskAssignor.Member;
+import io.muster.core.assignor.task.TaskAssignor.Replicas;
 import io.muster.core.assignor.task.TaskAssignor.Subtopology;
 import io.muster.core.assignor.task.TaskAssignor.Tasks;
 import io.muster.core.assignor.task.TaskAssignors;
@@ -130,7 +130,7 @@ public class TaskAssignorBenchmark {
         List<Subtopology> all = names().stream()
                 .map(name -> new Subtopology(name, tasks / subtopologies, true))
                 .toList();
-        return new Tasks(some, all, new Copies(standbys, 2, List.of()));
+        return new Tasks(some, all, new Replicas(standbys, 2, List.of()));
     }
 
     private GroupSpec kafkaSpec(Map<String, TaskAssignment> had) {

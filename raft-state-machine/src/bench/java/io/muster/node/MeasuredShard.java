@@ -134,7 +134,9 @@ final class MeasuredShard implements ReplicatedLog, ShardAnnouncements, AutoClos
             leaves.incrementAndGet();
             return new ClaimOutcome.Left();
         }
-        return operation instanceof ClaimOperation.Look ? new ClaimOutcome.Present() : new ClaimOutcome.HeartbeatOk();
+        return operation instanceof ClaimOperation.CheckExistence
+                ? new ClaimOutcome.Present()
+                : new ClaimOutcome.HeartbeatOk();
     }
 
     private void watch(Set<String> names) {
@@ -146,7 +148,7 @@ final class MeasuredShard implements ReplicatedLog, ShardAnnouncements, AutoClos
 
     @Override
     public CompletableFuture<ProposalOutcome> propose(LogEntry entry) {
-        return CompletableFuture.completedFuture(new ProposalOutcome.Judged(applier.apply(
+        return CompletableFuture.completedFuture(new ProposalOutcome.Applied(applier.apply(
                 new AppliedIndex(entry.evalTerm(), index++), LogEntryCodec.decode(LogEntryCodec.encode(entry)))));
     }
 

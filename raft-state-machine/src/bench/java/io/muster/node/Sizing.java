@@ -93,7 +93,7 @@ public final class Sizing {
                 new CoordinatorConfig.Retention(
                         1_800_000, 1_000, 600_000, defaults.retention().historyMillis()),
                 defaults.onlyConsumer(),
-                defaults.patienceMillis(),
+                defaults.maxWaitMillis(),
                 defaults.largeTargetSize());
     }
 
@@ -168,9 +168,9 @@ public final class Sizing {
 
     private void join(List<MeasuredMember> members) {
         Response first = send(members, MemberHeartbeat.JOIN_EPOCH).get(0);
-        epoch = first instanceof Response.ConsumerHeartbeatAnswer answer
+        epoch = first instanceof Response.ConsumerHeartbeatResponse answer
                 ? answer.memberEpoch()
-                : ((Response.StreamsHeartbeatAnswer) first).memberEpoch();
+                : ((Response.StreamsHeartbeatResponse) first).memberEpoch();
     }
 
     private List<Response> send(List<MeasuredMember> members, int memberEpoch) {

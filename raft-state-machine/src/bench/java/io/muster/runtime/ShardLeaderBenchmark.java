@@ -10,7 +10,7 @@ import io.muster.core.message.Command;
 import io.muster.core.message.Effect;
 import io.muster.core.message.GroupRecord;
 import io.muster.core.message.Response;
-import io.muster.core.message.Response.ConsumerHeartbeatAnswer;
+import io.muster.core.message.Response.ConsumerHeartbeatResponse;
 import io.muster.core.state.Decision;
 import io.muster.core.state.DecisionContext;
 import io.muster.core.state.Group;
@@ -104,13 +104,13 @@ public class ShardLeaderBenchmark {
     }
 
     private static int epochOf(CompletableFuture<Response> join) {
-        return ((ConsumerHeartbeatAnswer) join.join()).memberEpoch();
+        return ((ConsumerHeartbeatResponse) join.join()).memberEpoch();
     }
 
     /** Lets a member take what it is given; returns its epoch. */
     private int settle(String memberId, int joinedAt) {
         Response answer = shard.ask(SampleHeartbeats.join(GROUP, memberId));
-        return answer instanceof ConsumerHeartbeatAnswer settled ? settled.memberEpoch() : joinedAt;
+        return answer instanceof ConsumerHeartbeatResponse settled ? settled.memberEpoch() : joinedAt;
     }
 
     /** A heartbeat that changes nothing, from the command's arrival to its answer. */

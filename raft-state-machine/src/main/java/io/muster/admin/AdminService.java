@@ -41,15 +41,15 @@ public final class AdminService implements BindableService, AutoCloseable {
     /** Snapshots and transfers take seconds, and must not delay a status. */
     private final ExecutorService slowThreads = Executors.newFixedThreadPool(2, DaemonThreads.named("admin-slow"));
 
-    private final NodeStates states;
+    private final NodeStatusCalls states;
     private final DoctorCalls doctor;
     private final LeaderCalls leaders;
     private final GroupSources groups;
-    private final GroupPages pages;
-    private final Watches watches;
+    private final ListGroupsCalls pages;
+    private final WatchCalls watches;
     private final ExplainCalls explanations;
     private final BackupCalls backups;
-    private volatile GroupLags lags = new GroupLags(Optional.empty());
+    private volatile LagCalls lags = new LagCalls(Optional.empty());
 
     /** @param gateways those that are connected to this node */
     public AdminService(
@@ -59,28 +59,28 @@ public final class AdminService implements BindableService, AutoCloseable {
         this.node = node;
         this.backups = new BackupCalls(node);
         this.peers = peers;
-        this.states = new NodeStates(self, node, peers, gateways, threads);
+        this.states = new NodeStatusCalls(self, node, peers, gateways, threads);
         this.doctor = new DoctorCalls(peers, gateways);
         this.leaders = new LeaderCalls(self, shards, peers);
         this.groups = new GroupSources(self.nodeId(), shards, node, peers);
-        this.pages = new GroupPages(shards.count(), node, leaders);
+        this.pages = new ListGroupsCalls(shards.count(), node, leaders);
         this.explanations = new ExplainCalls(groups, leaders, gateways.refusals(), this::lag);
-        this.watches = new Watches(groups, () -> clusterStatus(AdminWire.ClusterStatusRequest.getDefaultInstance()));
+        this.watches = new WatchCalls(groups, () -> clusterStatus(AdminWire.ClusterStatusRequest.getDefaultInstance()));
     }
 
     /** Lets this node answer GroupLag, which it otherwise refuses. */
     public void readLagFrom(BrokerOffsets offsets) {
-        lags = new GroupLags(Optional.of(offsets));
+        lags = new LagCalls(Optional.of(offsets));
     }
 
-    /** Tells the service what {@code muster doctor} may learn of this process. Call it before the service is served. */
+    /** Sets what {@code muster doctor} learns of this process. Call it before the service is served. */
     public void describe(NodeEnvironment environment) {
         doctor.describe(environment);
     }
 
     @Override
     public ServerServiceDefinition bindService() {
-        UnaryMethods methods = new UnaryMethods(AdminServiceGrpc.getServiceDescriptor());
+        MethodTable methods = new MethodTable(AdminServiceGrpc.getServiceDescriptor());
         addClusterMethods(methods);
         new NodeCalls(self, node, states, leaders, peers).addTo(methods);
         addGroupMethods(methods);
@@ -101,10 +101,10 @@ public final class AdminService implements BindableService, AutoCloseable {
 
     // ---- cluster
 
-    private void addClusterMethods(UnaryMethods methods) {
+    private void addClusterMethods(MethodTable methods) {
         doctor.addTo(methods, () -> clusterStatus(AdminWire.ClusterStatusRequest.getDefaultInstance()));
         methods.add(AdminServiceGrpc.getClusterStatusMethod(), this::clusterStatus)
-                .add(AdminServiceGrpc.getNodeStatusMethod(), request -> states.ofThis(request.getDigests()))
+                .add(AdminServiceGrpc.getNodeStatusMethod(), request -> states.ofThisNode(request.getDigests()))
                 .add(AdminServiceGrpc.getTransferLeadershipMethod(), this::transferLeadership)
                 .add(AdminServiceGrpc.getTakeSnapshotMethod(), this::takeSnapshot)
                 .addStream(AdminServiceGrpc.getBackupMethod(), backups::start)
@@ -114,7 +114,7 @@ public final class AdminService implements BindableService, AutoCloseable {
     }
 
     private CompletableFuture<AdminWire.ClusterStatusResponse> clusterStatus(AdminWire.ClusterStatusRequest request) {
-        return (request.getDigests() ? states.ofAll(true) : states.ofAllPromptly())
+        return (request.getDigests() ? states.ofAll(true) : states.ofAllQuickly())
                 .thenApply(all -> ListenersCodec.merge(all)
                         .setClusterName(self.clusterName())
                         .setShards(shards.count())
@@ -158,7 +158,7 @@ public final class AdminService implements BindableService, AutoCloseable {
             if (request.hasShard() && request.getShard() != shard) {
                 continue;
             }
-            CallDeadlines.requireAwaited();
+            CallDeadlines.requireNotCancelled();
             try {
                 response.addSnapshots(AdminWire.TakeSnapshotResponse.Taken.newBuilder()
                         .setShard(shard)
@@ -175,7 +175,7 @@ public final class AdminService implements BindableService, AutoCloseable {
 
     private CompletableFuture<AdminWire.RaiseFeatureLevelResponse> raiseFeatureLevel(
             AdminWire.RaiseFeatureLevelRequest request) {
-        OptionalInt forwarded = Forwarding.shardOf(request);
+        OptionalInt forwarded = ForwardingHeader.shardOf(request);
         return forwarded.isPresent()
                 ? raise(forwarded.getAsInt(), request)
                 : states.ofAll(false).thenComposeAsync(all -> raiseEveryShard(request, all), CallDeadlines.sameCall());
@@ -184,11 +184,11 @@ public final class AdminService implements BindableService, AutoCloseable {
     /** Raises every shard's feature level, provided that all nodes confirm that they support it. */
     private CompletableFuture<AdminWire.RaiseFeatureLevelResponse> raiseEveryShard(
             AdminWire.RaiseFeatureLevelRequest request, List<AdminWire.NodeState> nodes) {
-        Optional<String> obstacle = FeatureLevels.obstacle(nodes, request.getLevel());
+        Optional<String> obstacle = FeatureLevelRules.obstacle(nodes, request.getLevel());
         if (obstacle.isPresent()) {
             return LeaderCalls.failed(Status.FAILED_PRECONDITION, obstacle.get());
         }
-        int level = request.getLevel() == 0 ? FeatureLevels.common(nodes) : request.getLevel();
+        int level = request.getLevel() == 0 ? FeatureLevelRules.common(nodes) : request.getLevel();
         CompletableFuture<AdminWire.RaiseFeatureLevelResponse> all = CompletableFuture.completedFuture(
                 AdminWire.RaiseFeatureLevelResponse.newBuilder().setLevel(level).build());
         for (int shard = 0; shard < shards.count(); shard++) {
@@ -216,7 +216,7 @@ public final class AdminService implements BindableService, AutoCloseable {
 
     // ---- groups
 
-    private void addGroupMethods(UnaryMethods methods) {
+    private void addGroupMethods(MethodTable methods) {
         methods.addStream(
                 AdminServiceGrpc.getWatchGroupMethod(),
                 (request, out) ->
@@ -263,7 +263,7 @@ public final class AdminService implements BindableService, AutoCloseable {
                         true)));
     }
 
-    private void addExplainMethods(UnaryMethods methods) {
+    private void addExplainMethods(MethodTable methods) {
         methods.add(AdminServiceGrpc.getExplainGroupMethod(), request -> explanations.explain(checked(request)))
                 .add(
                         AdminServiceGrpc.getListRefusalsMethod(),
@@ -302,7 +302,7 @@ public final class AdminService implements BindableService, AutoCloseable {
     }
 
     private <Q extends Message, A> void addGroupMethod(
-            UnaryMethods methods,
+            MethodTable methods,
             MethodDescriptor<Q, A> method,
             Function<Q, String> groupId,
             Function<Q, CompletableFuture<A>> here) {
@@ -310,7 +310,7 @@ public final class AdminService implements BindableService, AutoCloseable {
                 method, leaders.atLeader(method, request -> groups.shardOf(required(groupId.apply(request))), here));
     }
 
-    /** Kafka's protocol has no longer strings. */
+    /** Kafka's protocol cannot carry a longer string. */
     private static String required(String groupId) {
         if (groupId.isEmpty() || groupId.length() > Short.MAX_VALUE) {
             throw AdminErrors.invalid("group_id", "a group id has 1 to " + Short.MAX_VALUE + " characters");

@@ -22,7 +22,7 @@ import org.slf4j.LoggerFactory;
 /** Streams backups, one at a time, as fast as the caller reads them. */
 final class BackupCalls implements AutoCloseable {
     private static final Logger LOG = LoggerFactory.getLogger(BackupCalls.class);
-    private static final int PIECE_BYTES = 256 * 1024;
+    private static final int CHUNK_BYTES = 256 * 1024;
 
     /** A backup pins files on the disk and keeps others out, so a caller that does not read loses it. */
     private static final long STALL_SECONDS = 60;
@@ -37,7 +37,7 @@ final class BackupCalls implements AutoCloseable {
 
     /** Returns at once. */
     void start(AdminWire.BackupRequest request, ServerCallStreamObserver<AdminWire.BackupResponse> call) {
-        Pieces pieces = new Pieces(call);
+        ChunkStream chunks = new ChunkStream(call);
         if (!busy.compareAndSet(false, true)) {
             throw Status.UNAVAILABLE
                     .withDescription("the node is busy with another backup")
@@ -45,10 +45,10 @@ final class BackupCalls implements AutoCloseable {
         }
         thread.execute(() -> {
             try {
-                write(request, pieces);
-                pieces.send(true);
+                write(request, chunks);
+                chunks.send(true);
                 call.onCompleted();
-                LOG.atInfo().addKeyValue("size", ByteSizes.text(pieces.offset)).log("a backup was sent");
+                LOG.atInfo().addKeyValue("size", ByteSizes.text(chunks.offset)).log("a backup was sent");
             } catch (BackupException e) {
                 call.onError(AdminErrors.errorOf(
                         Status.UNAVAILABLE.withDescription(e.getMessage()).asRuntimeException()));
@@ -61,10 +61,10 @@ final class BackupCalls implements AutoCloseable {
         });
     }
 
-    /** The next backup may begin before the caller hears that this one has ended. */
-    private void write(AdminWire.BackupRequest request, Pieces pieces) throws IOException {
+    /** The next backup may begin before the caller learns that this one has ended. */
+    private void write(AdminWire.BackupRequest request, ChunkStream chunks) throws IOException {
         try {
-            node.backup(request.getAllowStale(), pieces);
+            node.backup(request.getAllowStale(), chunks);
         } finally {
             busy.set(false);
         }
@@ -76,16 +76,16 @@ final class BackupCalls implements AutoCloseable {
     }
 
     /** Cuts the file into messages, and blocks while the caller's window is full. */
-    private static final class Pieces extends OutputStream {
+    private static final class ChunkStream extends OutputStream {
         private final ServerCallStreamObserver<AdminWire.BackupResponse> call;
-        private final Semaphore news = new Semaphore(0);
-        private final ByteBuffer piece = ByteBuffer.allocate(PIECE_BYTES);
+        private final Semaphore wakeUps = new Semaphore(0);
+        private final ByteBuffer chunk = ByteBuffer.allocate(CHUNK_BYTES);
         private long offset;
 
-        Pieces(ServerCallStreamObserver<AdminWire.BackupResponse> call) {
+        ChunkStream(ServerCallStreamObserver<AdminWire.BackupResponse> call) {
             this.call = call;
-            call.setOnReadyHandler(news::release);
-            call.setOnCancelHandler(news::release);
+            call.setOnReadyHandler(wakeUps::release);
+            call.setOnCancelHandler(wakeUps::release);
         }
 
         @Override
@@ -97,10 +97,10 @@ final class BackupCalls implements AutoCloseable {
         public void write(byte[] bytes, int from, int length) throws IOException {
             int done = 0;
             while (done < length) {
-                int step = Math.min(length - done, piece.remaining());
-                piece.put(bytes, from + done, step);
+                int step = Math.min(length - done, chunk.remaining());
+                chunk.put(bytes, from + done, step);
                 done += step;
-                if (!piece.hasRemaining()) {
+                if (!chunk.hasRemaining()) {
                     send(false);
                 }
             }
@@ -113,8 +113,8 @@ final class BackupCalls implements AutoCloseable {
 
         void send(boolean last) throws IOException {
             awaitReady();
-            ByteString data = ByteString.copyFrom(piece.flip());
-            piece.clear();
+            ByteString data = ByteString.copyFrom(chunk.flip());
+            chunk.clear();
             call.onNext(AdminWire.BackupResponse.newBuilder()
                     .setOffset(offset)
                     .setData(data)
@@ -126,7 +126,7 @@ final class BackupCalls implements AutoCloseable {
         private void awaitReady() throws IOException {
             try {
                 while (!call.isCancelled() && !call.isReady()) {
-                    if (!news.tryAcquire(STALL_SECONDS, TimeUnit.SECONDS)) {
+                    if (!wakeUps.tryAcquire(STALL_SECONDS, TimeUnit.SECONDS)) {
                         throw new IOException("the caller has read nothing for " + STALL_SECONDS + " s");
                     }
                 }

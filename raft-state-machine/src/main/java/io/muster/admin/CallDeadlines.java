@@ -14,18 +14,18 @@ final class CallDeadlines {
     private CallDeadlines() {}
 
     /** What is left of the caller's time, or {@code otherwiseMillis} if it set no deadline. */
-    static long leftMillis(long otherwiseMillis) {
+    static long remainingMillis(long otherwiseMillis) {
         Deadline deadline = Context.current().getDeadline();
         return deadline == null ? otherwiseMillis : deadline.timeRemaining(TimeUnit.MILLISECONDS);
     }
 
     /** How long to wait for a part that the answer can do without. Leaves a fifth of the caller's time for the answer. */
-    static long partMillis(long mostMillis) {
-        return Math.min(mostMillis, leftMillis(Long.MAX_VALUE) / 5 * 4);
+    static long partMillis(long maxMillis) {
+        return Math.min(maxMillis, remainingMillis(Long.MAX_VALUE) / 5 * 4);
     }
 
     /** Throws if the caller has cancelled, or its deadline has passed. */
-    static void requireAwaited() {
+    static void requireNotCancelled() {
         Status ended = Contexts.statusFromCancelled(Context.current());
         if (ended != null) {
             throw ended.asRuntimeException();
@@ -36,7 +36,7 @@ final class CallDeadlines {
     static <T> CompletableFuture<T> supply(Supplier<T> work, Executor threads) {
         return CompletableFuture.supplyAsync(
                 () -> {
-                    requireAwaited();
+                    requireNotCancelled();
                     return work.get();
                 },
                 Context.currentContextExecutor(threads));

@@ -13,18 +13,18 @@ import java.util.stream.IntStream;
 
 /**
  * Sends the cluster's status when it has changed. A silent node announces nothing, so the nodes are asked every second, and at once when this
- * node hears of another leader. Confined to the watch thread.
+ * node learns of another leader. Confined to the watch thread.
  */
 final class ClusterFeed {
-    private static final long ASK_EVERY_MILLIS = 1_000;
+    private static final long POLL_INTERVAL_MILLIS = 1_000;
 
     private final WatchStreams<WatchClusterResponse> streams = new WatchStreams<>();
     private final LocalShards shards;
     private final Supplier<CompletableFuture<AdminWire.ClusterStatusResponse>> status;
     private final Executor thread;
     private List<ShardLeadership> leaderships = List.of();
-    private CompletableFuture<?> asking = CompletableFuture.completedFuture(true);
-    private long askedMillis;
+    private CompletableFuture<?> poll = CompletableFuture.completedFuture(true);
+    private long polledMillis;
 
     ClusterFeed(
             LocalShards shards, Supplier<CompletableFuture<AdminWire.ClusterStatusResponse>> status, Executor thread) {
@@ -45,18 +45,18 @@ final class ClusterFeed {
     }
 
     void tick() {
-        streams.tick(Watches.nowMillis());
+        streams.tick(WatchCalls.nowMillis());
         List<ShardLeadership> current =
                 IntStream.range(0, shards.count()).mapToObj(shards::leadership).toList();
-        if (asking.isDone()
-                && (!current.equals(leaderships) || Watches.nowMillis() - askedMillis >= ASK_EVERY_MILLIS)) {
+        if (poll.isDone()
+                && (!current.equals(leaderships) || WatchCalls.nowMillis() - polledMillis >= POLL_INTERVAL_MILLIS)) {
             leaderships = current;
-            askedMillis = Watches.nowMillis();
-            asking = status.get().thenAcceptAsync(this::publish, thread);
+            polledMillis = WatchCalls.nowMillis();
+            poll = status.get().thenAcceptAsync(this::publish, thread);
         }
     }
 
     private void publish(AdminWire.ClusterStatusResponse answer) {
-        streams.publish(WatchClusterResponse.newBuilder().setStatus(answer).build(), Watches.nowMillis());
+        streams.publish(WatchClusterResponse.newBuilder().setStatus(answer).build(), WatchCalls.nowMillis());
     }
 }

@@ -1,9 +1,9 @@
 package io.muster.admin;
 
 import io.grpc.Status;
+import io.muster.admin.doctor.ClusterReport;
+import io.muster.admin.doctor.ClusterReport.Sample;
 import io.muster.admin.doctor.Diagnosis;
-import io.muster.admin.doctor.Examination;
-import io.muster.admin.doctor.Examination.Sample;
 import io.muster.rpc.client.AdminPeers;
 import io.muster.rpc.proto.AdminServiceGrpc;
 import io.muster.rpc.proto.AdminWire.ClusterStatusResponse;
@@ -38,7 +38,7 @@ final class DoctorCalls {
         environment = own;
     }
 
-    void addTo(UnaryMethods methods, Supplier<CompletableFuture<ClusterStatusResponse>> status) {
+    void addTo(MethodTable methods, Supplier<CompletableFuture<ClusterStatusResponse>> status) {
         methods.add(AdminServiceGrpc.getNodeFactsMethod(), request -> CompletableFuture.completedFuture(ownFacts()))
                 .add(
                         AdminServiceGrpc.getDiagnoseMethod(),
@@ -69,7 +69,7 @@ final class DoctorCalls {
                         .clearNodes()
                         .addAllNodes(nodes.stream().map(CompletableFuture::join).toList())
                         .build())
-                .thenApply(checked -> Diagnosis.of(new Examination(checked, samples)));
+                .thenApply(checked -> Diagnosis.of(new ClusterReport(checked, samples)));
     }
 
     /** Adds the node's sample. A node that lacks the call is an older one; any other failure makes it unreachable. */

@@ -32,10 +32,12 @@ final class ExplainCalls implements AutoCloseable {
     private final LeaderCalls leaders;
     private final RefusalTable refusals;
     private final Function<GroupRequest, CompletableFuture<GroupLagResponse>> lags;
-    private final ExecutorService explaining = Executors.newSingleThreadExecutor(DaemonThreads.named("admin-explain"));
+    private final ExecutorService explainThread =
+            Executors.newSingleThreadExecutor(DaemonThreads.named("admin-explain"));
 
     /** An assignor may take seconds. */
-    private final ExecutorService assigning = Executors.newSingleThreadExecutor(DaemonThreads.named("admin-what-if"));
+    private final ExecutorService assignorThread =
+            Executors.newSingleThreadExecutor(DaemonThreads.named("admin-what-if"));
 
     ExplainCalls(
             GroupSources groups,
@@ -53,7 +55,7 @@ final class ExplainCalls implements AutoCloseable {
                 AdminServiceGrpc.getExplainGroupMethod(),
                 groups.shardOf(request.getGroupId()),
                 request,
-                led -> withSnapshot(led.getGroupId(), Explanations::of, explaining));
+                led -> withSnapshot(led.getGroupId(), Explanations::of, explainThread));
         return LeaderCalls.isForwarded(request)
                 ? ofLeader
                 : ofLeader.thenComposeAsync(explanation -> complete(request, explanation), CallDeadlines.sameCall());
@@ -97,11 +99,11 @@ final class ExplainCalls implements AutoCloseable {
                 snapshot -> {
                     try {
                         return WhatIf.of(snapshot, request).orElseThrow(() -> notFound(request.getGroupId()));
-                    } catch (WhatIf.UnfitRequestException e) {
+                    } catch (WhatIf.InvalidWhatIfException e) {
                         throw AdminErrors.invalid(e.field(), String.valueOf(e.getMessage()));
                     }
                 },
-                assigning);
+                assignorThread);
     }
 
     private <A> CompletableFuture<A> withSnapshot(String groupId, Function<LeaderSnapshot, A> work, Executor thread) {
@@ -124,7 +126,7 @@ final class ExplainCalls implements AutoCloseable {
 
     @Override
     public void close() {
-        explaining.shutdownNow();
-        assigning.shutdownNow();
+        explainThread.shutdownNow();
+        assignorThread.shutdownNow();
     }
 }

@@ -19,7 +19,7 @@ import org.jspecify.annotations.Nullable;
 /** Follows one group from leader to leader: reads it here after each change, or relays the leader's stream. Confined to the watch thread. */
 final class GroupFeed {
     private static final long RETRY_MILLIS = 1_000;
-    private static final long SILENCE_MILLIS = 2 * WatchStreams.REPEAT_MILLIS;
+    private static final long IDLE_TIMEOUT_MILLIS = 2 * WatchStreams.REPEAT_MILLIS;
 
     /** Keep-alives signal nothing, so their times are read at this interval. */
     private static final long REFRESH_MILLIS = 4_000;
@@ -78,13 +78,13 @@ final class GroupFeed {
             forwarded.forEach(stream -> streams.fail(stream, LeaderCalls.noLeader(shard)));
             forwarded.clear();
         }
-        streams.tick(Watches.nowMillis());
-        long idleMillis = Watches.nowMillis() - activeMillis;
+        streams.tick(WatchCalls.nowMillis());
+        long idleMillis = WatchCalls.nowMillis() - activeMillis;
         if (!current.equals(leadership)) {
             leadership = current;
             begin(current);
         } else if (attempt != null) {
-            if (idleMillis >= SILENCE_MILLIS) {
+            if (idleMillis >= IDLE_TIMEOUT_MILLIS) {
                 fail(Status.UNAVAILABLE
                         .withDescription("the leader of shard " + shard + " does not answer")
                         .asRuntimeException());
@@ -99,33 +99,33 @@ final class GroupFeed {
         if (streams.isEmpty()) {
             return;
         }
-        Context.CancellableContext mine = Context.ROOT.withCancellation();
-        attempt = mine;
-        activeMillis = Watches.nowMillis();
+        Context.CancellableContext context = Context.ROOT.withCancellation();
+        attempt = context;
+        activeMillis = WatchCalls.nowMillis();
         changed.set(false);
         Executor whileCurrent = task -> thread.execute(() -> {
-            if (!mine.isCancelled()) {
+            if (!context.isCancelled()) {
                 task.run();
             }
         });
         if (current.here()) {
-            var unused = sources.describe(groupId, whileCurrent).whenCompleteAsync(this::read, whileCurrent);
+            var unused = sources.describe(groupId, whileCurrent).whenCompleteAsync(this::onRead, whileCurrent);
         } else if (current.leaderId().equals(sources.nodeId())
                 || !sources.peers().knows(current.leaderId())) {
             fail(LeaderCalls.noLeader(shard));
         } else {
             Channel leader =
-                    sources.peers().channel(new AdminPeers.Route(current.leaderId(), Forwarding.headers(shard)));
+                    sources.peers().channel(new AdminPeers.Route(current.leaderId(), ForwardingHeader.headers(shard)));
             AdminWire.GroupRequest request =
                     AdminWire.GroupRequest.newBuilder().setGroupId(groupId).build();
             // Callbacks run on the watch thread, so gRPC asks for the next message only after this one is handled.
-            mine.run(() -> AdminServiceGrpc.newStub(leader)
+            context.run(() -> AdminServiceGrpc.newStub(leader)
                     .withExecutor(thread)
-                    .watchGroup(request, new LeaderStream(current, mine)));
+                    .watchGroup(request, new LeaderStream(current, context)));
         }
     }
 
-    private void read(AdminWire.GroupDetails group, @Nullable Throwable failure) {
+    private void onRead(AdminWire.GroupDetails group, @Nullable Throwable failure) {
         if (failure == null) {
             finish(WatchGroupResponse.newBuilder().setGroup(group), group.getMembersCount() / MEMBERS_PER_MILLI);
         } else if (Status.fromThrowable(failure).getCode() == Status.Code.NOT_FOUND) {
@@ -148,7 +148,7 @@ final class GroupFeed {
     }
 
     private void publish(WatchGroupResponse update) {
-        activeMillis = Watches.nowMillis();
+        activeMillis = WatchCalls.nowMillis();
         streams.publish(update, activeMillis);
     }
 

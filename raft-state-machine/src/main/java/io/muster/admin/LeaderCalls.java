@@ -50,7 +50,7 @@ final class LeaderCalls {
         if (shard < 0 || shard >= shards.count()) {
             return noSuchShard(shard);
         }
-        CallDeadlines.requireAwaited();
+        CallDeadlines.requireNotCancelled();
         ShardLeadership leadership = shards.leadership(shard);
         if (leadership.here()) {
             return here.apply(request);
@@ -60,12 +60,12 @@ final class LeaderCalls {
             return CompletableFuture.failedFuture(noLeader(shard));
         }
         CompletableFuture<A> answer = peers.ask(
-                new AdminPeers.Route(leader, Forwarding.headers(shard)),
+                new AdminPeers.Route(leader, ForwardingHeader.headers(shard)),
                 method,
                 Level4Forwarding.marked(request, shard),
-                CallDeadlines.leftMillis(TIMEOUT_MILLIS));
+                CallDeadlines.remainingMillis(TIMEOUT_MILLIS));
         if (method.isSafe()) {
-            abandonOnceDeposed(leadership, answer);
+            failOnLeaderChange(leadership, answer);
         }
         return answer.exceptionally(failure -> {
             throw forwardingError(leadership, failure);
@@ -73,13 +73,13 @@ final class LeaderCalls {
     }
 
     /** A read does not wait for a silent leader that has been replaced. */
-    private void abandonOnceDeposed(ShardLeadership asked, CompletableFuture<?> answer) {
+    private void failOnLeaderChange(ShardLeadership asked, CompletableFuture<?> answer) {
         NEXT_LEADER_CHECK.execute(() -> {
             if (answer.isDone()) {
                 return;
             }
             if (shards.leadership(asked.shard()).leaderId().equals(asked.leaderId())) {
-                abandonOnceDeposed(asked, answer);
+                failOnLeaderChange(asked, answer);
             } else {
                 answer.completeExceptionally(noLeader(asked.shard()));
             }
@@ -124,6 +124,6 @@ final class LeaderCalls {
     }
 
     static boolean isForwarded(Message request) {
-        return Forwarding.shardOf(request).isPresent();
+        return ForwardingHeader.shardOf(request).isPresent();
     }
 }

@@ -17,7 +17,7 @@ public interface LocalNode {
     /** The shards as this node sees them, in order. */
     List<ShardState> shardStates();
 
-    /** The latest look at the disk; empty if it is not watched. Returns at once. */
+    /** The latest reading of the disk; empty if it is not watched. Returns at once. */
     Optional<DiskReading> disk();
 
     /** What keeps a shard from serving its groups. Returns at once, even if the shard's thread is stuck. */
@@ -37,7 +37,7 @@ public interface LocalNode {
     /** Answers for the shard's groups whenever this node leads it. Returns at once. */
     GroupQueries leader(int shard);
 
-    /** How the claims of a shard stand; empty if this node does not lead it. Returns at once. */
+    /** Counts a shard's claims by status; empty if this node does not lead it. Returns at once. */
     CompletableFuture<Optional<ClaimCounts>> countClaims(int shard);
 
     /**
@@ -70,7 +70,7 @@ public interface LocalNode {
      *
      * @param role LEADER, FOLLOWER, CANDIDATE or LISTENER
      * @param leaderId empty if unknown
-     * @param leaderChanges how often this node has heard of a new leader since it started
+     * @param leaderChanges how many new leaders this node has seen since it started
      */
     record ShardState(
             int shard,

@@ -21,11 +21,11 @@ import java.util.stream.Collectors;
 final class NodeCalls {
     private final NodeIdentity self;
     private final LocalNode node;
-    private final NodeStates states;
+    private final NodeStatusCalls states;
     private final LeaderCalls leaders;
     private final AdminPeers peers;
 
-    NodeCalls(NodeIdentity self, LocalNode node, NodeStates states, LeaderCalls leaders, AdminPeers peers) {
+    NodeCalls(NodeIdentity self, LocalNode node, NodeStatusCalls states, LeaderCalls leaders, AdminPeers peers) {
         this.self = self;
         this.node = node;
         this.states = states;
@@ -33,7 +33,7 @@ final class NodeCalls {
         this.peers = peers;
     }
 
-    void addTo(UnaryMethods methods) {
+    void addTo(MethodTable methods) {
         methods.add(AdminServiceGrpc.getListNodesMethod(), request -> list());
         addChange(
                 methods,
@@ -49,7 +49,7 @@ final class NodeCalls {
     }
 
     private <Q extends Message> void addChange(
-            UnaryMethods methods,
+            MethodTable methods,
             MethodDescriptor<Q, AdminWire.ChangeNodesResponse> method,
             BiFunction<NodeChangeRules, Q, NodeDirectory> rule) {
         methods.add(
@@ -96,7 +96,7 @@ final class NodeCalls {
                                 id,
                                 AdminServiceGrpc.getListNodesMethod(),
                                 AdminWire.ListNodesRequest.getDefaultInstance(),
-                                CallDeadlines.leftMillis(LeaderCalls.TIMEOUT_MILLIS))
+                                CallDeadlines.remainingMillis(LeaderCalls.TIMEOUT_MILLIS))
                         .thenAccept(theirs -> requireEqualFile(current, id, theirs)))
                 .toArray(CompletableFuture<?>[]::new));
     }
@@ -115,7 +115,7 @@ final class NodeCalls {
         }
     }
 
-    /** A follower may not have applied the level yet, so one node's word is enough for each shard. */
+    /** A follower may not have applied the level yet, so one replica of each shard is enough. */
     private void requireLevel(List<AdminWire.NodeState> all) {
         long raised = all.stream()
                 .flatMap(state -> state.getShardsList().stream())
@@ -150,7 +150,7 @@ final class NodeCalls {
 
     private CompletableFuture<AdminWire.ListNodesResponse> list() {
         NodeDirectory directory = self.nodes().current();
-        return states.ofAllPromptly().thenApply(all -> {
+        return states.ofAllQuickly().thenApply(all -> {
             AdminWire.ListNodesResponse.Builder response = AdminWire.ListNodesResponse.newBuilder()
                     .setVersion(directory.version())
                     .setShards(self.configured().shards());

@@ -36,7 +36,7 @@ record NodeChangeRules(NodeDirectory directory, Set<String> up) {
                     "NODE_EXISTS",
                     "the cluster has a node " + id + " already; see 'muster nodes replace'");
         }
-        requireNoChangeBut("");
+        requireNoOtherChange("");
         return joining(id, raftAddress, rpcAddress);
     }
 
@@ -46,7 +46,7 @@ record NodeChangeRules(NodeDirectory directory, Set<String> up) {
                         .anyMatch(node -> node.id().equals(id))) {
             return directory;
         }
-        requireNoChangeBut(existing(id).id());
+        requireNoOtherChange(existing(id).id());
         requireQuorumWithout(id);
         return directory.removing(id);
     }
@@ -59,7 +59,7 @@ record NodeChangeRules(NodeDirectory directory, Set<String> up) {
         if (isJoiningAt(id, raft, rpc)) {
             return directory;
         }
-        requireNoChangeBut(id);
+        requireNoOtherChange(id);
         requireQuorumWithout(id);
         return joining(id, raft, rpc);
     }
@@ -96,7 +96,7 @@ record NodeChangeRules(NodeDirectory directory, Set<String> up) {
                 .orElseThrow(() -> refusal(Status.NOT_FOUND, "NODE_NOT_FOUND", "there is no node " + id));
     }
 
-    private void requireNoChangeBut(String id) {
+    private void requireNoOtherChange(String id) {
         for (Node node : directory.nodes()) {
             if (node.state() != State.VOTING && !node.id().equals(id)) {
                 String advice = node.state() == State.JOINING

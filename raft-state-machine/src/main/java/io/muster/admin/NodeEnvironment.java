@@ -1,6 +1,6 @@
 package io.muster.admin;
 
-import io.muster.core.collection.Copies;
+import io.muster.core.collection.SafeCopies;
 import io.muster.rpc.proto.AdminWire.NodeFactsResponse.Certificate;
 import java.time.Instant;
 import java.util.Map;
@@ -17,6 +17,6 @@ public record NodeEnvironment(Map<String, String> settings, Supplier<Map<Certifi
     static final NodeEnvironment NONE = new NodeEnvironment(Map.of(), Map::of);
 
     public NodeEnvironment {
-        settings = Copies.mapOf(settings);
+        settings = SafeCopies.mapOf(settings);
     }
 }

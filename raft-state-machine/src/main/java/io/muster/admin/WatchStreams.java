@@ -10,7 +10,7 @@ import org.jspecify.annotations.Nullable;
 
 /** The streams that watch one thing. A slow reader skips to the latest value, so nothing queues for it. Confined to the watch thread. */
 final class WatchStreams<T> {
-    /** An unchanged value is repeated after this time, so that a reader can tell a quiet cluster from a dead node. */
+    /** An unchanged value is repeated after this time, so that a reader can distinguish an idle cluster from a dead node. */
     static final long REPEAT_MILLIS = 4_700;
 
     private final Set<ServerCallStreamObserver<T>> streams = new LinkedHashSet<>();

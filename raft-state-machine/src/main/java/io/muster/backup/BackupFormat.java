@@ -1,6 +1,6 @@
 package io.muster.backup;
 
-import io.muster.core.limit.Limits;
+import io.muster.core.limit.MessageSizeLimits;
 import java.security.MessageDigest;
 import java.security.NoSuchAlgorithmException;
 
@@ -16,7 +16,7 @@ final class BackupFormat {
     static final int FRAME_BYTES = 256 * 1024;
 
     /** The last value of a frame came in one log entry. */
-    static final int LARGEST_FRAME_BYTES = 2 * FRAME_BYTES + Limits.DEFAULT.entryBytes();
+    static final int MAX_FRAME_BYTES = 2 * FRAME_BYTES + MessageSizeLimits.DEFAULT.entryBytes();
 
     private BackupFormat() {}
 

@@ -97,7 +97,7 @@ public final class BackupReader {
 
     private BackupWire.Frame nextFrame() throws IOException {
         int length = in.readInt();
-        if (length < 0 || length > BackupFormat.LARGEST_FRAME_BYTES) {
+        if (length < 0 || length > BackupFormat.MAX_FRAME_BYTES) {
             throw damaged("a frame has an impossible length");
         }
         byte[] bytes = new byte[length];
@@ -115,7 +115,7 @@ public final class BackupReader {
         }
         for (BackupWire.Entry entry : entries.getEntriesList()) {
             byte[] key = entry.getKey().toByteArray();
-            groups += RestoredRecords.marksAGroup(key) ? 1 : 0;
+            groups += RestoredRecords.isGroupKey(key) ? 1 : 0;
             sink.accept(entries.getShard(), key, entry.getValue().toByteArray());
         }
     }

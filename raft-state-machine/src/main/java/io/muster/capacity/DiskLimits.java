@@ -9,7 +9,7 @@ import io.muster.support.ByteSizes;
  */
 public record DiskLimits(long warnBelowBytes, long refuseBelowBytes, long stopBelowBytes, long logBytes) {
     /** Two segments of the log. */
-    public static final long SMALLEST_LOG_BYTES = 32 * ByteSizes.MEGABYTE;
+    public static final long MIN_LOG_BYTES = 32 * ByteSizes.MEGABYTE;
 
     /** @throws IllegalArgumentException unless the watermarks descend to 0 or more */
     public DiskLimits {
@@ -25,7 +25,7 @@ public record DiskLimits(long warnBelowBytes, long refuseBelowBytes, long stopBe
                 Math.min(1024 * ByteSizes.MEGABYTE, totalBytes / 5),
                 Math.min(256 * ByteSizes.MEGABYTE, totalBytes / 10),
                 Math.min(64 * ByteSizes.MEGABYTE, totalBytes / 20),
-                Math.max(SMALLEST_LOG_BYTES, Math.min(256 * ByteSizes.MEGABYTE, totalBytes / 4 / shards)));
+                Math.max(MIN_LOG_BYTES, Math.min(256 * ByteSizes.MEGABYTE, totalBytes / 4 / shards)));
     }
 
     /** The state that this much free space means. */

@@ -20,7 +20,7 @@ import org.slf4j.Logger;
 import org.slf4j.LoggerFactory;
 import org.slf4j.spi.LoggingEventBuilder;
 
-/** Looks at the free space of a node's disk every second, and logs and reports each change of its state. Thread-safe. */
+/** Checks the free space of a node's disk every second, and logs and reports each change of its state. Thread-safe. */
 public final class DiskWatch implements AutoCloseable {
     private static final Logger LOG = LoggerFactory.getLogger(DiskWatch.class);
 
@@ -34,9 +34,9 @@ public final class DiskWatch implements AutoCloseable {
     private static final long START_BYTES_PER_SHARD = 6 * ByteSizes.MEGABYTE;
 
     /** A start may fill the disk again, and a quota does not show in the free space. So each stop lasts a while, longer if it recurs. */
-    private static final int MIN_PAUSE_LOOKS = 2;
+    private static final int MIN_PAUSE_CHECKS = 2;
 
-    private static final int MAX_PAUSE_LOOKS = 64;
+    private static final int MAX_PAUSE_CHECKS = 64;
 
     /** Neither Java nor RocksDB gives the error's number. */
     private static final Pattern NO_SPACE =
@@ -59,10 +59,10 @@ public final class DiskWatch implements AutoCloseable {
     /** The message of the failed write that led to STOPPING; empty if none did. */
     private volatile String failedWrite = "";
 
-    private int pauseLooks;
+    private int pauseChecks;
 
     /** Since STOPPING last began or ended. */
-    private long looksSinceChange;
+    private long checksSinceChange;
 
     /** Measures a file system, in bytes. */
     interface Space {
@@ -80,7 +80,7 @@ public final class DiskWatch implements AutoCloseable {
     }
 
     /**
-     * Takes the first look. Nothing runs before {@link #start}.
+     * Takes the first reading. Nothing runs before {@link #start}.
      *
      * @throws IOException if the directory's file system cannot be measured
      */
@@ -106,15 +106,15 @@ public final class DiskWatch implements AutoCloseable {
         listener.accept(reading.state());
     }
 
-    /** Begins to look every second. */
+    /** Begins to check every second. */
     public void start() {
         if (reading.state() != DiskState.OK) {
             log();
         }
-        var unused = timer.scheduleWithFixedDelay(this::look, PERIOD_MILLIS, PERIOD_MILLIS, TimeUnit.MILLISECONDS);
+        var unused = timer.scheduleWithFixedDelay(this::check, PERIOD_MILLIS, PERIOD_MILLIS, TimeUnit.MILLISECONDS);
     }
 
-    /** The latest look. */
+    /** The latest reading. */
     public DiskReading reading() {
         return reading;
     }
@@ -146,25 +146,25 @@ public final class DiskWatch implements AutoCloseable {
      *
      * @return whether it does
      */
-    public boolean blame(@Nullable Throwable failure) {
+    public boolean stopIfFull(@Nullable Throwable failure) {
         Optional<String> message = Stream.iterate(failure, Objects::nonNull, Throwable::getCause)
                 .map(each -> String.valueOf(each.getMessage()))
                 .filter(NO_SPACE.asPredicate())
                 .reduce((outer, inner) -> inner)
                 .or(() -> isWritable() ? Optional.empty() : Optional.of(String.valueOf(failure)));
-        message.ifPresent(this::writeFailed);
+        message.ifPresent(this::onWriteFailure);
         return message.isPresent();
     }
 
-    private synchronized void writeFailed(String message) {
+    private synchronized void onWriteFailure(String message) {
         if (reading.state() != DiskState.STOPPING) {
             failedWrite = message;
             update();
         }
     }
 
-    synchronized void look() {
-        looksSinceChange++;
+    synchronized void check() {
+        checksSinceChange++;
         update();
     }
 
@@ -184,24 +184,24 @@ public final class DiskWatch implements AutoCloseable {
                 : before.limits().stateAfter(before.state(), freeBytes);
         reading = new DiskReading(state, freeBytes, totalBytes, before.limits());
         if (state != before.state()) {
-            changed(before.state(), state);
+            onStateChange(before.state(), state);
         }
     }
 
     private boolean mustStop(DiskState before, long freeBytes) {
         return before == DiskState.STOPPING
-                ? looksSinceChange < pauseLooks || freeBytes < resumeBytes
+                ? checksSinceChange < pauseChecks || freeBytes < resumeBytes
                 : !failedWrite.isEmpty();
     }
 
-    private void changed(DiskState before, DiskState state) {
+    private void onStateChange(DiskState before, DiskState state) {
         if (state == DiskState.STOPPING) {
-            boolean recurs = looksSinceChange < MAX_PAUSE_LOOKS;
-            pauseLooks = Math.max(MIN_PAUSE_LOOKS, recurs ? Math.min(MAX_PAUSE_LOOKS, 2 * pauseLooks) : 0);
-            looksSinceChange = 0;
+            boolean recurs = checksSinceChange < MAX_PAUSE_CHECKS;
+            pauseChecks = Math.max(MIN_PAUSE_CHECKS, recurs ? Math.min(MAX_PAUSE_CHECKS, 2 * pauseChecks) : 0);
+            checksSinceChange = 0;
         } else if (before == DiskState.STOPPING) {
             failedWrite = "";
-            looksSinceChange = 0;
+            checksSinceChange = 0;
         }
         log();
         listeners.forEach(listener -> listener.accept(state));

@@ -2,7 +2,7 @@ package io.muster.capacity;
 
 import static io.muster.support.ByteSizes.MEGABYTE;
 
-import io.muster.core.limit.Limits;
+import io.muster.core.limit.MessageSizeLimits;
 
 /**
  * The shares of a coordinator's memory, all in bytes and all derived from the heap (ADR 18). One node may lead all shards, so a shard
@@ -87,7 +87,7 @@ public record MemoryPlan(long heapBytes, int shards) {
 
     /** A shard's direct buffer. Ratis allocates it at the start, and requires that it holds the largest entry. */
     public long logWriteBufferBytes() {
-        return (long) Limits.DEFAULT.appenderBytes() + LOG_FRAMING_BYTES;
+        return (long) MessageSizeLimits.DEFAULT.appenderBytes() + LOG_FRAMING_BYTES;
     }
 
     /** For each of a shard's two memtables, and for its block cache. */

@@ -5,7 +5,7 @@ import java.util.concurrent.CopyOnWriteArraySet;
 import java.util.function.Consumer;
 import java.util.function.Supplier;
 
-/** The newest directory of nodes that this process has heard of. Thread-safe. */
+/** The newest directory of nodes that this process has received. Thread-safe. */
 public final class KnownNodes {
     private final Supplier<String> ownIncarnation;
     private final Consumer<NodeDirectory> save;

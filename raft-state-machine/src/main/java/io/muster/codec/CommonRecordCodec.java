@@ -34,7 +34,7 @@ final class CommonRecordCodec implements CommonRecord.Handler<StoreBatch> {
 
     @Override
     public StoreBatch on(CommonRecord.GroupDeleted deleted) {
-        return writes.deletePrefix(Section.goneWithTheGroup());
+        return writes.deletePrefix(Section.deletedWithGroup());
     }
 
     @Override

@@ -37,7 +37,7 @@ public final class GroupRecordCodec {
     }
 
     static StoreBatch removeMember(StoreBatch writes, String memberId) {
-        for (Section section : Section.ofAMember()) {
+        for (Section section : Section.memberSections()) {
             writes.delete(section.key(memberId));
         }
         return writes;

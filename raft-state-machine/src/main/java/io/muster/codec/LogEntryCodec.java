@@ -7,8 +7,8 @@ import io.muster.cluster.NodeDirectory;
 import io.muster.codec.WrittenEntry.WrittenBatch;
 import io.muster.codec.proto.Records;
 import io.muster.core.message.FeatureLevel;
+import io.muster.runtime.log.GroupBatch;
 import io.muster.runtime.log.LogEntry;
-import io.muster.runtime.log.RecordBatch;
 import io.muster.runtime.log.ShardChange;
 import io.muster.runtime.log.Token;
 import io.muster.storage.StoreBatch;
@@ -57,7 +57,7 @@ public final class LogEntryCodec {
                 .orElse(FeatureLevel.FIRST);
     }
 
-    private static Records.Batch encode(RecordBatch batch, Token entry) {
+    private static Records.Batch encode(GroupBatch batch, Token entry) {
         Records.Batch.Builder message = Records.Batch.newBuilder().setGroupId(batch.groupId());
         if (!batch.base().equals(Token.NONE)) {
             message.setBase(TokenCodec.encode(batch.base()));

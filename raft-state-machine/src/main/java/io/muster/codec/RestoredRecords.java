@@ -26,7 +26,7 @@ public final class RestoredRecords {
     /** A group's epoch jumps by this much, so that it does not use the epochs again that were handed out after the backup. */
     public static final int EPOCH_JUMP = 1_000_000;
 
-    private static final int HIGHEST_JUMP_TARGET = 2_000_000_000;
+    private static final int MAX_JUMP_TARGET = 2_000_000_000;
 
     /** The other sections exist only for the sake of members. */
     private static final Set<Section> KEPT = EnumSet.of(
@@ -56,7 +56,7 @@ public final class RestoredRecords {
     }
 
     /** Whether this is the one key that each existing group has. Takes any bytes. */
-    public static boolean marksAGroup(byte[] key) {
+    public static boolean isGroupKey(byte[] key) {
         byte[] section = Section.GROUP.key();
         int idBytes = key.length - Keys.GROUPS.length - Integer.BYTES - section.length;
         return idBytes >= 0
@@ -147,7 +147,7 @@ public final class RestoredRecords {
     }
 
     private static int jumped(int epoch) {
-        return epoch > HIGHEST_JUMP_TARGET - EPOCH_JUMP ? epoch + 1 : epoch + EPOCH_JUMP;
+        return epoch > MAX_JUMP_TARGET - EPOCH_JUMP ? epoch + 1 : epoch + EPOCH_JUMP;
     }
 
     private void add(GroupRecord record, StoreBatch batch) {

@@ -31,9 +31,9 @@ enum Section {
     VACANCY(20, 41),
     NEWCOMER(20, 42);
 
-    private static final byte[] GONE_WITH_THE_GROUP = {20};
+    private static final byte[] DELETED_WITH_GROUP = {20};
     private static final Section[] ALL = values();
-    private static final Section[] OF_A_MEMBER = {
+    private static final Section[] MEMBER_SECTIONS = {
         MEMBER, TASK_OFFSETS, TARGET, CURRENT, COMMIT_CONNECTION, SESSION_REMAINDER
     };
 
@@ -54,13 +54,13 @@ enum Section {
     }
 
     /** The prefix of all but configs and history, within a group. */
-    static byte[] goneWithTheGroup() {
-        return GONE_WITH_THE_GROUP.clone();
+    static byte[] deletedWithGroup() {
+        return DELETED_WITH_GROUP.clone();
     }
 
     /** The sections that are keyed by member id. */
-    static Section[] ofAMember() {
-        return OF_A_MEMBER.clone();
+    static Section[] memberSections() {
+        return MEMBER_SECTIONS.clone();
     }
 
     /** Whether a group-relative key or prefix belongs to a known section, or is the common prefix of several. */
@@ -70,7 +70,7 @@ enum Section {
                 return true;
             }
         }
-        return Arrays.equals(key, GONE_WITH_THE_GROUP);
+        return Arrays.equals(key, DELETED_WITH_GROUP);
     }
 
     /** The section of a group-relative key; empty if it has none. */

@@ -10,26 +10,26 @@ import java.util.Optional;
 import java.util.TreeSet;
 import java.util.function.Function;
 
-/** Decides on offset requests: the group type judges them, and the claim lets them through. */
+/** Decides on offset requests: the group type validates them, and the claim admits them. */
 record CommitDecisions(GroupTypes types, ClaimRules claims, DraftedArrival drafted)
         implements CommitCommand.Handler<Optional<GroupLogic<?, ?>>> {
     @Override
     public Optional<GroupLogic<?, ?>> on(CommitCommand.Admit admit) {
-        return judged(
-                logic -> logic.judgeCommit(drafted.group(), admit),
+        return ifValid(
+                logic -> logic.validateCommit(drafted.group(), admit),
                 () -> claims.admitCommit(drafted.draft(), drafted.index(), drafted.arrival(), admit));
     }
 
     @Override
     public Optional<GroupLogic<?, ?>> on(CommitCommand.AdmitFetch fetch) {
-        return judged(
-                logic -> logic.judgeFetch(drafted.group(), fetch),
+        return ifValid(
+                logic -> logic.validateFetch(drafted.group(), fetch),
                 () -> claims.admitFetch(drafted.draft(), drafted.index()));
     }
 
     @Override
     public Optional<GroupLogic<?, ?>> on(CommitCommand.Settled settled) {
-        claims.settled(drafted.draft(), drafted.index(), settled);
+        claims.onSettled(drafted.draft(), drafted.index(), settled);
         return Optional.empty();
     }
 
@@ -45,16 +45,18 @@ record CommitDecisions(GroupTypes types, ClaimRules claims, DraftedArrival draft
         boolean anyMayBeRead =
                 group.migration().hasMembersElsewhere(group.members().size());
         allowed.removeIf(topic -> anyMayBeRead || logic.get().consumes(drafted.group(), topic));
-        if (allowed.isEmpty() || claims.admitsDelete(drafted.draft(), drafted.index(), drafted.arrival(), delete)) {
+        if (allowed.isEmpty()
+                || claims.allowsOffsetDelete(drafted.draft(), drafted.index(), drafted.arrival(), delete)) {
             drafted.reply(new Response.TopicsAllowed(allowed));
         }
         return Optional.empty();
     }
 
     /** Runs the claim's step unless the group type refuses the request. */
-    private Optional<GroupLogic<?, ?>> judged(Function<GroupLogic<?, ?>, Optional<GroupError>> judge, Runnable step) {
+    private Optional<GroupLogic<?, ?>> ifValid(
+            Function<GroupLogic<?, ?>, Optional<GroupError>> validate, Runnable step) {
         types.of(drafted.group())
-                .flatMap(judge)
+                .flatMap(validate)
                 .ifPresentOrElse(error -> drafted.reply(new Response.CommitRefused(error, true)), step);
         return Optional.empty();
     }

@@ -32,6 +32,6 @@ record DraftedArrival(GroupDraft draft, int index, Arrival arrival) {
 
     /** Refuses it because the group is not of this type. */
     void refuseOther(GroupType type) {
-        refuse(GroupError.GROUP_ID_NOT_FOUND, "Group " + group().id() + " is not a " + type.word() + " group.");
+        refuse(GroupError.GROUP_ID_NOT_FOUND, "Group " + group().id() + " is not a " + type.kafkaName() + " group.");
     }
 }

@@ -42,7 +42,7 @@ record GroupCommandDecisions(GroupTypes types, ClaimRules claims, DraftedArrival
             drafted.reply(new GroupInspection(
                     logic.describe(group, context),
                     claims.describe(group, drafted.draft().memory()),
-                    logic.waiting(group, context),
+                    logic.describeWaits(group, context),
                     drafted.draft().wholeHistory()));
         });
     }
@@ -66,7 +66,7 @@ record GroupCommandDecisions(GroupTypes types, ClaimRules claims, DraftedArrival
     @Override
     public Optional<GroupLogic<?, ?>> on(GroupCommand.Release release) {
         return done(logic -> {
-            if (logic.handsBack(drafted.draft())) {
+            if (logic.beginDowngrade(drafted.draft())) {
                 drafted.reply(new Response.Done());
             } else {
                 claims.release(drafted.draft(), drafted.index(), drafted.arrival());
@@ -88,10 +88,10 @@ record GroupCommandDecisions(GroupTypes types, ClaimRules claims, DraftedArrival
     @Override
     public Optional<GroupLogic<?, ?>> on(GroupCommand.AlterConfigs alter) {
         GroupDraft draft = drafted.draft();
-        Optional<String> complaint =
-                GroupConfigs.complaint(alter.changes(), draft.context().config());
-        if (complaint.isPresent()) {
-            drafted.refuse(GroupError.INVALID_CONFIG, complaint.get());
+        Optional<String> error =
+                GroupConfigs.validate(alter.changes(), draft.context().config());
+        if (error.isPresent()) {
+            drafted.refuse(GroupError.INVALID_CONFIG, error.get());
             return Optional.empty();
         }
         SortedMap<String, String> next = new TreeMap<>(draft.group().configs());
@@ -105,7 +105,7 @@ record GroupCommandDecisions(GroupTypes types, ClaimRules claims, DraftedArrival
         }
         draft.emit(new CommonRecord.ConfigsSet(next));
         Optional<GroupLogic<?, ?>> logic = types.of(draft.group());
-        logic.ifPresent(some -> some.configsChanged(draft));
+        logic.ifPresent(some -> some.onConfigsChanged(draft));
         return logic;
     }
 

@@ -22,7 +22,7 @@ import io.muster.core.state.MemberConnections;
 import io.muster.core.value.GroupError;
 import io.muster.core.value.GroupType;
 import io.muster.core.value.HistoryEntry;
-import io.muster.core.value.Hypothesis;
+import io.muster.core.value.HypotheticalChange;
 import io.muster.core.value.TaskAssignment;
 import java.util.EnumMap;
 import java.util.List;
@@ -58,7 +58,7 @@ public final class GroupEngine {
         accept(draft, arrivals, false, accepted);
         accepted.forEach((type, some) -> types.of(type).conclude(draft, some));
         claims.conclude(draft);
-        draft.endRebalanceIfAtRest();
+        draft.endRebalanceIfStable();
         MemberConnections.recordAnswered(draft, arrivals);
         accept(draft, arrivals, true, accepted);
         return draft.decision(arrivals);
@@ -88,7 +88,7 @@ public final class GroupEngine {
                 : next;
     }
 
-    SortedMap<String, TaskAssignment> targetIf(Group group, DecisionContext context, Hypothesis hypothesis) {
+    SortedMap<String, TaskAssignment> targetIf(Group group, DecisionContext context, HypotheticalChange hypothesis) {
         return types.of(group).orElseThrow().targetIf(new GroupDraft(group, context, this::evolve), hypothesis);
     }
 

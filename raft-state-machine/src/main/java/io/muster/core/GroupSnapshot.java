@@ -8,7 +8,7 @@ import io.muster.core.state.DecisionContext;
 import io.muster.core.state.Group;
 import io.muster.core.state.GroupConfigs;
 import io.muster.core.value.HistoryEntry;
-import io.muster.core.value.Hypothesis;
+import io.muster.core.value.HypotheticalChange;
 import io.muster.core.value.TaskAssignment;
 import java.util.List;
 import java.util.Optional;
@@ -35,8 +35,8 @@ public record GroupSnapshot(GroupEngine engine, Group group, DecisionContext con
         return GroupConfigs.effective(group, name, context.config());
     }
 
-    /** The target assignment that would follow, by member id and in the form of {@code MemberShares}. The group must have members. */
-    public SortedMap<String, TaskAssignment> targetIf(Hypothesis hypothesis) {
+    /** The target assignment that would follow, by member id and in the form of {@code MemberAssignments}. The group must have members. */
+    public SortedMap<String, TaskAssignment> targetIf(HypotheticalChange hypothesis) {
         return engine.targetIf(group, context, hypothesis);
     }
 }

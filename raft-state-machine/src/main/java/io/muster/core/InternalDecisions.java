@@ -17,19 +17,19 @@ record InternalDecisions(GroupTypes types, ClaimRules claims, DraftedArrival dra
     @Override
     public Optional<GroupLogic<?, ?>> on(InternalCommand.TimerFired fired) {
         return switch (fired.timer().kind()) {
-            case CLAIM_HEARTBEAT, CLAIM_RETRY, CLAIM_RELEASE, CLAIM_HASTEN, CLAIM_SETTLE -> {
-                claims.timerFired(drafted.draft(), fired.timer().kind());
+            case CLAIM_HEARTBEAT, CLAIM_RETRY, CLAIM_RELEASE, CLAIM_EARLY_FENCE, CLAIM_SETTLE -> {
+                claims.onTimer(drafted.draft(), fired.timer().kind());
                 yield Optional.empty();
             }
             case SESSION, REBALANCE, JOIN, SYNC, INITIAL_DELAY, INTERNAL_TOPICS, PENDING_MOVES, THAW ->
-                typed(logic -> logic.timerFired(drafted.draft(), fired));
-            case PATIENCE -> Optional.empty();
+                typed(logic -> logic.onTimer(drafted.draft(), fired));
+            case WAIT_DEADLINE -> Optional.empty();
         };
     }
 
     @Override
     public Optional<GroupLogic<?, ?>> on(InternalCommand.MemberSilent silent) {
-        return typed(logic -> logic.memberSilent(drafted.draft(), silent));
+        return typed(logic -> logic.onMemberSilent(drafted.draft(), silent));
     }
 
     /** The heartbeats that wait for topics are decided on together with this. */
@@ -40,7 +40,7 @@ record InternalDecisions(GroupTypes types, ClaimRules claims, DraftedArrival dra
 
     @Override
     public Optional<GroupLogic<?, ?>> on(InternalCommand.ClaimReported reported) {
-        if (claims.reported(drafted.draft(), reported, drafted.arrival().arrivedAtMillis())) {
+        if (claims.onReport(drafted.draft(), reported, drafted.arrival().arrivedAtMillis())) {
             types.of(drafted.group())
                     .ifPresent(logic -> logic.removeAll(drafted.draft(), "others may have had the group upstream"));
         }
@@ -49,18 +49,18 @@ record InternalDecisions(GroupTypes types, ClaimRules claims, DraftedArrival dra
 
     @Override
     public Optional<GroupLogic<?, ?>> on(InternalCommand.TargetComputed computed) {
-        return typed(logic -> logic.targetComputed(drafted.draft(), computed));
+        return typed(logic -> logic.onTargetComputed(drafted.draft(), computed));
     }
 
     @Override
     public Optional<GroupLogic<?, ?>> on(InternalCommand.Loaded loaded) {
-        claims.loaded(drafted.draft(), loaded);
-        return typed(logic -> logic.loaded(drafted.draft()));
+        claims.onLoaded(drafted.draft(), loaded);
+        return typed(logic -> logic.onLoaded(drafted.draft()));
     }
 
     /** Only the leader checks the retention against its clock; replicas just apply the record. */
     @Override
-    public Optional<GroupLogic<?, ?>> on(InternalCommand.HistoryOutlived outlived) {
+    public Optional<GroupLogic<?, ?>> on(InternalCommand.HistoryExpired expired) {
         Group group = drafted.group();
         Optional<HistoryEntry> last = group.history().last();
         if (group.exists() || !(group.claim() instanceof Claim.None) || last.isEmpty()) {

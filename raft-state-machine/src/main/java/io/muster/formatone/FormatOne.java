@@ -68,7 +68,7 @@ public final class FormatOne {
             return false;
         }
         for (StoppedShard shard : shards) {
-            if (shard.hasEntry(Translation::isOld) || shard.hasStore(Translation::isOld)) {
+            if (shard.hasEntry(FormatOneTranslator::isOld) || shard.hasStore(FormatOneTranslator::isOld)) {
                 requireConfiguredCluster(shards);
                 return true;
             }
@@ -91,8 +91,8 @@ public final class FormatOne {
 
     private static void requireNone(List<StoppedShard> shards, List<String> marks, boolean checked) throws IOException {
         for (StoppedShard shard : shards) {
-            if (shard.lastEntry().filter(Translation::isOld).isPresent()
-                    || (!checked && shard.hasStore(Translation::hasOldKeys))) {
+            if (shard.lastEntry().filter(FormatOneTranslator::isOld).isPresent()
+                    || (!checked && shard.hasStore(FormatOneTranslator::hasOldKeys))) {
                 throw new IOException(
                         "it mixes formats 1 and 2. If you have put the files of format 1 back, delete "
                                 + String.join(" and ", marks)
@@ -157,7 +157,7 @@ public final class FormatOne {
         List<StoppedShard> shards = StoppedShard.of(directory, cluster);
         for (int shard = 0; shard < shards.size(); shard++) {
             progress.reached();
-            StoppedShard.Copied copied = shards.get(shard).copyTo(built, new Translation());
+            StoppedShard.Copied copied = shards.get(shard).copyTo(built, new FormatOneTranslator());
             LOG.atInfo()
                     .addKeyValue("shard", shard)
                     .addKeyValue("storeIndex", copied.storeIndex())

@@ -22,7 +22,7 @@ final class CatchUpCheck {
     }
 
     /** Asks again for each shard whose last attempt has failed; a later call has the result. */
-    synchronized boolean passes() {
+    synchronized boolean isCaughtUp() {
         boolean all = true;
         for (int shard = 0; shard < attempts.size(); shard++) {
             if (!attempts.get(shard).getNow(true)) {

@@ -57,7 +57,7 @@ import org.slf4j.Logger;
 import org.slf4j.LoggerFactory;
 
 /**
- * The shards of this node: each a leader-to-be over its Raft log, and the gateways that work for them. They outlive the Raft server,
+ * The shards of this node: each with a leader that runs while this node leads its Raft group, and the gateways that work for them. They outlive the Raft server,
  * which stops on a full disk. Without one, no shard has a leader here, and the gateways stay connected (ADR 19).
  */
 public final class NodeShards implements LocalShards, LocalNode, AutoCloseable {
@@ -74,7 +74,7 @@ public final class NodeShards implements LocalShards, LocalNode, AutoCloseable {
 
     private final ShardRouter router;
     private final ConnectedGateways gateways;
-    private final ExecutorService aside = Executors.newFixedThreadPool(2, DaemonThreads.named("shard-aside"));
+    private final ExecutorService background = Executors.newFixedThreadPool(2, DaemonThreads.named("shard-aside"));
     private final Scheduler timer = new Scheduler("rpc-timer");
     private final ScheduledExecutorService ticker =
             Executors.newSingleThreadScheduledExecutor(DaemonThreads.named("shard-ticker"));
@@ -88,7 +88,7 @@ public final class NodeShards implements LocalShards, LocalNode, AutoCloseable {
     private volatile @Nullable DiskWatch disk;
     private volatile @Nullable RatisNode attached;
     private volatile @Nullable CatchUpCheck catchUp;
-    private volatile List<Leadership> listeners = List.of();
+    private volatile List<LeadershipRelay> listeners = List.of();
 
     /**
      * Nothing is led before {@link #attach}.
@@ -113,7 +113,7 @@ public final class NodeShards implements LocalShards, LocalNode, AutoCloseable {
         IdSource ids = new RandomIds();
         ClusterIdentity founding = config.cluster().of(ids.freshId());
         for (int shard = 0; shard < shards; shard++) {
-            ShardThread thread = new ShardThread(shard, aside, ticker, fatalHandler);
+            ShardThread thread = new ShardThread(shard, background, ticker, fatalHandler);
             threads.add(thread);
             leaders.add(new ShardLeader(
                     shard,
@@ -157,17 +157,17 @@ public final class NodeShards implements LocalShards, LocalNode, AutoCloseable {
         attached = raft;
         catchUp = new CatchUpCheck(
                 count(),
-                shard -> votesUnderALeader(raft.status(shard))
+                shard -> isVoterWithLeader(raft.status(shard))
                         ? raft.catchUp(shard)
                         : CompletableFuture.completedFuture(false));
-        listeners = IntStream.range(0, count()).mapToObj(Leadership::new).toList();
+        listeners = IntStream.range(0, count()).mapToObj(LeadershipRelay::new).toList();
         listeners.forEach(listener -> raft.listen(listener.shard, listener));
     }
 
     /** Ends every leadership, and waits until the shards' threads have let go of the Raft server, which may then be closed. */
     public void detach() {
         catchUp = null;
-        listeners.forEach(Leadership::end);
+        listeners.forEach(LeadershipRelay::end);
         leaders.stream()
                 .map(leader -> leader.isDrained().completeOnTimeout(false, DETACH_MILLIS, TimeUnit.MILLISECONDS))
                 .toList()
@@ -178,10 +178,10 @@ public final class NodeShards implements LocalShards, LocalNode, AutoCloseable {
     /** Whether this node has a vote in every shard and has caught up since its start, so that another one may stop. */
     public boolean isCaughtUp() {
         CatchUpCheck check = catchUp;
-        return check != null && check.passes();
+        return check != null && check.isCaughtUp();
     }
 
-    private static boolean votesUnderALeader(ShardStatus status) {
+    private static boolean isVoterWithLeader(ShardStatus status) {
         return !status.leaderId().isEmpty() && !status.role().equals("LISTENER");
     }
 
@@ -237,7 +237,7 @@ public final class NodeShards implements LocalShards, LocalNode, AutoCloseable {
 
     /** Whether the shard's thread is stuck. Gateways then keep its requests for a successor. */
     public boolean isStuck(int shard) {
-        return leaders.get(shard).threadWatch().isStuck();
+        return leaders.get(shard).stuckDetector().isStuck();
     }
 
     @Override
@@ -406,16 +406,16 @@ public final class NodeShards implements LocalShards, LocalNode, AutoCloseable {
     public void close() {
         threads.forEach(ShardThread::close);
         ticker.shutdownNow();
-        aside.shutdownNow();
+        background.shutdownNow();
         timer.shutdownNow();
     }
 
-    /** Passes leadership on: first to what gateways are told, then to the shard's thread. */
-    private final class Leadership implements LeadershipListener {
+    /** Passes leadership on: first to what the gateways see, then to the shard's thread. */
+    private final class LeadershipRelay implements LeadershipListener {
         private final int shard;
         private boolean ended;
 
-        Leadership(int shard) {
+        LeadershipRelay(int shard) {
             this.shard = shard;
         }
 

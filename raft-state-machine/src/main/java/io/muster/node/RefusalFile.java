@@ -27,7 +27,7 @@ import org.slf4j.LoggerFactory;
 public final class RefusalFile implements AutoCloseable {
     private static final Logger LOG = LoggerFactory.getLogger(RefusalFile.class);
     private static final long BYTES_PER_SECOND = 100_000;
-    private static final long LEAST_PAUSE_MILLIS = 1_000;
+    private static final long MIN_PAUSE_MILLIS = 1_000;
 
     private final Path file;
     private final RefusalTable table;
@@ -47,7 +47,7 @@ public final class RefusalFile implements AutoCloseable {
     public static RefusalFile open(Path dataDirectory, RefusalTable table) {
         RefusalFile opened = new RefusalFile(dataDirectory.resolve("refusals"), table);
         opened.read();
-        table.onChange(opened::changed);
+        table.onChange(opened::onChange);
         return opened;
     }
 
@@ -69,7 +69,7 @@ public final class RefusalFile implements AutoCloseable {
         }
     }
 
-    private void changed() {
+    private void onChange() {
         stale.set(true);
         if (busy.compareAndSet(false, true)) {
             later(this::writeAndPause, 0);
@@ -81,10 +81,10 @@ public final class RefusalFile implements AutoCloseable {
                 () -> {
                     busy.set(false);
                     if (stale.get()) {
-                        changed();
+                        onChange();
                     }
                 },
-                Math.max(LEAST_PAUSE_MILLIS, write() * 1_000 / BYTES_PER_SECOND));
+                Math.max(MIN_PAUSE_MILLIS, write() * 1_000 / BYTES_PER_SECOND));
     }
 
     private void later(Runnable step, long delayMillis) {

@@ -70,7 +70,7 @@ final class ScratchShard implements ReplicatedLog, ShardAnnouncements {
         LogEntryCodec.requireReadable(bytes);
         AppliedIndex at = new AppliedIndex(entry.evalTerm(), index++);
         return CompletableFuture.completedFuture(
-                new ProposalOutcome.Judged(applier.apply(at, LogEntryCodec.decode(bytes))));
+                new ProposalOutcome.Applied(applier.apply(at, LogEntryCodec.decode(bytes))));
     }
 
     @Override

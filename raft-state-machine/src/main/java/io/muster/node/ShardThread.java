@@ -19,18 +19,18 @@ final class ShardThread implements TimerService, AutoCloseable {
     private static final Logger LOG = LoggerFactory.getLogger(ShardThread.class);
 
     private final ScheduledThreadPoolExecutor thread;
-    private final ExecutorService aside;
+    private final ExecutorService background;
     private final ScheduledExecutorService ticker;
     private final FatalHandler fatalHandler;
 
     /**
-     * @param aside for scans; shared by the shards
+     * @param background for scans; shared by the shards
      * @param ticker for what is short and must not be late; shared by the shards
      */
-    ShardThread(int shard, ExecutorService aside, ScheduledExecutorService ticker, FatalHandler fatalHandler) {
+    ShardThread(int shard, ExecutorService background, ScheduledExecutorService ticker, FatalHandler fatalHandler) {
         this.thread = new ScheduledThreadPoolExecutor(1, DaemonThreads.named("shard-" + shard));
         this.thread.setRemoveOnCancelPolicy(true);
-        this.aside = aside;
+        this.background = background;
         this.ticker = ticker;
         this.fatalHandler = fatalHandler;
     }
@@ -48,15 +48,15 @@ final class ShardThread implements TimerService, AutoCloseable {
     }
 
     @Override
-    public void scheduleAside(Runnable task, long delayMillis) {
+    public void scheduleOnTicker(Runnable task, long delayMillis) {
         unlessStopped(() -> {
             var unused = ticker.schedule(guarded(task), delayMillis, TimeUnit.MILLISECONDS);
         });
     }
 
     @Override
-    public void executeAside(Runnable task) {
-        unlessStopped(() -> aside.execute(guarded(task)));
+    public void executeInBackground(Runnable task) {
+        unlessStopped(() -> background.execute(guarded(task)));
     }
 
     private static void unlessStopped(Runnable handOver) {

@@ -2,7 +2,7 @@ package io.muster.node;
 
 import io.muster.raft.RatisNode;
 import io.muster.raft.election.LeaderTransfers;
-import io.muster.runtime.timer.StuckThreadWatch;
+import io.muster.runtime.timer.StuckThreadDetector;
 import io.muster.support.DaemonThreads;
 import java.io.IOException;
 import java.time.Duration;
@@ -25,7 +25,7 @@ public final class StuckShards implements AutoCloseable {
     private final RatisNode raft;
     private final NodeShards shards;
 
-    /** Whether the gateways were told that the shard is stuck. */
+    /** Whether it was announced to the gateways that the shard is stuck. */
     private final boolean[] announced;
 
     /** Two threads, because a transfer blocks for seconds and must not delay the ticks. */
@@ -39,12 +39,12 @@ public final class StuckShards implements AutoCloseable {
     }
 
     public void start() {
-        start(Duration.ofMillis(StuckThreadWatch.TICK_MILLIS));
+        start(Duration.ofMillis(StuckThreadDetector.TICK_MILLIS));
     }
 
     void start(Duration tick) {
         for (int shard = 0; shard < shards.count(); shard++) {
-            raft.avoidLeading(shard, shards.leader(shard).threadWatch()::wasStuckLately);
+            raft.avoidLeading(shard, shards.leader(shard).stuckDetector()::wasStuckLately);
         }
         for (IntConsumer step : List.<IntConsumer>of(this::tick, this::check)) {
             var unused =
@@ -64,13 +64,13 @@ public final class StuckShards implements AutoCloseable {
 
     private void tick(int shard) {
         boolean wasStuck = shards.isStuck(shard);
-        shards.leader(shard).threadWatch().tick();
+        shards.leader(shard).stuckDetector().tick();
         if (wasStuck && !shards.isStuck(shard)) {
             shards.resume(shard);
         }
     }
 
-    /** The transfer comes first: telling the gateways takes locks that the stuck thread may hold. */
+    /** The transfer comes first: notifying the gateways takes locks that the stuck thread may hold. */
     private void check(int shard) {
         boolean stuck = shards.isStuck(shard);
         if (stuck && shards.led().contains(shard)) {

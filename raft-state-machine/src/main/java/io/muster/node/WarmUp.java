@@ -18,7 +18,7 @@ import org.slf4j.Logger;
 import org.slf4j.LoggerFactory;
 
 /**
- * Rehearses fail-overs on a {@link ScratchShard}, with one group of each type. A follower only copies bytes, so it would otherwise load
+ * Runs fail-overs on a {@link ScratchShard}, with one group of each type. A follower only copies bytes, so it would otherwise load
  * and link a leader's code while every client waits.
  */
 public final class WarmUp {
@@ -37,9 +37,9 @@ public final class WarmUp {
      * @throws RuntimeException if a heartbeat is refused or not answered
      */
     public static void run() {
-        ScheduledExecutorService aside =
+        ScheduledExecutorService background =
                 Executors.newSingleThreadScheduledExecutor(DaemonThreads.named("warm-up-aside"));
-        try (ShardThread thread = new ShardThread(ScratchShard.NUMBER, aside, aside, LOG::warn)) {
+        try (ShardThread thread = new ShardThread(ScratchShard.NUMBER, background, background, LOG::warn)) {
             ScratchShard shard = new ScratchShard(thread);
             int consumerEpoch = MemberHeartbeat.JOIN_EPOCH;
             int streamsEpoch = MemberHeartbeat.JOIN_EPOCH;
@@ -51,7 +51,7 @@ public final class WarmUp {
                 streamsEpoch = send(shard, streams(streamsEpoch).asRepeatedKeepAlive());
             }
         } finally {
-            aside.shutdownNow();
+            background.shutdownNow();
         }
     }
 
@@ -61,10 +61,10 @@ public final class WarmUp {
                 .orTimeout(TIMEOUT_MILLIS, TimeUnit.MILLISECONDS)
                 .join();
         Response response = ResponseCodec.decode(ResponseCodec.encode(decided));
-        if (response instanceof Response.ConsumerHeartbeatAnswer answer) {
+        if (response instanceof Response.ConsumerHeartbeatResponse answer) {
             return answer.memberEpoch();
         }
-        if (response instanceof Response.StreamsHeartbeatAnswer answer) {
+        if (response instanceof Response.StreamsHeartbeatResponse answer) {
             return answer.memberEpoch();
         }
         throw new IllegalStateException("a heartbeat was answered with " + response);

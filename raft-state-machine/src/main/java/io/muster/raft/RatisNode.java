@@ -4,7 +4,7 @@ import io.muster.capacity.ShardSizes;
 import io.muster.cluster.ClusterIdentity;
 import io.muster.cluster.KnownNodes;
 import io.muster.cluster.NodeDirectory;
-import io.muster.raft.apply.EntryAdmission;
+import io.muster.raft.apply.EntryFilter;
 import io.muster.raft.apply.FatalHandler;
 import io.muster.raft.apply.RatisReplicatedLog;
 import io.muster.raft.apply.ShardStateMachine;
@@ -12,32 +12,32 @@ import io.muster.raft.apply.StoredGroups;
 import io.muster.raft.config.RaftConfig;
 import io.muster.raft.config.RaftMember;
 import io.muster.raft.config.RaftSettings;
-import io.muster.raft.election.Candidacies;
+import io.muster.raft.election.CandidacyGuard;
 import io.muster.raft.election.FastFailover;
-import io.muster.raft.election.LeaderStreams;
+import io.muster.raft.election.LeaderStreamWatch;
 import io.muster.raft.election.LeaderTransfers;
 import io.muster.raft.files.LogTrimmer;
 import io.muster.raft.files.NodesFile;
+import io.muster.raft.files.ShardDirectories;
 import io.muster.raft.files.ShardFiles;
-import io.muster.raft.files.ShardPlace;
 import io.muster.raft.files.StoreFactory;
-import io.muster.raft.join.CatchUp;
-import io.muster.raft.join.Joining;
-import io.muster.raft.join.LeaderComparison;
+import io.muster.raft.join.CatchUpTrigger;
+import io.muster.raft.join.DivergenceCheck;
+import io.muster.raft.join.MemberIdResolver;
 import io.muster.raft.join.NodeChanges;
-import io.muster.raft.join.OwnMember;
+import io.muster.raft.join.ShardJoiner;
 import io.muster.raft.join.ShardRecovery;
 import io.muster.raft.join.ShardVoters;
-import io.muster.raft.peer.Agreement;
+import io.muster.raft.peer.EntryMatch;
 import io.muster.raft.peer.JoinService;
 import io.muster.raft.peer.MemberGuard;
 import io.muster.raft.peer.MemberView;
 import io.muster.raft.peer.NodesView;
+import io.muster.raft.peer.PeerState;
 import io.muster.raft.peer.RaftPeers;
 import io.muster.raft.peer.RaftPortGuard;
 import io.muster.raft.peer.RaftServices;
 import io.muster.raft.peer.RatisReplies;
-import io.muster.raft.peer.Standing;
 import io.muster.runtime.log.AppliedGroups;
 import io.muster.runtime.log.LeadershipListener;
 import io.muster.runtime.log.ReplicatedLog;
@@ -79,7 +79,7 @@ import org.jspecify.annotations.Nullable;
 import org.slf4j.Logger;
 import org.slf4j.LoggerFactory;
 
-/** One node of the Raft cluster: one server, one Raft group a shard. */
+/** One node of the Raft cluster: one server, one Raft group per shard. */
 public final class RatisNode implements AutoCloseable {
     private static final Logger LOG = LoggerFactory.getLogger(RatisNode.class);
     private static final long SNAPSHOT_TIMEOUT_MILLIS = 60_000;
@@ -97,9 +97,9 @@ public final class RatisNode implements AutoCloseable {
     private final Set<RaftGroupId> opened = ConcurrentHashMap.newKeySet();
 
     private final StoreFactory stores;
-    private final Joining joining;
+    private final ShardJoiner joiner;
     private final ShardRecovery recovery;
-    private final LeaderComparison comparison;
+    private final DivergenceCheck divergenceCheck;
     private final RaftServer server;
     private volatile String incarnation = "";
     private volatile @Nullable NodeChanges changes;
@@ -109,20 +109,20 @@ public final class RatisNode implements AutoCloseable {
         return thread;
     });
     private volatile long logLimitBytes = Long.MAX_VALUE;
-    private final List<CatchUp> catchUps = new ArrayList<>();
+    private final List<CatchUpTrigger> catchUps = new ArrayList<>();
     private final Map<Integer, ReplicatedLog> logs = new ConcurrentHashMap<>();
     private final Map<Integer, LongConsumer> commitObservers = new ConcurrentHashMap<>();
     private final Map<RaftGroupId, FastFailover> failovers = new ConcurrentHashMap<>();
-    private final Candidacies candidacies = new Candidacies();
-    private final LeaderStreams leaderStreams = new LeaderStreams(
-            group -> Optional.ofNullable(failovers.get(group)).ifPresent(FastFailover::streamDropped));
+    private final CandidacyGuard candidacies = new CandidacyGuard();
+    private final LeaderStreamWatch leaderStreams = new LeaderStreamWatch(
+            group -> Optional.ofNullable(failovers.get(group)).ifPresent(FastFailover::onStreamDropped));
 
     private RatisNode(RaftConfig config, RaftPeers peers, StoreFactory stores, FatalHandler fatalHandler)
             throws IOException {
         this.config = config;
         this.peers = peers;
         this.nodes = peers.nodes();
-        this.memberId = new OwnMember(config, peers).find();
+        this.memberId = new MemberIdResolver(config, peers).find();
         for (int shard = 0; shard < config.cluster().shards(); shard++) {
             groups.put(shard, RaftConfig.groupId(config.cluster().name(), shard));
         }
@@ -133,7 +133,7 @@ public final class RatisNode implements AutoCloseable {
                 : config.self().listenHost();
         this.stores = stores;
         JoinService joins =
-                new JoinService(new OwnShards(), config.self().directory().resolve("copies"));
+                new JoinService(new LocalReplicas(), config.self().directory().resolve("copies"));
         this.server = RaftServer.newBuilder()
                 .setServerId(RaftPeerId.valueOf(memberId))
                 .setProperties(RaftSettings.of(config, host, Integer.parseInt(address.substring(colon + 1))))
@@ -141,16 +141,16 @@ public final class RatisNode implements AutoCloseable {
                 .setStateMachineRegistry(groupId -> machine(groupId, fatalHandler))
                 .build();
         RaftSettings.setStorage(
-                server.getProperties(), ShardPlace.raftOf(config.self().directory()));
-        this.joining = new Joining(memberId, peers);
-        this.recovery = new ShardRecovery(stores, joining);
-        this.comparison = new LeaderComparison(joining, fatalHandler);
+                server.getProperties(), ShardDirectories.raftOf(config.self().directory()));
+        this.joiner = new ShardJoiner(memberId, peers);
+        this.recovery = new ShardRecovery(stores, joiner);
+        this.divergenceCheck = new DivergenceCheck(joiner, fatalHandler);
     }
 
     private ShardStateMachine machine(RaftGroupId groupId, FatalHandler fatalHandler) {
         return machines.computeIfAbsent(groupId, id -> {
             ShardStateMachine machine =
-                    new ShardStateMachine(placeOf(groupId).store(), stores, admission(groupId), fatalHandler);
+                    new ShardStateMachine(directoriesOf(groupId).store(), stores, entryFilter(groupId), fatalHandler);
             machine.observeLeaders((leaderId, term) -> LOG.info(
                     "node {} leads shard {} in term {}", NodeDirectory.nodeIdOf(leaderId), shardOf(groupId), term));
             machine.observeNodes(nodes::offer, this::isLeaving);
@@ -173,12 +173,12 @@ public final class RatisNode implements AutoCloseable {
                 .orElseThrow(() -> new IllegalStateException("no shard is kept in Raft group " + groupId));
     }
 
-    private EntryAdmission admission(RaftGroupId groupId) {
-        return new EntryAdmission(shardOf(groupId), clientId, config.skippedEntries());
+    private EntryFilter entryFilter(RaftGroupId groupId) {
+        return new EntryFilter(shardOf(groupId), clientId, config.skippedEntries());
     }
 
     private Parameters parameters(JoinService joins) {
-        peers.present(this::presentedIncarnation);
+        peers.setIncarnationSource(this::presentedIncarnation);
         RaftPortGuard guard =
                 new RaftPortGuard(config.cluster().credentials(), config.self().id(), this::presentedIncarnation);
         return new RaftServices(
@@ -206,15 +206,15 @@ public final class RatisNode implements AutoCloseable {
         return incarnation;
     }
 
-    private ShardPlace placeOf(RaftGroupId groupId) {
-        return new ShardPlace(config.self().directory(), groupId);
+    private ShardDirectories directoriesOf(RaftGroupId groupId) {
+        return new ShardDirectories(config.self().directory(), groupId);
     }
 
     /**
      * Opens logs and stores and joins the cluster. If this node's directory is empty it returns only when all other members have
      * answered, and the node has what it needs to take part: as long as it takes.
      *
-     * @throws IOException if a directory or the port cannot be had; the message says which
+     * @throws IOException if a directory or the port cannot be opened; the message says which
      * @throws NotAMemberException if the cluster has removed this node, or lists it at other addresses
      */
     public static RatisNode start(RaftConfig config, KnownNodes nodes, FatalHandler fatalHandler) throws IOException {
@@ -242,7 +242,7 @@ public final class RatisNode implements AutoCloseable {
                 node.open();
                 node.groups.keySet().forEach(node::watch);
                 return node;
-            } catch (Joining.NotListedException e) {
+            } catch (ShardJoiner.NotListedException e) {
                 node.close(); // a Ratis server cannot change its id
             } catch (IOException | RuntimeException e) {
                 node.close();
@@ -263,10 +263,10 @@ public final class RatisNode implements AutoCloseable {
 
     /** Moves a shard's leadership, and finds where to. */
     public LeaderTransfers transfers(int shard) {
-        return new LeaderTransfers(shard, division(shard), nodes, joining);
+        return new LeaderTransfers(shard, division(shard), nodes, joiner);
     }
 
-    /** While the condition holds, this node tells the others not to choose it as the shard's next leader. It still votes and stands. */
+    /** While the condition holds, this node asks the others not to choose it as the shard's next leader. It still votes and stands. */
     public void avoidLeading(int shard, BooleanSupplier condition) {
         Objects.requireNonNull(failovers.get(groupOf(shard)), "the node is not open")
                 .avoidLeading(condition);
@@ -279,17 +279,17 @@ public final class RatisNode implements AutoCloseable {
 
     private void watch(int shard) {
         RaftServer.Division division = division(shard);
-        catchUps.add(CatchUp.of(division, peers.transport()));
-        comparison.watch(shard, division, placeOf(groupOf(shard)));
+        catchUps.add(CatchUpTrigger.of(division, peers.transport()));
+        divergenceCheck.watch(shard, division, directoriesOf(groupOf(shard)));
         FastFailover failover =
-                new FastFailover(shard, division, new FastFailover.Shared(config, leaderStreams, joining, nodes));
+                new FastFailover(shard, division, new FastFailover.Shared(config, leaderStreams, joiner, nodes));
         failovers.put(groupOf(shard), failover);
         failover.start();
         keepTrimmed(shard, division);
     }
 
     private void keepTrimmed(int shard, RaftServer.Division division) {
-        LogTrimmer trimmer = new LogTrimmer(division, placeOf(groupOf(shard)), config.snapshotThreshold(), () -> {
+        LogTrimmer trimmer = new LogTrimmer(division, directoriesOf(groupOf(shard)), config.snapshotThreshold(), () -> {
             if (machineOf(shard).store().flushAhead()) {
                 takeSnapshot(shard);
             }
@@ -309,14 +309,14 @@ public final class RatisNode implements AutoCloseable {
         List<Integer> whole = new ArrayList<>();
         List<Integer> incomplete = new ArrayList<>();
         for (int shard : groups.keySet()) {
-            (recovery.isWhole(shard, placeOf(groupOf(shard))) ? whole : incomplete).add(shard);
+            (recovery.isComplete(shard, directoriesOf(groupOf(shard))) ? whole : incomplete).add(shard);
         }
         for (int shard : whole) {
             add(shard);
         }
         server.start();
         for (int shard : incomplete) {
-            recovery.complete(shard, placeOf(groupOf(shard)));
+            recovery.complete(shard, directoriesOf(groupOf(shard)));
             add(shard);
         }
         changes = new NodeChanges(
@@ -345,12 +345,12 @@ public final class RatisNode implements AutoCloseable {
         opened.add(groupOf(shard));
     }
 
-    /** What other members ask. */
-    private final class OwnShards implements JoinService.Shards {
+    /** Answers the calls of other members. */
+    private final class LocalReplicas implements JoinService.Shards {
         @Override
-        public Standing standing(UUID uuid) throws IOException {
-            Standing own = ownStanding(uuid);
-            return new Standing(own.kind(), own.term(), own.lastIndex(), nodes.current());
+        public PeerState state(UUID uuid) throws IOException {
+            PeerState own = localState(uuid);
+            return new PeerState(own.kind(), own.term(), own.lastIndex(), nodes.current());
         }
 
         @Override
@@ -374,10 +374,10 @@ public final class RatisNode implements AutoCloseable {
             return server.getDivision(groupId);
         }
 
-        private Standing ownStanding(UUID uuid) throws IOException {
+        private PeerState localState(UUID uuid) throws IOException {
             RaftGroupId groupId = RaftGroupId.valueOf(uuid);
             if (!machines.containsKey(groupId)) {
-                return recovery.standing(placeOf(groupId));
+                return recovery.state(directoriesOf(groupId));
             }
             RaftServer.Division division = openDivision(groupId);
             DivisionInfo info = division.getInfo();
@@ -385,9 +385,9 @@ public final class RatisNode implements AutoCloseable {
             long lastIndex = division.getRaftLog().getNextIndex() - 1;
             boolean leads = info.isLeader() && info.isLeaderReady() && info.getCurrentTerm() == term;
             if (!leads && machineOf(shardOf(groupId)).isAsRestored()) {
-                return new Standing(Standing.Kind.RESTORED, term, lastIndex);
+                return new PeerState(PeerState.Kind.RESTORED, term, lastIndex);
             }
-            return new Standing(leads ? Standing.Kind.LEADS : Standing.Kind.FOLLOWS, term, lastIndex);
+            return new PeerState(leads ? PeerState.Kind.LEADS : PeerState.Kind.FOLLOWS, term, lastIndex);
         }
 
         @Override
@@ -400,16 +400,16 @@ public final class RatisNode implements AutoCloseable {
         }
 
         @Override
-        public Agreement compare(UUID uuid, TermIndex applied, long currentTerm) throws IOException {
-            Standing standing = standing(uuid);
-            if (standing.kind() != Standing.Kind.LEADS || standing.term() < currentTerm) {
-                return Agreement.UNKNOWN;
+        public EntryMatch compare(UUID uuid, TermIndex applied, long currentTerm) throws IOException {
+            PeerState state = state(uuid);
+            if (state.kind() != PeerState.Kind.LEADS || state.term() < currentTerm) {
+                return EntryMatch.UNKNOWN;
             }
             TermIndex own = openDivision(RaftGroupId.valueOf(uuid)).getRaftLog().getTermIndex(applied.getIndex());
             if (own == null) {
-                return applied.getIndex() > standing.lastIndex() ? Agreement.CONTRADICTS : Agreement.UNKNOWN;
+                return applied.getIndex() > state.lastIndex() ? EntryMatch.DIVERGED : EntryMatch.UNKNOWN;
             }
-            return own.equals(applied) ? Agreement.AGREES : Agreement.CONTRADICTS;
+            return own.equals(applied) ? EntryMatch.SAME : EntryMatch.DIVERGED;
         }
 
         @Override
@@ -422,12 +422,12 @@ public final class RatisNode implements AutoCloseable {
         }
 
         @Override
-        public void asked(String id) {
-            joining.asked(id);
+        public void onContact(String id) {
+            joiner.onContact(id);
         }
     }
 
-    /** Tells of a shard's leadership from now on; if this node leads it already, at once. */
+    /** Reports a shard's leadership from now on; if this node leads it already, at once. */
     public void listen(int shard, LeadershipListener listener) {
         machineOf(shard).listen(listener);
     }
@@ -450,7 +450,7 @@ public final class RatisNode implements AutoCloseable {
 
     /** The size of a shard's files. Lists some directories. */
     public ShardSizes sizes(int shard) {
-        return ShardFiles.sizes(placeOf(groupOf(shard)));
+        return ShardFiles.sizes(directoriesOf(groupOf(shard)));
     }
 
     /** Begins a set of copies of the stores; the last set must be closed. */
@@ -538,8 +538,8 @@ public final class RatisNode implements AutoCloseable {
     public void close() throws IOException {
         trimming.shutdownNow();
         failovers.values().forEach(FastFailover::close);
-        catchUps.forEach(CatchUp::close);
-        comparison.close();
+        catchUps.forEach(CatchUpTrigger::close);
+        divergenceCheck.close();
         Optional.ofNullable(changes).ifPresent(NodeChanges::close);
         peers.close();
         machines.values().forEach(ShardStateMachine::expectClose);

@@ -5,7 +5,7 @@ package io.muster.raft;
  *
  * @param role LEADER, FOLLOWER, CANDIDATE or LISTENER
  * @param leaderId empty if unknown
- * @param leaderChanges how often this node has heard of a new leader since it started
+ * @param leaderChanges how often this node has seen a new leader since it started
  * @param snapshotIndex log index of the newest snapshot here, -1 if there is none
  */
 public record ShardStatus(

@@ -9,7 +9,7 @@ import java.nio.file.Path;
 import java.util.ArrayList;
 import java.util.List;
 
-/** Copies of a node's stores that stand still while the node goes on. They consist of hard links, and are deleted on close. */
+/** Copies of a node's stores that do not change while the node runs. They consist of hard links, and are deleted on close. */
 public final class StoreCopies implements AutoCloseable {
     private final RatisNode raft;
     private final Path directory;

@@ -5,8 +5,8 @@ import io.grpc.stub.ServerCallStreamObserver;
 import io.grpc.stub.StreamObserver;
 import io.muster.cluster.NodeDirectory;
 import io.muster.codec.ValueCodec;
-import io.muster.core.collection.Copies;
-import io.muster.core.limit.Limits;
+import io.muster.core.collection.SafeCopies;
+import io.muster.core.limit.MessageSizeLimits;
 import io.muster.core.message.ClaimOutcome;
 import io.muster.core.message.Command;
 import io.muster.core.message.Response;
@@ -14,13 +14,13 @@ import io.muster.core.value.GroupError;
 import io.muster.rpc.proto.Wire;
 import io.muster.rpc.transport.SendQueue;
 import io.muster.runtime.port.TopicReport;
-import io.muster.security.RefusalLog;
+import io.muster.security.RefusedPeerLog;
 import io.muster.session.ConnectedGateway;
 import io.muster.session.ConnectedGateways;
 import io.muster.session.CoordinatorAnswer;
 import io.muster.session.CoordinatorSession;
+import io.muster.session.GatewayIdleDetector;
 import io.muster.session.GatewayPresence;
-import io.muster.session.GatewaySilence;
 import io.muster.session.LocalShards;
 import io.muster.session.NodeIdentity;
 import io.muster.session.ShardLeadership;
@@ -46,15 +46,15 @@ import org.slf4j.LoggerFactory;
  */
 public final class GatewayStream implements StreamObserver<Wire.GatewayFrame>, ConnectedGateway {
     /** Extra capacity for reports, so they never queue behind requests that wait for them. */
-    private static final int REPORTS_AHEAD = 256;
+    private static final int REPORT_HEADROOM = 256;
 
-    private static final int MOST_UNANSWERED = CoordinatorSession.MAX_IN_FLIGHT + REPORTS_AHEAD;
+    private static final int MAX_UNANSWERED = CoordinatorSession.MAX_IN_FLIGHT + REPORT_HEADROOM;
 
     /** A frame of replies is sent once it reaches this size. */
     private static final int FULL_FRAME_BYTES = 256 * 1024;
 
     /** The largest reply, leaving room for the others in its frame. */
-    private static final int MOST_REPLY_BYTES = Limits.DEFAULT.answerBytes() - 2 * FULL_FRAME_BYTES;
+    private static final int MAX_REPLY_BYTES = MessageSizeLimits.DEFAULT.responseBytes() - 2 * FULL_FRAME_BYTES;
 
     private static final int NEW_GROUPS_PER_FRAME = 100;
 
@@ -67,21 +67,23 @@ public final class GatewayStream implements StreamObserver<Wire.GatewayFrame>, C
     private final ConnectedGateways gateways;
     private final LocalShards shards;
     private final NodeIdentity node;
-    private final SendQueue<Answered> answered;
+    private final SendQueue<PendingReply> pendingReplies;
     private final SendQueue<OwnedChange> newGroups;
-    private final Consumer<NodeDirectory> nodesFollower = this::nodesChanged;
-    private final RefusalLog unknown = new RefusalLog("a message of a newer gateway is refused; finish the upgrade");
-    private final RefusalLog unencodable = new RefusalLog("an answer cannot be encoded; please report this defect");
-    private final GatewaySilence silence;
+    private final Consumer<NodeDirectory> nodesListener = this::onNodesChanged;
+    private final RefusedPeerLog unknownMessages =
+            new RefusedPeerLog("a message of a newer gateway is refused; finish the upgrade");
+    private final RefusedPeerLog encodingFailures =
+            new RefusedPeerLog("an answer cannot be encoded; please report this defect");
+    private final GatewayIdleDetector silence;
     private String gatewayId = "";
     private volatile String version = "";
     private volatile int supportedFeatureLevel;
     private volatile @Nullable CoordinatorSession session;
     private boolean closed;
     private int unanswered;
-    private boolean readOwed;
+    private boolean readPaused;
 
-    private record Answered(long correlationId, CoordinatorAnswer answer) {}
+    private record PendingReply(long correlationId, CoordinatorAnswer answer) {}
 
     /** @param sender sends the replies */
     public GatewayStream(
@@ -94,11 +96,11 @@ public final class GatewayStream implements StreamObserver<Wire.GatewayFrame>, C
         this.gateways = gateways;
         this.shards = shards;
         this.node = node;
-        this.answered = new SendQueue<>(sender, this::sendReplies);
+        this.pendingReplies = new SendQueue<>(sender, this::sendReplies);
         this.newGroups = new SendQueue<>(sender, this::writeNewGroups);
-        this.silence = gateways.watchSilence(this::closeIfSilent);
+        this.silence = gateways.newIdleDetector(this::closeIfSilent);
         out.disableAutoRequest();
-        out.setOnReadyHandler(this::readyAgain);
+        out.setOnReadyHandler(this::onWritable);
         out.setOnCancelHandler(() -> close(null));
         out.request(1);
     }
@@ -124,8 +126,8 @@ public final class GatewayStream implements StreamObserver<Wire.GatewayFrame>, C
     }
 
     @Override
-    public boolean isQuiet() {
-        return silence.isQuiet();
+    public boolean isIdle() {
+        return silence.isIdle();
     }
 
     @Override
@@ -159,8 +161,8 @@ public final class GatewayStream implements StreamObserver<Wire.GatewayFrame>, C
     }
 
     @Override
-    public void look(TopicLook look) {
-        send(Wire.NodeFrame.newBuilder().setTopicLook(NodeFrames.encode(look)).build());
+    public void refreshTopics(TopicRefresh check) {
+        send(Wire.NodeFrame.newBuilder().setTopicLook(NodeFrames.encode(check)).build());
     }
 
     @Override
@@ -208,14 +210,14 @@ public final class GatewayStream implements StreamObserver<Wire.GatewayFrame>, C
 
     @Override
     public void onNext(Wire.GatewayFrame frame) {
-        silence.heard();
+        silence.onFrame();
         try {
             accept(frame);
         } catch (InvalidFrameException | IllegalArgumentException e) {
             LOG.atWarn().addKeyValue("gatewayId", gatewayId).setCause(e).log("closing the stream of a gateway");
             close(Status.INVALID_ARGUMENT.withDescription(e.getMessage()));
         }
-        readOn();
+        readNext();
     }
 
     @Override
@@ -229,14 +231,14 @@ public final class GatewayStream implements StreamObserver<Wire.GatewayFrame>, C
         close(Status.OK);
     }
 
-    /** Frees the gateway's work for others. A gateway that this node does not read at the moment is not to blame. */
+    /** Frees the gateway's work for others. While reading is paused, the gateway's silence does not count. */
     private void closeIfSilent() {
         synchronized (this) {
-            if (readOwed) {
+            if (readPaused) {
                 return;
             }
         }
-        LOG.atWarn().addKeyValue("gatewayId", gatewayId).log("closing the stream of a gateway that has fallen silent");
+        LOG.atWarn().addKeyValue("gatewayId", gatewayId).log("closing the stream of a gateway that has timed out");
         close(Status.UNAVAILABLE.withDescription("the gateway has sent nothing for too long"));
     }
 
@@ -248,7 +250,7 @@ public final class GatewayStream implements StreamObserver<Wire.GatewayFrame>, C
             }
             closed = true;
             silence.close();
-            node.nodes().unfollow(nodesFollower);
+            node.nodes().unfollow(nodesListener);
             if (status != null && status.isOk()) {
                 out.onCompleted();
             } else if (status != null) {
@@ -263,7 +265,7 @@ public final class GatewayStream implements StreamObserver<Wire.GatewayFrame>, C
 
     private void accept(Wire.GatewayFrame frame) {
         if (frame.getFrameCase() == Wire.GatewayFrame.FrameCase.HELLO) {
-            hello(frame.getHello());
+            onHello(frame.getHello());
             return;
         }
         CoordinatorSession opened = session;
@@ -272,26 +274,27 @@ public final class GatewayStream implements StreamObserver<Wire.GatewayFrame>, C
         }
         frame.getRefusalsList().forEach(tally -> opened.refused(RefusalCodec.decode(tally)));
         if (frame.hasPresence() || frame.getPulse()) {
-            silence.expectPulses();
+            silence.expectPings();
         }
         switch (frame.getFrameCase()) {
-            case REQUESTS -> frame.getRequests().getRequestsList().forEach(request -> request(opened, request));
+            case REQUESTS -> frame.getRequests().getRequestsList().forEach(request -> onRequest(opened, request));
             case CLAIM_REPORT -> {
                 Wire.ClaimReport report = frame.getClaimReport();
                 opened.claimReported(report.getOperationId(), outcomeOf(report));
             }
-            case TOPIC_REPORT -> topicsReported(opened, frame.getTopicReport());
+            case TOPIC_REPORT -> onTopicReport(opened, frame.getTopicReport());
             case TOPICS_TOUCHED -> {
                 Wire.TopicsTouched touched = frame.getTopicsTouched();
-                opened.topicsTouched(Copies.setOf(touched.getNamesList()), Copies.setOf(touched.getDeletedList()));
+                opened.topicsChanged(
+                        SafeCopies.setOf(touched.getNamesList()), SafeCopies.setOf(touched.getDeletedList()));
             }
-            case TROUBLES -> opened.troubles(frame.getTroubles().getTroublesList());
+            case TROUBLES -> opened.setWarnings(frame.getTroubles().getTroublesList());
             case PRESENCE -> opened.presence(PresenceCodec.decode(frame.getPresence()));
-            case HELLO, FRAME_NOT_SET -> unknown.add(gatewayId, "unknown kind of frame");
+            case HELLO, FRAME_NOT_SET -> unknownMessages.add(gatewayId, "unknown kind of frame");
         }
     }
 
-    private void hello(Wire.Hello hello) {
+    private void onHello(Wire.Hello hello) {
         Optional<String> difference = node.cluster().differenceTo(ValueCodec.decode(hello.getCluster()));
         if (difference.isPresent()) {
             close(Status.FAILED_PRECONDITION.withDescription("at node " + node.nodeId() + ", " + difference.get()));
@@ -315,92 +318,92 @@ public final class GatewayStream implements StreamObserver<Wire.GatewayFrame>, C
     /** A stream that ended meanwhile leaves no session behind. */
     private void open() {
         CoordinatorSession opened = CoordinatorSession.open(this, gateways, shards);
-        node.nodes().follow(nodesFollower);
+        node.nodes().follow(nodesListener);
         boolean ended;
         synchronized (this) {
             session = opened;
             ended = closed;
         }
         if (ended) {
-            node.nodes().unfollow(nodesFollower);
+            node.nodes().unfollow(nodesListener);
             opened.close();
         }
     }
 
-    private void nodesChanged(NodeDirectory nodes) {
+    private void onNodesChanged(NodeDirectory nodes) {
         if (nodes.isStored()) {
             send(Wire.NodeFrame.newBuilder().setNodes(NodeFrames.encode(nodes)).build());
         }
     }
 
-    private static void topicsReported(CoordinatorSession opened, Wire.TopicReport report) {
+    private static void onTopicReport(CoordinatorSession opened, Wire.TopicReport report) {
         opened.topicsReported(
                 report.getShard(),
                 report.getLease(),
                 new TopicReport(
                         report.getPresentList().stream().map(ValueCodec::decode).toList(),
-                        Copies.setOf(report.getAbsentList()),
-                        Copies.setOf(report.getDeletedList())));
+                        SafeCopies.setOf(report.getAbsentList()),
+                        SafeCopies.setOf(report.getDeletedList())));
     }
 
-    private void request(CoordinatorSession opened, Wire.Request request) {
-        long number = request.getCorrelationId();
+    private void onRequest(CoordinatorSession opened, Wire.Request request) {
+        long correlationId = request.getCorrelationId();
         synchronized (this) {
             unanswered++;
         }
         switch (request.getAskedCase()) {
             case COMMAND -> submit(opened, request);
-            case LIST_SHARD -> opened.listGroups(request.getListShard(), answer -> reply(number, answer));
-            case ASKED_NOT_SET -> refuseUnknown(number, "unknown request");
+            case LIST_SHARD -> opened.listGroups(request.getListShard(), answer -> reply(correlationId, answer));
+            case ASKED_NOT_SET -> refuseUnknown(correlationId, "unknown request");
         }
     }
 
     private void submit(CoordinatorSession opened, Wire.Request request) {
-        long number = request.getCorrelationId();
+        long correlationId = request.getCorrelationId();
         Command command;
         try {
             command = CommandCodec.decode(request.getCommand());
         } catch (InvalidFrameException e) {
-            refuseUnknown(number, String.valueOf(e.getMessage()));
+            refuseUnknown(correlationId, String.valueOf(e.getMessage()));
             return;
         }
-        opened.submit(command, answer -> reply(number, answer));
+        opened.submit(command, answer -> reply(correlationId, answer));
     }
 
     /** The error is retriable, because this node will be upgraded too. All other clients of the gateway keep the stream. */
     private void refuseUnknown(long correlationId, String what) {
-        unknown.add(gatewayId, what);
+        unknownMessages.add(gatewayId, what);
         String message = "Node " + node.nodeId() + " is older than the gateway: " + what + ".";
         reply(
                 correlationId,
                 new CoordinatorAnswer.Decided(new Response.Refused(GroupError.COORDINATOR_NOT_AVAILABLE, message)));
     }
 
-    /** An outcome that this version does not know may have been any. */
+    /** An unknown outcome counts as unavailable, because the operation may or may not have taken effect. */
     private ClaimOutcome outcomeOf(Wire.ClaimReport report) {
         try {
             return ClaimCodec.decode(report.getOutcome());
         } catch (InvalidFrameException e) {
-            unknown.add(gatewayId, String.valueOf(e.getMessage()));
+            unknownMessages.add(gatewayId, String.valueOf(e.getMessage()));
             return new ClaimOutcome.Unavailable("the node is older than the gateway: " + e.getMessage());
         }
     }
 
     private void reply(long correlationId, CoordinatorAnswer answer) {
-        answered.add(new Answered(correlationId, answer));
+        pendingReplies.add(new PendingReply(correlationId, answer));
     }
 
     private void sendReplies() {
         synchronized (this) {
             writeReplies();
         }
-        readWhatIsOwed();
+        resumeReading();
     }
 
     private void writeReplies() {
         Wire.Replies.Builder replies = Wire.Replies.newBuilder();
         int bytes = 0;
-        for (Answered next = answered.poll(); next != null; next = answered.poll()) {
+        for (PendingReply next = pendingReplies.poll(); next != null; next = pendingReplies.poll()) {
             Wire.Reply reply = encodeOrRefuse(next);
             replies.addReplies(reply);
             bytes += reply.getSerializedSize();
@@ -417,29 +420,29 @@ public final class GatewayStream implements StreamObserver<Wire.GatewayFrame>, C
     }
 
     /** A reply that cannot be encoded must not take the others of its frame with it. */
-    private Wire.Reply encodeOrRefuse(Answered answered) {
+    private Wire.Reply encodeOrRefuse(PendingReply pending) {
         try {
-            return encode(answered);
+            return encode(pending);
         } catch (RuntimeException | StackOverflowError e) {
-            unencodable.add(gatewayId, e.toString());
+            encodingFailures.add(gatewayId, e.toString());
             Response refusal = new Response.Refused(
                     GroupError.COORDINATOR_NOT_AVAILABLE, "The coordinator failed to encode its answer.");
-            return encode(new Answered(answered.correlationId(), new CoordinatorAnswer.Decided(refusal)));
+            return encode(new PendingReply(pending.correlationId(), new CoordinatorAnswer.Decided(refusal)));
         }
     }
 
     /** An oversized frame would end the stream and fail the requests of all other clients. */
-    private static Wire.Reply encode(Answered answered) {
-        Wire.Reply reply = encode(answered.answer())
-                .setCorrelationId(answered.correlationId())
+    private static Wire.Reply encode(PendingReply pending) {
+        Wire.Reply reply = encode(pending.answer())
+                .setCorrelationId(pending.correlationId())
                 .build();
         int bytes = reply.getSerializedSize();
-        if (bytes <= MOST_REPLY_BYTES) {
+        if (bytes <= MAX_REPLY_BYTES) {
             return reply;
         }
-        String message = "The answer has " + bytes + " bytes, and the most is " + MOST_REPLY_BYTES + ".";
+        String message = "The answer has " + bytes + " bytes, and the most is " + MAX_REPLY_BYTES + ".";
         return Wire.Reply.newBuilder()
-                .setCorrelationId(answered.correlationId())
+                .setCorrelationId(pending.correlationId())
                 .setResponse(ResponseCodec.encode(new Response.Refused(GroupError.INVALID_REQUEST, message)))
                 .build();
     }
@@ -455,28 +458,28 @@ public final class GatewayStream implements StreamObserver<Wire.GatewayFrame>, C
         return reply.setListings(ListingCodec.encode(((CoordinatorAnswer.Listed) answer).groups()));
     }
 
-    private void readOn() {
+    private void readNext() {
         synchronized (this) {
-            readOwed = closed || unanswered >= MOST_UNANSWERED || !out.isReady();
-            if (readOwed) {
+            readPaused = closed || unanswered >= MAX_UNANSWERED || !out.isReady();
+            if (readPaused) {
                 return;
             }
         }
         out.request(1);
     }
 
-    private void readWhatIsOwed() {
-        boolean owed;
+    private void resumeReading() {
+        boolean paused;
         synchronized (this) {
-            owed = readOwed;
+            paused = readPaused;
         }
-        if (owed) {
-            readOn();
+        if (paused) {
+            readNext();
         }
     }
 
-    private void readyAgain() {
-        readWhatIsOwed();
+    private void onWritable() {
+        resumeReading();
         CoordinatorSession opened = session;
         if (opened != null) {
             opened.readyAgain();

@@ -12,12 +12,12 @@ import java.util.concurrent.atomic.AtomicReference;
 import org.slf4j.Logger;
 import org.slf4j.LoggerFactory;
 
-/** Tells other nodes who this one is, also before it has joined anything, and refuses those of another cluster. */
+/** Answers other nodes' greetings with this node's identity, also before it has joined, and refuses other clusters. */
 public final class PeerService extends PeerServiceGrpc.PeerServiceImplBase {
     private static final Logger LOG = LoggerFactory.getLogger(PeerService.class);
 
     private final NodeIdentity self;
-    private final AtomicReference<String> lastComplaint = new AtomicReference<>("");
+    private final AtomicReference<String> lastMismatch = new AtomicReference<>("");
 
     public PeerService(NodeIdentity self) {
         this.self = self;
@@ -29,7 +29,7 @@ public final class PeerService extends PeerServiceGrpc.PeerServiceImplBase {
                 .differenceTo(ValueCodec.decode(theirs.getCluster()))
                 .map(text -> "at node " + self.nodeId() + ", " + text);
         if (difference.isPresent()) {
-            if (!difference.get().equals(lastComplaint.getAndSet(difference.get()))) {
+            if (!difference.get().equals(lastMismatch.getAndSet(difference.get()))) {
                 LOG.atWarn()
                         .addKeyValue("peerId", theirs.getNodeId())
                         .addKeyValue("reason", difference.get())

@@ -9,7 +9,7 @@ import io.grpc.ServerInterceptor;
 import io.grpc.health.v1.HealthCheckResponse.ServingStatus;
 import io.grpc.protobuf.services.HealthStatusManager;
 import io.grpc.protobuf.services.ProtoReflectionServiceV1;
-import io.muster.core.limit.Limits;
+import io.muster.core.limit.MessageSizeLimits;
 import io.muster.rpc.proto.CoordinatorServiceGrpc;
 import io.muster.rpc.transport.RpcLoop;
 import io.muster.security.ClusterCredentials;
@@ -34,7 +34,7 @@ public final class RpcServer implements AutoCloseable {
     private final RpcLoop loop = new RpcLoop("rpc-io");
     private final ExecutorService threads;
     private final HealthStatusManager health;
-    private final StartingServices more = new StartingServices();
+    private final LateServiceRegistry lateServices = new LateServiceRegistry();
     private final Server server;
 
     /** Listens for everybody on this machine; for tests. */
@@ -56,9 +56,9 @@ public final class RpcServer implements AutoCloseable {
         this.health = new HealthStatusManager();
         var builder = loop.serverAt(address, credentials)
                 .executor(threads)
-                .callExecutor(new StreamsOnTheLoop())
-                .fallbackHandlerRegistry(more)
-                .maxInboundMessageSize(Limits.DEFAULT.messageBytes())
+                .callExecutor(new GatewayStreamExecutor())
+                .fallbackHandlerRegistry(lateServices)
+                .maxInboundMessageSize(MessageSizeLimits.DEFAULT.messageBytes())
                 .keepAliveTime(2, TimeUnit.SECONDS)
                 .keepAliveTimeout(3, TimeUnit.SECONDS)
                 .permitKeepAliveTime(500, TimeUnit.MILLISECONDS)
@@ -67,7 +67,7 @@ public final class RpcServer implements AutoCloseable {
                 .addService(ProtoReflectionServiceV1.newInstance())
                 .addService(reflectionV1Alpha());
         if (credentials != null) {
-            builder.intercept(guard(credentials));
+            builder.intercept(authInterceptor(credentials));
         }
         services.forEach(builder::addService);
         try {
@@ -84,15 +84,15 @@ public final class RpcServer implements AutoCloseable {
         return io.grpc.protobuf.services.ProtoReflectionService.newInstance();
     }
 
-    private static ServerInterceptor guard(ClusterCredentials credentials) {
+    private static ServerInterceptor authInterceptor(ClusterCredentials credentials) {
         return credentials instanceof ClusterTls tls
-                ? new RoleCheck(tls)
-                : new SecretAsked((ClusterSecret) credentials);
+                ? new RoleInterceptor(tls)
+                : new SecretServerInterceptor((ClusterSecret) credentials);
     }
 
-    /** Adds a service. Until {@link #setServing}, calls to missing services are told that the node is starting. */
+    /** Adds a service. Until {@link #setServing}, calls to missing services fail with NODE_STARTING. */
     public void add(BindableService service) {
-        more.add(service);
+        lateServices.add(service);
     }
 
     /** The thread of the connections, for what is to be sent on them. */
@@ -108,7 +108,7 @@ public final class RpcServer implements AutoCloseable {
     /** What the health service answers from now on. */
     public void setServing(boolean serving) {
         if (serving) {
-            more.complete();
+            lateServices.complete();
         }
         health.setStatus(
                 HealthStatusManager.SERVICE_NAME_ALL_SERVICES,
@@ -133,7 +133,7 @@ public final class RpcServer implements AutoCloseable {
     }
 
     /** Gateway streams never block, so they are handled on the thread that reads them. */
-    private static final class StreamsOnTheLoop implements ServerCallExecutorSupplier {
+    private static final class GatewayStreamExecutor implements ServerCallExecutorSupplier {
         @Override
         public <Q, A> @Nullable Executor getExecutor(ServerCall<Q, A> call, Metadata metadata) {
             return call.getMethodDescriptor()

@@ -23,20 +23,20 @@ final class DecisionOutcomes implements Proposals.Steps {
     private static final Logger LOG = LoggerFactory.getLogger(DecisionOutcomes.class);
 
     private final ShardParts parts;
-    private final LeaderRounds rounds;
+    private final ShardSweeper sweeper;
     private final OwnedGroupsAnnouncer owned;
-    private final StartedEffects effects;
+    private final EffectRunner effects;
     private final FailingGroups failing;
     private final DecisionLog decisionLog;
 
     DecisionOutcomes(
             ShardParts parts,
-            LeaderRounds rounds,
+            ShardSweeper sweeper,
             OwnedGroupsAnnouncer owned,
-            StartedEffects effects,
+            EffectRunner effects,
             FailingGroups failing) {
         this.parts = parts;
-        this.rounds = rounds;
+        this.sweeper = sweeper;
         this.owned = owned;
         this.effects = effects;
         this.failing = failing;
@@ -67,8 +67,8 @@ final class DecisionOutcomes implements Proposals.Steps {
         owned.changed(entry.term(), mailbox.groupId(), existed, mailbox.group().exists());
         decisionLog.applied(decision);
         release(entry.term(), proposed.replies());
-        if (mailbox.isDoubted()) {
-            poison(mailbox);
+        if (mailbox.isStale()) {
+            unload(mailbox);
         }
     }
 
@@ -133,28 +133,28 @@ final class DecisionOutcomes implements Proposals.Steps {
             return;
         }
         // A timer of the group, or the outcome of an effect, is among what is dropped.
-        giveUp(mailbox, LeaderRounds.RETRY_MILLIS);
+        giveUp(mailbox, ShardSweeper.RETRY_MILLIS);
     }
 
     /** Drops the group from memory, with its timers; the next decision reloads it from the store. */
     @Override
-    public void poison(GroupMailbox mailbox) {
+    public void unload(GroupMailbox mailbox) {
         mailbox.forget();
         parts.timers().cancelAll(mailbox.groupId());
     }
 
     /** Reloads the groups, because their leader memory records effects that never started. */
     void unconfirmed(long term, List<PendingReplies> quiet) {
-        if (!rounds.isIn(term)) {
+        if (!sweeper.isIn(term)) {
             return;
         }
         for (PendingReplies replies : quiet) {
             parts.mailboxes().find(replies.groupId()).ifPresent(mailbox -> {
                 if (mailbox.isInFlight()) {
-                    mailbox.doubt();
+                    mailbox.markStale();
                 } else {
-                    poison(mailbox);
-                    rounds.visitLater(mailbox.groupId(), LeaderRounds.RETRY_MILLIS);
+                    unload(mailbox);
+                    sweeper.visitLater(mailbox.groupId(), ShardSweeper.RETRY_MILLIS);
                 }
             });
         }
@@ -218,11 +218,11 @@ final class DecisionOutcomes implements Proposals.Steps {
      * scheduled, because the group's timers are lost.
      */
     private void giveUp(GroupMailbox mailbox, long visitDelayMillis) {
-        poison(mailbox);
+        unload(mailbox);
         parts.mailboxes().untouch(mailbox);
         mailbox.takeAll().forEach(command -> command.refuse(GroupError.COORDINATOR_NOT_AVAILABLE, FAILED));
         if (mailbox.awaitVisit()) {
-            rounds.visitLater(mailbox.groupId(), visitDelayMillis);
+            sweeper.visitLater(mailbox.groupId(), visitDelayMillis);
         }
     }
 }

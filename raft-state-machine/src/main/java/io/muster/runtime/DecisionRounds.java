@@ -4,7 +4,7 @@ import io.muster.core.state.Decision;
 import io.muster.core.state.LeaderMemory;
 import io.muster.runtime.Proposals.Proposed;
 import io.muster.runtime.budget.StateBudget;
-import io.muster.runtime.log.RecordBatch;
+import io.muster.runtime.log.GroupBatch;
 import io.muster.runtime.mailbox.GroupMailbox;
 import io.muster.runtime.mailbox.PendingCommand;
 import io.muster.runtime.mailbox.PendingReplies;
@@ -18,7 +18,7 @@ import java.util.concurrent.CompletableFuture;
  */
 public final class DecisionRounds {
     /** A keep-alive waits for the decisions of at most this many groups. */
-    static final int MOST_GROUPS = 128;
+    static final int MAX_GROUPS = 128;
 
     /** No further decision begins once the decisions since the last keep-alives have taken this long. */
     public static final long MAX_TURN_MILLIS = 100;
@@ -53,12 +53,12 @@ public final class DecisionRounds {
     }
 
     /**
-     * Decides on the touched mailboxes. Those beyond {@link #MOST_GROUPS} or {@link #MAX_TURN_MILLIS} wait until the inbox has been drained again.
+     * Decides on the touched mailboxes. Those beyond {@link #MAX_GROUPS} or {@link #MAX_TURN_MILLIS} wait until the inbox has been drained again.
      *
      * @param term the current Raft term
      */
     void run(long term) {
-        int left = MOST_GROUPS;
+        int left = MAX_GROUPS;
         long endMillis = nowMillis() + MAX_TURN_MILLIS;
         while (left > 0 && parts.mailboxes().hasTouched() && nowMillis() < endMillis) {
             List<GroupMailbox> mailboxes = parts.mailboxes().takeTouched(left);
@@ -87,7 +87,7 @@ public final class DecisionRounds {
                 decide(mailbox, round);
             }
         }
-        parts.inbox().threadWatch().beginStep("");
+        parts.inbox().stuckDetector().beginStep("");
         if (!round.changing().isEmpty()) {
             proposals.propose(round.changing());
         }
@@ -101,7 +101,7 @@ public final class DecisionRounds {
     }
 
     private void decide(GroupMailbox mailbox, Round round) {
-        parts.inbox().threadWatch().beginStep(mailbox.groupId());
+        parts.inbox().stuckDetector().beginStep(mailbox.groupId());
         List<PendingCommand> commands = List.of();
         try {
             budget.load(mailbox, decider::load);
@@ -138,7 +138,7 @@ public final class DecisionRounds {
         mailbox.leaveWaiting(
                 decision.waiting().stream().map(replies.commands()::get).toList(), decision.topicsNeeded());
         if (changes) {
-            RecordBatch batch = new RecordBatch(mailbox.groupId(), mailbox.token(), decision.records());
+            GroupBatch batch = new GroupBatch(mailbox.groupId(), mailbox.token(), decision.records());
             parts.topics().keepInterest(mailbox);
             mailbox.setInFlight(true);
             round.changing().add(new Proposed(mailbox, replies, batch));
@@ -167,7 +167,7 @@ public final class DecisionRounds {
     /** Updates the group's topic interest and the deadline of its waiting commands, and drops a mailbox that is not needed. */
     private void settle(GroupMailbox mailbox) {
         parts.topics().noteInterest(mailbox);
-        parts.timers().followPatience(mailbox.groupId(), mailbox.firstPatienceEnd());
+        parts.timers().setWaitDeadline(mailbox.groupId(), mailbox.firstDeadline());
         if (mailbox.isIdleAndAbsent()) {
             parts.mailboxes().remove(mailbox);
             parts.timers().cancelAll(mailbox.groupId());

@@ -79,7 +79,7 @@ final class FailingGroups {
         return failures == null
                 ? MAX_RETRY_MILLIS
                 : Math.max(
-                        LeaderRounds.RETRY_MILLIS,
+                        ShardSweeper.RETRY_MILLIS,
                         Math.min(MAX_RETRY_MILLIS, failures.lastMillis - failures.firstMillis));
     }
 

@@ -30,7 +30,7 @@ final class GroupDecider {
     private final GroupEngine engine;
     private final CoordinatorConfig config;
     private final ShardChanges changes;
-    private ClaimCheckPace claimChecks = new ClaimCheckPace();
+    private ClaimCheckPacer claimChecks = new ClaimCheckPacer();
 
     GroupDecider(ShardParts parts, GroupEngine engine, CoordinatorConfig config, ShardChanges changes) {
         this.parts = parts;
@@ -41,7 +41,7 @@ final class GroupDecider {
 
     /** A leadership ends. */
     void end() {
-        claimChecks = new ClaimCheckPace();
+        claimChecks = new ClaimCheckPacer();
     }
 
     /** Loads the group if it is not in memory. An existing or claimed group gets {@link InternalCommand.Loaded} first. */
@@ -74,16 +74,16 @@ final class GroupDecider {
         int featureLevel = changes.featureLevel();
         long now = parts.ports().clock().monotonicMillis();
         DecisionContext context =
-                context(now, mailbox.memory(), parts.admissions().timeOf(commands));
+                context(now, mailbox.memory(), parts.logicalClock().timeOf(commands));
         Decision decision = engine.decide(
                 mailbox.group(),
                 commands.stream()
-                        .map(command -> command.arrival(now < mailbox.patienceEnd(command)))
+                        .map(command -> command.arrival(now < mailbox.deadlineOf(command)))
                         .toList(),
                 context,
                 historyFor(mailbox, commands));
         requireAgreed(decision, featureLevel);
-        parts.admissions().decided(decision.memory().connections());
+        parts.logicalClock().decided(decision.memory().connections());
         return decision;
     }
 

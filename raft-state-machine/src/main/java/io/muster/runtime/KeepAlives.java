@@ -8,7 +8,7 @@ import io.muster.runtime.mailbox.CachedKeepAlive;
 import io.muster.runtime.mailbox.GroupMailbox;
 import io.muster.runtime.mailbox.PendingCommand;
 import io.muster.runtime.mailbox.PendingReplies;
-import io.muster.runtime.timer.ShardTimers;
+import io.muster.runtime.timer.TimerQueue;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.concurrent.CompletableFuture;
@@ -43,10 +43,11 @@ final class KeepAlives {
             }
             mailbox.dropKeepAliveOfOtherConnection(heartbeat);
             if (pending.arrivedAtMillis() < reply.reusableUntilMillis()) {
-                ShardTimers.Armed session = parts.timers().sessionOf(mailbox.groupId(), heartbeat.memberId());
+                TimerQueue.Armed session = parts.timers().sessionOf(mailbox.groupId(), heartbeat.memberId());
                 MemberHeartbeat kept = heartbeat
                         .withSender(mailbox.group().intern(heartbeat.sender()))
-                        .on(Connection.justOpened(heartbeat.connection().id()));
+                        .withConnection(
+                                Connection.justOpened(heartbeat.connection().id()));
                 mailbox.keep(new CachedKeepAlive(kept, reply, session, shardVersion.getAsLong()));
             }
         }
@@ -66,7 +67,7 @@ final class KeepAlives {
         if (now >= last.reply().reusableUntilMillis() || !last.session().restart(now)) {
             return false;
         }
-        last.session().heard(pending.arrivedAtMillis());
+        last.session().recordHeartbeat(pending.arrivedAtMillis());
         unconfirmed.add(new Unconfirmed(pending, last.reply().response()));
         return true;
     }

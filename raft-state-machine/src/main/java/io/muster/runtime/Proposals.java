@@ -1,13 +1,13 @@
 package io.muster.runtime;
 
+import io.muster.runtime.log.GroupBatch;
 import io.muster.runtime.log.LogEntry;
 import io.muster.runtime.log.ProposalOutcome;
-import io.muster.runtime.log.ProposalOutcome.Judged;
+import io.muster.runtime.log.ProposalOutcome.Applied;
 import io.muster.runtime.log.ProposalOutcome.TooLarge;
 import io.muster.runtime.log.ProposalOutcome.Unknown;
 import io.muster.runtime.log.ProposalOutcome.Unwritable;
 import io.muster.runtime.log.ProposalOutcome.Verdict;
-import io.muster.runtime.log.RecordBatch;
 import io.muster.runtime.log.ShardChange;
 import io.muster.runtime.log.Token;
 import io.muster.runtime.mailbox.GroupMailbox;
@@ -25,7 +25,7 @@ import java.util.concurrent.Executor;
  */
 final class Proposals {
     /** A decision whose records are in flight. */
-    record Proposed(GroupMailbox mailbox, PendingReplies replies, RecordBatch batch) {}
+    record Proposed(GroupMailbox mailbox, PendingReplies replies, GroupBatch batch) {}
 
     /** The leader's callbacks for each outcome. */
     interface Steps {
@@ -42,7 +42,7 @@ final class Proposals {
         void undecided(GroupMailbox mailbox, List<PendingCommand> commands, Throwable cause);
 
         /** The group's in-memory state may be wrong. */
-        void poison(GroupMailbox mailbox);
+        void unload(GroupMailbox mailbox);
 
         /** Nothing of the group is in flight any more. */
         void settled(GroupMailbox mailbox);
@@ -115,7 +115,7 @@ final class Proposals {
     CompletableFuture<Boolean> change(ShardChange change) {
         LogEntry entry = nextEntry(List.of());
         return proposal(new LogEntry(entry.evalTerm(), entry.sequence(), List.of(), change))
-                .thenApplyAsync(Judged.class::isInstance, shardThread);
+                .thenApplyAsync(Applied.class::isInstance, shardThread);
     }
 
     /** Whether this node still leads; completes on any thread, never exceptionally. */
@@ -127,7 +127,7 @@ final class Proposals {
         }
     }
 
-    private LogEntry nextEntry(List<RecordBatch> batches) {
+    private LogEntry nextEntry(List<GroupBatch> batches) {
         sequence++;
         counters.proposed();
         return new LogEntry(term, sequence, batches);
@@ -164,9 +164,9 @@ final class Proposals {
     /** @param position of the decision in its entry */
     private void conclude(Proposed proposed, Token token, ProposalOutcome outcome, int position) {
         GroupMailbox mailbox = proposed.mailbox();
-        if (outcome instanceof Judged judged) {
+        if (outcome instanceof Applied applied) {
             steps.settled(mailbox);
-            judged(proposed, token, judged.verdicts().get(position));
+            onVerdict(proposed, token, applied.verdicts().get(position));
         } else if (outcome instanceof TooLarge tooLarge) {
             steps.settled(mailbox);
             steps.tooLarge(proposed, tooLarge);
@@ -177,18 +177,18 @@ final class Proposals {
             steps.undecided(mailbox, open.isEmpty() ? mailbox.takeWaiting() : open, unwritable.cause());
         } else {
             counters.unknownOutcome();
-            steps.poison(mailbox);
+            steps.unload(mailbox);
             proposed.replies().refuse();
         }
     }
 
-    private void judged(Proposed proposed, Token token, Verdict verdict) {
+    private void onVerdict(Proposed proposed, Token token, Verdict verdict) {
         if (verdict == Verdict.APPLIED) {
             steps.applied(proposed, token);
             return;
         }
         counters.conflict();
-        steps.poison(proposed.mailbox());
+        steps.unload(proposed.mailbox());
         proposed.mailbox().putBack(proposed.replies().open());
     }
 
@@ -202,7 +202,7 @@ final class Proposals {
         }
         CompletableFuture<Void> unused = proposal(nextEntry(List.of()))
                 .thenAccept(outcome -> shardThread.execute(() -> {
-                    if (outcome instanceof Judged) {
+                    if (outcome instanceof Applied) {
                         settled(unsettledTerm, unsettled);
                     } else {
                         settleLater(unsettledTerm, unsettled);
@@ -212,7 +212,7 @@ final class Proposals {
 
     private void settleLater(long unsettledTerm, List<GroupMailbox> unsettled) {
         ports.timers()
-                .schedule(() -> shardThread.execute(() -> settle(unsettledTerm, unsettled)), LeaderRounds.RETRY_MILLIS);
+                .schedule(() -> shardThread.execute(() -> settle(unsettledTerm, unsettled)), ShardSweeper.RETRY_MILLIS);
     }
 
     private void settled(long settledTerm, List<GroupMailbox> mailboxes) {

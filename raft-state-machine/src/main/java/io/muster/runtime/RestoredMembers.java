@@ -40,7 +40,7 @@ final class RestoredMembers {
         CompletableFuture<Response> decided = new CompletableFuture<>();
         var unused = decided.thenAccept(answer -> pending.answer(isNotFound(answer) ? REJOIN : answer));
         return new PendingCommand(
-                heartbeat, pending.arrivedAtMillis(), pending.patienceEndsMillis(), pending.freshId(), decided);
+                heartbeat, pending.arrivedAtMillis(), pending.deadlineMillis(), pending.freshId(), decided);
     }
 
     private static boolean isNotFound(Response answer) {

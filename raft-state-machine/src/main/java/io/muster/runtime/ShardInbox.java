@@ -2,7 +2,7 @@ package io.muster.runtime;
 
 import io.muster.runtime.port.TimerService;
 import io.muster.runtime.query.ShardCounters;
-import io.muster.runtime.timer.StuckThreadWatch;
+import io.muster.runtime.timer.StuckThreadDetector;
 import java.util.Queue;
 import java.util.concurrent.ConcurrentLinkedQueue;
 import java.util.concurrent.atomic.AtomicBoolean;
@@ -17,7 +17,7 @@ final class ShardInbox {
     private final TimerService service;
     private final ShardCounters counters;
     private final Runnable afterTasks;
-    private final StuckThreadWatch threadWatch;
+    private final StuckThreadDetector stuckDetector;
     private final Queue<Runnable> tasks = new ConcurrentLinkedQueue<>();
     private final AtomicBoolean scheduled = new AtomicBoolean();
 
@@ -27,7 +27,7 @@ final class ShardInbox {
         this.service = service;
         this.counters = counters;
         this.afterTasks = afterTasks;
-        this.threadWatch = new StuckThreadWatch(shard, this::wakeUp);
+        this.stuckDetector = new StuckThreadDetector(shard, this::wakeUp);
     }
 
     void put(Runnable task) {
@@ -41,8 +41,8 @@ final class ShardInbox {
         return shard;
     }
 
-    StuckThreadWatch threadWatch() {
-        return threadWatch;
+    StuckThreadDetector stuckDetector() {
+        return stuckDetector;
     }
 
     /** Triggers the after-tasks step even if no task is queued. */
@@ -53,7 +53,7 @@ final class ShardInbox {
     private void drain() {
         scheduled.set(false);
         for (Runnable task = tasks.poll(); task != null; task = tasks.poll()) {
-            threadWatch.beginStep("");
+            stuckDetector.beginStep("");
             runSafely(task);
         }
         runSafely(afterTasks);

@@ -18,7 +18,7 @@ import io.muster.runtime.budget.NewGroupGate;
 import io.muster.runtime.budget.QueuedCommands;
 import io.muster.runtime.budget.ShardMemory;
 import io.muster.runtime.budget.StateBudget;
-import io.muster.runtime.budget.StoreScale;
+import io.muster.runtime.budget.StoreWeigher;
 import io.muster.runtime.log.LeadershipListener;
 import io.muster.runtime.log.ShardChange;
 import io.muster.runtime.mailbox.GroupMailbox;
@@ -27,7 +27,7 @@ import io.muster.runtime.mailbox.PendingReplies;
 import io.muster.runtime.port.ShardPorts;
 import io.muster.runtime.port.TopicReport;
 import io.muster.runtime.query.ClaimCounts;
-import io.muster.runtime.query.GroupCensus;
+import io.muster.runtime.query.GroupCounts;
 import io.muster.runtime.query.GroupObservation;
 import io.muster.runtime.query.GroupQueries;
 import io.muster.runtime.query.GroupSelection;
@@ -35,8 +35,8 @@ import io.muster.runtime.query.GroupSummary;
 import io.muster.runtime.query.LeaderSnapshot;
 import io.muster.runtime.query.ShardCounters;
 import io.muster.runtime.query.ShardHealth;
-import io.muster.runtime.timer.ShardTimers;
-import io.muster.runtime.timer.StuckThreadWatch;
+import io.muster.runtime.timer.StuckThreadDetector;
+import io.muster.runtime.timer.TimerQueue;
 import java.util.List;
 import java.util.Optional;
 import java.util.Set;
@@ -63,14 +63,14 @@ public final class ShardLeader implements LeadershipListener, GroupQueries {
     private final ShardPorts ports;
     private final ShardParts parts;
     private final OwnedGroupsAnnouncer owned;
-    private final LeaderRounds rounds;
+    private final ShardSweeper sweeper;
     private final Proposals proposals;
     private final ShardChanges changes;
     private final GroupDecider decider;
     private final DecisionRounds decisions;
     private final NewGroupGate newGroups;
     private final StateBudget budget;
-    private final StoreScale scale;
+    private final StoreWeigher weigher;
     private final QueuedCommands queue;
     private final RestoredMembers restored;
     private final FailingGroups failing;
@@ -100,17 +100,17 @@ public final class ShardLeader implements LeadershipListener, GroupQueries {
         this.budget = new StateBudget(shard, memory, ports.clock());
         this.queue = memory.queue();
         this.parts = ShardParts.of(shard, engine, ports, this::decideAll);
-        this.scale = new StoreScale(shard, parts.reader(), ports, this::enqueue);
+        this.weigher = new StoreWeigher(shard, parts.reader(), ports, this::enqueue);
         this.owned = new OwnedGroupsAnnouncer(shard, ports.announcements());
-        this.rounds = new LeaderRounds(
+        this.sweeper = new ShardSweeper(
                 config,
                 parts.reader(),
                 ports,
                 this::enqueue,
-                new LeaderRounds.Visits(this::scanned, this::visit, parts::deliver));
+                new ShardSweeper.Visits(this::scanned, this::visit, parts::deliver));
         this.failing = new FailingGroups(shard, ports.clock(), parts.counters());
-        StartedEffects effects = new StartedEffects(failing, ports, this::report);
-        DecisionOutcomes outcomes = new DecisionOutcomes(parts, rounds, owned, effects, failing);
+        EffectRunner effects = new EffectRunner(failing, ports, this::report);
+        DecisionOutcomes outcomes = new DecisionOutcomes(parts, sweeper, owned, effects, failing);
         this.proposals = new Proposals(ports, parts.counters(), this::enqueue, outcomes);
         this.changes = new ShardChanges(ports.groups(), proposals);
         this.decider = new GroupDecider(parts, engine, config, changes);
@@ -121,9 +121,9 @@ public final class ShardLeader implements LeadershipListener, GroupQueries {
     @SuppressWarnings("CollectionUndefinedEquality") // futures are compared by identity
     public CompletableFuture<Response> submit(Command command) {
         long now = ports.clock().monotonicMillis();
-        long patienceEnds = now + config.patienceMillis();
-        String freshId = needsName(command) ? ports.ids().freshId() : "";
-        PendingCommand pending = new PendingCommand(command, now, patienceEnds, freshId, new CompletableFuture<>());
+        long deadline = now + config.maxWaitMillis();
+        String freshId = needsMemberId(command) ? ports.ids().freshId() : "";
+        PendingCommand pending = new PendingCommand(command, now, deadline, freshId, new CompletableFuture<>());
         if (queue.refuses(pending)) {
             return pending.answer();
         }
@@ -143,14 +143,14 @@ public final class ShardLeader implements LeadershipListener, GroupQueries {
     }
 
     /** Watches the shard's thread, if the caller makes it tick. */
-    public StuckThreadWatch threadWatch() {
-        return parts.inbox().threadWatch();
+    public StuckThreadDetector stuckDetector() {
+        return parts.inbox().stuckDetector();
     }
 
     /** Needs no help from the shard's thread. */
     public ShardHealth health() {
         return new ShardHealth(
-                threadWatch().stuckThread(),
+                stuckDetector().stuckThread(),
                 failing.list(),
                 parts.topics().deadlines().overdue(),
                 budget.usedBytes(),
@@ -163,7 +163,7 @@ public final class ShardLeader implements LeadershipListener, GroupQueries {
     }
 
     /** Random ids are slow to generate, and only a heartbeat without a member id needs one. */
-    private static boolean needsName(Command command) {
+    private static boolean needsMemberId(Command command) {
         return command instanceof MemberHeartbeat heartbeat
                 && heartbeat.memberId().isEmpty();
     }
@@ -229,7 +229,7 @@ public final class ShardLeader implements LeadershipListener, GroupQueries {
         return () -> enqueue(() -> parts.mailboxes().watchers().remove(groupId, changed));
     }
 
-    /** How the claims of the shard's groups stand; empty if this node does not lead it. */
+    /** Counts the shard's claims by status; empty if this node does not lead it. */
     public CompletableFuture<Optional<ClaimCounts>> countClaims() {
         return CompletableFuture.supplyAsync(
                 () -> term == 0
@@ -278,10 +278,10 @@ public final class ShardLeader implements LeadershipListener, GroupQueries {
     }
 
     /** Counts the groups that this leadership has read. Costs O(groups + members), all of it on the caller's thread. */
-    public GroupCensus census() {
-        GroupCensus census = new GroupCensus(parts.mailboxes().claims());
-        parts.reader().directory().forEachRead(census::add);
-        return census;
+    public GroupCounts groupCounts() {
+        GroupCounts counts = new GroupCounts(parts.mailboxes().claims());
+        parts.reader().directory().forEachRead(counts::add);
+        return counts;
     }
 
     /** The room for this shard's groups. */
@@ -291,7 +291,7 @@ public final class ShardLeader implements LeadershipListener, GroupQueries {
 
     /** Finds out whether the shard has room, if that is not known, so that joins need not wait once this node leads it. */
     public void weighStore() {
-        enqueue(() -> budget.weigh(scale));
+        enqueue(() -> budget.weigh(weigher));
     }
 
     /** What this shard's leader did so far. */
@@ -331,8 +331,8 @@ public final class ShardLeader implements LeadershipListener, GroupQueries {
             fireTimers();
             decisions.run(term);
             parts.inbox().runSafely(this::publishTopics);
-            parts.admissions().publish();
-            parts.timers().scheduleLook(parts.inbox()::wakeUp);
+            parts.logicalClock().publish();
+            parts.timers().scheduleWakeUp(parts.inbox()::wakeUp);
         }
     }
 
@@ -371,7 +371,7 @@ public final class ShardLeader implements LeadershipListener, GroupQueries {
     /** Receives the outcome of an effect. Any thread. */
     private void report(long decidedTerm, InternalCommand outcome) {
         enqueue(() -> {
-            if (rounds.isIn(decidedTerm)) {
+            if (sweeper.isIn(decidedTerm)) {
                 parts.deliver(outcome);
             }
         });
@@ -385,9 +385,9 @@ public final class ShardLeader implements LeadershipListener, GroupQueries {
         proposals.begin(newTerm);
         parts.reader().begin();
         parts.timers().begin();
-        parts.admissions().begin(newTerm);
-        rounds.begin(newTerm);
-        budget.weigh(scale);
+        parts.logicalClock().begin(newTerm);
+        sweeper.begin(newTerm);
+        budget.weigh(weigher);
         proposeFirstChange(newTerm);
     }
 
@@ -396,7 +396,7 @@ public final class ShardLeader implements LeadershipListener, GroupQueries {
      * retried.
      */
     private void proposeFirstChange(long ofTerm) {
-        if (!rounds.isIn(ofTerm)) {
+        if (!sweeper.isIn(ofTerm)) {
             return;
         }
         ShardChange change;
@@ -407,7 +407,7 @@ public final class ShardLeader implements LeadershipListener, GroupQueries {
             return;
         }
         CompletableFuture<Void> unused = changes.propose(change).thenAccept(applied -> {
-            if (!rounds.isIn(ofTerm)) {
+            if (!sweeper.isIn(ofTerm)) {
                 return;
             }
             if (applied) {
@@ -436,7 +436,7 @@ public final class ShardLeader implements LeadershipListener, GroupQueries {
                 .setCause(cause)
                 .log("the first entry of this leadership could not be stored; it is tried again");
         parts.mailboxes().refuseAll(GroupError.COORDINATOR_NOT_AVAILABLE, NOT_BEGUN);
-        rounds.later(LeaderRounds.RETRY_MILLIS, () -> proposeFirstChange(ofTerm));
+        sweeper.later(ShardSweeper.RETRY_MILLIS, () -> proposeFirstChange(ofTerm));
     }
 
     /** Takes the ids of the stored groups; returns those to visit. */
@@ -459,7 +459,7 @@ public final class ShardLeader implements LeadershipListener, GroupQueries {
         }
         term = 0;
         begun = false;
-        rounds.end();
+        sweeper.end();
         proposals.end();
         decisions.end();
         parts.mailboxes().refuseAll(GroupError.NOT_COORDINATOR, NOT_LEADER);
@@ -473,9 +473,9 @@ public final class ShardLeader implements LeadershipListener, GroupQueries {
     // ---- timers
 
     private void fireTimers() {
-        for (ShardTimers.Due due : parts.timers().takeDue(this::isBusy)) {
+        for (TimerQueue.Due due : parts.timers().takeDue(this::isBusy)) {
             String groupId = due.id().groupId();
-            if (due.id().isPatience()) {
+            if (due.id().isWaitDeadline()) {
                 parts.mailboxes().touch(parts.mailboxes().of(groupId));
             } else if (due.leftMillis() > 0) {
                 parts.deliver(
@@ -516,7 +516,7 @@ public final class ShardLeader implements LeadershipListener, GroupQueries {
                 .confirmLeadership(askedTerm)
                 .thenApplyAsync(
                         leads -> leads ? answer.complete(summaries) : answer.completeExceptionally(notLeading()),
-                        ports.timers()::executeAside);
+                        ports.timers()::executeInBackground);
     }
 
     private IllegalStateException notLeading() {

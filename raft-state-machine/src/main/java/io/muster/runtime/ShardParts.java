@@ -20,7 +20,7 @@ record ShardParts(
         GroupMailboxes mailboxes,
         GroupTimers timers,
         ShardTopics topics,
-        AdmissionClock admissions,
+        LogicalClock logicalClock,
         ShardCounters counters) {
 
     /** @param afterTasks runs after each batch of tasks */
@@ -34,7 +34,7 @@ record ShardParts(
                 new GroupMailboxes(),
                 new GroupTimers(ports.clock(), ports.timers(), inbox::wakeUp),
                 new ShardTopics(shard, ports.upstream().topics()),
-                new AdmissionClock(shard, ports.announcements()::connectionRecorded),
+                new LogicalClock(shard, ports.announcements()::connectionRecorded),
                 counters);
     }
 

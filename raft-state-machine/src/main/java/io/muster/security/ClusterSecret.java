@@ -13,16 +13,16 @@ import org.jspecify.annotations.Nullable;
 /** The secret shared by a cluster's nodes, gateways and operators. Only tokens derived from it leave the process. */
 public final class ClusterSecret implements ClusterCredentials {
     /** Fewer characters could be guessed. */
-    public static final int LEAST_CHARACTERS = 16;
+    public static final int MIN_CHARACTERS = 16;
 
     private static final String ALGORITHM = "HmacSHA256";
 
     private final SecretKeySpec key;
 
-    /** @throws IllegalArgumentException if it is shorter than {@link #LEAST_CHARACTERS} */
+    /** @throws IllegalArgumentException if it is shorter than {@link #MIN_CHARACTERS} */
     public ClusterSecret(String secret) {
-        if (secret.length() < LEAST_CHARACTERS) {
-            throw new IllegalArgumentException("a cluster's secret needs " + LEAST_CHARACTERS + " characters or more");
+        if (secret.length() < MIN_CHARACTERS) {
+            throw new IllegalArgumentException("a cluster's secret needs " + MIN_CHARACTERS + " characters or more");
         }
         this.key = new SecretKeySpec(secret.getBytes(UTF_8), ALGORITHM);
     }

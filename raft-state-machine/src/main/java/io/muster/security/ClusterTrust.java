@@ -11,12 +11,12 @@ import org.jspecify.annotations.Nullable;
 /** Adds a rule to the JDK's checks of signature, dates and host name: a server must have the role of a node. */
 final class ClusterTrust extends X509ExtendedTrustManager {
     private final X509ExtendedTrustManager standard;
-    private final @Nullable RefusalLog refusals;
+    private final @Nullable RefusedPeerLog refusals;
 
     /** @param logsRefusals true in servers, where gRPC retries failed handshakes silently; a command prints its own error */
     ClusterTrust(X509ExtendedTrustManager standard, boolean logsRefusals) {
         this.standard = standard;
-        this.refusals = logsRefusals ? new RefusalLog("a certificate is refused") : null;
+        this.refusals = logsRefusals ? new RefusedPeerLog("a certificate is refused") : null;
     }
 
     @Override

@@ -1,6 +1,6 @@
 package io.muster.session;
 
-import io.muster.core.collection.Copies;
+import io.muster.core.collection.SafeCopies;
 import java.util.Map;
 
 /**
@@ -14,7 +14,7 @@ public record AddressScheme(String host, int basePort, Map<Integer, Integer> spa
     private static final String ID = "{id}";
 
     public AddressScheme {
-        sparePorts = Copies.mapOf(sparePorts);
+        sparePorts = SafeCopies.mapOf(sparePorts);
     }
 
     /** A scheme without spare ports. */

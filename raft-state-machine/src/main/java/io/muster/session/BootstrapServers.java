@@ -4,7 +4,7 @@ import java.util.Collection;
 import java.util.List;
 import java.util.stream.Collectors;
 
-/** Tells which addresses belong in a client's {@code bootstrap.servers}. */
+/** Chooses the addresses that belong in a client's {@code bootstrap.servers}. */
 public final class BootstrapServers {
     /** Enough to get past a dead broker. */
     private static final int BROKER_PORTS = 2;
@@ -21,7 +21,7 @@ public final class BootstrapServers {
         return addresses.stream().distinct().sorted().collect(Collectors.joining(","));
     }
 
-    /** One gateway's part, as {@code host:port}. Without a bootstrap port, the ports of some brokers stand in. */
+    /** One gateway's part, as {@code host:port}. Without a bootstrap port, the ports of some brokers are used. */
     public static List<String> of(GatewayPresence gateway) {
         AddressScheme scheme = gateway.addresses();
         int bootstrapPort = gateway.detailsOrNone().bootstrapPort();

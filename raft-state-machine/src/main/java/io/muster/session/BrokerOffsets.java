@@ -19,9 +19,9 @@ public interface BrokerOffsets {
      * The offsets of one group.
      *
      * @param partitions ordered by topic and number
-     * @param trouble why some end offsets are missing
+     * @param warning why some end offsets are missing
      */
-    record Reading(List<Position> partitions, Optional<String> trouble) {
+    record Reading(List<Position> partitions, Optional<String> warning) {
         public Reading {
             partitions = List.copyOf(partitions);
         }

@@ -25,14 +25,14 @@ import org.slf4j.LoggerFactory;
 /** Hands claim operations to connected gateways and their reports back; an operation whose gateway went away is unavailable. */
 final class ClaimRequests implements UpstreamClaims {
     private static final Logger LOG = LoggerFactory.getLogger(ClaimRequests.class);
-    private static final long JOIN_PATIENCE_MILLIS = 330_000;
-    private static final long PATIENCE_MILLIS = 30_000;
+    private static final long JOIN_TIMEOUT_MILLIS = 330_000;
+    private static final long TIMEOUT_MILLIS = 30_000;
     /** A gateway gives an operation up earlier, so that it does not run for a leader that has asked anew. */
     private static final long AHEAD_MILLIS = 1_000;
 
     private static final long SLOW_NANOS = TimeUnit.SECONDS.toNanos(3);
     /** A gateway answers {@link ClaimOperation.AskGateways} from memory, and classic members may be waiting. */
-    private static final long OBSERVATION_PATIENCE_MILLIS = 2_000;
+    private static final long OBSERVATION_TIMEOUT_MILLIS = 2_000;
 
     /** How long the members of a lost gateway may take to show at another: a dead machine's connections end by a request timeout. */
     private static final long RECONNECT_NANOS = TimeUnit.SECONDS.toNanos(60);
@@ -88,27 +88,27 @@ final class ClaimRequests implements UpstreamClaims {
 
     @Override
     public void start(String groupId, ClaimOperation operation, Consumer<ClaimOutcome> report) {
-        if (operation instanceof ClaimOperation.Hurry) {
-            hurry(new RequestedClaim(0, groupId, termOf(groupId), PATIENCE_MILLIS, operation, ClaimMarks.NONE));
+        if (operation instanceof ClaimOperation.Prioritize) {
+            prioritize(new RequestedClaim(0, groupId, termOf(groupId), TIMEOUT_MILLIS, operation, ClaimMarks.NONE));
             return;
         }
         if (operation instanceof ClaimOperation.AskGateways) {
             var unused = askAll(groupId, operation).thenAccept(seen -> report.accept(new ClaimOutcome.Observed(seen)));
             return;
         }
-        String trouble;
+        String failure;
         try {
-            trouble = tryStart(groupId, operation, report) ? "" : "no gateway is connected to the shard's leader";
+            failure = tryStart(groupId, operation, report) ? "" : "no gateway is connected to the shard's leader";
         } catch (RuntimeException e) {
             LOG.atError().addKeyValue("groupId", groupId).setCause(e).log("a claim operation cannot be started");
-            trouble = "internal error: " + e;
+            failure = "internal error: " + e;
         }
-        if (!trouble.isEmpty()) {
-            report.accept(new ClaimOutcome.Unavailable(trouble));
+        if (!failure.isEmpty()) {
+            report.accept(new ClaimOutcome.Unavailable(failure));
         }
     }
 
-    void reported(ConnectedGateway gateway, long operationId, ClaimOutcome outcome) {
+    void onReport(ConnectedGateway gateway, long operationId, ClaimOutcome outcome) {
         Consumer<ClaimOutcome> report;
         synchronized (this) {
             Pending asked = operationsOf(gateway).all.get(operationId);
@@ -124,7 +124,7 @@ final class ClaimRequests implements UpstreamClaims {
         report.accept(outcome);
     }
 
-    void gone(ConnectedGateway gateway) {
+    void onDisconnect(ConnectedGateway gateway) {
         List<Pending> lost;
         synchronized (this) {
             lost = List.copyOf(operationsOf(gateway).all.values());
@@ -162,21 +162,21 @@ final class ClaimRequests implements UpstreamClaims {
     private void send(
             ConnectedGateway gateway, String groupId, ClaimOperation operation, Consumer<ClaimOutcome> report) {
         long operationId = ++lastOperationId;
-        long patienceMillis = patienceMillis(operation);
+        long timeoutMillis = timeoutMillis(operation);
         ClaimMarks marks = shards.claimMarks(shardOf(groupId));
         RequestedClaim task = new RequestedClaim(
-                operationId, groupId, termOf(groupId), patienceMillis - AHEAD_MILLIS, operation, marks);
-        Future<?> deadline = timer.after(patienceMillis, () -> reported(gateway, operationId, TOO_LATE));
+                operationId, groupId, termOf(groupId), timeoutMillis - AHEAD_MILLIS, operation, marks);
+        Future<?> deadline = timer.after(timeoutMillis, () -> onReport(gateway, operationId, TOO_LATE));
         pending.computeIfAbsent(gateway, none -> new Operations())
                 .add(task, new Pending(groupId, timer.nanoTime(), report, deadline));
         gateway.claim(task);
     }
 
-    private static long patienceMillis(ClaimOperation operation) {
+    private static long timeoutMillis(ClaimOperation operation) {
         if (operation instanceof ClaimOperation.AskGateways) {
-            return OBSERVATION_PATIENCE_MILLIS;
+            return OBSERVATION_TIMEOUT_MILLIS;
         }
-        return operation.isFirstJoin() ? JOIN_PATIENCE_MILLIS : PATIENCE_MILLIS;
+        return operation.isFirstJoin() ? JOIN_TIMEOUT_MILLIS : TIMEOUT_MILLIS;
     }
 
     private int shardOf(String groupId) {
@@ -188,17 +188,17 @@ final class ClaimRequests implements UpstreamClaims {
     }
 
     /** Only the gateway that holds the join can move it ahead. */
-    private synchronized void hurry(RequestedClaim task) {
+    private synchronized void prioritize(RequestedClaim task) {
         gateways.stream()
                 .filter(gateway -> operationsOf(gateway).joins.containsKey(task.groupId()))
                 .forEach(gateway -> gateway.claim(task));
     }
 
-    /** Prefers gateways that were heard lately and keep up, then those with less to do. */
+    /** Prefers gateways that are not idle and keep up, then those with less to do. */
     private Optional<ConnectedGateway> choose() {
         return gateways.stream()
                 .filter(ConnectedGateway::isReady)
-                .min(Comparator.comparing(ConnectedGateway::isQuiet)
+                .min(Comparator.comparing(ConnectedGateway::isIdle)
                         .thenComparing(this::isSlow)
                         .thenComparing(this::load)
                         .thenComparing(ConnectedGateway::gatewayId));

@@ -1,6 +1,6 @@
 package io.muster.session;
 
-import io.muster.core.collection.Copies;
+import io.muster.core.collection.SafeCopies;
 import io.muster.core.message.ClaimOperation;
 import io.muster.core.message.FeatureLevel;
 import io.muster.core.value.ClaimMarks;
@@ -29,8 +29,8 @@ public interface ConnectedGateway {
     /** Whether the gateway can take more messages without queueing. */
     boolean isReady();
 
-    /** Whether the gateway's pulse is overdue, so that its process may have stopped. It gets work only if no other can take it. */
-    default boolean isQuiet() {
+    /** Whether the gateway's ping is overdue, so that its process may have stopped. It gets work only if no other can take it. */
+    default boolean isIdle() {
         return false;
     }
 
@@ -46,9 +46,9 @@ public interface ConnectedGateway {
     void topics(LeasedWatch watch);
 
     /** Asks the gateway to refresh some watched topics immediately. */
-    void look(TopicLook look);
+    void refreshTopics(TopicRefresh refresh);
 
-    /** The gateways that this node has heard from lately. Sent only to a gateway that announces its own presence. */
+    /** The gateways that have announced themselves to this node lately. Sent only to a gateway that announces its own presence. */
     void liveGateways(List<GatewayPresence> gateways);
 
     /**
@@ -74,13 +74,13 @@ public interface ConnectedGateway {
      * A claim operation that the gateway executes upstream.
      *
      * @param term of the leader that asks; the operation is given up once the shard has a later leader
-     * @param patienceMillis after which it must not be sent upstream any more
+     * @param timeoutMillis after which it must not be sent upstream any more
      */
     record RequestedClaim(
             long operationId,
             String groupId,
             long term,
-            long patienceMillis,
+            long timeoutMillis,
             ClaimOperation operation,
             ClaimMarks marks) {}
 
@@ -92,16 +92,16 @@ public interface ConnectedGateway {
      */
     record LeasedWatch(int shard, long lease, long version, Set<String> added, Set<String> removed, boolean ended) {
         public LeasedWatch {
-            added = Copies.setOf(added);
-            removed = Copies.setOf(removed);
+            added = SafeCopies.setOf(added);
+            removed = SafeCopies.setOf(removed);
         }
     }
 
     /** @param deleted those of the names that a successful DeleteTopics named */
-    record TopicLook(int shard, long lease, Set<String> names, Set<String> deleted) {
-        public TopicLook {
-            names = Copies.setOf(names);
-            deleted = Copies.setOf(deleted);
+    record TopicRefresh(int shard, long lease, Set<String> names, Set<String> deleted) {
+        public TopicRefresh {
+            names = SafeCopies.setOf(names);
+            deleted = SafeCopies.setOf(deleted);
         }
     }
 }

@@ -18,12 +18,12 @@ import org.slf4j.LoggerFactory;
 /** The gateways connected to this node. Sends them leaderships and owned groups, and delegates upstream work to them. */
 public final class ConnectedGateways implements ShardAnnouncements {
     /** The problem that a gateway reports while no broker answers it. Part of the protocol: {@code cluster status} looks for it. */
-    public static final String UPSTREAM_AWAY = "upstream cannot be reached";
+    public static final String UPSTREAM_UNREACHABLE = "upstream cannot be reached";
 
     private static final Logger LOG = LoggerFactory.getLogger(ConnectedGateways.class);
 
     private final List<ConnectedGateway> connected = new CopyOnWriteArrayList<>();
-    private final Map<ConnectedGateway, List<String>> troubles = new ConcurrentHashMap<>();
+    private final Map<ConnectedGateway, List<String>> warnings = new ConcurrentHashMap<>();
     /** The latest time at which each shard's leader here recorded a connection. */
     private final Map<Integer, ShardTime> recorded = new ConcurrentHashMap<>();
     /** Slow gateways that missed logical times. They get the latest ones once they catch up. */
@@ -47,8 +47,8 @@ public final class ConnectedGateways implements ShardAnnouncements {
     }
 
     /** @param whenLost called after every 5 s in which a gateway has sent nothing; must not block */
-    public GatewaySilence watchSilence(Runnable whenLost) {
-        return new GatewaySilence(timer, whenLost);
+    public GatewayIdleDetector newIdleDetector(Runnable whenLost) {
+        return new GatewayIdleDetector(timer, whenLost);
     }
 
     /** The port by which shard leaders act on their claims. */
@@ -61,7 +61,7 @@ public final class ConnectedGateways implements ShardAnnouncements {
         return names -> topics.watch(shard, names);
     }
 
-    /** Tells all gateways who leads a shard now. Where this node leads no longer, its watches end. */
+    /** Announces a shard's leader to all gateways. Where this node leads no longer, its watches end. */
     public void leadershipChanged(ShardLeadership leadership) {
         if (!leadership.here()) {
             topics.end(leadership.shard());
@@ -116,10 +116,10 @@ public final class ConnectedGateways implements ShardAnnouncements {
     }
 
     /** The problems reported by connected gateways, each with the gateway's id. */
-    public List<String> troubles() {
+    public List<String> warnings() {
         return connected.stream()
-                .flatMap(gateway -> troubles.getOrDefault(gateway, List.of()).stream()
-                        .map(trouble -> gateway.gatewayId() + ": " + trouble))
+                .flatMap(gateway -> warnings.getOrDefault(gateway, List.of()).stream()
+                        .map(warning -> gateway.gatewayId() + ": " + warning))
                 .sorted()
                 .toList();
     }
@@ -130,7 +130,7 @@ public final class ConnectedGateways implements ShardAnnouncements {
         return all.size() >= atLeast
                 && all.stream()
                         .allMatch(gateway ->
-                                troubles.getOrDefault(gateway, List.of()).contains(UPSTREAM_AWAY));
+                                warnings.getOrDefault(gateway, List.of()).contains(UPSTREAM_UNREACHABLE));
     }
 
     /** From the id of each connected gateway to its {@linkplain ConnectedGateway#version version}. */
@@ -174,9 +174,9 @@ public final class ConnectedGateways implements ShardAnnouncements {
         return topics;
     }
 
-    void troubles(ConnectedGateway gateway, List<String> lines) {
+    void warnings(ConnectedGateway gateway, List<String> lines) {
         if (connected.contains(gateway)) {
-            troubles.put(gateway, List.copyOf(lines));
+            warnings.put(gateway, List.copyOf(lines));
         }
     }
 
@@ -193,12 +193,12 @@ public final class ConnectedGateways implements ShardAnnouncements {
             return;
         }
         LOG.atInfo().addKeyValue("gatewayId", gateway.gatewayId()).log("a gateway disconnected");
-        troubles.remove(gateway);
+        warnings.remove(gateway);
         behind.remove(gateway);
-        directory.gone(gateway);
+        directory.onDisconnect(gateway);
         owned.forget(gateway);
-        claims.gone(gateway);
-        topics.gone(gateway);
+        claims.onDisconnect(gateway);
+        topics.onDisconnect(gateway);
     }
 
     void readyAgain(ConnectedGateway gateway) {

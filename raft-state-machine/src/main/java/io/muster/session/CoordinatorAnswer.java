@@ -9,8 +9,8 @@ public sealed interface CoordinatorAnswer {
     /** Whether a gateway only passes it to a client's event loop, so that the thread that has it may deliver it. */
     default boolean isCheapToDeliver() {
         return this instanceof Decided decided
-                && (decided.response() instanceof Response.ConsumerHeartbeatAnswer
-                        || decided.response() instanceof Response.StreamsHeartbeatAnswer
+                && (decided.response() instanceof Response.ConsumerHeartbeatResponse
+                        || decided.response() instanceof Response.StreamsHeartbeatResponse
                         || decided.response() instanceof Response.CommitAdmitted);
     }
 

@@ -86,22 +86,22 @@ public final class CoordinatorSession implements AutoCloseable {
 
     /** The outcome of a claim operation that the gateway was given. */
     public void claimReported(long operationId, ClaimOutcome outcome) {
-        gateways.claims().reported(gateway, operationId, outcome);
+        gateways.claims().onReport(gateway, operationId, outcome);
     }
 
     /** Receives the gateway's topic report under a lease. */
     public void topicsReported(int shard, long lease, TopicReport report) {
-        gateways.topics().reported(gateway, shard, lease, report);
+        gateways.topics().onReport(gateway, shard, lease, report);
     }
 
     /** A CreateTopics, DeleteTopics or CreatePartitions went through the gateway. */
-    public void topicsTouched(Set<String> names, Set<String> deleted) {
-        gateways.topics().touched(names, deleted);
+    public void topicsChanged(Set<String> names, Set<String> deleted) {
+        gateways.topics().onTopicsChanged(names, deleted);
     }
 
-    /** Replaces the gateway's list of problems for operators. */
-    public void troubles(List<String> lines) {
-        gateways.troubles(gateway, lines);
+    /** Replaces the gateway's warnings for operators. */
+    public void setWarnings(List<String> lines) {
+        gateways.warnings(gateway, lines);
     }
 
     /** Takes the gateway's latest count of some refusals. */
@@ -111,7 +111,7 @@ public final class CoordinatorSession implements AutoCloseable {
 
     /** Notes where the gateway takes clients, and sends it the live gateways. */
     public void presence(GatewayPresence presence) {
-        gateways.directory().announced(gateway, presence);
+        gateways.directory().onPresence(gateway, presence);
     }
 
     /** The gateway keeps up again, see {@link ConnectedGateway#isReady}. */

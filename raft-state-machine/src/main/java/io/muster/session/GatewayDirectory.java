@@ -5,7 +5,7 @@ import java.util.List;
 import java.util.Map;
 import java.util.function.LongSupplier;
 
-/** Tells the gateways that announce their presence to this node about each other. Needs no leader. Thread-safe. */
+/** Sends the list of live gateways to each gateway that announces its presence. Needs no leader. Thread-safe. */
 final class GatewayDirectory {
     private final LongSupplier nanoClock;
     private final Map<ConnectedGateway, Announced> live = new LinkedHashMap<>();
@@ -16,8 +16,8 @@ final class GatewayDirectory {
         this.nanoClock = nanoClock;
     }
 
-    /** Answers with the live gateways. If they have changed, all of them are told. */
-    synchronized void announced(ConnectedGateway gateway, GatewayPresence presence) {
+    /** Answers with the live gateways. If they have changed, all of them get the new list. */
+    synchronized void onPresence(ConnectedGateway gateway, GatewayPresence presence) {
         List<GatewayPresence> before = presences();
         live.put(gateway, new Announced(presence, nanoClock.getAsLong()));
         expire();
@@ -28,7 +28,7 @@ final class GatewayDirectory {
         }
     }
 
-    synchronized void gone(ConnectedGateway gateway) {
+    synchronized void onDisconnect(ConnectedGateway gateway) {
         if (live.remove(gateway) != null) {
             expire();
             sendToAll();

@@ -1,6 +1,6 @@
 package io.muster.session;
 
-import io.muster.core.collection.Copies;
+import io.muster.core.collection.SafeCopies;
 import java.time.Duration;
 import java.util.HashMap;
 import java.util.HashSet;
@@ -12,7 +12,7 @@ import java.util.SortedMap;
 import java.util.TreeMap;
 
 /**
- * Where a gateway takes clients, as it tells the other gateways through the nodes (ADR 11).
+ * Where a gateway takes clients, as it announces to the other gateways through the nodes (ADR 11).
  *
  * @param host the gateway as clients reach it
  * @param basePort the port of broker 0; broker n has this plus n, unless it has a spare port
@@ -29,7 +29,7 @@ public record GatewayPresence(
     public static final Duration LIFETIME = Duration.ofSeconds(3);
 
     public GatewayPresence {
-        brokerIds = Copies.setOf(brokerIds);
+        brokerIds = SafeCopies.setOf(brokerIds);
     }
 
     /** A presence without details. */
@@ -50,8 +50,8 @@ public record GatewayPresence(
         public static final Details NONE = new Details(0, Map.of(), "", Set.of());
 
         public Details {
-            sparePorts = Copies.mapOf(sparePorts);
-            rackBrokerIds = Copies.setOf(rackBrokerIds);
+            sparePorts = SafeCopies.mapOf(sparePorts);
+            rackBrokerIds = SafeCopies.setOf(rackBrokerIds);
         }
     }
 

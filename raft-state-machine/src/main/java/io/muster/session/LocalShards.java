@@ -16,7 +16,7 @@ public interface LocalShards {
     /** @param shard 0 to {@code count() - 1} */
     ShardLeadership leadership(int shard);
 
-    /** The last term in which this node led the shard, even if it has heard of a successor since. */
+    /** The last term in which this node led the shard, even if it has learned of a successor since. */
     long lastTermLed(int shard);
 
     /** Decides on a command if this node leads its shard; completes with the answer. */

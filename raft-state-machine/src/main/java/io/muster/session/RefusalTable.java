@@ -67,10 +67,10 @@ public final class RefusalTable {
     }
 
     /** Removes and returns at most this many tallies, in the order of their pools. */
-    public synchronized List<RefusalTally> take(int most) {
+    public synchronized List<RefusalTally> take(int max) {
         List<RefusalTally> taken = pools.values().stream()
                 .flatMap(pool -> pool.values().stream())
-                .limit(most)
+                .limit(max)
                 .toList();
         taken.forEach(tally -> remove(tally.key()));
         return taken;

@@ -1,6 +1,6 @@
 package io.muster.session;
 
-import static io.muster.core.limit.Utf8.truncate;
+import static io.muster.core.limit.ClientText.truncate;
 
 import io.muster.core.value.ClientInfo;
 import java.util.Comparator;

@@ -1,10 +1,10 @@
 package io.muster.session;
 
-import io.muster.core.collection.Copies;
 import io.muster.core.collection.NameSet;
+import io.muster.core.collection.SafeCopies;
 import io.muster.runtime.port.TopicReport;
 import io.muster.session.ConnectedGateway.LeasedWatch;
-import io.muster.session.ConnectedGateway.TopicLook;
+import io.muster.session.ConnectedGateway.TopicRefresh;
 import java.util.Comparator;
 import java.util.HashMap;
 import java.util.List;
@@ -46,8 +46,8 @@ final class TopicLeases {
         lease.sent = false;
         ConnectedGateway holder = lease.holder;
         if (holder != null
-                && holder.isQuiet()
-                && gateways.stream().anyMatch(other -> other.isReady() && !other.isQuiet())) {
+                && holder.isIdle()
+                && gateways.stream().anyMatch(other -> other.isReady() && !other.isIdle())) {
             revoke(shard, lease);
         }
         send(shard, lease);
@@ -73,7 +73,7 @@ final class TopicLeases {
         leases.forEach(this::send);
     }
 
-    synchronized void gone(ConnectedGateway gateway) {
+    synchronized void onDisconnect(ConnectedGateway gateway) {
         leases.values().stream().filter(lease -> lease.holder == gateway).forEach(lease -> {
             lease.holder = null;
             lease.sent = false;
@@ -90,7 +90,7 @@ final class TopicLeases {
     }
 
     /** Asks the lease holders of all interested shards to refresh topics that a gateway saw change. */
-    synchronized void touched(Set<String> touched, Set<String> deletedOnes) {
+    synchronized void onTopicsChanged(Set<String> touched, Set<String> deletedOnes) {
         if (!deletedOnes.containsAll(touched)) {
             shards.topicsCreated();
         }
@@ -100,12 +100,12 @@ final class TopicLeases {
             TreeSet<String> deleted = new TreeSet<>(deletedOnes);
             deleted.retainAll(lease.names);
             if (lease.holder != null && !names.isEmpty()) {
-                lease.holder.look(new TopicLook(shard, lease.number, names, deleted));
+                lease.holder.refreshTopics(new TopicRefresh(shard, lease.number, names, deleted));
             }
         });
     }
 
-    void reported(ConnectedGateway gateway, int shard, long number, TopicReport report) {
+    void onReport(ConnectedGateway gateway, int shard, long number, TopicReport report) {
         synchronized (this) {
             Lease lease = leases.get(shard);
             if (lease == null || lease.holder != gateway || lease.number != number) {
@@ -119,7 +119,7 @@ final class TopicLeases {
         if (lease.holder == null) {
             lease.holder = gateways.stream()
                     .min(Comparator.comparing((ConnectedGateway gateway) -> !gateway.isReady())
-                            .thenComparing(ConnectedGateway::isQuiet)
+                            .thenComparing(ConnectedGateway::isIdle)
                             .thenComparing(ConnectedGateway::gatewayId))
                     .orElse(null);
             lease.number = ++lastLease;
@@ -133,13 +133,13 @@ final class TopicLeases {
                 shard,
                 lease.number,
                 lease.version,
-                Copies.setOf(lease.names.notIn(lease.sentNames)),
-                Copies.setOf(lease.sentNames.notIn(lease.names)),
+                SafeCopies.setOf(lease.names.notIn(lease.sentNames)),
+                SafeCopies.setOf(lease.sentNames.notIn(lease.names)),
                 false));
         // The holder sees no change in a topic that was dropped and added again, but the shard forgot its report.
         lease.dropped.retainAll(lease.names);
         if (!lease.dropped.isEmpty()) {
-            lease.holder.look(new TopicLook(shard, lease.number, lease.dropped, Set.of()));
+            lease.holder.refreshTopics(new TopicRefresh(shard, lease.number, lease.dropped, Set.of()));
         }
         lease.dropped.clear();
         lease.sentNames = lease.names;

@@ -159,7 +159,7 @@ public final class AdminGroupCodec {
         return assignment.build();
     }
 
-    /** Encodes an assignment that has the form of {@link io.muster.core.value.MemberShares}. */
+    /** Encodes an assignment that has the form of {@link io.muster.core.value.MemberAssignments}. */
     public static GroupDetails.Assignment encode(GroupType type, TaskAssignment share) {
         if (type == GroupType.STREAMS) {
             return assignment(share);

@@ -31,7 +31,7 @@ public final class ClaimCodec {
         }
 
         @Override
-        public Wire.ClaimOperation.Builder on(ClaimOperation.Hurry hurry) {
+        public Wire.ClaimOperation.Builder on(ClaimOperation.Prioritize hurry) {
             return message.setHurry(NOTHING);
         }
 
@@ -57,7 +57,7 @@ public final class ClaimCodec {
         }
 
         @Override
-        public Wire.ClaimOperation.Builder on(ClaimOperation.Look look) {
+        public Wire.ClaimOperation.Builder on(ClaimOperation.CheckExistence look) {
             return message.setLook(Wire.ClaimOperation.Look.newBuilder().setAskedAtMillis(look.askedAtMillis()));
         }
 
@@ -99,7 +99,7 @@ public final class ClaimCodec {
                 new ClaimOperation.Join(
                         message.getJoin().getSessionTimeoutMillis(),
                         message.getJoin().getDeferrable());
-            case HURRY -> new ClaimOperation.Hurry();
+            case HURRY -> new ClaimOperation.Prioritize();
             case FENCE ->
                 new ClaimOperation.Fence(
                         ValueCodec.decode(message.getFence().getReplaced()),
@@ -112,7 +112,7 @@ public final class ClaimCodec {
                 new ClaimOperation.Leave(
                         ValueCodec.decode(message.getLeave().getIdentity()),
                         ValueCodec.decode(message.getLeave().getSuccessors()));
-            case LOOK -> new ClaimOperation.Look(message.getLook().getAskedAtMillis());
+            case LOOK -> new ClaimOperation.CheckExistence(message.getLook().getAskedAtMillis());
             case ASK_GATEWAYS -> decode(message.getAskGateways());
             case READ_MEMBERS ->
                 new ClaimOperation.ReadMembers(

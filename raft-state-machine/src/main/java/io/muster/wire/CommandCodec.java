@@ -34,14 +34,14 @@ public final class CommandCodec {
     public static Command decode(Wire.Command message) {
         Command command = withoutConnection(message);
         return message.hasConnection() && command instanceof MemberRequest request
-                ? request.on(decode(message.getConnection()))
+                ? request.withConnection(decode(message.getConnection()))
                 : command;
     }
 
     private static Wire.MemberConnection encode(Connection connection) {
         Wire.MemberConnection.Builder message =
                 Wire.MemberConnection.newBuilder().setId(connection.id()).setAgeMillis(connection.ageMillis());
-        connection.heardBefore().forEach(time -> message.addHeardBefore(ValueCodec.encode(time)));
+        connection.timesAtOpen().forEach(time -> message.addHeardBefore(ValueCodec.encode(time)));
         return message.build();
     }
 

@@ -213,7 +213,7 @@ record CommandEncoder(Wire.Command.Builder message) implements Command.Handler<W
                 .setAdmissionId(admit.admissionId())
                 .setConnectionId(admit.connection().id())
                 .setConnectionAgeMillis(admit.connection().ageMillis())
-                .addAllHeardBefore(admit.connection().heardBefore().stream()
+                .addAllHeardBefore(admit.connection().timesAtOpen().stream()
                         .map(ValueCodec::encode)
                         .toList())
                 .setMemberId(admit.memberId())

@@ -5,12 +5,12 @@ import io.muster.codec.NodeDirectoryCodec;
 import io.muster.codec.UnknownRecordException;
 import io.muster.codec.ValueCodec;
 import io.muster.codec.proto.Values;
-import io.muster.core.collection.Copies;
+import io.muster.core.collection.SafeCopies;
 import io.muster.rpc.proto.Wire;
 import io.muster.session.ConnectedGateway.LeasedWatch;
 import io.muster.session.ConnectedGateway.OwnedChange;
 import io.muster.session.ConnectedGateway.RequestedClaim;
-import io.muster.session.ConnectedGateway.TopicLook;
+import io.muster.session.ConnectedGateway.TopicRefresh;
 import io.muster.session.NodeIdentity;
 import io.muster.session.ShardLeadership;
 import java.util.TreeSet;
@@ -81,7 +81,7 @@ public final class NodeFrames {
                 .setOperationId(task.operationId())
                 .setGroupId(task.groupId())
                 .setTerm(task.term())
-                .setPatienceMillis(task.patienceMillis())
+                .setPatienceMillis(task.timeoutMillis())
                 .setOperation(ClaimCodec.encode(task.operation()))
                 .setMarks(ClaimCodec.encode(task.marks()))
                 .build();
@@ -115,27 +115,27 @@ public final class NodeFrames {
                 message.getShard(),
                 message.getLease(),
                 message.getVersion(),
-                Copies.setOf(message.getAddedList()),
-                Copies.setOf(message.getRemovedList()),
+                SafeCopies.setOf(message.getAddedList()),
+                SafeCopies.setOf(message.getRemovedList()),
                 message.getEnded());
     }
 
-    public static Wire.TopicLook encode(TopicLook look) {
+    public static Wire.TopicLook encode(TopicRefresh refresh) {
         return Wire.TopicLook.newBuilder()
-                .setShard(look.shard())
-                .setLease(look.lease())
-                .addAllNames(new TreeSet<>(look.names()))
-                .addAllDeleted(new TreeSet<>(look.deleted()))
+                .setShard(refresh.shard())
+                .setLease(refresh.lease())
+                .addAllNames(new TreeSet<>(refresh.names()))
+                .addAllDeleted(new TreeSet<>(refresh.deleted()))
                 .build();
     }
 
-    /** Topics to be looked at. */
-    public static TopicLook decode(Wire.TopicLook message) {
-        return new TopicLook(
+    /** Topics to refresh. */
+    public static TopicRefresh decode(Wire.TopicLook message) {
+        return new TopicRefresh(
                 message.getShard(),
                 message.getLease(),
-                Copies.setOf(message.getNamesList()),
-                Copies.setOf(message.getDeletedList()));
+                SafeCopies.setOf(message.getNamesList()),
+                SafeCopies.setOf(message.getDeletedList()));
     }
 
     /** How a node introduces itself to other nodes. */

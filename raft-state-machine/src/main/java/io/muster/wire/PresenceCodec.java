@@ -1,6 +1,6 @@
 package io.muster.wire;
 
-import io.muster.core.collection.Copies;
+import io.muster.core.collection.SafeCopies;
 import io.muster.rpc.proto.Wire;
 import io.muster.session.GatewayPresence;
 import java.util.List;
@@ -56,7 +56,7 @@ public final class PresenceCodec {
                 message.getBootstrapPort(),
                 message.getSparePortsMap(),
                 message.getRack(),
-                Copies.setOf(message.getRackBrokerIdsList()));
+                SafeCopies.setOf(message.getRackBrokerIdsList()));
     }
 
     /** A node's answer. */

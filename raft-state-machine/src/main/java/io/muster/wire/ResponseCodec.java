@@ -22,9 +22,9 @@ public final class ResponseCodec {
     /** Encodes a response. */
     public static Wire.Response encode(Response response) {
         Wire.Response.Builder message = Wire.Response.newBuilder();
-        if (response instanceof Response.ConsumerHeartbeatAnswer answer) {
+        if (response instanceof Response.ConsumerHeartbeatResponse answer) {
             message.setConsumerHeartbeat(encode(answer));
-        } else if (response instanceof Response.StreamsHeartbeatAnswer answer) {
+        } else if (response instanceof Response.StreamsHeartbeatResponse answer) {
             message.setStreamsHeartbeat(encode(answer));
         } else if (response instanceof Response.Refused refused) {
             message.setRefused(
@@ -116,7 +116,7 @@ public final class ResponseCodec {
         return new MemberKey(message.getMemberId(), message.getInstanceId());
     }
 
-    private static Wire.ConsumerHeartbeatAnswer encode(Response.ConsumerHeartbeatAnswer answer) {
+    private static Wire.ConsumerHeartbeatAnswer encode(Response.ConsumerHeartbeatResponse answer) {
         Wire.ConsumerHeartbeatAnswer.Builder message = Wire.ConsumerHeartbeatAnswer.newBuilder()
                 .setMemberId(answer.memberId())
                 .setMemberEpoch(answer.memberEpoch())
@@ -128,7 +128,7 @@ public final class ResponseCodec {
     }
 
     private static Response decode(Wire.ConsumerHeartbeatAnswer message) {
-        return new Response.ConsumerHeartbeatAnswer(
+        return new Response.ConsumerHeartbeatResponse(
                 message.getMemberId(),
                 message.getMemberEpoch(),
                 message.getHeartbeatIntervalMillis(),
@@ -136,7 +136,7 @@ public final class ResponseCodec {
                 new TreeSet<>(message.getPatternsToResolveList()));
     }
 
-    private static Wire.StreamsHeartbeatAnswer encode(Response.StreamsHeartbeatAnswer answer) {
+    private static Wire.StreamsHeartbeatAnswer encode(Response.StreamsHeartbeatResponse answer) {
         Wire.StreamsHeartbeatAnswer.Builder message = Wire.StreamsHeartbeatAnswer.newBuilder()
                 .setMemberId(answer.memberId())
                 .setMemberEpoch(answer.memberEpoch())
@@ -174,7 +174,7 @@ public final class ResponseCodec {
     }
 
     private static Response decode(Wire.StreamsHeartbeatAnswer message) {
-        return new Response.StreamsHeartbeatAnswer(
+        return new Response.StreamsHeartbeatResponse(
                 message.getMemberId(),
                 message.getMemberEpoch(),
                 new Response.MemberSettings(

@@ -17,7 +17,7 @@ import io.muster.core.message.Response;
 import io.muster.rpc.RpcServer;
 import io.muster.rpc.client.AdminPeers;
 import io.muster.rpc.client.AdminPeers.Peer;
-import io.muster.rpc.client.SecretProved;
+import io.muster.rpc.client.SecretClientInterceptor;
 import io.muster.rpc.proto.AdminServiceGrpc;
 import io.muster.rpc.proto.AdminWire;
 import io.muster.runtime.query.ClaimCounts;
@@ -109,7 +109,7 @@ final class LeaderCallsTest {
     private AdminServiceGrpc.AdminServiceBlockingStub stub(int port) {
         ManagedChannel channel = Grpc.newChannelBuilderForAddress(
                         "127.0.0.1", port, InsecureChannelCredentials.create())
-                .intercept(new SecretProved(null))
+                .intercept(new SecretClientInterceptor(null))
                 .build();
         opened.add(channel::shutdownNow);
         return AdminServiceGrpc.newBlockingStub(channel);

@@ -76,11 +76,11 @@ final class BackupFileTest {
         assertRefused("cluster: {name: test}".getBytes(StandardCharsets.UTF_8), "is not a Muster backup");
     }
 
-    private void assertRefused(byte[] content, String complaint) throws IOException {
+    private void assertRefused(byte[] content, String message) throws IOException {
         Path file = file(content);
         assertThatThrownBy(() -> BackupReader.check(file))
                 .isInstanceOf(BackupException.class)
-                .hasMessageContaining(complaint)
+                .hasMessageContaining(message)
                 .hasMessageNotContaining("\n");
     }
 

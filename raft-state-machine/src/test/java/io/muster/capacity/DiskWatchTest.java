@@ -13,7 +13,7 @@ import org.junit.jupiter.api.Test;
 final class DiskWatchTest implements DiskWatch.Space {
     private static final long MB = ByteSizes.MEGABYTE;
     private static final DiskLimits NO_WATERMARKS = new DiskLimits(0, 0, 0, MB);
-    private static final int MAX_LOOKS = 1_000;
+    private static final int MAX_CHECKS = 1_000;
 
     private long freeMegabytes = 2_000;
     private boolean broken;
@@ -32,17 +32,17 @@ final class DiskWatchTest implements DiskWatch.Space {
     }
 
     @Test
-    void look_reportsEachChangeOnce_andEndsAStateOnlyWellAboveItsWatermark() throws IOException {
+    void check_reportsEachChangeOnce_andEndsAStateOnlyWellAboveItsWatermark() throws IOException {
         List<String> changes = new ArrayList<>();
 
         try (DiskWatch watch = new DiskWatch(Path.of("/data"), DiskLimits.defaults(total(), 1), 1, this)) {
             watch.listen(state -> changes.add(freeMegabytes + " " + state));
             for (long free : new long[] {1024, 1023, 1025, 1000, 255, 257, 1100, 1200, 63}) {
                 freeMegabytes = free;
-                watch.look();
+                watch.check();
             }
             broken = true;
-            watch.look();
+            watch.check();
 
             assertThat(watch.stopReason())
                     .isEqualTo(
@@ -59,10 +59,10 @@ final class DiskWatchTest implements DiskWatch.Space {
         int shards = 16;
         try (DiskWatch watch = new DiskWatch(Path.of("/data"), DiskLimits.defaults(total(), shards), shards, this)) {
             freeMegabytes = 63;
-            watch.look();
+            watch.check();
 
             freeMegabytes += 5L * shards;
-            assertThat(looksUntilRoom(watch)).isEqualTo(MAX_LOOKS);
+            assertThat(looksUntilRoom(watch)).isEqualTo(MAX_CHECKS);
             freeMegabytes = 200;
             assertThat(looksUntilRoom(watch)).isOne();
         }
@@ -72,11 +72,11 @@ final class DiskWatchTest implements DiskWatch.Space {
     void failedWrite_withoutWatermarks_stopsUntilThereIsRoom() throws IOException {
         try (DiskWatch watch = new DiskWatch(Path.of("/data"), NO_WATERMARKS, 1, this)) {
             freeMegabytes = 0;
-            assertThat(watch.blame(new IllegalStateException("division closed")))
+            assertThat(watch.stopIfFull(new IllegalStateException("division closed")))
                     .isTrue();
 
             freeMegabytes = 7;
-            assertThat(looksUntilRoom(watch)).isEqualTo(MAX_LOOKS);
+            assertThat(looksUntilRoom(watch)).isEqualTo(MAX_CHECKS);
             freeMegabytes = 8;
             assertThat(looksUntilRoom(watch)).isOne();
         }
@@ -87,7 +87,7 @@ final class DiskWatchTest implements DiskWatch.Space {
         try (DiskWatch watch = new DiskWatch(Path.of("/data"), NO_WATERMARKS, 1, this)) {
             List<Integer> pauses = new ArrayList<>();
             for (int i = 0; i < 7; i++) {
-                watch.blame(new IOException("no flush", new IOException("Disk quota exceeded")));
+                watch.stopIfFull(new IOException("no flush", new IOException("Disk quota exceeded")));
                 assertThat(watch.stopReason()).endsWith("a write failed: Disk quota exceeded");
                 pauses.add(looksUntilRoom(watch));
             }
@@ -97,26 +97,26 @@ final class DiskWatchTest implements DiskWatch.Space {
     }
 
     @Test
-    void otherFailure_ofADiskWithRoom_isNotBlamedOnIt() throws IOException {
+    void otherFailure_ofADiskWithRoom_doesNotStopTheCoordinator() throws IOException {
         try (DiskWatch watch = new DiskWatch(Path.of("/data"), NO_WATERMARKS, 1, this)) {
-            assertThat(watch.blame(new IOException("Input/output error"))).isFalse();
-            assertThat(watch.blame(null)).isFalse();
+            assertThat(watch.stopIfFull(new IOException("Input/output error"))).isFalse();
+            assertThat(watch.stopIfFull(null)).isFalse();
             assertThat(watch.reading().state()).isEqualTo(DiskState.OK);
         }
     }
 
     private static int looksUntilRoom(DiskWatch watch) {
-        int looks = 0;
-        for (; looks < MAX_LOOKS && watch.reading().state() == DiskState.STOPPING; looks++) {
-            watch.look();
+        int checks = 0;
+        for (; checks < MAX_CHECKS && watch.reading().state() == DiskState.STOPPING; checks++) {
+            watch.check();
         }
-        return looks;
+        return checks;
     }
 
     @Test
     void defaults_ofASmallDisk_areSharesOfIt() {
         assertThat(DiskLimits.defaults(1000 * MB, 2)).isEqualTo(new DiskLimits(200 * MB, 100 * MB, 50 * MB, 125 * MB));
-        assertThat(DiskLimits.defaults(100 * MB, 64).logBytes()).isEqualTo(DiskLimits.SMALLEST_LOG_BYTES);
+        assertThat(DiskLimits.defaults(100 * MB, 64).logBytes()).isEqualTo(DiskLimits.MIN_LOG_BYTES);
     }
 
     @Test

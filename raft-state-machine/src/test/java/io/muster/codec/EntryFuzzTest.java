@@ -5,8 +5,8 @@ import static org.assertj.core.api.Assertions.assertThat;
 import io.muster.core.message.FeatureLevel;
 import io.muster.core.message.GroupRecord;
 import io.muster.raft.apply.EntryApplier;
+import io.muster.runtime.log.GroupBatch;
 import io.muster.runtime.log.LogEntry;
-import io.muster.runtime.log.RecordBatch;
 import io.muster.runtime.log.ShardChange;
 import io.muster.runtime.log.Token;
 import io.muster.storage.AppliedIndex;
@@ -70,13 +70,13 @@ class EntryFuzzTest {
 
     private static LogEntry entry(Random random) {
         RandomValues values = new RandomValues(random.nextLong());
-        List<RecordBatch> batches = new ArrayList<>();
+        List<GroupBatch> batches = new ArrayList<>();
         for (int batch = random.nextInt(3); batch >= 0; batch--) {
             List<GroupRecord> records = new ArrayList<>();
             for (int i = random.nextInt(3); i >= 0; i--) {
                 records.add(values.next(GroupRecord.class));
             }
-            batches.add(new RecordBatch("group-" + batch, new Token(random.nextInt(9), random.nextInt(99)), records));
+            batches.add(new GroupBatch("group-" + batch, new Token(random.nextInt(9), random.nextInt(99)), records));
         }
         return new LogEntry(random.nextInt(9), random.nextInt(99), batches, values.next(ShardChange.class));
     }

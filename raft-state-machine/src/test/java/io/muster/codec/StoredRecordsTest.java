@@ -23,8 +23,8 @@ import io.muster.core.streams.StreamsGroupLogic;
 import io.muster.core.value.HistoryEntry;
 import io.muster.core.value.TopicInfo;
 import io.muster.core.value.Topology;
+import io.muster.runtime.log.GroupBatch;
 import io.muster.runtime.log.LogEntry;
-import io.muster.runtime.log.RecordBatch;
 import io.muster.runtime.log.ShardChange;
 import io.muster.runtime.log.Token;
 import io.muster.storage.AppliedIndex;
@@ -76,7 +76,7 @@ final class StoredRecordsTest {
             LogEntry entry = new LogEntry(
                     7,
                     seed,
-                    List.of(new RecordBatch("a", new Token(6, 9), records), new RecordBatch("b", Token.NONE, records)),
+                    List.of(new GroupBatch("a", new Token(6, 9), records), new GroupBatch("b", Token.NONE, records)),
                     values.next(ShardChange.class));
 
             // When
@@ -87,7 +87,7 @@ final class StoredRecordsTest {
             assertThat(written.token()).isEqualTo(entry.token());
             assertThat(written.change()).isEqualTo(entry.change());
             for (int i = 0; i < 2; i++) {
-                RecordBatch decided = entry.batches().get(i);
+                GroupBatch decided = entry.batches().get(i);
                 WrittenEntry.WrittenBatch batch = written.batches().get(i);
                 assertThat(batch.base()).isEqualTo(decided.base());
                 assertThat(batch.next()).isEqualTo(decided.tokenAfter(entry.token()));
@@ -199,7 +199,7 @@ final class StoredRecordsTest {
     }
 
     private static void write(InMemoryShardStore store, String groupId, GroupRecord record) {
-        LogEntry entry = new LogEntry(1, 1, List.of(new RecordBatch(groupId, Token.NONE, List.of(record))));
+        LogEntry entry = new LogEntry(1, 1, List.of(new GroupBatch(groupId, Token.NONE, List.of(record))));
         StoreBatch changes = new StoreBatch();
         LogEntryCodec.decode(LogEntryCodec.encode(entry))
                 .batches()

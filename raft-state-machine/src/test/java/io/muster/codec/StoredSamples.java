@@ -32,8 +32,8 @@ import io.muster.core.value.Topology;
 import io.muster.core.value.Topology.CopartitionGroup;
 import io.muster.core.value.Topology.InternalTopic;
 import io.muster.core.value.Topology.Subtopology;
+import io.muster.runtime.log.GroupBatch;
 import io.muster.runtime.log.LogEntry;
-import io.muster.runtime.log.RecordBatch;
 import io.muster.runtime.log.ShardChange;
 import io.muster.runtime.log.Token;
 import java.util.ArrayList;
@@ -86,14 +86,14 @@ record StoredSamples(int level, List<GroupRecord> records, List<LogEntry> entrie
                         HistoryEntry.Ending.NOT_RECORDED,
                         "LEFT SESSION_EXPIRED REVOCATION_TIMED_OUT REMOVED_BY_OPERATOR FENCED SUBSCRIPTION_CHANGED MEMBER_CHANGED"
                                 + " TOPICS_CHANGED TOPOLOGY_CHANGED TASKS_ORPHANED CONFIGURATION_CHANGED TASKS_CAUGHT_UP DELETED"));
-        List<RecordBatch> batches = List.of(
-                new RecordBatch(
+        List<GroupBatch> batches = List.of(
+                new GroupBatch(
                         GROUP,
                         Token.NONE,
                         List.of(
                                 new ConsumerGroupRecord.GroupSet(1, 1, 0),
                                 new ConsumerGroupRecord.PatternForgotten("x.*"))),
-                new RecordBatch("deleted", Token.NONE, List.of(new CommonRecord.GroupDeleted())));
+                new GroupBatch("deleted", Token.NONE, List.of(new CommonRecord.GroupDeleted())));
         return new StoredSamples(
                 1, records, List.of(new LogEntry(7, 300, batches, new ShardChange(1, "mark", IDENTITY))));
     }
@@ -110,9 +110,9 @@ record StoredSamples(int level, List<GroupRecord> records, List<LogEntry> entrie
     }
 
     private static StoredSamples level3() {
-        List<RecordBatch> batches = List.of(
-                new RecordBatch(GROUP, Token.NONE, List.of(new ConsumerGroupRecord.GroupSet(1, 1, 0))),
-                new RecordBatch(GROUP, new Token(7, 300), List.of(connection(ConnectionUse.COMMITS, "c", 0))));
+        List<GroupBatch> batches = List.of(
+                new GroupBatch(GROUP, Token.NONE, List.of(new ConsumerGroupRecord.GroupSet(1, 1, 0))),
+                new GroupBatch(GROUP, new Token(7, 300), List.of(connection(ConnectionUse.COMMITS, "c", 0))));
         return new StoredSamples(
                 3,
                 List.of(connection(ConnectionUse.COMMITS, "connection", 2), connection("heartbeats", "connection", 2)),

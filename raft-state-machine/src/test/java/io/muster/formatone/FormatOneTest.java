@@ -17,7 +17,7 @@ import io.muster.core.message.StreamsGroupRecord;
 import io.muster.core.value.Claim;
 import io.muster.node.data.DataFormat;
 import io.muster.node.data.MembershipConfig;
-import io.muster.node.data.Recovery;
+import io.muster.node.data.QuorumRecovery;
 import io.muster.node.data.StartException;
 import io.muster.raft.RatisNode;
 import io.muster.raft.apply.EntryApplier;
@@ -25,8 +25,8 @@ import io.muster.raft.apply.StoredGroups;
 import io.muster.raft.config.RaftConfig;
 import io.muster.raft.config.RaftMember;
 import io.muster.raft.join.SurvivingShards;
+import io.muster.runtime.log.GroupBatch;
 import io.muster.runtime.log.LogEntry;
-import io.muster.runtime.log.RecordBatch;
 import io.muster.runtime.log.Token;
 import io.muster.storage.AppliedIndex;
 import io.muster.storage.InMemoryShardStore;
@@ -225,7 +225,7 @@ final class FormatOneTest {
         shard().log(1).store(1);
         Files.delete(shard().segment());
         try (ShardStore snapshot = RocksShardStore.open(shard().snapshotOf(9))) {
-            byte[] entry = new Translation().entry(OldDirectory.entry(9), false);
+            byte[] entry = new FormatOneTranslator().entry(OldDirectory.entry(9), false);
             var unused = new EntryApplier(snapshot).apply(new AppliedIndex(1, 9), LogEntryCodec.decode(entry));
         }
 
@@ -255,7 +255,7 @@ final class FormatOneTest {
 
     @Test
     void translatedEntry_holdsARecordThatFormatOneCannotRead() throws Exception {
-        byte[] translated = new Translation().entry(OldDirectory.entry(1), false);
+        byte[] translated = new FormatOneTranslator().entry(OldDirectory.entry(1), false);
 
         Old.Record record = Old.Entry.parseFrom(translated).getBatches(0).getRecords(0);
 
@@ -268,11 +268,11 @@ final class FormatOneTest {
         try (ShardStore replayed = new InMemoryShardStore();
                 ShardStore translated = new InMemoryShardStore()) {
             for (int index = 1; index <= 3; index++) {
-                byte[] entry = new Translation().entry(OldDirectory.entry(index), false);
+                byte[] entry = new FormatOneTranslator().entry(OldDirectory.entry(index), false);
                 var unused = new EntryApplier(replayed).apply(new AppliedIndex(1, index), LogEntryCodec.decode(entry));
             }
             try (ShardStore old = RocksShardStore.openReadOnly(shard().store(3).store())) {
-                new Translation().store(old, batch -> translated.apply(batch, old.appliedIndex()));
+                new FormatOneTranslator().store(old, batch -> translated.apply(batch, old.appliedIndex()));
             }
 
             assertThat(translated.digest()).isEqualTo(replayed.digest());
@@ -306,9 +306,11 @@ final class FormatOneTest {
         assertThatThrownBy(format()::requireCurrent).hasMessageContaining("start 'muster server' once");
         format().migrate(null);
 
-        try (Recovery recovery = Recovery.prepare(new MembershipConfig("n1", dir, CLUSTER, ONE))) {
-            assertThat(recovery.shards()).extracting(Recovery.Shard::groups).containsExactly(2);
-            assertThat(recovery.carryOut()).isNotEmptyDirectory();
+        try (QuorumRecovery recovery = QuorumRecovery.prepare(new MembershipConfig("n1", dir, CLUSTER, ONE))) {
+            assertThat(recovery.shards())
+                    .extracting(QuorumRecovery.Shard::groups)
+                    .containsExactly(2);
+            assertThat(recovery.run()).isNotEmptyDirectory();
         }
 
         assertThat(format().needsMigration()).isFalse();
@@ -364,7 +366,7 @@ final class FormatOneTest {
         RaftConfig config = new RaftConfig(
                 new RaftConfig.Cluster("old", 1, null, members),
                 new RaftConfig.Self(id, dir.resolve(id), ""),
-                new RaftConfig.Pace(500, 1_000, true, false, false, 1_000),
+                new RaftConfig.Timing(500, 1_000, true, false, false, 1_000),
                 Set.of());
         return RatisNode.start(config, (reason, cause) -> fatal.add(reason + ": " + cause));
     }
@@ -400,15 +402,14 @@ final class FormatOneTest {
     }
 
     private static byte[] newEntry(int index) {
-        RecordBatch batch =
-                new RecordBatch("g" + index, Token.NONE, List.of(new ConsumerGroupRecord.GroupSet(1, 1, 0)));
+        GroupBatch batch = new GroupBatch("g" + index, Token.NONE, List.of(new ConsumerGroupRecord.GroupSet(1, 1, 0)));
         return LogEntryCodec.encode(new LogEntry(1, index, List.of(batch)));
     }
 
     /** The groups after the whole log, by the checks of a start. */
     private static List<String> groupsIn(Path node, ClusterIdentity cluster, int shard) throws IOException {
         try (SurvivingShards shards = SurvivingShards.read(node, cluster)) {
-            assertThat(StoredRecords.featureLevel(shards.store(shard))).isEqualTo(Translation.LEVEL);
+            assertThat(StoredRecords.featureLevel(shards.store(shard))).isEqualTo(FormatOneTranslator.LEVEL);
             return groupsIn(shards.store(shard));
         }
     }

@@ -16,16 +16,16 @@ class CatchUpCheckTest {
 
     @Test
     void passes_onceEveryShardHasCaughtUp_andRepeatsOnlyFailedAttempts() {
-        assertThat(check.passes()).isFalse();
-        assertThat(check.passes()).isFalse();
+        assertThat(check.isCaughtUp()).isFalse();
+        assertThat(check.isCaughtUp()).isFalse();
         assertThat(asked).hasSize(2);
 
         asked.get(0).complete(true);
         asked.get(1).complete(false);
-        assertThat(check.passes()).isFalse();
+        assertThat(check.isCaughtUp()).isFalse();
 
         asked.get(2).complete(true);
-        assertThat(check.passes()).isTrue();
+        assertThat(check.isCaughtUp()).isTrue();
         assertThat(asked).hasSize(3);
     }
 }

@@ -42,7 +42,7 @@ import org.junit.jupiter.api.io.TempDir;
 @Timeout(180)
 @Tag("full")
 final class LeaderSpreadTest {
-    private static final Duration PATIENCE = Duration.ofSeconds(60);
+    private static final Duration TIMEOUT = Duration.ofSeconds(60);
     private static final List<String> IDS = List.of("n1", "n2", "n3");
 
     private final Map<String, SpreadingNode> nodes = new ConcurrentHashMap<>();
@@ -79,7 +79,7 @@ final class LeaderSpreadTest {
 
         // When
         stopSecondNodeDuringATransferToIt();
-        await().atMost(PATIENCE).until(() -> led("n1").contains(1) || led("n3").contains(1));
+        await().atMost(TIMEOUT).until(() -> led("n1").contains(1) || led("n3").contains(1));
         assertThat(nodes.get("n1").raft().transfers(0).readySuccessor("n2")).isEmpty();
         start("n2", members);
 
@@ -100,8 +100,8 @@ final class LeaderSpreadTest {
         CompletableFuture<Response> queued = nodes.get("n1").shards().leader(0).submit(new GroupCommand.Inspect("g"));
 
         // Then
-        await().atMost(PATIENCE).until(() -> serves("n2") || serves("n3"));
-        assertThat(queued).succeedsWithin(PATIENCE).isInstanceOf(Response.Refused.class);
+        await().atMost(TIMEOUT).until(() -> serves("n2") || serves("n3"));
+        assertThat(queued).succeedsWithin(TIMEOUT).isInstanceOf(Response.Refused.class);
         assertThat(nodes.get("n1").shards().health(0).stuckThread()).isPresent();
         String second = serves("n2") ? "n2" : "n3";
         String third = second.equals("n2") ? "n3" : "n2";
@@ -109,7 +109,7 @@ final class LeaderSpreadTest {
 
         // When the stuck node gets the leadership all the same, as by an election
         long term = nodes.get("n1").raft().status(0).term();
-        await().atMost(PATIENCE).ignoreExceptions().until(() -> {
+        await().atMost(TIMEOUT).ignoreExceptions().until(() -> {
             if (nodes.get("n1").raft().status(0).term() == term) {
                 nodes.get(second).raft().transfers(0).moveTo("n1");
             }
@@ -117,18 +117,18 @@ final class LeaderSpreadTest {
         });
 
         // Then
-        await().atMost(PATIENCE)
+        await().atMost(TIMEOUT)
                 .until(() -> (serves("n2") || serves("n3"))
                         && nodes.get("n1").raft().status(0).term() >= term + 2);
 
         // When
         block(second);
-        await().atMost(PATIENCE)
+        await().atMost(TIMEOUT)
                 .until(() -> serves(third) && nodes.get(second).shards().isStuck(0));
         block(third);
 
         // Then
-        await().atMost(PATIENCE).until(() -> nodes.get(third).shards().isStuck(0));
+        await().atMost(TIMEOUT).until(() -> nodes.get(third).shards().isStuck(0));
         assertThat(IDS).noneMatch(this::serves);
         assertThat(nodes.get(third).raft().transfers(0).readySuccessor("")).isEmpty();
 
@@ -136,9 +136,9 @@ final class LeaderSpreadTest {
         release.complete(null);
 
         // Then
-        await().atMost(PATIENCE).until(() -> IDS.stream().anyMatch(this::serves));
+        await().atMost(TIMEOUT).until(() -> IDS.stream().anyMatch(this::serves));
         awaitOneShardEach();
-        assertThat(nodes.get("n1").shards().listGroups(0)).succeedsWithin(PATIENCE);
+        assertThat(nodes.get("n1").shards().listGroups(0)).succeedsWithin(TIMEOUT);
         assertThat(fatal).isEmpty();
     }
 
@@ -150,7 +150,7 @@ final class LeaderSpreadTest {
     private void block(String id) {
         CompletableFuture<Void> blocked = new CompletableFuture<>();
         Thread test = Thread.currentThread();
-        await().atMost(PATIENCE).pollInSameThread().until(() -> {
+        await().atMost(TIMEOUT).pollInSameThread().until(() -> {
             for (int i = 0; i < 100; i++) {
                 var unused = nodes.get(id).shards().countClaims(0).thenRun(() -> {
                     if (!Thread.currentThread().equals(test)) {
@@ -169,14 +169,14 @@ final class LeaderSpreadTest {
         SuccessorStopper gateway = new SuccessorStopper();
         var unused = CoordinatorSession.open(gateway, leader.gateways(), leader);
         // A transfer to a lagging successor has no drain. The shard then returns, and is transferred again.
-        await().atMost(PATIENCE)
+        await().atMost(TIMEOUT)
                 .pollInSameThread()
                 .until(() -> catchThrowable(() -> leader.transferLeadership(0, "n2")) instanceof IOException
                         && !nodes.containsKey("n2"));
-        await("the gateway is called back").atMost(PATIENCE).until(() -> gateway.sendsHere);
+        await("the gateway is called back").atMost(TIMEOUT).until(() -> gateway.sendsHere);
     }
 
-    /** A gateway that stops n2 when a transfer on the test's thread tells it to keep its requests. */
+    /** A gateway that stops n2 when a transfer on the test's thread asks it to keep its requests. */
     private final class SuccessorStopper implements ConnectedGateway {
         private final Thread test = Thread.currentThread();
         private volatile boolean sendsHere;
@@ -212,7 +212,7 @@ final class LeaderSpreadTest {
         public void topics(LeasedWatch watch) {}
 
         @Override
-        public void look(TopicLook look) {}
+        public void refreshTopics(TopicRefresh look) {}
 
         @Override
         public void liveGateways(List<GatewayPresence> gateways) {}
@@ -228,7 +228,7 @@ final class LeaderSpreadTest {
     }
 
     private void awaitOneShardEach() {
-        await().atMost(PATIENCE)
+        await().atMost(TIMEOUT)
                 .untilAsserted(() -> assertThat(IDS.stream().map(this::led).toList())
                         .isEqualTo(List.of(List.of(0), List.of(1), List.of(2))));
     }
@@ -242,7 +242,7 @@ final class LeaderSpreadTest {
         RaftConfig config = new RaftConfig(
                 new RaftConfig.Cluster("test", 3, null, members),
                 new RaftConfig.Self(id, Files.createDirectories(dir.resolve(id)), ""),
-                new RaftConfig.Pace(500, 1_000, true, true, false, 1_000),
+                new RaftConfig.Timing(500, 1_000, true, true, false, 1_000),
                 Set.of());
         RatisNode raft = RatisNode.start(config, onFatal);
         NodeShards shards = new NodeShards(

@@ -8,12 +8,12 @@ import io.muster.core.message.GroupRecord;
 import io.muster.raft.config.RaftConfig;
 import io.muster.raft.config.RaftMember;
 import io.muster.raft.files.StoreThatIsKilled;
+import io.muster.runtime.log.GroupBatch;
 import io.muster.runtime.log.LeadershipListener;
 import io.muster.runtime.log.LogEntry;
 import io.muster.runtime.log.ProposalOutcome;
-import io.muster.runtime.log.ProposalOutcome.Judged;
+import io.muster.runtime.log.ProposalOutcome.Applied;
 import io.muster.runtime.log.ProposalOutcome.Verdict;
-import io.muster.runtime.log.RecordBatch;
 import io.muster.runtime.log.Token;
 import io.muster.security.ClusterSecret;
 import io.muster.storage.AppliedIndex;
@@ -45,7 +45,7 @@ import java.util.stream.Stream;
 
 /** Nodes in this process, on real disks and real sockets, with one shard whose group {@code g} is written to. */
 public final class NodesInProcess implements AutoCloseable {
-    private static final Duration PATIENCE = Duration.ofSeconds(30);
+    private static final Duration TIMEOUT = Duration.ofSeconds(30);
     private static final ClusterSecret SECRET = new ClusterSecret("known to this cluster only");
 
     private final Path dir;
@@ -55,7 +55,7 @@ public final class NodesInProcess implements AutoCloseable {
     private final ConcurrentLinkedQueue<String> fatal = new ConcurrentLinkedQueue<>();
     private final ExecutorService startThreads = Executors.newCachedThreadPool();
     private final Map<List<String>, RaftLink> links = new HashMap<>();
-    private RaftConfig.Pace pace = new RaftConfig.Pace(300, 600, true, false, false, 20);
+    private RaftConfig.Timing pace = new RaftConfig.Timing(300, 600, true, false, false, 20);
     private String clusterName = "test";
     private long sequence;
     private long sequenceTerm;
@@ -78,7 +78,7 @@ public final class NodesInProcess implements AutoCloseable {
     }
 
     /** Founds a cluster whose Raft group no other test has. */
-    public static NodesInProcess found(Path dir, int count, String clusterName, RaftConfig.Pace pace)
+    public static NodesInProcess found(Path dir, int count, String clusterName, RaftConfig.Timing pace)
             throws IOException {
         NodesInProcess all = layOut(dir, count, false);
         all.clusterName = clusterName;
@@ -93,11 +93,11 @@ public final class NodesInProcess implements AutoCloseable {
     }
 
     /** Founds a cluster of three whose connections can be {@linkplain #refuse refused}. */
-    public static NodesInProcess foundWithLinks(Path dir, RaftConfig.Pace pace) throws IOException {
+    public static NodesInProcess foundWithLinks(Path dir, RaftConfig.Timing pace) throws IOException {
         NodesInProcess all = layOut(dir, 3, true);
         all.pace = pace;
         all.startAll();
-        await().atMost(PATIENCE)
+        await().atMost(TIMEOUT)
                 .pollDelay(Duration.ofSeconds(1))
                 .pollInterval(Duration.ofSeconds(2))
                 .until(all::electFirstLeader);
@@ -159,7 +159,7 @@ public final class NodesInProcess implements AutoCloseable {
     /** Starts a node on a thread of its own. */
     CompletableFuture<Void> starting(String id) {
         return CompletableFuture.runAsync(() -> start(id), startThreads)
-                .orTimeout(PATIENCE.toSeconds(), TimeUnit.SECONDS);
+                .orTimeout(TIMEOUT.toSeconds(), TimeUnit.SECONDS);
     }
 
     public List<String> ids() {
@@ -276,7 +276,7 @@ public final class NodesInProcess implements AutoCloseable {
     }
 
     public String leader() {
-        return await().atMost(PATIENCE)
+        return await().atMost(TIMEOUT)
                 .pollInterval(Duration.ofMillis(20))
                 .until(
                         () -> terms.entrySet().stream()
@@ -302,19 +302,19 @@ public final class NodesInProcess implements AutoCloseable {
     }
 
     void write(GroupRecord record) {
-        await().atMost(PATIENCE).until(() -> {
+        await().atMost(TIMEOUT).until(() -> {
             String leader = leader();
             long term = terms.get(leader).get();
             sequence = term == sequenceTerm ? sequence + 1 : 1;
             sequenceTerm = term;
-            LogEntry entry = new LogEntry(term, sequence, List.of(new RecordBatch("g", token(), List.of(record))));
+            LogEntry entry = new LogEntry(term, sequence, List.of(new GroupBatch("g", token(), List.of(record))));
             ProposalOutcome outcome = nodes.get(leader).log(0).propose(entry).join();
-            return outcome.equals(new Judged(List.of(Verdict.APPLIED)));
+            return outcome.equals(new Applied(List.of(Verdict.APPLIED)));
         });
     }
 
     public void awaitEqualStores() {
-        await().atMost(PATIENCE)
+        await().atMost(TIMEOUT)
                 .pollInterval(Duration.ofMillis(50))
                 .ignoreException(IllegalStateException.class) // no store while a snapshot is being installed
                 .untilAsserted(() -> assertThat(nodes.values().stream()

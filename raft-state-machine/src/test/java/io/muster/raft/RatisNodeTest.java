@@ -5,10 +5,10 @@ import static org.awaitility.Awaitility.await;
 
 import io.muster.capacity.DiskLimits;
 import io.muster.core.message.CommonRecord;
+import io.muster.runtime.log.GroupBatch;
 import io.muster.runtime.log.LogEntry;
-import io.muster.runtime.log.ProposalOutcome.Judged;
+import io.muster.runtime.log.ProposalOutcome.Applied;
 import io.muster.runtime.log.ProposalOutcome.Verdict;
-import io.muster.runtime.log.RecordBatch;
 import io.muster.support.FileTrees;
 import java.io.IOException;
 import java.nio.file.Files;
@@ -225,8 +225,8 @@ final class RatisNodeTest {
                 .isTrue();
         assertThat(nodes.node(before).log(0).confirmLeadership(oldTerm).join()).isFalse();
         LogEntry stale = new LogEntry(
-                oldTerm, 99, List.of(new RecordBatch("g", nodes.token(), List.of(NodesInProcess.epoch(9)))));
-        assertThat(nodes.node(after).log(0).propose(stale).join()).isEqualTo(new Judged(List.of(Verdict.CONFLICT)));
+                oldTerm, 99, List.of(new GroupBatch("g", nodes.token(), List.of(NodesInProcess.epoch(9)))));
+        assertThat(nodes.node(after).log(0).propose(stale).join()).isEqualTo(new Applied(List.of(Verdict.CONFLICT)));
         nodes.write(2);
         nodes.awaitEqualStores();
     }
@@ -275,7 +275,7 @@ final class RatisNodeTest {
         nodes.write(1);
         nodes.stop(away);
         List<String> live = nodes.ids().stream().filter(id -> !id.equals(away)).toList();
-        live.forEach(id -> nodes.node(id).limitLogs(DiskLimits.SMALLEST_LOG_BYTES));
+        live.forEach(id -> nodes.node(id).limitLogs(DiskLimits.MIN_LOG_BYTES));
 
         // When fewer entries than the snapshot threshold exceed the limit
         for (int i = 0; i < 12; i++) {
@@ -285,7 +285,7 @@ final class RatisNodeTest {
         // Then
         await().atMost(Duration.ofSeconds(60))
                 .untilAsserted(() -> assertThat(live).allSatisfy(id -> {
-                    assertThat(nodes.node(id).sizes(0).logBytes()).isBetween(1L, DiskLimits.SMALLEST_LOG_BYTES);
+                    assertThat(nodes.node(id).sizes(0).logBytes()).isBetween(1L, DiskLimits.MIN_LOG_BYTES);
                     assertThat(nodes.node(id).sizes(0).snapshotBytes()).isPositive();
                 }));
         nodes.start(away);

@@ -64,7 +64,7 @@ final class ApiReference {
                 method.getName(),
                 (method.getClientStreaming() ? "stream of " : "") + link(method.getInputType()),
                 (method.getServerStreaming() ? "stream of " : "") + link(method.getOutputType()),
-                RoleCheck.neededFor(protoPackage + "." + service.getName() + "/" + method.getName())
+                RoleInterceptor.requiredRole(protoPackage + "." + service.getName() + "/" + method.getName())
                         .toString(),
                 comments.get(path));
     }

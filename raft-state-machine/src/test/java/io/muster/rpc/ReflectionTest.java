@@ -87,7 +87,7 @@ class ReflectionTest {
     @Test
     void reflection_needsTheSecretOrTheRoleRead() {
         assertThatThrownBy(() -> ask(channel, LIST)).hasMessageContaining("UNAUTHENTICATED");
-        assertThat(RoleCheck.neededFor(method.getFullMethodName())).isEqualTo(ClusterRole.READ);
+        assertThat(RoleInterceptor.requiredRole(method.getFullMethodName())).isEqualTo(ClusterRole.READ);
     }
 
     private List<String> services() {

@@ -18,7 +18,7 @@ import io.muster.codec.ValueCodec;
 import io.muster.rpc.client.AdminPeers.Peer;
 import io.muster.rpc.client.PeerGreetings;
 import io.muster.rpc.client.PeerGreetings.Answer;
-import io.muster.rpc.client.SecretProved;
+import io.muster.rpc.client.SecretClientInterceptor;
 import io.muster.rpc.proto.AdminServiceGrpc;
 import io.muster.rpc.proto.AdminWire;
 import io.muster.rpc.proto.PeerServiceGrpc;
@@ -36,12 +36,12 @@ import org.jspecify.annotations.Nullable;
 import org.junit.jupiter.api.AfterEach;
 import org.junit.jupiter.api.Test;
 
-/** A node's rpc port, and who is told what on it. */
+/** A node's rpc port, and what each caller may learn there. */
 final class RpcSecretTest {
     private static final ClusterSecret SECRET = new ClusterSecret("known to this cluster only");
     private static final ClusterSecret OTHER = new ClusterSecret("known to another cluster");
     private static final ClusterIdentity CLUSTER = new ClusterIdentity("test", "", 1, List.of("a", "b"));
-    private static final Duration PATIENCE = Duration.ofSeconds(20);
+    private static final Duration TIMEOUT = Duration.ofSeconds(20);
 
     private @Nullable RpcServer server;
 
@@ -53,15 +53,15 @@ final class RpcSecretTest {
     }
 
     @Test
-    void withoutTheSecret_nothingIsTold_butHealth() throws IOException {
+    void withoutTheSecret_onlyHealthIsServed() throws IOException {
         start(SECRET, "");
 
-        assertThat(refusal(new SecretProved(null))).isEqualTo(Status.Code.UNAUTHENTICATED);
-        assertThat(refusal(new SecretProved(OTHER))).isEqualTo(Status.Code.UNAUTHENTICATED);
+        assertThat(refusal(new SecretClientInterceptor(null))).isEqualTo(Status.Code.UNAUTHENTICATED);
+        assertThat(refusal(new SecretClientInterceptor(OTHER))).isEqualTo(Status.Code.UNAUTHENTICATED);
         assertThat(refusal(token("0".repeat(64)))).isEqualTo(Status.Code.UNAUTHENTICATED);
         assertThat(refusal(token(SECRET.token(ClusterSecret.Port.RAFT)))).isEqualTo(Status.Code.UNAUTHENTICATED);
-        assertThat(greet(new SecretProved(SECRET)).getNodeId()).isEqualTo("a");
-        ManagedChannel channel = channel(new SecretProved(null));
+        assertThat(greet(new SecretClientInterceptor(SECRET)).getNodeId()).isEqualTo("a");
+        ManagedChannel channel = channel(new SecretClientInterceptor(null));
         assertThat(HealthGrpc.newBlockingStub(channel)
                         .check(HealthCheckRequest.getDefaultInstance())
                         .isInitialized())
@@ -73,7 +73,7 @@ final class RpcSecretTest {
     void refusal_saysNothingOfTheCluster() throws IOException {
         start(SECRET, "");
 
-        assertThatThrownBy(() -> greet(new SecretProved(null)))
+        assertThatThrownBy(() -> greet(new SecretClientInterceptor(null)))
                 .isInstanceOfSatisfying(
                         StatusRuntimeException.class,
                         failure ->
@@ -84,40 +84,41 @@ final class RpcSecretTest {
     void nodeThatDoesNotProveTheSecret_isNotBelieved() throws IOException {
         start(null, "");
 
-        assertThatThrownBy(() -> greet(new SecretProved(SECRET)))
+        assertThatThrownBy(() -> greet(new SecretClientInterceptor(SECRET)))
                 .isInstanceOf(StatusRuntimeException.class)
                 .hasMessageContaining("does not prove");
     }
 
     @Test
-    void greeting_tellsOfTheFoundingAndOfAnEmptyDirectory() throws IOException {
+    void greeting_reportsTheIncarnationAndAnEmptyDirectory() throws IOException {
         start(SECRET, "incarnation-1");
 
         assertThat(greetedBy(CLUSTER, "a"))
-                .isEqualTo(new Answer.Met("a", CLUSTER.of("incarnation-1"), true))
+                .isEqualTo(new Answer.SameCluster("a", CLUSTER.of("incarnation-1"), true))
                 .isInstanceOfSatisfying(
-                        Answer.Met.class, met -> assertThat(met.founded()).isTrue());
+                        Answer.SameCluster.class,
+                        met -> assertThat(met.founded()).isTrue());
     }
 
     @Test
     void greeting_ofAnotherCluster_isRefused() throws IOException {
         start(SECRET, "incarnation-1");
 
-        assertStranger(greetedBy(CLUSTER.of("incarnation-2"), "a"), "incarnation-1 and not incarnation-2");
-        assertStranger(
+        assertMismatch(greetedBy(CLUSTER.of("incarnation-2"), "a"), "incarnation-1 and not incarnation-2");
+        assertMismatch(
                 greetedBy(new ClusterIdentity("test", "", 3, List.of("a", "b")), "a"), "cluster.shards is 1 and not 3");
-        assertStranger(
+        assertMismatch(
                 greetedBy(new ClusterIdentity("test", "", 1, List.of("b")), "a"), "the ids under nodes is [a, b]");
-        assertStranger(greetedBy(new ClusterIdentity("other", "", 1, List.of("a", "b")), "a"), "cluster.name is test");
-        assertStranger(greetedBy(CLUSTER, "b"), "node.id is a and not b");
+        assertMismatch(greetedBy(new ClusterIdentity("other", "", 1, List.of("a", "b")), "a"), "cluster.name is test");
+        assertMismatch(greetedBy(CLUSTER, "b"), "node.id is a and not b");
     }
 
     @Test
-    void callOfWhatIsNotServedYet_isToldToTryAgain() throws IOException {
+    void callOfWhatIsNotServedYet_getsARetriableError() throws IOException {
         start(SECRET, "");
 
-        assertThat(status(new SecretProved(SECRET))).isEqualTo(Status.Code.UNAVAILABLE);
-        assertThat(status(new SecretProved(null))).isEqualTo(Status.Code.UNAUTHENTICATED);
+        assertThat(status(new SecretClientInterceptor(SECRET))).isEqualTo(Status.Code.UNAVAILABLE);
+        assertThat(status(new SecretClientInterceptor(null))).isEqualTo(Status.Code.UNAUTHENTICATED);
     }
 
     /** How the node answers a request of its admin service, which it does not have here. */
@@ -125,7 +126,7 @@ final class RpcSecretTest {
         ManagedChannel channel = channel(caller);
         try {
             AdminWire.NodeState answer = AdminServiceGrpc.newBlockingStub(channel)
-                    .withDeadlineAfter(PATIENCE.toSeconds(), TimeUnit.SECONDS)
+                    .withDeadlineAfter(TIMEOUT.toSeconds(), TimeUnit.SECONDS)
                     .nodeStatus(AdminWire.NodeStatusRequest.getDefaultInstance());
             return answer == null ? Status.Code.UNKNOWN : Status.Code.OK;
         } catch (StatusRuntimeException e) {
@@ -141,14 +142,14 @@ final class RpcSecretTest {
         int port = port();
         stop();
 
-        assertThat(greetings(CLUSTER, "a", port)).isInstanceOf(Answer.Silent.class);
+        assertThat(greetings(CLUSTER, "a", port)).isInstanceOf(Answer.NoAnswer.class);
     }
 
-    private static void assertStranger(Answer answer, String reason) {
+    private static void assertMismatch(Answer answer, String reason) {
         assertThat(answer)
                 .isInstanceOfSatisfying(
-                        Answer.Stranger.class,
-                        stranger -> assertThat(stranger.reason()).contains(reason));
+                        Answer.Mismatch.class,
+                        mismatch -> assertThat(mismatch.reason()).contains(reason));
     }
 
     private void start(@Nullable ClusterSecret secret, String incarnation) throws IOException {
@@ -171,7 +172,7 @@ final class RpcSecretTest {
     private static Answer greetings(ClusterIdentity theirs, String meant, int port) {
         NodeIdentity caller = new NodeIdentity("b", theirs.of(""), theirs::incarnation, false);
         return new PeerGreetings(caller, List.of(new Peer(meant, "localhost", port)), SECRET)
-                .greetAll(PATIENCE)
+                .greetAll(TIMEOUT)
                 .get(0);
     }
 
@@ -187,7 +188,7 @@ final class RpcSecretTest {
         ManagedChannel channel = channel(caller);
         try {
             return PeerServiceGrpc.newBlockingStub(channel)
-                    .withDeadlineAfter(PATIENCE.toSeconds(), TimeUnit.SECONDS)
+                    .withDeadlineAfter(TIMEOUT.toSeconds(), TimeUnit.SECONDS)
                     .greet(Wire.Greeting.newBuilder()
                             .setNodeId("b")
                             .setCluster(ValueCodec.encode(CLUSTER))

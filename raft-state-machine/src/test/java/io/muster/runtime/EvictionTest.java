@@ -102,7 +102,7 @@ final class EvictionTest {
         awaitEviction("g");
         int epoch = shard.list().get(0).groupEpoch();
 
-        Response.ConsumerHeartbeatAnswer answer = shard.joined("g", "n");
+        Response.ConsumerHeartbeatResponse answer = shard.joined("g", "n");
 
         assertThat(answer.memberEpoch()).isEqualTo(epoch + 1);
         assertThat(answer.assignment()).isNotNull().isNotEqualTo(Partitions.none());

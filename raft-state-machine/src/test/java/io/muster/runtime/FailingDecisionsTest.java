@@ -11,7 +11,7 @@ import io.muster.core.message.GroupCommand;
 import io.muster.core.message.InternalCommand;
 import io.muster.core.message.MemberHeartbeat;
 import io.muster.core.message.Response;
-import io.muster.core.message.Response.ConsumerHeartbeatAnswer;
+import io.muster.core.message.Response.ConsumerHeartbeatResponse;
 import io.muster.core.message.Response.Refused;
 import io.muster.core.value.CoordinatorConfig;
 import io.muster.core.value.GroupError;
@@ -71,7 +71,7 @@ final class FailingDecisionsTest {
 
         assertThat(bad).isCompletedWithValue(FAILED);
         assertThat(Stream.concat(others.stream(), Stream.of(later)))
-                .allMatch(answer -> answer.getNow(FAILED) instanceof ConsumerHeartbeatAnswer);
+                .allMatch(answer -> answer.getNow(FAILED) instanceof ConsumerHeartbeatResponse);
         assertThat(shard.members("g")).containsExactlyInAnyOrder("a", "m", "z");
         assertThat(shard.loads()).as("reloads").isEqualTo(loads);
         assertThat(failingGroups()).containsExactly("g");
@@ -111,7 +111,7 @@ final class FailingDecisionsTest {
         shard.run(SESSION_MILLIS + 100);
         defects.repair();
 
-        assertThat(shard.ask(beat("g", "m", epoch))).isInstanceOf(ConsumerHeartbeatAnswer.class);
+        assertThat(shard.ask(beat("g", "m", epoch))).isInstanceOf(ConsumerHeartbeatResponse.class);
         shard.run(SESSION_MILLIS - 1_000);
 
         assertThat(shard.members("g")).containsExactly("m");

@@ -100,7 +100,7 @@ final class GroupWeightHeapTest {
             for (int member = 0; member < members; member++) {
                 String memberId = "member-" + (1_000_000_000 + group) + "-" + member;
                 keepAlives.add(join.apply("order-processing-" + (1_000_000 + group), memberId)
-                        .on(MemberRequest.Connection.justOpened("connection-of-" + memberId)));
+                        .withConnection(MemberRequest.Connection.justOpened("connection-of-" + memberId)));
             }
         }
         for (int round = 0; round < 4; round++) {
@@ -114,13 +114,13 @@ final class GroupWeightHeapTest {
     }
 
     private static MemberHeartbeat next(MemberHeartbeat last, Response answer) {
-        int epoch = answer instanceof Response.ConsumerHeartbeatAnswer consumer
+        int epoch = answer instanceof Response.ConsumerHeartbeatResponse consumer
                 ? consumer.memberEpoch()
-                : ((Response.StreamsHeartbeatAnswer) answer).memberEpoch();
+                : ((Response.StreamsHeartbeatResponse) answer).memberEpoch();
         return last.asKeepAlive()
                 .withSender(new MemberHeartbeat.Sender(
                         last.groupId(), last.memberId(), epoch, null, null, -1, last.client(), 1))
-                .on(last.connection());
+                .withConnection(last.connection());
     }
 
     private List<Response> send(Function<MemberHeartbeat, Command> command) {

@@ -8,7 +8,7 @@ import io.muster.core.message.ConsumerHeartbeat;
 import io.muster.core.message.GroupCommand;
 import io.muster.core.message.MemberRequest;
 import io.muster.core.message.Response;
-import io.muster.core.message.Response.ConsumerHeartbeatAnswer;
+import io.muster.core.message.Response.ConsumerHeartbeatResponse;
 import io.muster.core.value.CoordinatorConfig;
 import io.muster.core.value.GroupError;
 import io.muster.core.value.TopicInfo;
@@ -67,16 +67,18 @@ final class KeepAlivesTest {
 
     @Test
     void keepAlive_onANewConnection_isDecidedOnce_andSupersedesTheOldOne() {
-        shard.ask(beat("g", "m", epoch).on(new MemberRequest.Connection("old", 60_000, List.of())));
+        shard.ask(beat("g", "m", epoch).withConnection(new MemberRequest.Connection("old", 60_000, List.of())));
         long before = reused();
 
         for (int ageMillis = 0; ageMillis < 3; ageMillis++) {
-            shard.ask(beat("g", "m", epoch).on(new MemberRequest.Connection("new", ageMillis, List.of())));
+            shard.ask(beat("g", "m", epoch).withConnection(new MemberRequest.Connection("new", ageMillis, List.of())));
         }
 
         assertThat(reused()).isEqualTo(before + 2);
         assertRefused(
-                shard.leader().submit(beat("g", "m", -1).on(new MemberRequest.Connection("old", 60_000, List.of()))),
+                shard.leader()
+                        .submit(beat("g", "m", -1)
+                                .withConnection(new MemberRequest.Connection("old", 60_000, List.of()))),
                 GroupError.CONNECTION_SUPERSEDED);
     }
 
@@ -89,7 +91,7 @@ final class KeepAlivesTest {
     void keepAlive_thatAGatewayRepeats_getsTheAssignment() {
         Response answer = shard.ask(beat("g", "m", epoch).asRepeatedKeepAlive());
 
-        assertThat(((ConsumerHeartbeatAnswer) answer).assignment()).isNotNull();
+        assertThat(((ConsumerHeartbeatResponse) answer).assignment()).isNotNull();
     }
 
     @Test
@@ -178,8 +180,8 @@ final class KeepAlivesTest {
         shard.ask(new CommitCommand.Settled("g", id, false));
     }
 
-    private ConsumerHeartbeatAnswer keepAlive() {
-        return (ConsumerHeartbeatAnswer) shard.ask(beat("g", "m", epoch));
+    private ConsumerHeartbeatResponse keepAlive() {
+        return (ConsumerHeartbeatResponse) shard.ask(beat("g", "m", epoch));
     }
 
     private CompletableFuture<Response> submitKeepAlive() {
@@ -215,7 +217,7 @@ final class KeepAlivesTest {
         busy.run(100);
 
         // Then
-        assertThat(loadsBeforeTheAnswer).isCompletedWithValue(1 + DecisionRounds.MOST_GROUPS);
+        assertThat(loadsBeforeTheAnswer).isCompletedWithValue(1 + DecisionRounds.MAX_GROUPS);
         assertThat(busy.owned()).hasSize(1_001);
     }
 }

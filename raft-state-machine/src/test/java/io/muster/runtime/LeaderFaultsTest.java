@@ -4,7 +4,7 @@ import static io.muster.runtime.SampleHeartbeats.join;
 import static org.assertj.core.api.Assertions.assertThat;
 
 import io.muster.core.message.Response;
-import io.muster.core.message.Response.ConsumerHeartbeatAnswer;
+import io.muster.core.message.Response.ConsumerHeartbeatResponse;
 import io.muster.core.message.Response.Refused;
 import io.muster.core.value.CoordinatorConfig;
 import io.muster.core.value.GroupError;
@@ -34,7 +34,7 @@ final class LeaderFaultsTest {
         assertThat(failing)
                 .isCompletedWithValueMatching(answer ->
                         answer instanceof Refused refused && refused.error() == GroupError.COORDINATOR_NOT_AVAILABLE);
-        assertThat(other).isCompletedWithValueMatching(answer -> answer instanceof ConsumerHeartbeatAnswer);
+        assertThat(other).isCompletedWithValueMatching(answer -> answer instanceof ConsumerHeartbeatResponse);
         assertThat(shard.joined(ShardFixture.UNANNOUNCED, "m").memberEpoch()).isPositive();
     }
 
@@ -71,7 +71,7 @@ final class LeaderFaultsTest {
         shard.run(2_000);
         assertThat(shard.identity()).isPresent();
         assertThat(shard.claimMarks()).hasSize(1);
-        assertThat(join).isCompletedWithValueMatching(answer -> answer instanceof ConsumerHeartbeatAnswer);
+        assertThat(join).isCompletedWithValueMatching(answer -> answer instanceof ConsumerHeartbeatResponse);
     }
 
     @Test

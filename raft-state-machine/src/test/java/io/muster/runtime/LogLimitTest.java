@@ -5,7 +5,7 @@ import static io.muster.runtime.SampleHeartbeats.join;
 import static org.assertj.core.api.Assertions.assertThat;
 
 import io.muster.core.message.Response;
-import io.muster.core.message.Response.ConsumerHeartbeatAnswer;
+import io.muster.core.message.Response.ConsumerHeartbeatResponse;
 import io.muster.core.message.Response.Refused;
 import io.muster.core.value.CoordinatorConfig;
 import io.muster.core.value.GroupError;
@@ -102,7 +102,7 @@ final class LogLimitTest {
         assertThat(small).matches(LogLimitTest::isJoined);
         assertThat(elsewhere).matches(LogLimitTest::isJoined);
         assertThat(shard.members("g")).containsExactly("other", "small");
-        assertThat(shard.ask(beat("g", "other", epoch))).isInstanceOf(ConsumerHeartbeatAnswer.class);
+        assertThat(shard.ask(beat("g", "other", epoch))).isInstanceOf(ConsumerHeartbeatResponse.class);
     }
 
     @Test
@@ -123,27 +123,28 @@ final class LogLimitTest {
     @Test
     void largeTarget_thatTheLogCannotHold_isNotComputedAgainForTheSameGroupEpoch() {
         // Given
-        ShardFixture aside = new ShardFixture(CoordinatorConfig.defaults("test").withLargeTargetSize(0));
-        aside.lead();
-        aside.partitions(5_000);
-        aside.mostBytes(2_000);
+        ShardFixture background =
+                new ShardFixture(CoordinatorConfig.defaults("test").withLargeTargetSize(0));
+        background.lead();
+        background.partitions(5_000);
+        background.mostBytes(2_000);
 
         // When
-        int epoch = aside.joined("g", "m").memberEpoch();
+        int epoch = background.joined("g", "m").memberEpoch();
         for (int beats = 0; beats < 20; beats++) {
-            aside.run(3_000);
-            assertThat(aside.ask(beat("g", "m", epoch))).isInstanceOf(ConsumerHeartbeatAnswer.class);
+            background.run(3_000);
+            assertThat(background.ask(beat("g", "m", epoch))).isInstanceOf(ConsumerHeartbeatResponse.class);
         }
 
         // Then
-        assertThat(aside.tooLarge()).isEqualTo(1);
-        assertThat(aside.members("g")).containsExactly("m");
+        assertThat(background.tooLarge()).isEqualTo(1);
+        assertThat(background.members("g")).containsExactly("m");
 
         // And the next group epoch gets its target once the log holds it
-        aside.mostBytes(1_000_000);
-        aside.joined("g", "n");
-        aside.run(100);
-        assertThat(aside.joined("g", "n").memberEpoch()).isGreaterThan(epoch);
+        background.mostBytes(1_000_000);
+        background.joined("g", "n");
+        background.run(100);
+        assertThat(background.joined("g", "n").memberEpoch()).isGreaterThan(epoch);
     }
 
     @Test
@@ -210,6 +211,6 @@ final class LogLimitTest {
     }
 
     private static boolean isJoined(CompletableFuture<Response> answer) {
-        return answer.isDone() && answer.join() instanceof ConsumerHeartbeatAnswer;
+        return answer.isDone() && answer.join() instanceof ConsumerHeartbeatResponse;
     }
 }

@@ -7,7 +7,7 @@ import static org.assertj.core.api.Assertions.assertThat;
 import io.muster.core.message.ConsumerHeartbeat;
 import io.muster.core.message.GroupCommand;
 import io.muster.core.message.Response;
-import io.muster.core.message.Response.ConsumerHeartbeatAnswer;
+import io.muster.core.message.Response.ConsumerHeartbeatResponse;
 import io.muster.core.message.Response.Refused;
 import io.muster.core.value.GroupError;
 import io.muster.runtime.log.ProposalOutcome.Unknown;
@@ -51,7 +51,7 @@ final class ProposalOutcomeTest {
         shard.letOutcomesGo();
         shard.run(100);
 
-        assertThat(next).isCompletedWithValueMatching(answer -> answer instanceof ConsumerHeartbeatAnswer);
+        assertThat(next).isCompletedWithValueMatching(answer -> answer instanceof ConsumerHeartbeatResponse);
         assertThat(shard.members("g")).containsExactly("m", "n", "o");
         assertThat(shard.leader().counters().counts().conflicts()).isZero();
     }
@@ -87,7 +87,7 @@ final class ProposalOutcomeTest {
         assertThat(next).isNotDone();
         shard.run(1_500);
 
-        assertThat(next).isCompletedWithValueMatching(answer -> answer instanceof ConsumerHeartbeatAnswer);
+        assertThat(next).isCompletedWithValueMatching(answer -> answer instanceof ConsumerHeartbeatResponse);
     }
 
     @Test
@@ -98,7 +98,7 @@ final class ProposalOutcomeTest {
         shard.changeBehindItsBack("g");
         Response answer = shard.ask(join("g", "n"));
 
-        assertThat(answer).isInstanceOf(ConsumerHeartbeatAnswer.class);
+        assertThat(answer).isInstanceOf(ConsumerHeartbeatResponse.class);
         assertThat(shard.leader().counters().counts().conflicts()).isPositive();
     }
 

@@ -11,7 +11,7 @@ import io.muster.runtime.query.ClaimCounts;
 import org.junit.jupiter.api.BeforeEach;
 import org.junit.jupiter.api.Test;
 
-/** What a shard's leader tells the metrics. The fixture's thread runs only when told to, so no count here needs it. */
+/** What a shard's leader gives the metrics. The fixture's thread runs only when told to, so no count here needs it. */
 final class ShardCountsTest {
     private static final ClaimCounts NO_CLAIMS = new ClaimCounts(0, 0, 0);
 
@@ -25,40 +25,41 @@ final class ShardCountsTest {
     }
 
     @Test
-    void census_followsAGroupFromItsJoinToItsEviction() {
+    void groupCounts_followsAGroupFromItsJoinToItsEviction() {
         shard.claimsTake(1_000);
         var unused = leader.submit(SampleHeartbeats.join("g", "m"));
         shard.run(500);
-        assertThat(leader.census().claims()).isEqualTo(new ClaimCounts(0, 1, 0));
+        assertThat(leader.groupCounts().claims()).isEqualTo(new ClaimCounts(0, 1, 0));
 
         shard.run(10_000);
-        assertThat(leader.census().claims()).isEqualTo(new ClaimCounts(1, 0, 0));
-        assertThat(leader.census().groups(GroupType.CONSUMER, GroupState.STABLE))
+        assertThat(leader.groupCounts().claims()).isEqualTo(new ClaimCounts(1, 0, 0));
+        assertThat(leader.groupCounts().groups(GroupType.CONSUMER, GroupState.STABLE))
                 .isOne();
-        assertThat(leader.census().members(GroupType.CONSUMER)).isOne();
+        assertThat(leader.groupCounts().members(GroupType.CONSUMER)).isOne();
 
         shard.run(200_000);
         assertThat(leader.isEvicted("g")).isTrue();
-        assertThat(leader.census().claims()).isEqualTo(NO_CLAIMS);
-        assertThat(leader.census().groups(GroupType.CONSUMER, GroupState.EMPTY)).isOne();
+        assertThat(leader.groupCounts().claims()).isEqualTo(NO_CLAIMS);
+        assertThat(leader.groupCounts().groups(GroupType.CONSUMER, GroupState.EMPTY))
+                .isOne();
         assertThat(leader.counters().rebalances(HistoryEntry.Reason.JOINED)).isOne();
         assertThat(leader.counters().rebalances(HistoryEntry.Reason.SESSION_EXPIRED))
                 .isOne();
     }
 
     @Test
-    void census_isEmptyOnAFollower_andCountsNothingTwiceInTheNextTerm() {
+    void groupCounts_isEmptyOnAFollower_andCountsNothingTwiceInTheNextTerm() {
         shard.joined("g", "m");
 
         leader.leaderLost();
         shard.run(100);
-        assertThat(leader.census().claims()).isEqualTo(NO_CLAIMS);
-        assertThat(leader.census().members(GroupType.CONSUMER)).isZero();
+        assertThat(leader.groupCounts().claims()).isEqualTo(NO_CLAIMS);
+        assertThat(leader.groupCounts().members(GroupType.CONSUMER)).isZero();
 
         shard.lead();
         shard.run(10_000);
-        assertThat(leader.census().claims()).isEqualTo(new ClaimCounts(1, 0, 0));
-        assertThat(leader.census().members(GroupType.CONSUMER)).isOne();
+        assertThat(leader.groupCounts().claims()).isEqualTo(new ClaimCounts(1, 0, 0));
+        assertThat(leader.groupCounts().members(GroupType.CONSUMER)).isOne();
     }
 
     @Test
@@ -71,7 +72,7 @@ final class ShardCountsTest {
         for (int i = 0; i < 5; i++) {
             shard.ask(SampleHeartbeats.beat("g", "m", epoch));
         }
-        shard.ask(SampleHeartbeats.beat("g", "stranger", epoch));
+        shard.ask(SampleHeartbeats.beat("g", "unknown", epoch));
 
         // Then
         assertThat(leader.counters().acceptedHeartbeats()).isEqualTo(before + 5);

@@ -19,9 +19,9 @@ import io.muster.core.message.GroupInspection;
 import io.muster.core.message.MemberHeartbeat;
 import io.muster.core.message.MemberRequest;
 import io.muster.core.message.Response;
-import io.muster.core.message.Response.ConsumerHeartbeatAnswer;
+import io.muster.core.message.Response.ConsumerHeartbeatResponse;
 import io.muster.core.message.Response.Refused;
-import io.muster.core.message.Response.StreamsHeartbeatAnswer;
+import io.muster.core.message.Response.StreamsHeartbeatResponse;
 import io.muster.core.message.StreamsCommand;
 import io.muster.core.message.StreamsHeartbeat;
 import io.muster.core.value.ClientInfo;
@@ -57,7 +57,7 @@ final class ShardLeaderTest {
         shard.lead();
         int before = shard.entries();
 
-        ConsumerHeartbeatAnswer joined = shard.joined("g", "m");
+        ConsumerHeartbeatResponse joined = shard.joined("g", "m");
 
         assertThat(joined.memberEpoch()).isPositive();
         assertThat(shard.entries() - before).isLessThanOrEqualTo(2);
@@ -71,11 +71,12 @@ final class ShardLeaderTest {
         int epoch = shard.joined("g", "m").memberEpoch();
         shard.run(2_000);
         shard.joined("g", "other");
-        var lost = (ConsumerHeartbeatAnswer) shard.ask(beat("g", "m", epoch));
+        var lost = (ConsumerHeartbeatResponse) shard.ask(beat("g", "m", epoch));
 
         // When
         shard.lead();
-        var repeated = (ConsumerHeartbeatAnswer) shard.ask(beat("g", "m", epoch).asRepeatedKeepAlive());
+        var repeated =
+                (ConsumerHeartbeatResponse) shard.ask(beat("g", "m", epoch).asRepeatedKeepAlive());
 
         // Then
         assertThat(repeated.assignment()).isNotNull().isEqualTo(lost.assignment());
@@ -90,7 +91,7 @@ final class ShardLeaderTest {
         int epoch = askStreams(streams("m", joinEpoch).asKeepAlive()).memberEpoch();
         askStreams(streams("other", 0));
         StreamsHeartbeat keepAlive = streams("m", epoch).asKeepAlive();
-        StreamsHeartbeatAnswer lost = askStreams(keepAlive);
+        StreamsHeartbeatResponse lost = askStreams(keepAlive);
 
         // When
         shard.lead();
@@ -102,8 +103,8 @@ final class ShardLeaderTest {
         assertThat(askStreams(keepAlive).assignment()).isNull();
     }
 
-    private StreamsHeartbeatAnswer askStreams(StreamsHeartbeat heartbeat) {
-        return (StreamsHeartbeatAnswer) shard.ask(heartbeat);
+    private StreamsHeartbeatResponse askStreams(StreamsHeartbeat heartbeat) {
+        return (StreamsHeartbeatResponse) shard.ask(heartbeat);
     }
 
     private static StreamsHeartbeat streams(String memberId, int epoch) {
@@ -150,7 +151,7 @@ final class ShardLeaderTest {
         int entries = shard.entries();
 
         for (int i = 0; i < 10_000; i++) {
-            assertThat(shard.ask(beat("g", "m", epoch))).isInstanceOf(ConsumerHeartbeatAnswer.class);
+            assertThat(shard.ask(beat("g", "m", epoch))).isInstanceOf(ConsumerHeartbeatResponse.class);
         }
 
         assertThat(shard.entries()).isEqualTo(entries);
@@ -201,7 +202,7 @@ final class ShardLeaderTest {
         shard.confirms(true);
 
         assertThat(answer).matches(ShardLeaderTest::isNotCoordinator);
-        assertThat(shard.ask(beat("g", "m", epoch))).isInstanceOf(ConsumerHeartbeatAnswer.class);
+        assertThat(shard.ask(beat("g", "m", epoch))).isInstanceOf(ConsumerHeartbeatResponse.class);
     }
 
     @Test
@@ -257,12 +258,12 @@ final class ShardLeaderTest {
     }
 
     @Test
-    void joinThatWaitsForTopics_isAnsweredOnceItsPatienceEnds() {
+    void joinThatWaitsForTopics_isAnsweredAtItsDeadline() {
         shard.lead();
         shard.topicsAreSilent();
 
         CompletableFuture<Response> answer = shard.leader().submit(join("g", "m"));
-        shard.run(CoordinatorConfig.defaults("test").patienceMillis() + 600);
+        shard.run(CoordinatorConfig.defaults("test").maxWaitMillis() + 600);
 
         assertThat(answer).isDone();
     }
@@ -278,7 +279,7 @@ final class ShardLeaderTest {
 
         shard.run(9_000);
 
-        assertThat(slow).isCompletedWithValueMatching(ConsumerHeartbeatAnswer.class::isInstance);
+        assertThat(slow).isCompletedWithValueMatching(ConsumerHeartbeatResponse.class::isInstance);
         assertThat(silent).isCompletedWithValueMatching(Response.Refused.class::isInstance);
     }
 
@@ -377,7 +378,7 @@ final class ShardLeaderTest {
     }
 
     @Test
-    void firstCommitByAConnection_isAnnouncedToGateways_evenIfNobodyHearsOfItsEnd() {
+    void firstCommitByAConnection_isAnnouncedToGateways_evenIfItNeverSettles() {
         // Given
         shard.lead();
         int epoch = shard.joined("g", "m").memberEpoch();

@@ -163,16 +163,16 @@ final class StateBudgetTest {
         shard.run(10);
 
         assertThat(((Response.Refused) large.join()).message()).contains(GROUP_LIMIT);
-        assertThat(small.join()).isInstanceOf(Response.ConsumerHeartbeatAnswer.class);
+        assertThat(small.join()).isInstanceOf(Response.ConsumerHeartbeatResponse.class);
         assertThat(shard.members("g")).hasSize(3).contains("small");
     }
 
     @Test
     void taskOffsets_withoutRoom_areDroppedAndTheHeartbeatIsAnswered() {
-        int epoch = ((Response.StreamsHeartbeatAnswer) shard.ask(streamsJoin("app", "a", 1, 0, 0))).memberEpoch();
+        int epoch = ((Response.StreamsHeartbeatResponse) shard.ask(streamsJoin("app", "a", 1, 0, 0))).memberEpoch();
 
         assertThat(shard.ask(SizedRequests.offsets("app", "a", epoch, 2_000)))
-                .isInstanceOf(Response.StreamsHeartbeatAnswer.class);
+                .isInstanceOf(Response.StreamsHeartbeatResponse.class);
 
         assertThat(shard.records("app")).noneMatch(StreamsGroupRecord.TaskOffsetsSet.class::isInstance);
         assertThat(shard.leader().budget().refusals()).isOne();
@@ -200,7 +200,7 @@ final class StateBudgetTest {
         larger.lead();
         for (int member = 0; member < 15; member++) {
             assertThat(larger.ask(join("huge", "m" + member + LONG_ID)))
-                    .isInstanceOf(Response.ConsumerHeartbeatAnswer.class);
+                    .isInstanceOf(Response.ConsumerHeartbeatResponse.class);
         }
 
         // When
@@ -307,7 +307,7 @@ final class StateBudgetTest {
         shard.joined("old", "a");
         long before = used();
 
-        leaveAsStrangers("old");
+        leaveAsUnknownMembers("old");
 
         assertThat(used() - before).isGreaterThan(60 * 255);
     }
@@ -316,7 +316,7 @@ final class StateBudgetTest {
     void leavesOfUnknownMembers_inAFullShard_areForgotten() {
         fill();
 
-        IntStream.range(1_000, 1_020).forEach(group -> leaveAsStrangers("tiny-" + group));
+        IntStream.range(1_000, 1_020).forEach(group -> leaveAsUnknownMembers("tiny-" + group));
 
         assertThat(used()).isBetween((long) SHARD_BYTES, SHARD_BYTES + SHARD_BYTES / 8 + 20 * 1_024L);
     }
@@ -339,10 +339,10 @@ final class StateBudgetTest {
         assertAccepted(subscribe("other", "a" + LONG_ID, 0, List.of("orders")));
     }
 
-    private void leaveAsStrangers(String groupId) {
+    private void leaveAsUnknownMembers(String groupId) {
         for (String memberId : names("x".repeat(250), 60)) {
             shard.ask(beat(groupId, memberId, MemberHeartbeat.LEAVE_EPOCH)
-                    .on(MemberRequest.Connection.justOpened("connection")));
+                    .withConnection(MemberRequest.Connection.justOpened("connection")));
         }
     }
 

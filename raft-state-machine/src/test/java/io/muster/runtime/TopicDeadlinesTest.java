@@ -7,7 +7,7 @@ import static io.muster.runtime.topic.TopicDeadlines.NEXT_REPORT_MILLIS;
 import static org.assertj.core.api.Assertions.assertThat;
 
 import io.muster.core.message.Response;
-import io.muster.core.message.Response.ConsumerHeartbeatAnswer;
+import io.muster.core.message.Response.ConsumerHeartbeatResponse;
 import io.muster.runtime.log.ShardFixture;
 import io.muster.runtime.query.ShardHealth.OverdueTopics;
 import java.util.Optional;
@@ -62,13 +62,13 @@ final class TopicDeadlinesTest {
         CompletableFuture<Response> joined = shard.leader().submit(join("g", "m"));
         shard.run(10_000);
         assertThat(joined).isDone();
-        epoch = ((ConsumerHeartbeatAnswer) joined.join()).memberEpoch();
+        epoch = ((ConsumerHeartbeatResponse) joined.join()).memberEpoch();
     }
 
     private Optional<OverdueTopics> overdueAfter(long millis) {
         for (long waited = 0; waited < millis; waited += BEAT_MILLIS) {
             shard.run(BEAT_MILLIS);
-            epoch = ((ConsumerHeartbeatAnswer) shard.ask(beat("g", "m", epoch))).memberEpoch();
+            epoch = ((ConsumerHeartbeatResponse) shard.ask(beat("g", "m", epoch))).memberEpoch();
         }
         return shard.leader().health().overdueTopics();
     }

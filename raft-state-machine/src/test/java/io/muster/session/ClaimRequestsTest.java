@@ -107,7 +107,7 @@ class ClaimRequestsTest {
     }
 
     @Test
-    void hurry_goesToTheGatewayThatHoldsTheJoin() {
+    void prioritize_goesToTheGatewayThatHoldsTheJoin() {
         // Given
         RecordedFrames holder = gateway("a");
         RecordedFrames other = gateway("b");
@@ -115,7 +115,7 @@ class ClaimRequestsTest {
         report(0, requests(holder).get(0).getOperationId(), new ClaimOutcome.Vacant(OffsetsDigest.EMPTY));
 
         // When
-        claims.start("g", new ClaimOperation.Hurry(), reported::add);
+        claims.start("g", new ClaimOperation.Prioritize(), reported::add);
 
         // Then
         assertThat(requests(holder).get(1).getOperation().hasHurry()).isTrue();
@@ -146,7 +146,7 @@ class ClaimRequestsTest {
         claims.start("g2", operation(), reported::add);
 
         // When
-        claims.gone(streams.remove(0));
+        claims.onDisconnect(streams.remove(0));
 
         // Then
         assertThat(reported)
@@ -191,7 +191,7 @@ class ClaimRequestsTest {
     }
 
     private void report(int gateway, long operationId, ClaimOutcome outcome) {
-        claims.reported(streams.get(gateway), operationId, outcome);
+        claims.onReport(streams.get(gateway), operationId, outcome);
     }
 
     private static List<Wire.ClaimRequest> requests(RecordedFrames frames) {

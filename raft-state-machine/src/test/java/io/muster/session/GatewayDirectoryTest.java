@@ -24,8 +24,8 @@ class GatewayDirectoryTest {
 
     @BeforeEach
     void announceBoth() {
-        directory.announced(a, A);
-        directory.announced(b, B);
+        directory.onPresence(a, A);
+        directory.onPresence(b, B);
     }
 
     @AfterEach
@@ -35,7 +35,7 @@ class GatewayDirectoryTest {
 
     @Test
     void gateway_thatComesOrGoes_isReportedAtOnce() {
-        directory.gone(b);
+        directory.onDisconnect(b);
 
         assertThat(heardByA()).containsExactly(List.of(A), List.of(A, B), List.of(A));
     }
@@ -44,8 +44,8 @@ class GatewayDirectoryTest {
     void repeatedPresence_isAnsweredToItsSenderOnly() {
         toA.frames.clear();
 
-        directory.announced(b, B);
-        directory.announced(a, A);
+        directory.onPresence(b, B);
+        directory.onPresence(a, A);
 
         assertThat(heardByA()).containsExactly(List.of(A, B));
     }
@@ -55,8 +55,8 @@ class GatewayDirectoryTest {
         toA.frames.clear();
 
         nowNanos += GatewayPresence.LIFETIME.toNanos() + 1;
-        directory.announced(a, A);
-        directory.announced(b, B);
+        directory.onPresence(a, A);
+        directory.onPresence(b, B);
 
         assertThat(heardByA()).containsExactly(List.of(A), List.of(A, B));
     }
@@ -65,13 +65,13 @@ class GatewayDirectoryTest {
     void outage_needsEnoughGateways_andAllOfThemWithoutBrokers() {
         ConnectedGateways gateways = new ConnectedGateways(new OneShard(), timer);
         gateways.add(a);
-        gateways.troubles(a, List.of(ConnectedGateways.UPSTREAM_AWAY));
+        gateways.warnings(a, List.of(ConnectedGateways.UPSTREAM_UNREACHABLE));
         assertThat(gateways.allMissUpstream(2)).isFalse();
 
         gateways.add(b);
         assertThat(gateways.allMissUpstream(2)).isFalse();
 
-        gateways.troubles(b, List.of(ConnectedGateways.UPSTREAM_AWAY));
+        gateways.warnings(b, List.of(ConnectedGateways.UPSTREAM_UNREACHABLE));
         assertThat(gateways.allMissUpstream(2)).isTrue();
     }
 

@@ -66,7 +66,7 @@ class TopicLeasesTest {
         // When
         leases.watch(0, Set.of("dropped", "kept"));
         leases.watch(0, Set.of("kept", "new"));
-        leases.gone(holder);
+        leases.onDisconnect(holder);
 
         // Then
         assertThat(gateway.frames)

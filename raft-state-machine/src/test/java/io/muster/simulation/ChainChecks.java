@@ -5,8 +5,8 @@ import static org.assertj.core.api.Assertions.assertThat;
 import io.muster.core.message.CommonRecord;
 import io.muster.core.message.ConsumerGroupRecord;
 import io.muster.core.message.GroupRecord;
+import io.muster.runtime.log.GroupBatch;
 import io.muster.runtime.log.ProposalOutcome.Verdict;
-import io.muster.runtime.log.RecordBatch;
 import java.util.HashMap;
 import java.util.HashSet;
 import java.util.List;
@@ -40,7 +40,7 @@ final class ChainChecks {
         }
         for (int i = 0; i < verdicts.size(); i++) {
             if (verdicts.get(i) == Verdict.APPLIED) {
-                RecordBatch batch = logged.entry().batches().get(i);
+                GroupBatch batch = logged.entry().batches().get(i);
                 assertThat(appliedTokens.add(logged.entry().token() + "/" + i))
                         .as("applied once")
                         .isTrue();

@@ -2,7 +2,7 @@ package io.muster.simulation;
 
 import io.muster.runtime.log.LogEntry;
 import io.muster.runtime.log.ProposalOutcome;
-import io.muster.runtime.log.ProposalOutcome.Judged;
+import io.muster.runtime.log.ProposalOutcome.Applied;
 import io.muster.runtime.log.ProposalOutcome.Verdict;
 import io.muster.simulation.RaftDisk.Entry;
 import java.util.HashMap;
@@ -110,7 +110,7 @@ final class Checks {
     }
 
     void ended(ShardProcess process, LogEntry entry, ProposalOutcome end) {
-        boolean fine = end instanceof Judged judged
+        boolean fine = end instanceof Applied judged
                 && judged.verdicts().stream().allMatch(verdict -> verdict == Verdict.APPLIED);
         if (!fine) {
             entry.batches().forEach(batch -> sessions.doubt(batch.groupId()));

@@ -5,7 +5,7 @@ import io.muster.core.message.CommitCommand.TopicPartition;
 import io.muster.core.message.ConsumerHeartbeat;
 import io.muster.core.message.MemberHeartbeat.Sender;
 import io.muster.core.message.Response;
-import io.muster.core.message.Response.ConsumerHeartbeatAnswer;
+import io.muster.core.message.Response.ConsumerHeartbeatResponse;
 import io.muster.core.value.ClientInfo;
 import io.muster.core.value.GroupError;
 import java.util.List;
@@ -166,7 +166,7 @@ final class ConsumerClient {
             return;
         }
         connection.send(heartbeat, (sentAt, response) -> {
-            if (response instanceof ConsumerHeartbeatAnswer answer && answer.memberEpoch() > 0) {
+            if (response instanceof ConsumerHeartbeatResponse answer && answer.memberEpoch() > 0) {
                 Partitions<UUID> told = answer.assignment() == null ? Partitions.none() : answer.assignment();
                 cluster.checks()
                         .groups()
@@ -190,7 +190,7 @@ final class ConsumerClient {
     }
 
     private void hear(Response response) {
-        if (response instanceof ConsumerHeartbeatAnswer answer) {
+        if (response instanceof ConsumerHeartbeatResponse answer) {
             tellAll = false;
             epoch = answer.memberEpoch();
             if (answer.assignment() != null) {

@@ -3,8 +3,8 @@ package io.muster.simulation;
 import static org.assertj.core.api.Assertions.assertThat;
 
 import io.muster.core.message.Response;
-import io.muster.core.message.Response.ConsumerHeartbeatAnswer;
-import io.muster.core.message.Response.StreamsHeartbeatAnswer;
+import io.muster.core.message.Response.ConsumerHeartbeatResponse;
+import io.muster.core.message.Response.StreamsHeartbeatResponse;
 import io.muster.raft.election.DrivenSuccession.View;
 import java.util.HashMap;
 import java.util.HashSet;
@@ -95,8 +95,9 @@ final class ElectionChecks {
     /** A deposed leader must not serve a request that was sent after its lease had ended. */
     void answered(ShardProcess process, long sentAtMillis, Response response) {
         boolean admitted = response instanceof Response.CommitAdmitted;
-        boolean served =
-                admitted || response instanceof ConsumerHeartbeatAnswer || response instanceof StreamsHeartbeatAnswer;
+        boolean served = admitted
+                || response instanceof ConsumerHeartbeatResponse
+                || response instanceof StreamsHeartbeatResponse;
         if (served && process.raft().term() < newestTerm) {
             staleAdmissions += admitted ? 1 : 0;
             if (sentAtMillis - newestSince > DEPOSED_MILLIS) {

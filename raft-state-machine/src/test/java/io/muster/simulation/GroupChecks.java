@@ -10,7 +10,7 @@ import io.muster.core.message.GroupRecord;
 import io.muster.core.message.StreamsGroupRecord;
 import io.muster.core.state.Group;
 import io.muster.core.value.Migration;
-import io.muster.runtime.log.RecordBatch;
+import io.muster.runtime.log.GroupBatch;
 import java.util.ArrayList;
 import java.util.HashMap;
 import java.util.HashSet;
@@ -99,7 +99,7 @@ final class GroupChecks {
     }
 
     /** A batch was applied for the first time; this is the group after it. */
-    void applied(long index, RecordBatch batch, Group group) {
+    void applied(long index, GroupBatch batch, Group group) {
         boolean converts = migrations.stageOf(group.id()) == Migration.Stage.INTERCEPTING;
         for (GroupRecord record : batch.records()) {
             follow(batch.groupId(), record);

@@ -2,7 +2,7 @@ package io.muster.simulation;
 
 import io.muster.runtime.log.LogEntry;
 import io.muster.runtime.log.ProposalOutcome;
-import io.muster.runtime.log.ProposalOutcome.Judged;
+import io.muster.runtime.log.ProposalOutcome.Applied;
 import io.muster.runtime.log.ProposalOutcome.Unknown;
 import io.muster.runtime.log.ProposalOutcome.Verdict;
 import io.muster.storage.AppliedIndex;
@@ -121,7 +121,7 @@ final class GuardCluster {
             Logged next = log.get((int) applying.appliedIndex() + 1);
             List<Verdict> verdicts = applying.apply(next, checks);
             if (node == next.proposal().node()) {
-                next.proposal().outcome().complete(new Judged(verdicts));
+                next.proposal().outcome().complete(new Applied(verdicts));
             }
         }
     }

@@ -38,7 +38,7 @@ final class HeartbeatConnection {
         SimulatedGateway.Connection used = open();
         long sentAt = time.now();
         long term = cluster.termOfOnlyLeader();
-        cluster.askAsMember(heartbeat.on(used.asOfNow()), heartbeat.memberId(), (applied, response) -> {
+        cluster.askAsMember(heartbeat.withConnection(used.asOfNow()), heartbeat.memberId(), (applied, response) -> {
             if (!(response instanceof Response.Refused refused)) {
                 last = new Answered(heartbeat.memberId(), used.openedAt(), sentAt, time.now(), term);
                 lastJoin = heartbeat.joins() ? last : lastJoin;
@@ -58,7 +58,7 @@ final class HeartbeatConnection {
         if (!time.isCalm()) {
             time.after(
                     time.pick(MAX_DELAY_MILLIS),
-                    () -> deliver(heartbeat.on(behindGateway ? asRead : used.asOfNow()), used.openedAt()));
+                    () -> deliver(heartbeat.withConnection(behindGateway ? asRead : used.asOfNow()), used.openedAt()));
         }
     }
 

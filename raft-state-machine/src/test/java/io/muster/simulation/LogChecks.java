@@ -2,8 +2,8 @@ package io.muster.simulation;
 
 import static org.assertj.core.api.Assertions.assertThat;
 
+import io.muster.runtime.log.GroupBatch;
 import io.muster.runtime.log.ProposalOutcome.Verdict;
-import io.muster.runtime.log.RecordBatch;
 import io.muster.simulation.RaftDisk.Entry;
 import java.util.HashMap;
 import java.util.HashSet;
@@ -92,7 +92,7 @@ final class LogChecks {
         RaftDisk.Proposal proposal = java.util.Objects.requireNonNull(entry.proposal());
         Set<String> seen = new HashSet<>();
         for (int i = 0; i < verdicts.size(); i++) {
-            RecordBatch batch = proposal.entry().batches().get(i);
+            GroupBatch batch = proposal.entry().batches().get(i);
             if (verdicts.get(i) == Verdict.CONFLICT) {
                 conflicts++;
                 continue;

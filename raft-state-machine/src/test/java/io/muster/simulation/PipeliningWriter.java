@@ -3,10 +3,10 @@ package io.muster.simulation;
 import io.muster.core.message.CommonRecord;
 import io.muster.core.message.ConsumerGroupRecord;
 import io.muster.core.message.GroupRecord;
+import io.muster.runtime.log.GroupBatch;
 import io.muster.runtime.log.LogEntry;
 import io.muster.runtime.log.ProposalOutcome;
-import io.muster.runtime.log.ProposalOutcome.Judged;
-import io.muster.runtime.log.RecordBatch;
+import io.muster.runtime.log.ProposalOutcome.Applied;
 import io.muster.runtime.log.Token;
 import java.util.List;
 import java.util.concurrent.CompletableFuture;
@@ -64,9 +64,9 @@ final class PipeliningWriter {
         sequence++;
         Token token = new Token(term, sequence);
         List<Integer> counts = List.of(count, count + 1);
-        RecordBatch first = new RecordBatch(GROUP, base, nextRecords());
+        GroupBatch first = new GroupBatch(GROUP, base, nextRecords());
         base = first.tokenAfter(token);
-        RecordBatch second = new RecordBatch(GROUP, base, nextRecords());
+        GroupBatch second = new GroupBatch(GROUP, base, nextRecords());
         base = second.tokenAfter(token);
         count += 2;
         long proposedIn = term;
@@ -87,7 +87,7 @@ final class PipeliningWriter {
     }
 
     private void hear(long proposedIn, ProposalOutcome outcome) {
-        boolean fine = outcome instanceof Judged judged
+        boolean fine = outcome instanceof Applied judged
                 && judged.verdicts().stream().allMatch(verdict -> verdict == ProposalOutcome.Verdict.APPLIED);
         if (proposedIn == term && !fine) {
             sure = false;

@@ -1,7 +1,7 @@
 package io.muster.simulation;
 
 import io.muster.runtime.log.ProposalOutcome;
-import io.muster.runtime.log.ProposalOutcome.Judged;
+import io.muster.runtime.log.ProposalOutcome.Applied;
 import io.muster.runtime.log.ProposalOutcome.Unknown;
 import io.muster.simulation.RaftDisk.Entry;
 import java.util.HashMap;
@@ -284,7 +284,7 @@ final class RaftPeer {
         if (outcome != null) {
             boolean judged = verdicts.size()
                     == disk.get(index).proposal().entry().batches().size();
-            outcome.complete(judged ? new Judged(verdicts) : new Unknown("not applied here"));
+            outcome.complete(judged ? new Applied(verdicts) : new Unknown("not applied here"));
         }
     }
 

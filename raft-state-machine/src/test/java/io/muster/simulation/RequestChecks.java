@@ -7,8 +7,8 @@ import io.muster.core.message.GroupCommand;
 import io.muster.core.message.Response;
 import io.muster.core.message.Response.Refused;
 import io.muster.core.value.GroupError;
+import io.muster.runtime.log.GroupBatch;
 import io.muster.runtime.log.LogEntry;
-import io.muster.runtime.log.RecordBatch;
 import io.muster.runtime.log.Token;
 import java.util.ArrayDeque;
 import java.util.ArrayList;
@@ -123,7 +123,7 @@ final class RequestChecks {
         assertThat(refused)
                 .as("entries that the log refused, one of which is applied")
                 .doesNotContain(entry.token());
-        for (RecordBatch batch : entry.batches()) {
+        for (GroupBatch batch : entry.batches()) {
             assertThat(batch.records().toString())
                     .as("records of group %s, nothing of which was too large", batch.groupId())
                     .doesNotContain(LargeRequests.MARK);

@@ -68,7 +68,7 @@ final class ShardProcess implements ReplicatedLog, TimerService, ShardAnnounceme
                 node.directory(),
                 node.id(),
                 directory -> FlushedStore.open(directory, time),
-                new DrivenStateMachine.Standing() {
+                new DrivenStateMachine.RaftRole() {
                     @Override
                     public boolean isLeaderReady() {
                         return raft.isReady();
@@ -372,12 +372,12 @@ final class ShardProcess implements ReplicatedLog, TimerService, ShardAnnounceme
     }
 
     @Override
-    public void scheduleAside(Runnable task, long delayMillis) {
+    public void scheduleOnTicker(Runnable task, long delayMillis) {
         node.after(this, delayMillis, task);
     }
 
     @Override
-    public void executeAside(Runnable task) {
+    public void executeInBackground(Runnable task) {
         node.after(this, time.chance(10) ? time.pick(5_000) : time.pick(3), task);
     }
 

@@ -30,7 +30,7 @@ final class SimulatedConfig {
                         time.pick(3) == 0 ? 5_000 : defaults.retention().emptyGroupCheckIntervalMillis(),
                         10_000),
                 defaults.onlyConsumer(),
-                defaults.patienceMillis(),
+                defaults.maxWaitMillis(),
                 aside ? 0 : defaults.largeTargetSize());
     }
 }

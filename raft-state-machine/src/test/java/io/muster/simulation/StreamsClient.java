@@ -3,7 +3,7 @@ package io.muster.simulation;
 import io.muster.core.collection.Partitions;
 import io.muster.core.message.MemberHeartbeat.Sender;
 import io.muster.core.message.Response;
-import io.muster.core.message.Response.StreamsHeartbeatAnswer;
+import io.muster.core.message.Response.StreamsHeartbeatResponse;
 import io.muster.core.message.StreamsHeartbeat;
 import io.muster.core.message.StreamsHeartbeat.OwnedTasks;
 import io.muster.core.value.ClientInfo;
@@ -131,7 +131,7 @@ final class StreamsClient {
             return;
         }
         connection.send(heartbeat, (sentAt, response) -> {
-            if (response instanceof StreamsHeartbeatAnswer answer && answer.memberEpoch() > 0) {
+            if (response instanceof StreamsHeartbeatResponse answer && answer.memberEpoch() > 0) {
                 TaskAssignment told = answer.assignment() == null ? TaskAssignment.EMPTY : answer.assignment();
                 cluster.checks()
                         .groups()
@@ -152,7 +152,7 @@ final class StreamsClient {
     }
 
     private void hear(Response response) {
-        if (response instanceof StreamsHeartbeatAnswer answer) {
+        if (response instanceof StreamsHeartbeatResponse answer) {
             tellAll = false;
             epoch = answer.memberEpoch();
             TaskAssignment next = answer.assignment();

@@ -151,7 +151,7 @@ final class UpstreamCoordinator {
     /** Starts an operation; reports as the product's gateways do. */
     void start(String groupId, ClaimOperation operation, Consumer<ClaimOutcome> report) {
         time.trace("%s is asked to %s", groupId, operation);
-        if (operation instanceof ClaimOperation.Hurry) {
+        if (operation instanceof ClaimOperation.Prioritize) {
             hurry(groupId);
             return;
         }

@@ -10,7 +10,7 @@ import net.jqwik.api.Arbitraries;
 import net.jqwik.api.Arbitrary;
 import net.jqwik.api.Combinators;
 
-/** Bytes as a bug or a stranger would send them: valid ones with a few changes. In hexadecimal, as the corpora are kept. */
+/** Bytes as a bug or another program would send them: valid ones with a few changes. In hexadecimal, as the corpora are kept. */
 public final class MutatedBytes {
     private static final int MOST_CHANGES = 4;
 

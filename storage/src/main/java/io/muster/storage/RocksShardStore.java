@@ -30,11 +30,11 @@ public final class RocksShardStore implements ShardStore {
     private static final int FORMAT_VERSION = 1;
 
     /** The prefix of the store's internal keys; user keys are prefixed with {@link #USER}. */
-    private static final byte OWN = 0;
+    private static final byte INTERNAL = 0;
 
     private static final byte USER = 1;
-    private static final byte[] APPLIED_KEY = {OWN, 'a'};
-    private static final byte[] FORMAT_KEY = {OWN, 'f'};
+    private static final byte[] APPLIED_KEY = {INTERNAL, 'a'};
+    private static final byte[] FORMAT_KEY = {INTERNAL, 'f'};
 
     private static final long DEFAULT_BUFFER_BYTES = 16L << 20;
 
@@ -108,7 +108,7 @@ public final class RocksShardStore implements ShardStore {
             }
             RocksLibrary.load(directory.toAbsolutePath().resolveSibling(""));
             RocksShardStore store = new RocksShardStore(directory, bufferBytes, readOnly);
-            store.readOwnKeys();
+            store.readInternalKeys();
             return store;
         } catch (IOException e) {
             throw new StoreException("store " + directory + " cannot be created: " + e.getMessage(), e);
@@ -129,7 +129,7 @@ public final class RocksShardStore implements ShardStore {
         return "cannot be opened: " + message;
     }
 
-    private void readOwnKeys() throws RocksDBException {
+    private void readInternalKeys() throws RocksDBException {
         try {
             byte[] format = db.get(FORMAT_KEY);
             if (format == null) {
@@ -137,7 +137,7 @@ public final class RocksShardStore implements ShardStore {
                     db.put(writeOptions, FORMAT_KEY, number(FORMAT_VERSION));
                 }
             } else {
-                long version = own(format, Long.BYTES).getLong();
+                long version = internalValue(format, Long.BYTES).getLong();
                 if (version > FORMAT_VERSION) {
                     throw new StoreException("store " + directory + " has format " + version
                             + ", this version knows formats up to " + FORMAT_VERSION);
@@ -145,7 +145,7 @@ public final class RocksShardStore implements ShardStore {
             }
             byte[] index = db.get(APPLIED_KEY);
             if (index != null) {
-                ByteBuffer buffer = own(index, 2 * Long.BYTES);
+                ByteBuffer buffer = internalValue(index, 2 * Long.BYTES);
                 applied = new AppliedIndex(buffer.getLong(), buffer.getLong());
             }
         } catch (RocksDBException | RuntimeException e) {
@@ -154,7 +154,7 @@ public final class RocksShardStore implements ShardStore {
         }
     }
 
-    private ByteBuffer own(byte[] value, int expectedBytes) {
+    private ByteBuffer internalValue(byte[] value, int expectedBytes) {
         if (value.length != expectedBytes) {
             throw new StoreException("store " + directory + " is corrupt: a key of its own has " + value.length
                     + " bytes instead of " + expectedBytes);

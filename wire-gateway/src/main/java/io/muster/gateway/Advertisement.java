@@ -19,7 +19,7 @@ import java.util.TreeSet;
 import org.slf4j.Logger;
 import org.slf4j.LoggerFactory;
 
-/** Offers a gateway's open ports to the other gateways, and shows theirs to its clients. Does nothing under {@code advertise: self}. */
+/** Announces a gateway's open ports to the other gateways, and advertises theirs to its clients. Does nothing under {@code advertise: self}. */
 final class Advertisement implements AdvertisedGateway {
     private static final Logger LOG = LoggerFactory.getLogger(Advertisement.class);
 
@@ -43,7 +43,7 @@ final class Advertisement implements AdvertisedGateway {
         }
     }
 
-    /** Tells all gateways to name this one no longer. */
+    /** Makes all gateways stop advertising this one. */
     void withdraw() {
         withdrawn = true;
         announce();
@@ -85,7 +85,7 @@ final class Advertisement implements AdvertisedGateway {
 
     @Override
     public void liveGateways(List<GatewayPresence> gateways) {
-        brokers.showAt(BrokerSpread.over(gateways));
+        brokers.advertiseAt(BrokerSpread.over(gateways));
         brokers.lostGateways().onLive(gateways, System.nanoTime());
         live = gateways;
         LOG.atInfo()

@@ -23,7 +23,7 @@ public final class ConnectionLog {
 
     private static final Logger LOG = LoggerFactory.getLogger(ConnectionLog.class);
     private static final long MINUTE_NANOS = TimeUnit.MINUTES.toNanos(1);
-    private static final int MOST_DETAIL_CHARS = 300;
+    private static final int MAX_DETAIL_CHARS = 300;
 
     private final LongSupplier nanoClock;
     private final Map<CloseReason, Allowance> allowances = new ConcurrentHashMap<>();
@@ -64,7 +64,7 @@ public final class ConnectionLog {
     private static String detail(Throwable cause) {
         String message =
                 Objects.requireNonNullElse(cause.getMessage(), cause.getClass().getName());
-        return message.substring(0, Math.min(message.length(), MOST_DETAIL_CHARS));
+        return message.substring(0, Math.min(message.length(), MAX_DETAIL_CHARS));
     }
 
     private record Opened(SocketAddress client, SocketAddress listener, long atNanos) {}

@@ -19,7 +19,7 @@ final class ConnectionQuota {
     }
 
     /** Counts a new connection until it ends, or closes it. Returns whether it stays. */
-    boolean admit(SocketChannel client) {
+    boolean tryAccept(SocketChannel client) {
         InetAddress address = client.remoteAddress().getAddress();
         Optional<CloseReason> refusal = tryAdd(address);
         if (refusal.isPresent()) {

@@ -4,27 +4,27 @@ import io.muster.core.value.CoordinatorConfig;
 import io.muster.gateway.broker.KnownBrokers;
 import io.muster.gateway.broker.metadata.BrokerGroupReader;
 import io.muster.gateway.broker.metadata.BrokerWatch;
-import io.muster.gateway.broker.metadata.ControllerClient;
+import io.muster.gateway.broker.metadata.ControllerTopicCreator;
 import io.muster.gateway.broker.metadata.EndOffsetReader;
 import io.muster.gateway.channel.CloseReason;
 import io.muster.gateway.channel.HostNames;
+import io.muster.gateway.channel.NettyTransport;
 import io.muster.gateway.channel.ReadGate;
-import io.muster.gateway.channel.Transport;
-import io.muster.gateway.config.ConnectionPatience;
+import io.muster.gateway.config.EffectiveTimeouts;
 import io.muster.gateway.config.GatewayConfig;
 import io.muster.gateway.config.IdentityRules;
 import io.muster.gateway.config.TlsConfig;
 import io.muster.gateway.config.UpstreamConfig;
+import io.muster.gateway.connection.BrokerConnectors;
 import io.muster.gateway.connection.ClientConnection;
-import io.muster.gateway.connection.ConnectionTimes;
-import io.muster.gateway.connection.Freshness;
+import io.muster.gateway.connection.ConnectionTimeoutHandler;
+import io.muster.gateway.connection.FreshnessGuard;
 import io.muster.gateway.connection.GatewayMeters;
-import io.muster.gateway.connection.Services;
+import io.muster.gateway.connection.GatewayServices;
 import io.muster.gateway.connection.UpstreamBrokers;
-import io.muster.gateway.connection.UpstreamWiring;
 import io.muster.gateway.coordinator.Coordinator;
-import io.muster.gateway.frame.ClientFrames;
-import io.muster.gateway.frame.DecodedMemory;
+import io.muster.gateway.frame.ClientMemory;
+import io.muster.gateway.frame.DecodedRequestMemory;
 import io.muster.gateway.frame.KafkaFrameDecoder;
 import io.muster.gateway.frame.ReplyMemory;
 import io.muster.gateway.frame.RequestMemory;
@@ -36,7 +36,7 @@ import io.muster.gateway.kafka.offsets.TopicNames;
 import io.muster.gateway.kafka.permissions.PermissionMemory;
 import io.muster.gateway.kafka.permissions.PermissionRefresh;
 import io.muster.gateway.metrics.Meters;
-import io.muster.gateway.proxy.BrokerPulse;
+import io.muster.gateway.proxy.BrokerHealthProbe;
 import io.muster.gateway.proxy.ScramLogin;
 import io.muster.gateway.proxy.UpstreamTls;
 import io.muster.gateway.tls.ClientTls;
@@ -78,15 +78,15 @@ public final class Gateway implements AutoCloseable {
     private final GatewayConfig config;
     private final Optional<ClientTls> tls;
     private final GatewayPorts ports;
-    private final Services services;
+    private final GatewayServices services;
     private final ConnectionQuota quota;
     private final SharedPort sharedPort;
-    private final BootstrapBrokers bootstrap;
+    private final BootstrapBrokerSelector bootstrap;
     private final BrokerWatch watch;
-    private final GatewayTroubles troubles;
+    private final GatewayWarnings warnings;
     private final Advertisement advertisement;
     private final EndOffsetReader endOffsets;
-    private final ControllerClient controller;
+    private final ControllerTopicCreator controller;
     private final BrokerGroupReader brokerGroups;
     private final HostNames names = new HostNames();
     private final ConnectionLog connectionLog = new ConnectionLog(System::nanoTime);
@@ -125,22 +125,23 @@ public final class Gateway implements AutoCloseable {
         IdentityRules.warn(config.tls(), upstream);
         this.config = config;
         this.tls = config.tls().map(ClientTls::new);
-        Transport transport = Transport.best();
+        NettyTransport transport = NettyTransport.best();
         this.ports = new GatewayPorts(config, transport, loopClock, this::accept);
-        this.troubles = new GatewayTroubles(coordinator::troubles);
+        this.warnings = new GatewayWarnings(coordinator::setWarnings);
         VirtualBrokers brokers =
-                new VirtualBrokers(ports.table()::addressOf, new BrokerListeners(), troubles::brokersLeftOut);
+                new VirtualBrokers(ports.table()::addressOf, new BrokerListeners(), warnings::onBrokersLeftOut);
         UpstreamVersions versions = new UpstreamVersions();
         ReplyMemory replies = new ReplyMemory(config.limits().replyMemoryBytes(), System::nanoTime);
-        UpstreamWiring wiring = new UpstreamWiring(transport, names, UpstreamTls.of(upstream), replies);
-        BrokerPulse pulse = new BrokerPulse(() -> wiring.on(ports.nextLoop()), brokers::upstreamOf, System::nanoTime);
-        this.bootstrap = new BootstrapBrokers(brokers, pulse::probe);
+        BrokerConnectors connectors = new BrokerConnectors(transport, names, UpstreamTls.of(upstream), replies);
+        BrokerHealthProbe health =
+                new BrokerHealthProbe(() -> connectors.on(ports.nextLoop()), brokers::upstreamOf, System::nanoTime);
+        this.bootstrap = new BootstrapBrokerSelector(brokers, health::probe);
         this.sharedPort = new SharedPort(config.location().addresses(), brokers, bootstrap);
         this.quota = new ConnectionQuota(config.limits().connections());
         this.endOffsets = new EndOffsetReader(upstream, known);
-        this.controller = new ControllerClient(upstream, known);
+        this.controller = new ControllerTopicCreator(upstream, known);
         this.brokerGroups = new BrokerGroupReader(upstream, brokers);
-        this.services = new Services(
+        this.services = new GatewayServices(
                 new ApiDispatcher(ApiRegistry.all(new ApiRegistry.Parts(
                         coordinator,
                         brokers,
@@ -149,20 +150,20 @@ public final class Gateway implements AutoCloseable {
                         controller,
                         brokerGroups,
                         defaults,
-                        pulse::isSilent))),
-                new UpstreamBrokers(brokers, versions, pulse, wiring, !upstream.asksForNames()),
-                new ClientFrames(
+                        health::isSilent))),
+                new UpstreamBrokers(brokers, versions, health, connectors, !upstream.usesSasl()),
+                new ClientMemory(
                         config.limits(),
                         new RequestMemory(config.limits().requestMemoryBytes(), System::nanoTime),
-                        DecodedMemory.ofHeap(),
+                        DecodedRequestMemory.ofHeap(),
                         PermissionMemory.ofHeap(),
                         replies),
-                ConnectionPatience.of(config.patience(), defaults),
-                new Services.Offsets(coordinator, new TopicNames()),
+                EffectiveTimeouts.of(config.timeouts(), defaults),
+                new GatewayServices.Offsets(coordinator, new TopicNames()),
                 PermissionRefresh.every(config.permissionRefresh()),
                 new LongAdder());
         this.advertisement = new Advertisement(config, ports, brokers, coordinator);
-        this.watch = new BrokerWatch(upstream, known, brokers, versions, troubles);
+        this.watch = new BrokerWatch(upstream, known, brokers, versions, warnings);
     }
 
     /** Starts; completes when the ports of the first brokers are open, exceptionally if none or a required one cannot be. */
@@ -184,7 +185,7 @@ public final class Gateway implements AutoCloseable {
 
     /** Publishes the gateway's metrics. Call it once, before {@link #start}; without it nothing is measured. */
     public void measure(Meters target) {
-        meters = Optional.of(new GatewayMeters(target, services.patience().request()));
+        meters = Optional.of(new GatewayMeters(target, services.timeouts().request()));
         target.flag(
                 "muster.gateway.upstream.reachable",
                 "Whether a broker answered the last check",
@@ -196,16 +197,16 @@ public final class Gateway implements AutoCloseable {
         target.gauge(
                 "muster.gateway.request.memory.bytes",
                 "Memory of incomplete and large requests",
-                services.frames().requests()::usedBytes);
+                services.memory().requests()::usedBytes);
         target.gauge(
                 "muster.gateway.reply.memory.bytes",
                 "Memory of unread replies",
-                services.frames().replies()::usedBytes);
+                services.memory().replies()::usedBytes);
     }
 
-    /** Whether a broker answered the gateway's last look at the cluster. */
+    /** Whether a broker answered the gateway's last check of the cluster. */
     public boolean isUpstreamReachable() {
-        return troubles.isUpstreamReachable();
+        return warnings.isUpstreamReachable();
     }
 
     /** The open ports, by broker id. */
@@ -274,18 +275,18 @@ public final class Gateway implements AutoCloseable {
     }
 
     /**
-     * Closes the ports, and then each connection between two requests. The connections end one by one, within half of {@code patience}, so
-     * that their clients do not queue up at the other gateways. Returns when all are closed, or after {@code patience}.
+     * Closes the ports, and then each connection between two requests. The connections end one by one, within half of {@code timeout}, so
+     * that their clients do not queue up at the other gateways. Returns when all are closed, or after {@code timeout}.
      */
-    public void drain(Duration patience) {
+    public void drain(Duration timeout) {
         withdraw();
         ports.stopListening();
         List<ClientConnection> connections = List.copyOf(unfinished);
         for (int i = 0; i < connections.size(); i++) {
-            long stepNanos = Math.min(DRAIN_STEP.toNanos(), patience.toNanos() / 2 / connections.size());
+            long stepNanos = Math.min(DRAIN_STEP.toNanos(), timeout.toNanos() / 2 / connections.size());
             connections.get(i).drainAfter(Duration.ofNanos(i * stepNanos));
         }
-        var unusedClients = channels.newCloseFuture().awaitUninterruptibly(patience.toMillis());
+        var unusedClients = channels.newCloseFuture().awaitUninterruptibly(timeout.toMillis());
     }
 
     @Override
@@ -303,20 +304,20 @@ public final class Gateway implements AutoCloseable {
                 .join();
         names.close();
         tls.ifPresent(ClientTls::close);
-        services.upstream().wiring().tls().ifPresent(UpstreamTls::close);
+        services.upstream().connectors().tls().ifPresent(UpstreamTls::close);
         ports.close();
     }
 
-    private void accept(SocketChannel channel, BrokerChoice choice) {
+    private void accept(SocketChannel channel, BrokerSelector choice) {
         connectionLog.watch(channel);
         meters.ifPresent(measuring -> measuring.watch(channel));
-        if (!quota.admit(channel)) {
+        if (!quota.tryAccept(channel)) {
             return;
         }
-        Transport.sizeBuffers(channel.config());
-        Freshness freshness = ports.freshnessOf(channel);
-        Consumer<Optional<ScramLogin>> serve = login -> AwaitedBroker.serve(
-                channel, choice.of(channel), freshness, brokerId -> serve(channel, brokerId, login, freshness));
+        NettyTransport.sizeBuffers(channel.config());
+        FreshnessGuard freshness = ports.freshnessOf(channel);
+        Consumer<Optional<ScramLogin>> serve = login -> AwaitBrokerHandler.serve(
+                channel, choice.select(channel), freshness, brokerId -> serve(channel, brokerId, login, freshness));
         channels.add(channel);
         if (tls.isPresent()) {
             tls.get().accept(channel, serve);
@@ -326,21 +327,21 @@ public final class Gateway implements AutoCloseable {
         channel.pipeline().addFirst(freshness);
     }
 
-    private void serve(Channel channel, int brokerId, Optional<ScramLogin> login, Freshness freshness) {
+    private void serve(Channel channel, int brokerId, Optional<ScramLogin> login, FreshnessGuard freshness) {
         ClientConnection connection = new ClientConnection(channel, brokerId, services, freshness);
         login.ifPresent(connection::logInBy);
         unfinished.add(connection);
         var unused = connection.finished().thenRun(() -> unfinished.remove(connection));
         channel.config().setOption(ChannelOption.ALLOW_HALF_CLOSURE, true); // the decoder closes it
-        KafkaFrameDecoder requests = services.frames().requestsOf(channel, connection::isLoggedIn);
-        ConnectionTimes times =
-                ConnectionTimes.of(config.limits(), requests, ReadGate.of(channel), connection::owesReplies);
+        KafkaFrameDecoder requests = services.memory().requestsOf(channel, connection::isLoggedIn);
+        ConnectionTimeoutHandler times = ConnectionTimeoutHandler.of(
+                config.limits(), requests, ReadGate.of(channel), connection::awaitsResponses);
         channel.pipeline()
                 .addLast(
                         new FlushConsolidationHandler(FLUSH_AFTER, false),
                         requests,
                         times,
-                        connection.untakenReplies(),
+                        connection.unreadReplies(),
                         connection);
     }
 
@@ -353,7 +354,9 @@ public final class Gateway implements AutoCloseable {
         @Override
         public void close(int brokerId) {
             ports.closePort(brokerId);
-            unfinished.stream().filter(client -> client.brokerId() == brokerId).forEach(ClientConnection::brokerGone);
+            unfinished.stream()
+                    .filter(client -> client.brokerId() == brokerId)
+                    .forEach(ClientConnection::onBrokerRemoved);
         }
     }
 }

@@ -2,11 +2,11 @@ package io.muster.gateway;
 
 import io.muster.gateway.channel.ClockedLoops;
 import io.muster.gateway.channel.LoopClock;
-import io.muster.gateway.channel.Transport;
+import io.muster.gateway.channel.NettyTransport;
 import io.muster.gateway.config.GatewayConfig;
 import io.muster.gateway.config.GatewayLocation;
 import io.muster.gateway.config.GatewayLocation.BootstrapPort;
-import io.muster.gateway.connection.Freshness;
+import io.muster.gateway.connection.FreshnessGuard;
 import io.muster.gateway.kafka.BrokerAddress;
 import io.netty.bootstrap.ServerBootstrap;
 import io.netty.channel.Channel;
@@ -57,14 +57,14 @@ final class GatewayPorts implements AutoCloseable {
     /** Netty accepts only a few connections for each event, so only a poll without events shows that none waits. */
     private static final int FULL_ACCEPT_POLL = 1;
 
-    private static final AttributeKey<Freshness.Accepted> ACCEPTED =
+    private static final AttributeKey<FreshnessGuard.Accepted> ACCEPTED =
             AttributeKey.valueOf(GatewayPorts.class, "accepted");
 
     private final GatewayConfig config;
     private final PortTable table;
     private final InetSocketAddress bindAddress;
-    private final Transport transport;
-    private final BiConsumer<SocketChannel, BrokerChoice> accept;
+    private final NettyTransport transport;
+    private final BiConsumer<SocketChannel, BrokerSelector> accept;
     private final ClockedLoops acceptorClocks;
     private final ClockedLoops workerClocks;
     private final EventLoopGroup acceptors;
@@ -77,9 +77,9 @@ final class GatewayPorts implements AutoCloseable {
     /** @param accept takes a new connection, and the way to find its broker */
     GatewayPorts(
             GatewayConfig config,
-            Transport transport,
+            NettyTransport transport,
             LongSupplier nanoClock,
-            BiConsumer<SocketChannel, BrokerChoice> accept) {
+            BiConsumer<SocketChannel, BrokerSelector> accept) {
         this.config = config;
         this.table = new PortTable(config.location());
         this.bindAddress = new InetSocketAddress(config.bindHost(), 0);
@@ -113,8 +113,8 @@ final class GatewayPorts implements AutoCloseable {
     }
 
     /** Must be called once for a new connection, while it is taken. */
-    Freshness freshnessOf(Channel client) {
-        return new Freshness(
+    FreshnessGuard freshnessOf(Channel client) {
+        return new FreshnessGuard(
                 client,
                 workerClocks.clockOf(client.eventLoop()),
                 client.attr(ACCEPTED).get());
@@ -179,7 +179,7 @@ final class GatewayPorts implements AutoCloseable {
     }
 
     /** Fails only if the port is required. The default one is not tried again: its owner might only be restarting. */
-    CompletableFuture<Void> openBootstrapPort(BootstrapPort bootstrap, BrokerChoice choice) {
+    CompletableFuture<Void> openBootstrapPort(BootstrapPort bootstrap, BrokerSelector choice) {
         return listen(bootstrap.port(), "any", choice)
                 .thenRun(() -> bootstrapPort = bootstrap.port())
                 .exceptionally(failure -> {
@@ -223,7 +223,7 @@ final class GatewayPorts implements AutoCloseable {
     }
 
     /** @param broker whose port it is, for people */
-    private CompletableFuture<Channel> listen(int port, String broker, BrokerChoice brokerOf) {
+    private CompletableFuture<Channel> listen(int port, String broker, BrokerSelector brokerOf) {
         CompletableFuture<Channel> opened = new CompletableFuture<>();
         ChannelFuture bound = new ServerBootstrap()
                 .group(acceptors, workers)
@@ -262,7 +262,7 @@ final class GatewayPorts implements AutoCloseable {
         @Override
         public void channelRead(ChannelHandlerContext context, Object client) {
             LoopClock clock = acceptorClocks.clockOf(context.channel().eventLoop());
-            ((Channel) client).attr(ACCEPTED).set(Freshness.Accepted.now(clock));
+            ((Channel) client).attr(ACCEPTED).set(FreshnessGuard.Accepted.now(clock));
             context.fireChannelRead(client);
         }
     }

@@ -85,7 +85,7 @@ final class PortTable {
         return addresses;
     }
 
-    /** What clients are told, for a broker whose port is open. */
+    /** The advertised address of a broker whose port is open. */
     BrokerAddress addressOf(int brokerId) {
         return BrokerAddress.in(addresses, brokerId);
     }

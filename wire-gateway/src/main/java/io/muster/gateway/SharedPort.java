@@ -17,10 +17,10 @@ import org.jspecify.annotations.Nullable;
 final class SharedPort {
     private final AddressScheme scheme;
     private final VirtualBrokers brokers;
-    private final BrokerChoice bootstrap;
+    private final BrokerSelector bootstrap;
     private @Nullable CompletableFuture<Channel> bound;
 
-    SharedPort(AddressScheme scheme, VirtualBrokers brokers, BrokerChoice bootstrap) {
+    SharedPort(AddressScheme scheme, VirtualBrokers brokers, BrokerSelector bootstrap) {
         this.scheme = scheme;
         this.brokers = brokers;
         this.bootstrap = bootstrap;
@@ -38,7 +38,7 @@ final class SharedPort {
     CompletableFuture<OptionalInt> brokerOf(Channel client) {
         String name = requestedName(client);
         if (name.equalsIgnoreCase(scheme.bootstrapHost())) {
-            return bootstrap.of(client);
+            return bootstrap.select(client);
         }
         OptionalInt brokerId = named(name);
         if (brokerId.isEmpty()) {

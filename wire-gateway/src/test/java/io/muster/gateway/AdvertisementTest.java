@@ -35,10 +35,10 @@ class AdvertisementTest {
                 OpenGateway gateway = OpenGateway.before(broker, cluster, UnaryOperator.identity());
                 RawClient client = new RawClient(gateway.port(0))) {
             announced.get(0).liveGateways(List.of(new GatewayPresence("other", 100, Set.of(0), false)));
-            assertThat(brokersToldTo(client)).containsExactly("other:100");
+            assertThat(brokersAdvertisedTo(client)).containsExactly("other:100");
 
             announced.get(0).liveGateways(List.of());
-            assertThat(brokersToldTo(client)).containsExactly("127.0.0.1:" + gateway.port(0));
+            assertThat(brokersAdvertisedTo(client)).containsExactly("127.0.0.1:" + gateway.port(0));
         }
     }
 
@@ -80,7 +80,7 @@ class AdvertisementTest {
         }
     }
 
-    private static List<String> brokersToldTo(RawClient client) throws Exception {
+    private static List<String> brokersAdvertisedTo(RawClient client) throws Exception {
         client.send(ApiKeys.METADATA, 12, 7, new MetadataRequestData().setTopics(null));
         MetadataResponseData answer = (MetadataResponseData) client.receive(ApiKeys.METADATA, 12);
         return answer.brokers().stream()

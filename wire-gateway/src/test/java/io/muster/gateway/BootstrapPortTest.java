@@ -28,7 +28,7 @@ import org.junit.jupiter.api.condition.DisabledOnOs;
 import org.junit.jupiter.api.condition.OS;
 import org.junit.jupiter.api.io.TempDir;
 
-/** Brokers 0 to 2 behind a bootstrap port. Each tells its id as the throttle time of ListTransactions. */
+/** Brokers 0 to 2 behind a bootstrap port. Each returns its id as the throttle time of ListTransactions. */
 final class BootstrapPortTest {
     private static final int DISTANCE = 1_001;
 

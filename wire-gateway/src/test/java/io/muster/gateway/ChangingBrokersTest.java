@@ -85,7 +85,7 @@ class ChangingBrokersTest {
     void restartingBroker_keepsItsPortAndConnections_evenIfItMoves() throws Exception {
         try (Gateway gateway = gateway(LONG);
                 RawClient client = connect(gateway, 0)) {
-            // When the bootstrap server is away, and another broker tells of a third
+            // When the bootstrap server is down, and another broker lists a third
             servers.get(0).close();
             listed.remove(0);
             listed.put(2, servers.get(1));

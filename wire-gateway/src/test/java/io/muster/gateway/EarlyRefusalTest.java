@@ -40,7 +40,7 @@ final class EarlyRefusalTest {
                     .send(ApiKeys.CONSUMER_GROUP_HEARTBEAT, 1, 3, heartbeat());
             groups.answer(
                     ConsumerHeartbeat.class,
-                    new Response.ConsumerHeartbeatAnswer("a", 1, 1_000, null, Collections.emptySortedSet()));
+                    new Response.ConsumerHeartbeatResponse("a", 1, 1_000, null, Collections.emptySortedSet()));
             OffsetCommitResponseData refusal = (OffsetCommitResponseData) client.receive(ApiKeys.OFFSET_COMMIT, 9);
             assertThat(refusal.topics().get(0).partitions().get(0).errorCode())
                     .isEqualTo(Errors.COORDINATOR_NOT_AVAILABLE.code());

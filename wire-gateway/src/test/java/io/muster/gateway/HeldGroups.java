@@ -13,9 +13,9 @@ import org.awaitility.Awaitility;
 public final class HeldGroups extends NoGroups {
     private static final Duration LIMIT = Duration.ofSeconds(20);
 
-    private final List<Heard> heard = new ArrayList<>();
+    private final List<HeldCommand> received = new ArrayList<>();
 
-    private record Heard(Command command, CompletableFuture<Response> answer) {}
+    private record HeldCommand(Command command, CompletableFuture<Response> answer) {}
 
     @Override
     public boolean owns(String groupId) {
@@ -25,14 +25,14 @@ public final class HeldGroups extends NoGroups {
     @Override
     public synchronized CompletableFuture<Response> submit(Command command) {
         CompletableFuture<Response> answer = new CompletableFuture<>();
-        heard.add(new Heard(command, answer));
+        received.add(new HeldCommand(command, answer));
         return answer;
     }
 
     /** The commands of this type so far, in the order in which they came. */
-    public synchronized <C extends Command> List<C> heard(Class<C> type) {
-        return heard.stream()
-                .map(Heard::command)
+    public synchronized <C extends Command> List<C> received(Class<C> type) {
+        return received.stream()
+                .map(HeldCommand::command)
                 .filter(type::isInstance)
                 .map(type::cast)
                 .toList();
@@ -48,15 +48,15 @@ public final class HeldGroups extends NoGroups {
 
     /** Waits until a command of this kind is there. */
     public <C extends Command> void await(Class<C> type, Predicate<C> which) {
-        Awaitility.await().atMost(LIMIT).until(() -> heard(type).stream().anyMatch(which));
+        Awaitility.await().atMost(LIMIT).until(() -> received(type).stream().anyMatch(which));
     }
 
     /** Answers the first such command. */
     public <C extends Command> void answer(Class<C> type, Predicate<C> which, Response response) {
         await(type, which);
-        Heard first;
+        HeldCommand first;
         synchronized (this) {
-            first = heard.stream()
+            first = received.stream()
                     .filter(one -> type.isInstance(one.command()) && which.test(type.cast(one.command())))
                     .findFirst()
                     .orElseThrow();

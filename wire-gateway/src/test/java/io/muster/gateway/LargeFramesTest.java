@@ -99,7 +99,7 @@ class LargeFramesTest {
     void brokerThatFailsWithinAResponse_endsTheConnection_withoutAnotherAnswer(boolean hangs) throws Exception {
         try (StandInBroker broker = new StandInBroker();
                 OpenGateway gateway = OpenGateway.before(
-                        broker, new NoGroups(), config -> config.withSilencePatience(Duration.ofSeconds(2)));
+                        broker, new NoGroups(), config -> config.withSilenceTimeout(Duration.ofSeconds(2)));
                 RawClient client = new RawClient(gateway.port(0))) {
             // Given
             broker.answers(ApiKeys.FETCH, request -> Optional.of(fetched(1)));

@@ -32,5 +32,5 @@ public class NoGroups implements Coordinator {
     }
 
     @Override
-    public void topicsTouched(Set<String> names, Set<String> deleted) {}
+    public void topicsChanged(Set<String> names, Set<String> deleted) {}
 }

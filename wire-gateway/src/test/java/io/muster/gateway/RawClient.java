@@ -11,7 +11,7 @@ import java.nio.ByteBuffer;
 import org.apache.kafka.common.protocol.ApiKeys;
 import org.apache.kafka.common.protocol.ApiMessage;
 
-/** A client of a gateway's port that sends just the bytes it is told to. */
+/** A client of a gateway's port that sends just the given bytes. */
 public final class RawClient implements AutoCloseable {
     private static final int TIMEOUT_MILLIS = 20_000;
 

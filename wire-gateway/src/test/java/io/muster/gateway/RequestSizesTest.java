@@ -5,13 +5,13 @@ import static org.assertj.core.api.Assertions.assertThatThrownBy;
 
 import io.muster.core.collection.Partitions;
 import io.muster.core.limit.ClientLimit;
-import io.muster.core.limit.Limits;
+import io.muster.core.limit.MessageSizeLimits;
 import io.muster.core.message.ObservedGroup;
 import io.muster.gateway.config.ConnectionLimits;
 import io.muster.gateway.coordinator.Coordinator;
 import io.muster.gateway.coordinator.ObservedGroups;
-import io.muster.gateway.frame.ClientFrames;
-import io.muster.gateway.frame.DecodedMemory;
+import io.muster.gateway.frame.ClientMemory;
+import io.muster.gateway.frame.DecodedRequestMemory;
 import io.muster.gateway.frame.ReplyMemory;
 import io.muster.gateway.frame.RequestMemory;
 import io.muster.gateway.kafka.message.EmbeddedBytes;
@@ -37,7 +37,7 @@ import org.junit.jupiter.api.Test;
 
 /** Large requests at a gateway that listens. Muster owns the group "owned". */
 class RequestSizesTest {
-    private static final int MAX = Limits.DEFAULT.clientRequestBytes();
+    private static final int MAX = MessageSizeLimits.DEFAULT.clientRequestBytes();
     private static final int GENERATION = 3;
 
     private final ObservedGroups observed = new ObservedGroups(System::nanoTime);
@@ -111,10 +111,10 @@ class RequestSizesTest {
 
     /** Whether the channel is still open. */
     private static boolean beginFrame(int size, boolean loggedIn) {
-        ClientFrames frames = new ClientFrames(
+        ClientMemory frames = new ClientMemory(
                 ConnectionLimits.defaults(),
                 new RequestMemory(MAX, System::nanoTime),
-                DecodedMemory.ofHeap(),
+                DecodedRequestMemory.ofHeap(),
                 PermissionMemory.ofHeap(),
                 new ReplyMemory(MAX, System::nanoTime));
         EmbeddedChannel channel = new EmbeddedChannel();

@@ -27,7 +27,7 @@ import org.junit.jupiter.api.io.TempDir;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.ValueSource;
 
-/** Two brokers behind one port. Each tells its id as the throttle time of ListTransactions. */
+/** Two brokers behind one port. Each returns its id as the throttle time of ListTransactions. */
 final class SharedPortTest {
     private static final String HOST = "b-{id}.muster.test";
 

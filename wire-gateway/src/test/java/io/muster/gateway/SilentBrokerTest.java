@@ -44,7 +44,7 @@ import org.junit.jupiter.api.Test;
 
 /** A broker that takes connections and requests and answers nothing, as one does that was stopped (SIGSTOP). */
 class SilentBrokerTest {
-    private static final Duration PATIENCE = Duration.ofSeconds(1);
+    private static final Duration TIMEOUT = Duration.ofSeconds(1);
 
     private final Members groups = new Members();
     private StandInBroker broker;
@@ -56,7 +56,7 @@ class SilentBrokerTest {
         broker.answers(ApiKeys.HEARTBEAT, request -> Optional.of(new HeartbeatResponseData()));
         broker.answers(ApiKeys.OFFSET_COMMIT, request -> Optional.of(new OffsetCommitResponseData()));
         broker.answers(ApiKeys.LIST_TRANSACTIONS, request -> Optional.of(new ListTransactionsResponseData()));
-        gateway = OpenGateway.before(broker, groups, config -> config.withSilencePatience(PATIENCE));
+        gateway = OpenGateway.before(broker, groups, config -> config.withSilenceTimeout(TIMEOUT));
     }
 
     @AfterEach
@@ -97,13 +97,13 @@ class SilentBrokerTest {
     }
 
     @Test
-    void newConnection_isToldWhatItNeeds_andItsMemberIsKeptAlive() throws Exception {
+    void newConnection_getsWhatItNeeds_andItsMemberIsKeptAlive() throws Exception {
         // Given
         try (RawClient before = new RawClient(gateway.port(0))) {
             assertThat(heartbeat(before, join())).isEqualTo(Errors.NONE);
         }
         broker.silence();
-        groups.heard.clear();
+        groups.received.clear();
         try (RawClient client = new RawClient(gateway.port(0))) {
             // When
             client.send(ApiKeys.API_VERSIONS, 3, 1, versions());
@@ -123,7 +123,7 @@ class SilentBrokerTest {
                     .isEqualTo(Errors.LEADER_NOT_AVAILABLE.code());
             assertThat(coordinatorPort(client)).isEqualTo(gateway.port(0));
             assertThat(heartbeat(client, join().setMemberEpoch(1))).isEqualTo(Errors.COORDINATOR_NOT_AVAILABLE);
-            assertThat(groups.heard).singleElement().matches(ConsumerHeartbeat::isKeepAlive);
+            assertThat(groups.received).singleElement().matches(ConsumerHeartbeat::isKeepAlive);
         }
     }
 
@@ -312,7 +312,7 @@ class SilentBrokerTest {
 
     /** Lets everybody be a member with epoch 1, and commit. */
     private static final class Members extends NoGroups {
-        private final Queue<ConsumerHeartbeat> heard = new ConcurrentLinkedQueue<>();
+        private final Queue<ConsumerHeartbeat> received = new ConcurrentLinkedQueue<>();
         private final Queue<Command> admitted = new ConcurrentLinkedQueue<>();
 
         @Override
@@ -323,8 +323,8 @@ class SilentBrokerTest {
         @Override
         public CompletableFuture<Response> submit(Command command) {
             if (command instanceof ConsumerHeartbeat heartbeat) {
-                heard.add(heartbeat);
-                return CompletableFuture.completedFuture(new Response.ConsumerHeartbeatAnswer(
+                received.add(heartbeat);
+                return CompletableFuture.completedFuture(new Response.ConsumerHeartbeatResponse(
                         heartbeat.memberId(), 1, 5_000, null, Collections.emptySortedSet()));
             }
             if (command instanceof CommitCommand.Admit) {

@@ -327,7 +327,7 @@ class StaleRequestsTest {
 
         // Then
         groups.await(CommitCommand.Settled.class);
-        assertThat(groups.heard(CommitCommand.Admit.class))
+        assertThat(groups.received(CommitCommand.Admit.class))
                 .extracting(CommitCommand.Admit::admissionId)
                 .doesNotHaveDuplicates();
         awaitNothingDelivered();

@@ -73,7 +73,7 @@ interface AssignmentContract {
         try (RawKafka broker = connection()) {
             ClaimIdentity older = ClassicMember.enterAsOlderClaim(broker, "older", "muster-blue", 'x');
 
-            // Then its mark is a stranger's, unless the member is on record
+            // Then its mark is another cluster's, unless the member is on record
             assertThat(blue().run("older", new ClaimOperation.Join(Claims.SESSION_MILLIS))
                             .outcome())
                     .isInstanceOfSatisfying(

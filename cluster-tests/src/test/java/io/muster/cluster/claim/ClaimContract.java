@@ -114,13 +114,13 @@ abstract class ClaimContract implements MigrationContract, AssignmentContract {
             assertThat(offsets.commitWithoutMember("digest", 1)).isEqualTo(Errors.NONE);
 
             // When
-            List<ClaimOutcome> first = blue.lookAndJoin("digest");
+            List<ClaimOutcome> first = blue.describeAndJoin("digest");
             ClaimOutcome.Joined joined = (ClaimOutcome.Joined) first.get(1);
             assertThat(offsets.commit("digest", joined.identity(), 2)).isEqualTo(Errors.NONE);
 
             // Then
             assertThat(first.get(0)).isEqualTo(new ClaimOutcome.Vacant(joined.offsets()));
-            assertThat(blue.lookAndJoin("digest"))
+            assertThat(blue.describeAndJoin("digest"))
                     .noneMatch(ClaimOutcome.Vacant.class::isInstance)
                     .last()
                     .isInstanceOfSatisfying(
@@ -193,10 +193,12 @@ abstract class ClaimContract implements MigrationContract, AssignmentContract {
 
             // Then
             assertThat(outcome).isInstanceOf(ClaimOutcome.OwnedElsewhere.class);
-            assertThat(blue.lookAndJoin("classic")).singleElement().isInstanceOf(ClaimOutcome.OwnedElsewhere.class);
+            assertThat(blue.describeAndJoin("classic")).singleElement().isInstanceOf(ClaimOutcome.OwnedElsewhere.class);
             if (version == KafkaVersion.V4_4) {
                 assertThat(consumerHeartbeat(broker, "modern")).isEqualTo(Errors.NONE);
-                assertThat(blue.lookAndJoin("modern")).singleElement().isInstanceOf(ClaimOutcome.OwnedElsewhere.class);
+                assertThat(blue.describeAndJoin("modern"))
+                        .singleElement()
+                        .isInstanceOf(ClaimOutcome.OwnedElsewhere.class);
             }
         }
     }

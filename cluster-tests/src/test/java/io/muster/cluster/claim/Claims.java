@@ -4,7 +4,7 @@ import io.muster.core.message.ClaimOperation;
 import io.muster.core.message.ClaimOutcome;
 import io.muster.core.value.ClaimIdentity;
 import io.muster.core.value.ClaimMarks;
-import io.muster.gateway.broker.claim.UpstreamClaimExecutor;
+import io.muster.gateway.broker.claim.BrokerClaimExecutor;
 import io.muster.gateway.config.UpstreamConfig;
 import io.muster.gateway.coordinator.ClaimExecutor;
 import java.time.Duration;
@@ -24,7 +24,7 @@ final class Claims implements AutoCloseable {
     private static final int JOIN_CONNECTIONS = 200;
     private static final Duration LIMIT = Duration.ofSeconds(60);
 
-    private final UpstreamClaimExecutor executor;
+    private final BrokerClaimExecutor executor;
     private final ClaimMarks marks;
 
     Claims(String bootstrap, String clusterName) {
@@ -33,7 +33,7 @@ final class Claims implements AutoCloseable {
 
     Claims(String bootstrap, String clusterName, ClaimMarks marks) {
         this.marks = marks;
-        this.executor = new UpstreamClaimExecutor(
+        this.executor = new BrokerClaimExecutor(
                 new UpstreamConfig(List.of(bootstrap.split(",")), clusterName, Map.of()), JOIN_CONNECTIONS);
     }
 
@@ -57,7 +57,7 @@ final class Claims implements AutoCloseable {
     }
 
     /** All outcomes of a deferrable join, in order. */
-    List<ClaimOutcome> lookAndJoin(String groupId) {
+    List<ClaimOutcome> describeAndJoin(String groupId) {
         List<ClaimOutcome> reports = new CopyOnWriteArrayList<>();
         start(groupId, new ClaimOperation.Join(SESSION_MILLIS, true), () -> false, reports::add);
         Awaitility.await().atMost(LIMIT).until(() -> reports.stream().anyMatch(ClaimOutcome::isFinal));

@@ -62,13 +62,13 @@ public final class ChildInstance implements StatefulInstance {
         Path next = stateDir.resolve(args[5] + ".next");
         var unused = Executors.newSingleThreadScheduledExecutor()
                 .scheduleWithFixedDelay(
-                        () -> write(told(instance), next, status), 0, REPORT_MILLIS, TimeUnit.MILLISECONDS);
+                        () -> write(report(instance), next, status), 0, REPORT_MILLIS, TimeUnit.MILLISECONDS);
     }
 
-    private static void write(Properties told, Path next, Path status) {
+    private static void write(Properties properties, Path next, Path status) {
         try {
             try (var out = Files.newBufferedWriter(next)) {
-                told.store(out, null);
+                properties.store(out, null);
             }
             Files.move(next, status, StandardCopyOption.ATOMIC_MOVE, StandardCopyOption.REPLACE_EXISTING);
         } catch (IOException e) {
@@ -76,37 +76,37 @@ public final class ChildInstance implements StatefulInstance {
         }
     }
 
-    private static Properties told(CountingInstance instance) {
-        Properties told = new Properties();
-        told.setProperty("running", Boolean.toString(instance.isRunning()));
-        told.setProperty(
+    private static Properties report(CountingInstance instance) {
+        Properties properties = new Properties();
+        properties.setProperty("running", Boolean.toString(instance.isRunning()));
+        properties.setProperty(
                 "active",
                 String.join(" ", instance.active().stream().map(String::valueOf).toList()));
-        told.setProperty("restored", Long.toString(instance.mostRestored()));
+        properties.setProperty("restored", Long.toString(instance.mostRestored()));
         Throwable failure = instance.failure();
         if (failure != null) {
-            told.setProperty("failure", failure.toString());
+            properties.setProperty("failure", failure.toString());
         }
-        return told;
+        return properties;
     }
 
-    private Properties told() {
-        Properties told = new Properties();
+    private Properties report() {
+        Properties properties = new Properties();
         if (Files.exists(status)) {
             try (var in = Files.newBufferedReader(status)) {
-                told.load(in);
+                properties.load(in);
             } catch (IOException e) {
                 throw new UncheckedIOException(e);
             }
         }
-        return told;
+        return properties;
     }
 
     @Override
     public Set<Integer> active() {
         Set<Integer> active = new HashSet<>();
         if (process.isAlive()) {
-            for (String partition : told().getProperty("active", "").split(" ")) {
+            for (String partition : report().getProperty("active", "").split(" ")) {
                 if (!partition.isEmpty()) {
                     active.add(Integer.valueOf(partition));
                 }
@@ -117,17 +117,17 @@ public final class ChildInstance implements StatefulInstance {
 
     @Override
     public boolean isRunning() {
-        return process.isAlive() && Boolean.parseBoolean(told().getProperty("running"));
+        return process.isAlive() && Boolean.parseBoolean(report().getProperty("running"));
     }
 
     @Override
     public long mostRestored() {
-        return Long.parseLong(told().getProperty("restored", "0"));
+        return Long.parseLong(report().getProperty("restored", "0"));
     }
 
     @Override
     public @Nullable Throwable failure() {
-        String failure = told().getProperty("failure");
+        String failure = report().getProperty("failure");
         return failure == null ? null : new IllegalStateException(failure);
     }
 

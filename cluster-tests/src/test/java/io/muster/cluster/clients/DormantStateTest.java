@@ -169,8 +169,8 @@ class DormantStateTest {
             }
         }
 
-        private static List<TaskIds> same(List<StreamsGroupHeartbeatResponseData.TaskIds> told) {
-            return told.stream()
+        private static List<TaskIds> same(List<StreamsGroupHeartbeatResponseData.TaskIds> assigned) {
+            return assigned.stream()
                     .map(each ->
                             new TaskIds().setSubtopologyId(each.subtopologyId()).setPartitions(each.partitions()))
                     .toList();

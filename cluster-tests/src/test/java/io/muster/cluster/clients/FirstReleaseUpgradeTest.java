@@ -39,7 +39,7 @@ class FirstReleaseUpgradeTest {
             MusterNode asked = muster.nodes().get(0);
             KeptGroups.configure(muster.bootstrap(), NAMES);
             KeptGroups before = KeptGroups.read(
-                    muster.bootstrap(), words -> first.muster(words + " --admin " + asked.adminAddress()));
+                    muster.bootstrap(), arguments -> first.muster(arguments + " --admin " + asked.adminAddress()));
             assertThat(before.groups()).containsOnlyKeys(NAMES.consumers(), NAMES.streams());
             assertThat(muster.nodes()).allSatisfy(node -> assertSucceeds(node.checkConfig()));
 
@@ -63,7 +63,7 @@ class FirstReleaseUpgradeTest {
             workload.awaitProcessed();
             workload.assertNobodyNoticed(migrated);
             before.assertAllAreIn(KeptGroups.read(
-                    muster.bootstrap(), words -> asked.run(words).output()));
+                    muster.bootstrap(), arguments -> asked.run(arguments).output()));
         }
     }
 

@@ -30,9 +30,9 @@ final class GroupHistoryView {
      * @param causes reasons in their order, each with the instance it names; those of tasks that caught up stand apart
      * @param caughtUp the instances whose copies caught up
      */
-    record News(List<String> causes, Set<String> caughtUp) {}
+    record Changes(List<String> causes, Set<String> caughtUp) {}
 
-    News next() {
+    Changes next() {
         List<String> causes = new ArrayList<>();
         Set<String> caughtUp = new TreeSet<>();
         List<GroupHistoryEntry> entries = asked.admin()
@@ -50,7 +50,7 @@ final class GroupHistoryView {
                 }
             }
         }
-        return new News(causes, caughtUp);
+        return new Changes(causes, caughtUp);
     }
 
     private static String instanceOf(GroupHistoryEntry entry) {

@@ -148,7 +148,7 @@ class LateCommitTest {
     }
 
     @Test
-    void standingAdmission_endsWithTheMembersLeave() throws ExecutionException, InterruptedException {
+    void reusedAdmission_endsWithTheMembersLeave() throws ExecutionException, InterruptedException {
         NumberedTopic.create(brokers.bootstrap(), "left", 1, 1);
         try (GroupConnection member = connection(stoppable(), "left")) {
             // Given
@@ -163,7 +163,7 @@ class LateCommitTest {
     }
 
     @Test
-    void standingAdmission_ofARemovedMember_doesNotOverwriteAnOffsetReset()
+    void reusedAdmission_ofARemovedMember_doesNotOverwriteAnOffsetReset()
             throws ExecutionException, InterruptedException {
         NumberedTopic.create(brokers.bootstrap(), "reset", 1, 1);
         MusterNode node = stoppable();

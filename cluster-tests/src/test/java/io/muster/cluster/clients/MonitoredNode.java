@@ -36,7 +36,7 @@ final class MonitoredNode {
             assertThat(node.admin()
                             .nodeStatus(AdminWire.NodeStatusRequest.getDefaultInstance())
                             .getGatewayTroublesList())
-                    .filteredOn(trouble -> trouble.endsWith(ConnectedGateways.UPSTREAM_AWAY))
+                    .filteredOn(warning -> warning.endsWith(ConnectedGateways.UPSTREAM_UNREACHABLE))
                     .hasSize(reachable ? 0 : 1);
         });
     }

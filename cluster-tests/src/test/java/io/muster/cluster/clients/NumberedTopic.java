@@ -38,7 +38,7 @@ public final class NumberedTopic implements AutoCloseable {
         create(client, name, partitions, replicas);
         // One batch at a time: while a topic is new, the broker may refuse the first one and then not know the sequence
         // of the next.
-        Map<String, Object> settings = Patience.shortened(client);
+        Map<String, Object> settings = ShortTimeouts.shortened(client);
         settings.put("acks", "all");
         settings.put("max.in.flight.requests.per.connection", 1);
         this.producer = new KafkaProducer<>(settings, new StringSerializer(), new StringSerializer());

@@ -2,7 +2,7 @@ package io.muster.cluster.clients;
 
 import static org.assertj.core.api.Assertions.assertThat;
 
-import io.muster.cluster.clients.GroupHistoryView.News;
+import io.muster.cluster.clients.GroupHistoryView.Changes;
 import io.muster.cluster.kafka.KafkaSetup;
 import io.muster.cluster.kafka.KafkaVersion;
 import io.muster.cluster.kafka.SharedKafka;
@@ -109,7 +109,7 @@ class StatefulApplicationTest {
             awaitSpread(2, 1, 1);
             numbers.write(ACCEPTABLE_LAG);
             awaitCounted(application, numbers);
-            News growth = history.next();
+            Changes growth = history.next();
             assertThat(growth.causes()).containsExactly("JOINED a", "TOPICS_CHANGED", "JOINED b", "JOINED c");
             assertThat(growth.caughtUp()).contains("b", "c");
 
@@ -128,7 +128,7 @@ class StatefulApplicationTest {
                         .atMost(LIMIT)
                         .until(() -> instance(each).isRunning() && active().equals(before));
             }
-            assertThat(history.next()).isEqualTo(new News(List.of(), Set.of()));
+            assertThat(history.next()).isEqualTo(new Changes(List.of(), Set.of()));
 
             // When an instance is killed
             ((ChildInstance) instance("b")).kill();

@@ -31,7 +31,7 @@ class CompatibilityTest {
     private static final Map<String, List<String>> SUPERSEDED = Map.of(
             "be7ded4",
             List.of(
-                    // The old words are in claimDetail.
+                    // The old text is in claimDetail.
                     "run groups describe surface-\\w+: .claim=held",
                     // A digest reads the whole store, so it needs --digest. An empty one would make unequal stores look
                     // equal.

@@ -44,7 +44,7 @@ final class NodeSurface {
             node.addChanges(commands);
         }
         node.addOfflineCommands(config);
-        node.addTroubledCluster();
+        node.addUnhealthyCluster();
     }
 
     private void addReads(CommandSurface commands) throws Exception {
@@ -99,8 +99,8 @@ final class NodeSurface {
         commands.addOnce("groups list --timeout 1", "no node", "--admin=127.0.0.1:" + rpcPort);
     }
 
-    private void addTroubledCluster() throws Exception {
-        try (RpcServer server = new RpcServer(0, List.of(new TroubledCluster()))) {
+    private void addUnhealthyCluster() throws Exception {
+        try (RpcServer server = new RpcServer(0, List.of(new UnhealthyCluster()))) {
             CommandSurface commands = new CommandSurface(build, surface, "--admin=127.0.0.1:" + server.port());
             commands.addOnce("cluster status", "a node is down");
             commands.addOnce("groups list", "a shard is missing");

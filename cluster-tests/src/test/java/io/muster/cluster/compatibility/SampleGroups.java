@@ -40,7 +40,7 @@ record SampleGroups(int gatewayPort) {
         }
     }
 
-    /** The consumer commits an offset, and the group refuses a stranger. */
+    /** The consumer commits an offset, and the group refuses an unknown member. */
     void startConsumer() {
         ConsumerGroupHeartbeatRequestData request = new ConsumerGroupHeartbeatRequestData()
                 .setGroupId(CONSUMERS)

@@ -135,7 +135,7 @@ final class MixedGroup implements RandomGroup {
     private String join(MixedMember member, SortedSet<String> owned) throws IOException {
         if (!member.isClassic()) {
             JsonNode answer = target.call(ApiMessageType.CONSUMER_GROUP_HEARTBEAT, 1, member.full(owned));
-            member.heard(answer);
+            member.onResponse(answer);
             member.entered();
             return errorOf(answer).name();
         }
@@ -154,9 +154,9 @@ final class MixedGroup implements RandomGroup {
         if (!member.isClassic() || !member.isIn()) {
             return join(member, member.assigned());
         }
-        String heard = heartbeat(member, member.epoch());
-        String joined = heard.equals(Errors.NONE.name()) ? "" : join(member, member.assigned());
-        return String.join(", ", heard, joined, sync(member, member.epoch()));
+        String beat = heartbeat(member, member.epoch());
+        String joined = beat.equals(Errors.NONE.name()) ? "" : join(member, member.assigned());
+        return String.join(", ", beat, joined, sync(member, member.epoch()));
     }
 
     private String heartbeat(MixedMember member, int generation) throws IOException {
@@ -168,7 +168,7 @@ final class MixedGroup implements RandomGroup {
                     .name();
         }
         JsonNode answer = target.call(ApiMessageType.CONSUMER_GROUP_HEARTBEAT, 1, member.heartbeat(member.epoch()));
-        member.heard(answer);
+        member.onResponse(answer);
         return errorOf(answer).name();
     }
 

@@ -63,7 +63,7 @@ final class MixedMember {
         return id;
     }
 
-    /** Its member epoch or generation; 0 until it has heard one. */
+    /** Its member epoch or generation; 0 until it has received one. */
     int epoch() {
         return epoch;
     }
@@ -200,7 +200,7 @@ final class MixedMember {
     }
 
     /** Takes the answer to a ConsumerGroupHeartbeat. */
-    void heard(JsonNode answer) {
+    void onResponse(JsonNode answer) {
         if (errorOf(answer) == Errors.FENCED_MEMBER_EPOCH) {
             epoch = 0;
         } else if (errorOf(answer) == Errors.NONE) {

@@ -30,7 +30,7 @@ enum RandomAction {
     SHUT_DOWN,
     STALE_EPOCH,
     STANDBYS,
-    STRANGER,
+    UNKNOWN_MEMBER,
     SUBSCRIBE,
     SWAP_STATIC,
     TAGS,

@@ -18,7 +18,7 @@ final class RandomConsumerOthers extends RandomOthers<RandomConsumer> {
     }
 
     @Override
-    ObjectNode stranger(RandomConsumer member, RandomStep step) {
+    ObjectNode unknownMember(RandomConsumer member, RandomStep step) {
         ObjectNode body = member.heartbeat();
         return switch (step.oneOf(4)) {
             case 0 -> body.put("memberId", target.memberId("stranger"));

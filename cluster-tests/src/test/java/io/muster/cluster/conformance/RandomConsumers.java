@@ -24,7 +24,7 @@ final class RandomConsumers extends RandomMembers<RandomConsumer> {
             Map.entry(RandomAction.RACK, 1),
             Map.entry(RandomAction.LEAVE, 3),
             Map.entry(RandomAction.SWAP_STATIC, 2),
-            Map.entry(RandomAction.STRANGER, 1),
+            Map.entry(RandomAction.UNKNOWN_MEMBER, 1),
             Map.entry(RandomAction.INVALID, 1),
             Map.entry(RandomAction.OLD_VERSION, 1),
             Map.entry(RandomAction.COMMIT, 2),
@@ -39,7 +39,7 @@ final class RandomConsumers extends RandomMembers<RandomConsumer> {
     private static final int VOTER = 0;
 
     private static final int SETTLED_ROUNDS = 60;
-    private static final int PATIENT_ROUNDS = 12;
+    private static final int LENIENT_ROUNDS = 12;
 
     private final RandomTarget target;
 
@@ -111,9 +111,9 @@ final class RandomConsumers extends RandomMembers<RandomConsumer> {
             if (i > 0 && isSettled(group)) {
                 break;
             }
-            boolean patient = i < PATIENT_ROUNDS;
+            boolean lenient = i < LENIENT_ROUNDS;
             for (JsonNode each : group.path("members")) {
-                goOn(each, patient || isAt(each, group));
+                goOn(each, lenient || isAt(each, group));
             }
         }
         for (JsonNode each : describe().path("members")) {
@@ -129,15 +129,15 @@ final class RandomConsumers extends RandomMembers<RandomConsumer> {
         return settled && !group.path("groupState").asText().equals("Reconciling");
     }
 
-    /** @param patient whether the member goes on from where it is; one that missed what it was told last joins again */
-    private void goOn(JsonNode described, boolean patient) throws IOException {
+    /** @param lenient whether the member goes on from where it is; one that missed what it was told last joins again */
+    private void goOn(JsonNode described, boolean lenient) throws IOException {
         for (RandomConsumer member : members()) {
             if (described.path("memberId").asText().equals(member.id())) {
                 boolean away =
                         member.epoch() == 0 || described.path("memberEpoch").asInt() < 0;
                 JsonNode answer = send(away ? member.asJoining() : member.full(member.assigned()), 1);
                 member.take(answer);
-                if (answer.path("errorCode").asInt() != 0 || !patient) {
+                if (answer.path("errorCode").asInt() != 0 || !lenient) {
                     comeBack(member);
                 }
             }

@@ -60,7 +60,7 @@ final class RandomInstance extends RandomMember {
         return heartbeat().setAll((ObjectNode) owned.deepCopy());
     }
 
-    /** Tells all but the topology. */
+    /** Sends all but the topology. */
     @Override
     ObjectNode full(JsonNode owned) {
         ObjectNode body = heartbeat(owned).put("rebalanceTimeoutMs", REBALANCE_MILLIS);

@@ -80,7 +80,7 @@ abstract class RandomMembers<M extends RandomMember> implements RandomGroup {
             case EPOCH_AHEAD -> summarize(send(member.heartbeat().put("memberEpoch", member.epoch() + 1), 1));
             case LEAVE -> leave(member, step);
             case SWAP_STATIC -> member.isStatic() ? swap(member, step) : AnswerSummary.NOTHING;
-            case STRANGER -> summarize(send(others.stranger(member, step), 1));
+            case UNKNOWN_MEMBER -> summarize(send(others.unknownMember(member, step), 1));
             case INVALID -> summarize(send(others.invalid(member, step), 1));
             case OLD_VERSION -> takenIn(member, member.heartbeat(member.assigned()), 0);
             case COMMIT -> others.commit(member, step);

@@ -31,7 +31,7 @@ abstract class RandomOthers<M extends RandomMember> {
     abstract ObjectNode invalid(M member, RandomStep step);
 
     /** A heartbeat of somebody who is not in the group, or takes the name of one who is. */
-    abstract ObjectNode stranger(M member, RandomStep step);
+    abstract ObjectNode unknownMember(M member, RandomStep step);
 
     abstract AnswerSummary commit(M member, RandomStep step) throws IOException;
 

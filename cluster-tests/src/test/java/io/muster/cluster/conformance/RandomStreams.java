@@ -29,7 +29,7 @@ final class RandomStreams extends RandomMembers<RandomInstance> {
             Map.entry(RandomAction.TASK_OFFSETS, 1),
             Map.entry(RandomAction.LEAVE, 3),
             Map.entry(RandomAction.SWAP_STATIC, 2),
-            Map.entry(RandomAction.STRANGER, 1),
+            Map.entry(RandomAction.UNKNOWN_MEMBER, 1),
             Map.entry(RandomAction.INVALID, 1),
             Map.entry(RandomAction.OLD_VERSION, 1),
             Map.entry(RandomAction.SHUT_DOWN, 1),

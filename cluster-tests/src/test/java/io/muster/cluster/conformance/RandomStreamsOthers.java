@@ -40,7 +40,7 @@ final class RandomStreamsOthers extends RandomOthers<RandomInstance> {
     }
 
     @Override
-    ObjectNode stranger(RandomInstance member, RandomStep step) {
+    ObjectNode unknownMember(RandomInstance member, RandomStep step) {
         ObjectNode body = member.heartbeat();
         return switch (step.oneOf(4)) {
             case 0 -> body.put("memberId", target.memberId("stranger")).putNull("instanceId");

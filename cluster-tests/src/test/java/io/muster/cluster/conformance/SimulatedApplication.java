@@ -1,8 +1,8 @@
 package io.muster.cluster.conformance;
 
-import io.muster.core.assignor.task.TaskAssignor.Copies;
 import io.muster.core.assignor.task.TaskAssignor.LocalState;
 import io.muster.core.assignor.task.TaskAssignor.Member;
+import io.muster.core.assignor.task.TaskAssignor.Replicas;
 import io.muster.core.assignor.task.TaskAssignor.Subtopology;
 import io.muster.core.assignor.task.TaskAssignor.Tasks;
 import io.muster.core.collection.Partitions;
@@ -23,7 +23,7 @@ final class SimulatedApplication {
     private final Random random;
     private final boolean reports;
     private final List<Subtopology> subtopologies = new ArrayList<>();
-    private final Copies copies;
+    private final Replicas copies;
     private final TreeMap<TaskId, Long> ends = new TreeMap<>();
     private final List<Instance> instances = new ArrayList<>();
     private int epoch;
@@ -85,7 +85,7 @@ final class SimulatedApplication {
                 ends.put(new TaskId(subtopology.id(), partition), 50_000L + random.nextInt(100_000));
             }
         }
-        copies = new Copies(random.nextBoolean() ? 0 : 1 + random.nextInt(2), random.nextInt(4), List.of());
+        copies = new Replicas(random.nextBoolean() ? 0 : 1 + random.nextInt(2), random.nextInt(4), List.of());
         apply(Change.SCALE_OUT);
     }
 

@@ -30,7 +30,7 @@ final class ScriptedGroups implements Coordinator {
         }
         Response response = command instanceof ConsumerHeartbeat heartbeat
                         && heartbeat.groupId().equals(OWNED)
-                ? new Response.ConsumerHeartbeatAnswer(
+                ? new Response.ConsumerHeartbeatResponse(
                         heartbeat.memberId(), 1, 5_000, null, Collections.emptySortedSet())
                 : new Response.Refused(GroupError.GROUP_ID_NOT_FOUND, "Group not found.");
         return CompletableFuture.completedFuture(response);
@@ -53,14 +53,14 @@ final class ScriptedGroups implements Coordinator {
     }
 
     @Override
-    public void topicsTouched(Set<String> names, Set<String> deleted) {
+    public void topicsChanged(Set<String> names, Set<String> deleted) {
         touched.addAll(names);
     }
 
     /** Asks for an internal topic with the member's name. */
     private static Response askingForATopic(String memberId) {
         InternalTopic topic = new InternalTopic(memberId, 1, 0, Collections.emptySortedMap());
-        return new Response.StreamsHeartbeatAnswer(
+        return new Response.StreamsHeartbeatResponse(
                 memberId,
                 1,
                 Response.MemberSettings.NONE,

@@ -62,8 +62,8 @@ class SecuredGatewayTest extends SecuredGatewayFixture {
     void saslClient_thatIsUnknown_getsTheBrokersRefusal() throws Exception {
         start(Listener.SASL, Optional.empty());
 
-        try (RawKafka stranger = connect()) {
-            assertThatThrownBy(() -> stranger.as("stranger")).hasMessageContaining("Invalid username or password");
+        try (RawKafka unknownUser = connect()) {
+            assertThatThrownBy(() -> unknownUser.as("stranger")).hasMessageContaining("Invalid username or password");
         }
     }
 

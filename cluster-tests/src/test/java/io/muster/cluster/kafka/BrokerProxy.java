@@ -25,19 +25,19 @@ public final class BrokerProxy implements AutoCloseable {
         private final ApiKeys api;
         private final CountDownLatch reached = new CountDownLatch(1);
         private final CountDownLatch lifted = new CountDownLatch(1);
-        private final List<String> words;
+        private final List<String> texts;
         private int passing;
 
-        private Barrier(ApiKeys api, int passing, List<String> words) {
+        private Barrier(ApiKeys api, int passing, List<String> texts) {
             this.api = api;
             this.passing = passing;
-            this.words = words;
+            this.texts = texts;
         }
 
         /** Waits until a request stands here. */
         public void awaitReached(Duration limit) throws InterruptedException {
             if (!reached.await(limit.toMillis(), TimeUnit.MILLISECONDS)) {
-                throw new AssertionError("no " + api + " " + words + " came within " + limit);
+                throw new AssertionError("no " + api + " " + texts + " came within " + limit);
             }
         }
 
@@ -48,7 +48,7 @@ public final class BrokerProxy implements AutoCloseable {
 
         private boolean stops(byte[] frame) {
             return ByteBuffer.wrap(frame).getShort() == api.id
-                    && words.stream().allMatch(new String(frame, StandardCharsets.ISO_8859_1)::contains)
+                    && texts.stream().allMatch(new String(frame, StandardCharsets.ISO_8859_1)::contains)
                     && passing-- == 0;
         }
 
@@ -73,9 +73,9 @@ public final class BrokerProxy implements AutoCloseable {
         return hold(api, 0, List.of());
     }
 
-    /** Lets {@code passing} requests of this kind that contain all the words go on, and stops the next. */
-    public synchronized Barrier hold(ApiKeys api, int passing, List<String> words) {
-        Barrier next = new Barrier(api, passing, words);
+    /** Lets {@code passing} requests of this kind that contain all the texts go on, and stops the next. */
+    public synchronized Barrier hold(ApiKeys api, int passing, List<String> texts) {
+        Barrier next = new Barrier(api, passing, texts);
         barriers.add(next);
         return next;
     }

@@ -5,7 +5,7 @@ import static org.assertj.core.api.Assertions.assertThat;
 import io.muster.node.data.StartException;
 import io.muster.server.MusterServer;
 import io.muster.server.config.ConfigFile;
-import io.muster.server.config.yaml.ConfigException;
+import io.muster.server.config.yaml.InvalidConfigException;
 import java.nio.file.Path;
 import java.time.InstantSource;
 import java.util.List;
@@ -17,7 +17,7 @@ public final class EmbeddedNode implements AutoCloseable {
     private final List<String> fatal = new CopyOnWriteArrayList<>();
     private final MusterServer server;
 
-    private EmbeddedNode(Path config, InstantSource wallClock) throws ConfigException {
+    private EmbeddedNode(Path config, InstantSource wallClock) throws InvalidConfigException {
         this.server =
                 new MusterServer(ConfigFile.read(config), Set.of(), wallClock, (reason, cause) -> fatal.add(reason));
     }
@@ -28,7 +28,7 @@ public final class EmbeddedNode implements AutoCloseable {
             EmbeddedNode node = new EmbeddedNode(config, wallClock);
             node.server.start();
             return node;
-        } catch (ConfigException | StartException e) {
+        } catch (InvalidConfigException | StartException e) {
             throw new IllegalStateException("the node of " + config + " does not start", e);
         }
     }

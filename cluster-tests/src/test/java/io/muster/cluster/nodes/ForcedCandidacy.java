@@ -26,7 +26,7 @@ public final class ForcedCandidacy {
 
     private ForcedCandidacy() {}
 
-    /** Returns whether all of them stood in the same term. Ratis refuses a node that has heard of that term already. */
+    /** Returns whether all of them stood in the same term. Ratis refuses a node that has seen that term already. */
     public static boolean standTogether(List<MusterNode> followers) {
         ShardState before = MusterCluster.shard(followers.get(0));
         return !before.getLeaderId().isEmpty() && followers.stream().allMatch(node -> stand(node, before));

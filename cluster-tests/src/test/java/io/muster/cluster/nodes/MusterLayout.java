@@ -6,7 +6,7 @@ import io.muster.cluster.kafka.KafkaBrokers;
 import io.muster.security.ClusterCredentials;
 import io.muster.security.ClusterSecret;
 import io.muster.server.config.TlsDirectory;
-import io.muster.server.config.yaml.ConfigException;
+import io.muster.server.config.yaml.InvalidConfigException;
 import io.muster.testing.TestPorts;
 import java.io.IOException;
 import java.io.UncheckedIOException;
@@ -165,7 +165,7 @@ record MusterLayout(
     ClusterCredentials operatorCredentials() {
         try {
             return tls ? TlsDirectory.read("operator", tlsDirectory("operator")) : new ClusterSecret(SECRET);
-        } catch (ConfigException e) {
+        } catch (InvalidConfigException e) {
             throw new IllegalStateException(e);
         }
     }

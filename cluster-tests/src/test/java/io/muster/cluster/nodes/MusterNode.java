@@ -5,7 +5,7 @@ import io.grpc.ManagedChannel;
 import io.grpc.StatusRuntimeException;
 import io.muster.cluster.kafka.Benchmark;
 import io.muster.cluster.kafka.ChildProcess;
-import io.muster.rpc.client.SecretProved;
+import io.muster.rpc.client.SecretClientInterceptor;
 import io.muster.rpc.proto.AdminServiceGrpc;
 import io.muster.rpc.proto.AdminServiceGrpc.AdminServiceBlockingStub;
 import io.muster.rpc.proto.AdminWire.NodeStatusRequest;
@@ -80,7 +80,7 @@ public final class MusterNode implements AutoCloseable {
     /** The admin service of this node, with ten seconds to answer. It must prove the secret, if its file has one. */
     public AdminServiceBlockingStub admin() {
         return AdminServiceGrpc.newBlockingStub(channel)
-                .withInterceptors(new SecretProved(hasSecret ? credentials : null))
+                .withInterceptors(new SecretClientInterceptor(hasSecret ? credentials : null))
                 .withWaitForReady()
                 .withDeadlineAfter(ANSWER_SECONDS, TimeUnit.SECONDS);
     }
@@ -100,7 +100,7 @@ public final class MusterNode implements AutoCloseable {
         return List.of("--admin=" + adminAddress(), layout.operatorOption());
     }
 
-    /** Runs an admin command at this node; the words are separated by blanks. */
+    /** Runs an admin command at this node; the arguments are separated by blanks. */
     public AdminRun run(String command) {
         List<String> arguments = new ArrayList<>(List.of(command.split(" ")));
         arguments.addAll(adminOptions());
@@ -240,19 +240,19 @@ public final class MusterNode implements AutoCloseable {
         process().resume();
     }
 
-    /** SIGKILL; what the node said until then is put aside. */
+    /** SIGKILL; its log is rotated. */
     public void kill() {
         process().kill();
-        putLogAside();
+        rotateLog();
     }
 
-    /** SIGTERM; waits for the node's end, and puts aside what it said. */
+    /** SIGTERM; waits for the node's end, and rotates its log. */
     public void stop() {
         process().stop();
-        putLogAside();
+        rotateLog();
     }
 
-    private void putLogAside() {
+    private void rotateLog() {
         try {
             Files.move(
                     place.log(),

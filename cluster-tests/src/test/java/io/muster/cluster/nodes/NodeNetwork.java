@@ -119,9 +119,9 @@ public final class NodeNetwork implements AutoCloseable {
         }
     }
 
-    private static void tryToRun(String words) {
+    private static void tryToRun(String command) {
         try {
-            SystemCommand.run(words);
+            SystemCommand.run(command);
         } catch (UncheckedIOException e) {
             LOG.warn("left behind", e);
         }

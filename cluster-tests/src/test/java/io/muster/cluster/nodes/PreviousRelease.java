@@ -50,10 +50,11 @@ public record PreviousRelease(Path home) {
         }
     }
 
-    /** Runs its own {@code muster} command, which must succeed; the words are separated by blanks. */
-    public String muster(String words) throws IOException {
+    /** Runs its own {@code muster} command, which must succeed; the arguments are separated by blanks. */
+    public String muster(String arguments) throws IOException {
         Stream<String> launcher = Stream.of(home.resolve("bin/muster").toString());
-        return run(home, Stream.concat(launcher, Stream.of(words.split(" "))).toArray(String[]::new));
+        return run(
+                home, Stream.concat(launcher, Stream.of(arguments.split(" "))).toArray(String[]::new));
     }
 
     private static String newestTag() throws IOException {

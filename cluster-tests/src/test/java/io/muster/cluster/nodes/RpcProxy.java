@@ -144,11 +144,11 @@ public final class RpcProxy implements AutoCloseable {
             GrpcFrames frames = new GrpcFrames(from);
             while (true) {
                 GrpcFrames.Frame frame = frames.next();
-                Hold standing = hold;
-                if (standing == null) {
+                Hold active = hold;
+                if (active == null) {
                     frame.bytes().writeTo(to);
                 } else {
-                    standing.keepOrPass(frame, to);
+                    active.keepOrPass(frame, to);
                 }
             }
         }

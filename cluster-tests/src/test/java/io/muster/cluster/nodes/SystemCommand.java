@@ -12,17 +12,17 @@ final class SystemCommand {
     /**
      * Runs a command and waits for its end.
      *
-     * @param words separated by blanks
+     * @param command separated by blanks
      * @throws UncheckedIOException with what the command said, if it fails or does not exist
      */
-    static void run(String words) {
+    static void run(String command) {
         try {
-            Process process = new ProcessBuilder(List.of(words.split(" ")))
+            Process process = new ProcessBuilder(List.of(command.split(" ")))
                     .redirectErrorStream(true)
                     .start();
             String said = new String(process.getInputStream().readAllBytes(), StandardCharsets.UTF_8);
             if (process.onExit().join().exitValue() != 0) {
-                throw new IOException(words + ": " + said.strip());
+                throw new IOException(command + ": " + said.strip());
             }
         } catch (IOException e) {
             throw new UncheckedIOException(e);

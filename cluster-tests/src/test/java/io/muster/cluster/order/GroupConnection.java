@@ -110,7 +110,7 @@ public record GroupConnection(RawKafka raw, String group, String topic, Uuid top
                 : ((StreamsGroupHeartbeatResponseData) answer).memberEpoch();
     }
 
-    /** A commit by topic id, which only a gateway that knows the topic can judge at once. */
+    /** A commit by topic id, which only a gateway that knows the topic can validate at once. */
     Sending commitById(String member, int epoch, long offset) {
         return commit(BY_ID, member, epoch, offset);
     }

@@ -258,7 +258,7 @@ final class OpenedFixture implements AutoCloseable {
         public void watch(TopicLease lease, Set<String> names, Consumer<TopicReport> report) {}
 
         @Override
-        public void look(TopicLease lease, Set<String> names, Set<String> deleted) {}
+        public void refresh(TopicLease lease, Set<String> names, Set<String> deleted) {}
 
         @Override
         public void end(TopicLease lease) {}

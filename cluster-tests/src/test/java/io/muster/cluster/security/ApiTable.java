@@ -75,7 +75,7 @@ final class ApiTable {
             ApiKeys.INIT_PRODUCER_ID);
 
     private static final String APPLICATION = GROUP + "-app";
-    private static final String STRANGER = "stranger";
+    private static final String UNKNOWN_MEMBER = "stranger";
     private static final String CONFIG = "consumer.session.timeout.ms";
     private static final byte GROUP_RESOURCE = ConfigResource.Type.GROUP.id();
     private static final Duration LIMIT = Duration.ofSeconds(60);
@@ -119,9 +119,9 @@ final class ApiTable {
                                 .setGroupId(GROUP)
                                 .setProtocolType("connect")
                                 .setSessionTimeoutMs(30_000)),
-                new Row(4, new SyncGroupRequestData().setGroupId(GROUP).setMemberId(STRANGER)),
-                new Row(4, new HeartbeatRequestData().setGroupId(GROUP).setMemberId(STRANGER)),
-                new Row(2, new LeaveGroupRequestData().setGroupId(GROUP).setMemberId(STRANGER)),
+                new Row(4, new SyncGroupRequestData().setGroupId(GROUP).setMemberId(UNKNOWN_MEMBER)),
+                new Row(4, new HeartbeatRequestData().setGroupId(GROUP).setMemberId(UNKNOWN_MEMBER)),
+                new Row(2, new LeaveGroupRequestData().setGroupId(GROUP).setMemberId(UNKNOWN_MEMBER)),
                 new Row(9, commit()),
                 new Row(3, transactionalCommit()),
                 new Row(
@@ -129,7 +129,7 @@ final class ApiTable {
                         new OffsetFetchRequestData()
                                 .setGroups(List.of(new OffsetFetchRequestGroup()
                                         .setGroupId(GROUP)
-                                        .setMemberId(STRANGER)
+                                        .setMemberId(UNKNOWN_MEMBER)
                                         .setMemberEpoch(1)))),
                 new Row(0, offsetDeletion()),
                 new Row(
@@ -192,7 +192,7 @@ final class ApiTable {
     private static ApiMessage commit() {
         return new OffsetCommitRequestData()
                 .setGroupId(GROUP)
-                .setMemberId(STRANGER)
+                .setMemberId(UNKNOWN_MEMBER)
                 .setGenerationIdOrMemberEpoch(1)
                 .setTopics(List.of(new OffsetCommitRequestTopic()
                         .setName("in")
@@ -203,7 +203,7 @@ final class ApiTable {
         return new TxnOffsetCommitRequestData()
                 .setTransactionalId(GROUP)
                 .setGroupId(GROUP)
-                .setMemberId(STRANGER)
+                .setMemberId(UNKNOWN_MEMBER)
                 .setGenerationIdOrMemberEpoch(1)
                 .setTopics(List.of(new TxnOffsetCommitRequestTopic()
                         .setName("in")

@@ -85,7 +85,7 @@ final class MixedGroupQuestions {
                                 .setGenerationId(generation),
                         SyncGroupResponseData.class);
         on.add("sync", synced.errorCode(), synced.assignment().length > 0);
-        HeartbeatResponseData heard = on.connection()
+        HeartbeatResponseData beat = on.connection()
                 .call(
                         ApiKeys.HEARTBEAT,
                         4,
@@ -94,11 +94,11 @@ final class MixedGroupQuestions {
                                 .setMemberId(CLASSIC)
                                 .setGenerationId(generation),
                         HeartbeatResponseData.class);
-        on.add("heartbeat", heard.errorCode());
+        on.add("heartbeat", beat.errorCode());
         return List.of(
                 Errors.forCode(joined.errorCode()),
                 Errors.forCode(synced.errorCode()),
-                Errors.forCode(heard.errorCode()),
+                Errors.forCode(beat.errorCode()),
                 leave(on, group, List.of(CLASSIC)));
     }
 

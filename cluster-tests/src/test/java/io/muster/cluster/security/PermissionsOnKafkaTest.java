@@ -164,7 +164,7 @@ class PermissionsOnKafkaTest {
     void eachApiOfTheGateway_hasARowOrIsPassed() {
         // Given
         VirtualBrokers unused =
-                new VirtualBrokers("gateway", 19_092, id -> CompletableFuture.completedFuture(null), troubles -> {});
+                new VirtualBrokers("gateway", 19_092, id -> CompletableFuture.completedFuture(null), warnings -> {});
         ApiRegistry.Parts none =
                 new ApiRegistry.Parts(null, unused, null, null, null, null, CoordinatorConfig.defaults("blue"), null);
 

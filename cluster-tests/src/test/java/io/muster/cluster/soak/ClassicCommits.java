@@ -31,8 +31,8 @@ final class ClassicCommits {
     }
 
     /** A consumer that takes over from the one before. */
-    ImpatientClient.Steps newConsumer() {
-        Map<String, Object> settings = ImpatientClient.settings(bootstrap);
+    ShortTimeoutClient.Steps newConsumer() {
+        Map<String, Object> settings = ShortTimeoutClient.settings(bootstrap);
         settings.put("group.id", GROUP);
         settings.put("group.protocol", "classic");
         settings.put("session.timeout.ms", 20_000);
@@ -45,7 +45,7 @@ final class ClassicCommits {
         return new Member(new KafkaConsumer<>(settings, new StringDeserializer(), new StringDeserializer()));
     }
 
-    private final class Member implements ImpatientClient.Steps {
+    private final class Member implements ShortTimeoutClient.Steps {
         private final KafkaConsumer<String, String> consumer;
 
         Member(KafkaConsumer<String, String> consumer) {

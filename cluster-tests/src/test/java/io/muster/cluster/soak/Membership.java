@@ -16,7 +16,7 @@ final class Membership {
 
     private int epoch;
     private long goodNanos;
-    private int unheard;
+    private int unanswered;
     private boolean goesOn = true;
 
     Membership(String memberId, Violations violations, LongSupplier nanos) {
@@ -37,12 +37,12 @@ final class Membership {
     }
 
     /** A heartbeat was sent, and got no answer or a retriable error. */
-    void heardNothing() {
-        unheard++;
+    void onNoResponse() {
+        unanswered++;
     }
 
     /** What a heartbeat was answered. */
-    void told(ConsumerGroupHeartbeatResponseData answer) {
+    void onResponse(ConsumerGroupHeartbeatResponseData answer) {
         Errors error = Errors.forCode(answer.errorCode());
         switch (error) {
             case NONE -> {
@@ -52,7 +52,7 @@ final class Membership {
                 }
                 epoch = answer.memberEpoch();
                 goodNanos = nanos.getAsLong();
-                unheard = 0;
+                unanswered = 0;
             }
             case UNKNOWN_MEMBER_ID -> removed(error, false);
             case FENCED_MEMBER_EPOCH ->
@@ -66,7 +66,7 @@ final class Membership {
 
     /** Each unanswered request may have raised the member's epoch once, and the coordinator accepts a member that is one epoch behind. */
     private boolean mayBeBehind() {
-        return unheard > 1;
+        return unanswered > 1;
     }
 
     /** A member whose heartbeats are answered is not removed. */
@@ -74,7 +74,7 @@ final class Membership {
         Duration silent = Duration.ofNanos(nanos.getAsLong() - goodNanos);
         if (epoch > 0 && silent.compareTo(SAFE) < 0 && !explained) {
             violations.add("%s was told %s at epoch %d, %d ms after its last heartbeat, with %d unanswered"
-                    .formatted(memberId, error, epoch, silent.toMillis(), unheard));
+                    .formatted(memberId, error, epoch, silent.toMillis(), unanswered));
         }
         goesOn = false;
     }

@@ -15,7 +15,7 @@ class MembershipTest {
     void fence_afterAJoinThatWasGivenUp_isAViolation() {
         joinAtTheSecondTry();
 
-        membership.told(fenced("smaller"));
+        membership.onResponse(fenced("smaller"));
 
         assertViolation();
     }
@@ -23,38 +23,38 @@ class MembershipTest {
     @Test
     void fence_forAnEpochThatTheCoordinatorHasLost_isNeverExcused() {
         joinAtTheSecondTry();
-        membership.heardNothing();
-        membership.heardNothing();
+        membership.onNoResponse();
+        membership.onNoResponse();
 
-        membership.told(fenced("greater"));
+        membership.onResponse(fenced("greater"));
 
         assertViolation();
     }
 
     @Test
     void fence_afterTwoUnansweredHeartbeats_isExcused() {
-        membership.told(accepted());
-        membership.heardNothing();
-        membership.heardNothing();
+        membership.onResponse(accepted());
+        membership.onNoResponse();
+        membership.onNoResponse();
 
-        membership.told(fenced("smaller"));
+        membership.onResponse(fenced("smaller"));
 
         violations.assertNone();
     }
 
     @Test
     void fence_afterOneUnansweredHeartbeat_isAViolation() {
-        membership.told(accepted());
-        membership.heardNothing();
+        membership.onResponse(accepted());
+        membership.onNoResponse();
 
-        membership.told(fenced("smaller"));
+        membership.onResponse(fenced("smaller"));
 
         assertViolation();
     }
 
     private void joinAtTheSecondTry() {
-        membership.heardNothing();
-        membership.told(accepted());
+        membership.onNoResponse();
+        membership.onResponse(accepted());
     }
 
     private void assertViolation() {

@@ -16,7 +16,7 @@ import org.slf4j.LoggerFactory;
 /** A member's connection to a gateway; when it breaks or stays silent, another gateway's turn comes. */
 final class RoamingConnection implements AutoCloseable {
     private static final Logger LOG = LoggerFactory.getLogger(RoamingConnection.class);
-    private static final Duration PATIENCE = Duration.ofSeconds(3);
+    private static final Duration TIMEOUT = Duration.ofSeconds(3);
 
     private final MusterCluster muster;
     private final Random random;
@@ -32,7 +32,7 @@ final class RoamingConnection implements AutoCloseable {
         if (connection == null) {
             MusterNode node = muster.nodes().get(random.nextInt(muster.nodes().size()));
             try {
-                connection = new RawKafka(node.host(), node.gatewayPort()).waitAtMost(PATIENCE);
+                connection = new RawKafka(node.host(), node.gatewayPort()).waitAtMost(TIMEOUT);
             } catch (UncheckedIOException e) {
                 LOG.debug("no connection to {}", node.id(), e);
             }

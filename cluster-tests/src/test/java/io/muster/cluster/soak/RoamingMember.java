@@ -87,17 +87,17 @@ final class RoamingMember {
                 .setTopicPartitions(membership.epoch() == 0 ? List.of() : owned);
         connection
                 .ask(ApiKeys.CONSUMER_GROUP_HEARTBEAT, 1, full, ConsumerGroupHeartbeatResponseData.class)
-                .ifPresentOrElse(this::told, membership::heardNothing);
+                .ifPresentOrElse(this::onResponse, membership::onNoResponse);
     }
 
-    private void told(ConsumerGroupHeartbeatResponseData answer) {
+    private void onResponse(ConsumerGroupHeartbeatResponseData answer) {
         Errors error = Errors.forCode(answer.errorCode());
         if (PASSING.contains(error)) {
-            membership.heardNothing();
+            membership.onNoResponse();
             connection.leave();
             return;
         }
-        membership.told(answer);
+        membership.onResponse(answer);
         if (error == Errors.NONE && refused) {
             group.violations().add(memberId + " is a member, but a commit of it was refused with UNKNOWN_MEMBER_ID");
         }

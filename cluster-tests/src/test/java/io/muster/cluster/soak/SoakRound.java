@@ -14,9 +14,9 @@ import org.awaitility.Awaitility;
 /** Some faults that overlap, and how all of it ends. */
 final class SoakRound {
     private static final String FORCED_CANDIDACY = "this node stands for election at once";
-    private static final int FEWEST_FAULTS = 3;
-    private static final int MOST_FAULTS = 6;
-    private static final int MOST_TRIES = 20;
+    private static final int MIN_FAULTS = 3;
+    private static final int MAX_FAULTS = 6;
+    private static final int MAX_TRIES = 20;
     private static final int BETWEEN_MILLIS = 700;
     private static final int LONGEST_MILLIS = 3_000;
     private static final int RECORDS = 30;
@@ -43,8 +43,8 @@ final class SoakRound {
     /** Draws from these faults, and returns the kinds of election that they caused. */
     List<Situation> strike(List<Fault> faults) {
         List<String> earlier = forcedCandidacies().toList();
-        int wanted = FEWEST_FAULTS + random.nextInt(MOST_FAULTS - FEWEST_FAULTS + 1);
-        for (int i = 0; happened.size() < wanted && i < MOST_TRIES; i++) {
+        int wanted = MIN_FAULTS + random.nextInt(MAX_FAULTS - MIN_FAULTS + 1);
+        for (int i = 0; happened.size() < wanted && i < MAX_TRIES; i++) {
             Fault fault = faults.get(random.nextInt(faults.size()));
             Optional<Runnable> end = fault.begin(scene);
             if (end.isPresent()) {

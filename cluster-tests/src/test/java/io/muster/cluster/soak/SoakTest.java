@@ -34,7 +34,7 @@ import org.slf4j.LoggerFactory;
 class SoakTest {
     private static final Logger LOG = LoggerFactory.getLogger(SoakTest.class);
 
-    private static final int MOST_EXTRA_ROUNDS = 5;
+    private static final int MAX_EXTRA_ROUNDS = 5;
 
     /** Few connections make the claims of new groups queue; that key continues the section {@code upstream}. Groups may have short sessions. */
     private static final String CONFIG = """
@@ -107,7 +107,7 @@ class SoakTest {
 
         /** Adds rounds for a situation that chance has left out. */
         private void require(Situation situation) {
-            for (int i = 0; i < MOST_EXTRA_ROUNDS && !reached.containsKey(situation); i++) {
+            for (int i = 0; i < MAX_EXTRA_ROUNDS && !reached.containsKey(situation); i++) {
                 playRound(List.of(situation.fault()));
             }
             assertThat(reached).as("what seed %d has reached", seed).containsKey(situation);

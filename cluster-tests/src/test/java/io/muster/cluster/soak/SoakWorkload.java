@@ -52,7 +52,7 @@ final class SoakWorkload implements AutoCloseable {
     private final OffsetWatch watch;
     private final RoamingGroup roamers;
     private final NewGroups newGroups;
-    private final ImpatientClients impatient;
+    private final ShortTimeoutClients shortTimeoutClients;
     private final Map<String, GroupView> places;
 
     /** Starts all of it and waits until everybody has a place. */
@@ -72,9 +72,10 @@ final class SoakWorkload implements AutoCloseable {
         RoamingGroup.configure(muster.bootstrap());
         this.watch = new OffsetWatch(
                 brokers,
-                Stream.concat(ALL.stream(), ImpatientClients.GROUPS.stream()).toList(),
+                Stream.concat(ALL.stream(), ShortTimeoutClients.GROUPS.stream()).toList(),
                 violations);
-        this.impatient = new ImpatientClients(brokers, muster.bootstrap(), new Random(random.nextLong()), violations);
+        this.shortTimeoutClients =
+                new ShortTimeoutClients(brokers, muster.bootstrap(), new Random(random.nextLong()), violations);
         this.roamers = new RoamingGroup(muster, ROAMED, random, violations);
         Awaitility.await("everybody has a place")
                 .atMost(LIMIT)
@@ -98,9 +99,9 @@ final class SoakWorkload implements AutoCloseable {
         newGroups.start();
     }
 
-    /** See {@link ImpatientClients#onGatewayHung}. */
+    /** See {@link ShortTimeoutClients#onGatewayHung}. */
     Supplier<List<Situation>> onGatewayHung() {
-        return impatient.onGatewayHung();
+        return shortTimeoutClients.onGatewayHung();
     }
 
     /** Waits until the round's new groups have ended well, and returns what they went through. */
@@ -121,9 +122,9 @@ final class SoakWorkload implements AutoCloseable {
             SoakTest.say("  %s is stable after %d ms"
                     .formatted(group, Duration.between(begin, Instant.now()).toMillis()));
         });
-        impatient.reconnect();
+        shortTimeoutClients.reconnect();
         awaitProcessed();
-        impatient.awaitWell(LIMIT, violations::assertNone);
+        shortTimeoutClients.awaitWell(LIMIT, violations::assertNone);
         SoakTest.say("  all is processed after %d ms"
                 .formatted(Duration.between(begin, Instant.now()).toMillis()));
         assertThat(consumers).allSatisfy(each -> {
@@ -172,14 +173,14 @@ final class SoakWorkload implements AutoCloseable {
     /** What was done so far. */
     String summary() {
         return "%d records, each consumed once; %d numbers counted by roaming members; %s"
-                .formatted(numbers.eachOnce().size(), roamers.counters().total(), impatient.summary());
+                .formatted(numbers.eachOnce().size(), roamers.counters().total(), shortTimeoutClients.summary());
     }
 
     @Override
     public void close() {
         newGroups.close();
         roamers.close();
-        impatient.close();
+        shortTimeoutClients.close();
         watch.close();
         consumers.forEach(ConsumingMember::close);
         applications.forEach(CopyApplication::close);

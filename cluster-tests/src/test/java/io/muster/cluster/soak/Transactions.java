@@ -43,8 +43,8 @@ final class Transactions {
     }
 
     /** A producer that takes over from the one before. */
-    ImpatientClient.Steps newProducer() {
-        Map<String, Object> settings = ImpatientClient.settings(bootstrap);
+    ShortTimeoutClient.Steps newProducer() {
+        Map<String, Object> settings = ShortTimeoutClient.settings(bootstrap);
         settings.put("transactional.id", GROUP);
         settings.put("transaction.timeout.ms", TIMEOUT_MILLIS);
         settings.put("delivery.timeout.ms", TIMEOUT_MILLIS);
@@ -65,7 +65,7 @@ final class Transactions {
         assertThat(seen.values()).as("how often it sees each").allMatch(count -> count == 1);
     }
 
-    private final class Producer implements ImpatientClient.Steps {
+    private final class Producer implements ShortTimeoutClient.Steps {
         private final KafkaProducer<String, String> producer;
         private boolean initialized;
 

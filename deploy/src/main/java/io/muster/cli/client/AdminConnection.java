@@ -10,8 +10,8 @@ import io.grpc.ManagedChannel;
 import io.grpc.MethodDescriptor;
 import io.grpc.Status;
 import io.grpc.StatusRuntimeException;
-import io.muster.core.limit.Limits;
-import io.muster.rpc.client.SecretProved;
+import io.muster.core.limit.MessageSizeLimits;
+import io.muster.rpc.client.SecretClientInterceptor;
 import io.muster.rpc.proto.AdminServiceGrpc;
 import io.muster.rpc.proto.AdminServiceGrpc.AdminServiceBlockingStub;
 import io.muster.rpc.transport.ErrorDetails;
@@ -32,17 +32,17 @@ import java.util.Set;
 import java.util.concurrent.atomic.AtomicInteger;
 import org.jspecify.annotations.Nullable;
 
-/** One attempt of a command at one node. Knows whether a change may have been made, and puts failures into words. */
+/** One attempt of a command at one node. Knows whether a change may have been made, and describes failures. */
 final class AdminConnection implements ClientInterceptor, AutoCloseable {
     private static final Set<String> NOTHING_DONE = Set.of(ErrorDetails.NO_LEADER, ErrorDetails.NODE_STARTING);
 
-    private final HandshakeWatch handshake = new HandshakeWatch();
+    private final HandshakeTracker handshake = new HandshakeTracker();
     private final AtomicInteger changesSent = new AtomicInteger();
     private final Address address;
     private final Settings settings;
     private final ManagedChannel channel;
 
-    /** What the command line says about all connections. */
+    /** The options that apply to all connections. */
     record Settings(@Nullable ClusterCredentials credentials, Duration connectTimeout, Duration timeout) {}
 
     AdminConnection(Address address, Settings settings) {
@@ -50,9 +50,9 @@ final class AdminConnection implements ClientInterceptor, AutoCloseable {
         this.settings = settings;
         this.channel = Grpc.newChannelBuilderForAddress(
                         address.host(), address.port(), RpcCredentials.ofClient(settings.credentials()))
-                .intercept(new SecretProved(settings.credentials()))
+                .intercept(new SecretClientInterceptor(settings.credentials()))
                 .addTransportFilter(handshake)
-                .maxInboundMessageSize(Limits.DEFAULT.answerBytes())
+                .maxInboundMessageSize(MessageSizeLimits.DEFAULT.responseBytes())
                 .build();
     }
 
@@ -61,7 +61,7 @@ final class AdminConnection implements ClientInterceptor, AutoCloseable {
      * they close. Unlike a timed handshake, this does not count the start of our own JVM against the node.
      */
     static Optional<String> probe(Address address, Duration timeout) {
-        String complaint = address + " cannot be reached";
+        String message = address + " cannot be reached";
         int millis = (int) Math.min(timeout.toMillis(), Integer.MAX_VALUE);
         for (InetAddress host : resolve(address)) {
             Socket socket = new Socket();
@@ -72,14 +72,14 @@ final class AdminConnection implements ClientInterceptor, AutoCloseable {
                 var unused = socket.getInputStream().read();
                 return Optional.empty();
             } catch (SocketTimeoutException e) {
-                complaint = address + " did not answer within " + timeout.toSeconds() + " s (--connect-timeout)";
+                message = address + " did not answer within " + timeout.toSeconds() + " s (--connect-timeout)";
             } catch (IOException e) {
                 if (socket.isConnected()) {
                     return Optional.empty();
                 }
             }
         }
-        return Optional.of(complaint);
+        return Optional.of(message);
     }
 
     private static List<InetAddress> resolve(Address address) {
@@ -113,10 +113,10 @@ final class AdminConnection implements ClientInterceptor, AutoCloseable {
         return !handshake.isCompleted();
     }
 
-    String complaint(Status status) {
+    String describe(Status status) {
         if (handshake.hasFailed(status)) {
             return settings.credentials() instanceof ClusterTls
-                    ? "no TLS connection to " + address + ": " + HandshakeWatch.tlsReason(status)
+                    ? "no TLS connection to " + address + ": " + HandshakeTracker.tlsReason(status)
                     : address + " closed the connection; if it uses TLS, give --tls-directory or MUSTER_TLS_DIRECTORY";
         }
         String detail = status.getDescription() == null

@@ -6,7 +6,7 @@ import io.muster.server.config.MusterConfig.Address;
 import io.muster.server.config.SecretFile;
 import io.muster.server.config.TlsDirectory;
 import io.muster.server.config.yaml.ConfigDurations;
-import io.muster.server.config.yaml.ConfigException;
+import io.muster.server.config.yaml.InvalidConfigException;
 import io.muster.support.Printable;
 import java.net.URI;
 import java.net.URISyntaxException;
@@ -81,12 +81,12 @@ final class AdminOptions {
     private String connectTimeout;
 
     /** Sends a change request once and prints the answer with {@code show}; returns the exit code. */
-    public int ask(Function<AdminServiceBlockingStub, Shown> show) {
+    public int change(Function<AdminServiceBlockingStub, Output> show) {
         return run(nodes -> output.print(nodes.change(show)));
     }
 
     /** Sends a read-only request, retrying while there is no leader; returns the exit code. */
-    public int look(Function<AdminServiceBlockingStub, Shown> show) {
+    public int read(Function<AdminServiceBlockingStub, Output> show) {
         return run(nodes -> output.print(nodes.read(show)));
     }
 
@@ -95,25 +95,26 @@ final class AdminOptions {
      *
      * @param change returns further addresses to ask, for a change that ends the node that was asked
      */
-    public int askAndAwait(
+    public int changeAndAwait(
             Function<AdminServiceBlockingStub, List<String>> change,
-            Function<AdminServiceBlockingStub, Shown> outcome) {
+            Function<AdminServiceBlockingStub, Output> outcome) {
         return run(nodes -> {
             List<String> further = nodes.read(change);
             admin = Stream.concat(addresses().stream().map(Address::toString), further.stream())
                     .toList();
-            return look(outcome);
+            return read(outcome);
         });
     }
 
     /** Runs a command that makes its own calls, and prints its answer; returns the exit code. */
-    public int with(Function<AdminNodes, Shown> command) {
+    public int with(Function<FailoverClient, Output> command) {
         return run(nodes -> output.print(command.apply(nodes)));
     }
 
     /** Prints the updates of a stream until the process is stopped, the output is closed, or no node answers; returns the exit code. */
     public <T> int watch(
-            Function<AdminServiceBlockingStub, Iterator<T>> open, BiFunction<AdminServiceBlockingStub, T, Shown> show) {
+            Function<AdminServiceBlockingStub, Iterator<T>> open,
+            BiFunction<AdminServiceBlockingStub, T, Output> show) {
         WatchOutput updates = output.watch();
         return run(nodes -> {
             nodes.follow(open, (stub, update) -> updates.print(show.apply(stub, update)));
@@ -127,17 +128,17 @@ final class AdminOptions {
     }
 
     /** The exception for wrong usage: its message is printed before the usage, and the exit code is 2. */
-    public ParameterException wrongUsage(String complaint) {
-        return new ParameterException(spec.commandLine(), complaint);
+    public ParameterException usageError(String message) {
+        return new ParameterException(spec.commandLine(), message);
     }
 
-    private int run(ToIntFunction<AdminNodes> command) {
+    private int run(ToIntFunction<FailoverClient> command) {
         GRPC_LOG.setLevel(Level.OFF);
         AdminConnection.Settings settings = new AdminConnection.Settings(
                 credentials(), seconds("--connect-timeout", connectTimeout), seconds("--timeout", timeout));
         try {
-            return command.applyAsInt(new AdminNodes(addresses(), settings));
-        } catch (AdminFailure e) {
+            return command.applyAsInt(new FailoverClient(addresses(), settings));
+        } catch (CommandFailure e) {
             return output.fail(e.getMessage());
         }
     }
@@ -148,16 +149,16 @@ final class AdminOptions {
                 .or(() -> ConfigDurations.parse(text + "s"))
                 .filter(given -> given.toMillisPart() == 0)
                 .orElseThrow(() ->
-                        wrongUsage(option + " must be whole seconds, such as 20, 90s or 5m, but is '" + text + "'"));
+                        usageError(option + " must be whole seconds, such as 20, 90s or 5m, but is '" + text + "'"));
         if (time.isZero()) {
-            throw wrongUsage(option + " must be 1 or more, but is " + text);
+            throw usageError(option + " must be 1 or more, but is " + text);
         }
         return time;
     }
 
     private List<Address> addresses() {
         if (admin == null || admin.isEmpty()) {
-            throw wrongUsage("say which node to ask: --admin HOST:PORT or MUSTER_ADMIN");
+            throw usageError("say which node to ask: --admin HOST:PORT or MUSTER_ADMIN");
         }
         return admin.stream().map(this::address).distinct().toList();
     }
@@ -167,8 +168,8 @@ final class AdminOptions {
             Address address = Address.parse("--admin", text.strip());
             var unused = new URI(null, null, address.host(), address.port(), null, null, null);
             return address;
-        } catch (ConfigException | URISyntaxException e) {
-            throw wrongUsage("--admin must be HOST:PORT of a node's rpc address, but is '" + text + "'");
+        } catch (InvalidConfigException | URISyntaxException e) {
+            throw usageError("--admin must be HOST:PORT of a node's rpc address, but is '" + text + "'");
         }
     }
 
@@ -183,18 +184,18 @@ final class AdminOptions {
                 return TlsDirectory.read("--tls-directory", tlsDirectory);
             }
             return secretFile == null ? null : SecretFile.read("--secret-file", secretFile);
-        } catch (ConfigException e) {
-            throw wrongUsage(String.valueOf(e.getMessage()));
+        } catch (InvalidConfigException e) {
+            throw usageError(String.valueOf(e.getMessage()));
         }
     }
 
     /** An answer in human-readable and machine-readable form. */
-    public record Shown(String text, String json, int exitCode) {
-        public Shown {
+    public record Output(String text, String json, int exitCode) {
+        public Output {
             text = Printable.lines(text);
         }
 
-        public Shown(String text, String json) {
+        public Output(String text, String json) {
             this(text, json, 0);
         }
     }

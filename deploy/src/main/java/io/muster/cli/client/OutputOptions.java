@@ -1,6 +1,6 @@
 package io.muster.cli.client;
 
-import io.muster.cli.client.AdminOptions.Shown;
+import io.muster.cli.client.AdminOptions.Output;
 import io.muster.support.Printable;
 import java.io.PrintWriter;
 import org.jspecify.annotations.Nullable;
@@ -31,11 +31,11 @@ final class OutputOptions {
     }
 
     /** Prints an answer in the chosen format; returns its exit code. */
-    public int print(Shown shown) {
+    public int print(Output output) {
         PrintWriter out = spec.commandLine().getOut();
-        out.println(format == Format.json ? shown.json() : shown.text());
+        out.println(format == Format.json ? output.json() : output.text());
         out.flush();
-        return shown.exitCode();
+        return output.exitCode();
     }
 
     /** Prints why the command failed; returns the exit code. */

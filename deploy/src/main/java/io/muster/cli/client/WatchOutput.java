@@ -1,6 +1,6 @@
 package io.muster.cli.client;
 
-import io.muster.cli.client.AdminOptions.Shown;
+import io.muster.cli.client.AdminOptions.Output;
 import java.io.PrintWriter;
 import java.time.Instant;
 import java.time.temporal.ChronoUnit;
@@ -20,9 +20,9 @@ public final class WatchOutput {
     }
 
     /** Returns false once nobody reads the output, as behind {@code | head}. */
-    boolean print(Shown shown) {
+    boolean print(Output output) {
         boolean json = format == OutputOptions.Format.json;
-        String next = json ? shown.json().replaceAll("\\r?\\n *", "") : shown.text();
+        String next = json ? output.json().replaceAll("\\r?\\n *", "") : output.text();
         if (!next.equals(last)) {
             last = next;
             out.println(json ? next : "--- %s%n%s%n".formatted(Instant.now().truncatedTo(ChronoUnit.SECONDS), next));

@@ -2,10 +2,10 @@ package io.muster.cli.cluster;
 
 import io.muster.backup.BackupReader;
 import io.muster.backup.BackupSummary;
-import io.muster.cli.client.AdminFailure;
-import io.muster.cli.client.AdminNodes;
 import io.muster.cli.client.AdminOptions;
-import io.muster.cli.client.AdminOptions.Shown;
+import io.muster.cli.client.AdminOptions.Output;
+import io.muster.cli.client.CommandFailure;
+import io.muster.cli.client.FailoverClient;
 import io.muster.cli.client.Json;
 import io.muster.rpc.proto.AdminWire;
 import java.io.IOException;
@@ -54,23 +54,23 @@ public final class BackupCommand implements Callable<Integer> {
     public Integer call() {
         return options.with(nodes -> {
             if (Files.exists(file) && !Files.isRegularFile(file)) {
-                throw new AdminFailure(file + " is not a regular file");
+                throw new CommandFailure(file + " is not a regular file");
             }
             if (Files.exists(file) && !force) {
-                throw new AdminFailure(file + " exists; --force replaces it");
+                throw new CommandFailure(file + " exists; --force replaces it");
             }
             try {
                 BackupSummary backup = take(nodes);
-                return new Shown(
+                return new Output(
                         "Wrote " + file + "." + System.lineSeparator() + BackupText.text(backup),
                         Json.write(BackupText.json(file, backup)));
             } catch (IOException e) {
-                throw new AdminFailure(file + " was not written: " + BackupText.reason(e));
+                throw new CommandFailure(file + " was not written: " + BackupText.reason(e));
             }
         });
     }
 
-    private BackupSummary take(AdminNodes nodes) throws IOException {
+    private BackupSummary take(FailoverClient nodes) throws IOException {
         Path directory = file.toAbsolutePath().resolveSibling(".").normalize();
         Path partial = Files.createTempFile(directory, "." + file.getFileName(), ".partial");
         partial.toFile().deleteOnExit(); // for Ctrl-C
@@ -88,13 +88,13 @@ public final class BackupCommand implements Callable<Integer> {
     }
 
     /** If the stream breaks, the next node begins again at offset 0. */
-    private void download(AdminNodes nodes, Path partial) throws IOException {
+    private void download(FailoverClient nodes, Path partial) throws IOException {
         AdminWire.BackupRequest request =
                 AdminWire.BackupRequest.newBuilder().setAllowStale(allowStale).build();
         try (FileChannel channel = FileChannel.open(partial, StandardOpenOption.WRITE)) {
-            nodes.follow(stub -> stub.backup(request), (stub, piece) -> {
-                write(piece, channel);
-                return !piece.getLast();
+            nodes.follow(stub -> stub.backup(request), (stub, chunk) -> {
+                write(chunk, channel);
+                return !chunk.getLast();
             });
             channel.force(true);
         } catch (UncheckedIOException e) {
@@ -102,10 +102,10 @@ public final class BackupCommand implements Callable<Integer> {
         }
     }
 
-    private static void write(AdminWire.BackupResponse piece, FileChannel channel) {
+    private static void write(AdminWire.BackupResponse chunk, FileChannel channel) {
         try {
-            channel.truncate(piece.getOffset());
-            ByteBuffer data = piece.getData().asReadOnlyByteBuffer();
+            channel.truncate(chunk.getOffset());
+            ByteBuffer data = chunk.getData().asReadOnlyByteBuffer();
             while (data.hasRemaining()) {
                 channel.write(data);
             }

@@ -1,6 +1,6 @@
 package io.muster.cli.cluster;
 
-import io.muster.cli.client.AdminOptions.Shown;
+import io.muster.cli.client.AdminOptions.Output;
 import io.muster.cli.client.Json;
 import io.muster.cli.client.OutputOptions;
 import io.muster.cli.client.Table;
@@ -12,7 +12,7 @@ import io.muster.gateway.check.CannotCheckException;
 import io.muster.gateway.config.UpstreamConfig;
 import io.muster.server.config.MusterConfig.Upstream;
 import io.muster.server.config.UpstreamSettings;
-import io.muster.server.config.yaml.ConfigException;
+import io.muster.server.config.yaml.InvalidConfigException;
 import io.muster.support.Printable;
 import java.nio.file.Path;
 import java.util.List;
@@ -111,7 +111,7 @@ public final class CheckBrokerCommand implements Callable<Integer> {
             Upstream upstream = UpstreamSettings.read(file, bootstrapServers, properties);
             return run(new BrokerCheck(
                     new UpstreamConfig(upstream.bootstrapServers(), CLUSTER_NAME, upstream.properties()), prefix));
-        } catch (ConfigException | CannotCheckException e) {
+        } catch (InvalidConfigException | CannotCheckException e) {
             return output.fail(e.getMessage());
         }
     }
@@ -132,10 +132,10 @@ public final class CheckBrokerCommand implements Callable<Integer> {
         }
     }
 
-    private static Shown show(BrokerReport report) {
+    private static Output show(BrokerReport report) {
         Table table = new Table("CHECK", "RESULT", "FINDING");
         for (Finding finding : report.findings()) {
-            table.row(finding.check(), wordOf(finding), finding.summary());
+            table.row(finding.check(), severityName(finding), finding.summary());
             if (!finding.advice().isEmpty()) {
                 table.row("", "", "-> " + finding.advice());
             }
@@ -144,9 +144,9 @@ public final class CheckBrokerCommand implements Callable<Integer> {
         long warnings = report.count(Verdict.WARNING);
         long skipped = report.count(Verdict.SKIPPED);
         List<FindingJson> results = report.findings().stream()
-                .map(each -> new FindingJson(each.check(), wordOf(each), each.summary(), each.advice()))
+                .map(each -> new FindingJson(each.check(), severityName(each), each.summary(), each.advice()))
                 .toList();
-        return new Shown(
+        return new Output(
                 "%s%nKafka cluster %s: %s problem(s), %s warning(s), %s skipped"
                         .formatted(table, Printable.line(report.clusterId()), problems, warnings, skipped),
                 Json.write(
@@ -154,7 +154,7 @@ public final class CheckBrokerCommand implements Callable<Integer> {
                 problems > 0 ? ClusterHealth.UNHEALTHY_EXIT : warnings + skipped > 0 ? WARNINGS_EXIT : 0);
     }
 
-    private static String wordOf(Finding finding) {
+    private static String severityName(Finding finding) {
         return finding.verdict().name().toLowerCase(Locale.ROOT);
     }
 }

@@ -1,7 +1,7 @@
 package io.muster.cli.cluster;
 
 import io.muster.cli.client.AdminOptions;
-import io.muster.cli.client.AdminOptions.Shown;
+import io.muster.cli.client.AdminOptions.Output;
 import io.muster.cli.client.Json;
 import io.muster.cli.client.Table;
 import io.muster.cli.client.WatchOutput;
@@ -49,12 +49,12 @@ public final class ClusterCommand {
                             description = WatchOutput.HELP)
                     boolean watch) {
         if (watch && digest) {
-            throw options.wrongUsage("--watch cannot be combined with --digest");
+            throw options.usageError("--watch cannot be combined with --digest");
         }
         if (watch) {
             return options.watch(ClusterCommand::updates, (stub, update) -> show(update.getStatus()));
         }
-        return options.look(stub -> show(stub.clusterStatus(
+        return options.read(stub -> show(stub.clusterStatus(
                 AdminWire.ClusterStatusRequest.newBuilder().setDigests(digest).build())));
     }
 
@@ -67,14 +67,14 @@ public final class ClusterCommand {
             @Option(names = "--shard", defaultValue = "0", description = "Default 0.") int shard,
             @Option(names = "--to", defaultValue = "", description = "Node id. Default: the best follower.")
                     String nodeId) {
-        return options.ask(stub -> {
+        return options.change(stub -> {
             AdminWire.TransferLeadershipResponse moved =
                     stub.transferLeadership(AdminWire.TransferLeadershipRequest.newBuilder()
                             .setShard(shard)
                             .setToNodeId(nodeId)
                             .build());
             String leader = moved.getLeaderId().isEmpty() ? nodeId : moved.getLeaderId();
-            return new Shown(
+            return new Output(
                     "Shard " + shard + " is led by " + (leader.isEmpty() ? "another node" : leader) + ".",
                     Json.write(Map.of("shard", shard, "leader", leader)));
         });
@@ -89,12 +89,12 @@ public final class ClusterCommand {
             @Mixin AdminOptions options,
             @Option(names = "--level", defaultValue = "0", description = "Default: that of the newest node.")
                     int level) {
-        return options.ask(stub -> {
+        return options.change(stub -> {
             int raised = stub.raiseFeatureLevel(AdminWire.RaiseFeatureLevelRequest.newBuilder()
                             .setLevel(level == 0 ? newestLevel(stub) : level)
                             .build())
                     .getLevel();
-            return new Shown("The cluster is at feature level " + raised + ".", Json.write(Map.of("level", raised)));
+            return new Output("The cluster is at feature level " + raised + ".", Json.write(Map.of("level", raised)));
         });
     }
 
@@ -117,14 +117,14 @@ public final class ClusterCommand {
         if (shard >= 0) {
             request.setShard(shard);
         }
-        return options.ask(stub -> {
+        return options.change(stub -> {
             Table table = new Table("SHARD", "SNAPSHOT INDEX");
             List<Map<String, Object>> json = new ArrayList<>();
             stub.takeSnapshot(request.build()).getSnapshotsList().forEach(taken -> {
                 table.row(taken.getShard(), taken.getIndex());
                 json.add(Map.of("shard", taken.getShard(), "index", taken.getIndex()));
             });
-            return new Shown(table.toString(), Json.write(json));
+            return new Output(table.toString(), Json.write(json));
         });
     }
 
@@ -132,7 +132,7 @@ public final class ClusterCommand {
         return stub.watchCluster(AdminWire.WatchClusterRequest.getDefaultInstance());
     }
 
-    static Shown show(AdminWire.ClusterStatusResponse status) {
+    static Output show(AdminWire.ClusterStatusResponse status) {
         Table table = new Table(
                 "NODE",
                 "ADDRESS",
@@ -170,7 +170,7 @@ public final class ClusterCommand {
         String text = "Cluster " + status.getClusterName() + ", " + status.getShards() + " shard(s)"
                 + System.lineSeparator() + table + DiskText.table(status) + System.lineSeparator()
                 + GatewayText.text(status) + claims(status)
-                + troubles(status) + health.text();
+                + gatewayWarnings(status) + health.text();
         Map<String, Object> json = new LinkedHashMap<>();
         json.put("clusterName", status.getClusterName());
         json.put("shards", status.getShards());
@@ -178,16 +178,16 @@ public final class ClusterCommand {
         json.put("bootstrapServers", status.getBootstrapServers());
         json.put("gatewayListeners", GatewayText.json(status));
         json.putAll(health.json());
-        return new Shown(text, Json.write(json), health.exitCode());
+        return new Output(text, Json.write(json), health.exitCode());
     }
 
     /** One line per problem, although a gateway reports it to every node. */
-    private static String troubles(AdminWire.ClusterStatusResponse status) {
+    private static String gatewayWarnings(AdminWire.ClusterStatusResponse status) {
         Set<String> all = new TreeSet<>();
         status.getNodesList().forEach(node -> all.addAll(node.getGatewayTroublesList()));
         StringBuilder lines = new StringBuilder();
-        all.forEach(trouble ->
-                lines.append(System.lineSeparator()).append("Gateway ").append(trouble));
+        all.forEach(warning ->
+                lines.append(System.lineSeparator()).append("Gateway ").append(warning));
         return lines.toString();
     }
 

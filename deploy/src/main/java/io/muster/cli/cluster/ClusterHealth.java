@@ -35,7 +35,7 @@ record ClusterHealth(
                 .collect(Collectors.toSet());
         int away = (int) nodes.stream()
                 .flatMap(node -> node.getGatewayTroublesList().stream())
-                .filter(trouble -> trouble.endsWith(ConnectedGateways.UPSTREAM_AWAY))
+                .filter(warning -> warning.endsWith(ConnectedGateways.UPSTREAM_UNREACHABLE))
                 .distinct()
                 .count();
         return new ClusterHealth(

@@ -21,7 +21,7 @@ final class DiskText {
         Table table = new Table("NODE", "DISK", "FREE", "SIZE", "LOGS", "SNAPSHOTS", "STORES");
         nodes.forEach(node -> table.row(
                 node.getNodeId(),
-                word(node.getDisk()),
+                stateName(node.getDisk()),
                 ByteSizes.text(node.getDisk().getFreeBytes()),
                 ByteSizes.text(node.getDisk().getTotalBytes()),
                 sum(node, AdminWire.ShardState::getLogBytes),
@@ -47,7 +47,7 @@ final class DiskText {
 
     static Map<String, Object> json(AdminWire.DiskStatus disk) {
         return new TreeMap<>(Map.of(
-                "state", word(disk),
+                "state", stateName(disk),
                 "freeBytes", disk.getFreeBytes(),
                 "totalBytes", disk.getTotalBytes(),
                 "warnBelowBytes", disk.getWarnBelowBytes(),
@@ -56,7 +56,7 @@ final class DiskText {
                 "logLimitBytes", disk.getLogLimitBytes()));
     }
 
-    private static String word(AdminWire.DiskStatus disk) {
+    private static String stateName(AdminWire.DiskStatus disk) {
         return disk.getState().name().replace("STATE_", "");
     }
 

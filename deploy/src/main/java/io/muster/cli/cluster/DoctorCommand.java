@@ -2,10 +2,10 @@ package io.muster.cli.cluster;
 
 import io.grpc.Status;
 import io.grpc.StatusRuntimeException;
+import io.muster.admin.doctor.ClusterReport;
 import io.muster.admin.doctor.Diagnosis;
-import io.muster.admin.doctor.Examination;
 import io.muster.cli.client.AdminOptions;
-import io.muster.cli.client.AdminOptions.Shown;
+import io.muster.cli.client.AdminOptions.Output;
 import io.muster.cli.client.Json;
 import io.muster.cli.client.Table;
 import io.muster.rpc.proto.AdminServiceGrpc.AdminServiceBlockingStub;
@@ -53,7 +53,7 @@ public final class DoctorCommand implements Callable<Integer> {
 
     @Override
     public Integer call() {
-        return options.look(stub -> show(diagnose(stub)));
+        return options.read(stub -> show(diagnose(stub)));
     }
 
     /** Before an upgrade, the nodes may be older than this call. Their status serves most checks. */
@@ -65,14 +65,14 @@ public final class DoctorCommand implements Callable<Integer> {
                 throw e;
             }
             return Diagnosis.of(
-                    new Examination(stub.clusterStatus(ClusterStatusRequest.getDefaultInstance()), Map.of()));
+                    new ClusterReport(stub.clusterStatus(ClusterStatusRequest.getDefaultInstance()), Map.of()));
         }
     }
 
-    public static Shown show(DiagnoseResponse diagnosis) {
+    public static Output show(DiagnoseResponse diagnosis) {
         Table table = new Table("CHECK", "RESULT", "FINDING");
         for (CheckResult result : diagnosis.getResultsList()) {
-            table.row(result.getCheck(), wordOf(result), result.getSummary());
+            table.row(result.getCheck(), severityName(result), result.getSummary());
             if (!result.getAdvice().isEmpty()) {
                 table.row("", "", "-> " + result.getAdvice());
             }
@@ -80,9 +80,9 @@ public final class DoctorCommand implements Callable<Integer> {
         long problems = count(diagnosis, Severity.SEVERITY_PROBLEM);
         long warnings = count(diagnosis, Severity.SEVERITY_WARNING);
         List<ResultJson> results = diagnosis.getResultsList().stream()
-                .map(each -> new ResultJson(each.getCheck(), wordOf(each), each.getSummary(), each.getAdvice()))
+                .map(each -> new ResultJson(each.getCheck(), severityName(each), each.getSummary(), each.getAdvice()))
                 .toList();
-        return new Shown(
+        return new Output(
                 "%s%nCluster %s: %s problem(s), %s warning(s)"
                         .formatted(table, Printable.line(diagnosis.getClusterName()), problems, warnings),
                 Json.write(new DiagnosisJson(diagnosis.getClusterName(), problems, warnings, results)),
@@ -95,7 +95,7 @@ public final class DoctorCommand implements Callable<Integer> {
                 .count();
     }
 
-    private static String wordOf(CheckResult result) {
+    private static String severityName(CheckResult result) {
         return result.getSeverity().name().replace("SEVERITY_", "").toLowerCase(Locale.ROOT);
     }
 }

@@ -2,7 +2,7 @@ package io.muster.cli.cluster;
 
 import io.grpc.Status;
 import io.muster.cli.client.AdminOptions;
-import io.muster.cli.client.AdminOptions.Shown;
+import io.muster.cli.client.AdminOptions.Output;
 import io.muster.cli.client.Json;
 import io.muster.cli.client.Table;
 import io.muster.rpc.proto.AdminServiceGrpc.AdminServiceBlockingStub;
@@ -40,7 +40,7 @@ public final class NodesCommand {
             @Mixin AdminOptions options,
             @Option(names = "--wait", description = "Waits until no node is joining or leaving, for at most --timeout.")
                     boolean wait) {
-        return options.look(stub -> show(listOnce(stub, wait ? Set.of(JOINING, LEAVING) : Set.of()), ""));
+        return options.read(stub -> show(listOnce(stub, wait ? Set.of(JOINING, LEAVING) : Set.of()), ""));
     }
 
     @Command(
@@ -111,7 +111,7 @@ public final class NodesCommand {
             Function<AdminServiceBlockingStub, AdminWire.ChangeNodesResponse> request,
             String done) {
         AtomicLong version = new AtomicLong();
-        return options.askAndAwait(
+        return options.changeAndAwait(
                 stub -> {
                     AdminWire.ChangeNodesResponse stored = request.apply(stub);
                     version.set(stored.getVersion());
@@ -120,7 +120,7 @@ public final class NodesCommand {
                 stub -> {
                     AdminWire.ListNodesResponse list = listOnce(stub, Set.of(LEAVING));
                     if (list.getVersion() < version.get()) {
-                        throw notYet("the change is stored, but not every node has heard of it yet");
+                        throw notYet("the change is stored, but not every node has applied it yet");
                     }
                     return show(list, done);
                 });
@@ -141,7 +141,7 @@ public final class NodesCommand {
         return Status.UNAVAILABLE.withDescription(reason).asRuntimeException();
     }
 
-    private static Shown show(AdminWire.ListNodesResponse list, String closing) {
+    private static Output show(AdminWire.ListNodesResponse list, String closing) {
         Table table = new Table("NODE", "RAFT", "RPC", "STATE", "ANSWERS", "VOTES IN", "LEADS");
         for (ListedNode node : list.getNodesList()) {
             boolean up = node.getReachable();
@@ -158,7 +158,7 @@ public final class NodesCommand {
         json.put("version", list.getVersion());
         json.put("shards", list.getShards());
         json.put("nodes", list.getNodesList().stream().map(NodesCommand::json).toList());
-        return new Shown((table + "%n%n".formatted() + closing).strip(), Json.write(json));
+        return new Output((table + "%n%n".formatted() + closing).strip(), Json.write(json));
     }
 
     private static Map<String, Object> json(ListedNode node) {

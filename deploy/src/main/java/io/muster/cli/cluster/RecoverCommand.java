@@ -1,13 +1,13 @@
 package io.muster.cli.cluster;
 
-import io.muster.cli.client.AdminOptions.Shown;
+import io.muster.cli.client.AdminOptions.Output;
 import io.muster.cli.client.Json;
 import io.muster.cli.client.OutputOptions;
 import io.muster.cli.client.Table;
 import io.muster.node.data.StartException;
 import io.muster.server.NodeRecovery;
 import io.muster.server.config.ConfigFile;
-import io.muster.server.config.yaml.ConfigException;
+import io.muster.server.config.yaml.InvalidConfigException;
 import java.nio.file.Path;
 import java.util.ArrayList;
 import java.util.LinkedHashMap;
@@ -54,8 +54,8 @@ final class RecoverCommand implements Callable<Integer> {
     public Integer call() {
         try {
             NodeRecovery.Report report = NodeRecovery.run(ConfigFile.read(configFile), confirmed);
-            return output.print(new Shown(text(report), json(report)));
-        } catch (ConfigException | StartException e) {
+            return output.print(new Output(text(report), json(report)));
+        } catch (InvalidConfigException | StartException e) {
             return output.fail(e.getMessage());
         }
     }

@@ -3,7 +3,7 @@ package io.muster.cli.cluster;
 import io.muster.backup.BackupException;
 import io.muster.backup.BackupReader;
 import io.muster.backup.BackupSummary;
-import io.muster.cli.client.AdminOptions.Shown;
+import io.muster.cli.client.AdminOptions.Output;
 import io.muster.cli.client.Json;
 import io.muster.cli.client.OutputOptions;
 import io.muster.node.data.Restore;
@@ -11,7 +11,7 @@ import io.muster.node.data.StartException;
 import io.muster.server.NodeRestore;
 import io.muster.server.config.ConfigFile;
 import io.muster.server.config.MusterConfig;
-import io.muster.server.config.yaml.ConfigException;
+import io.muster.server.config.yaml.InvalidConfigException;
 import java.io.IOException;
 import java.nio.file.Path;
 import java.util.Map;
@@ -60,22 +60,22 @@ public final class RestoreCommand implements Callable<Integer> {
         }
         try {
             return output.print(configFile == null ? checked() : restored(ConfigFile.read(configFile)));
-        } catch (BackupException | ConfigException | StartException e) {
+        } catch (BackupException | InvalidConfigException | StartException e) {
             return output.fail(e.getMessage());
         } catch (IOException e) {
             return output.fail(file + " was not restored: " + BackupText.reason(e));
         }
     }
 
-    private Shown checked() throws IOException {
+    private Output checked() throws IOException {
         BackupSummary backup = BackupReader.check(file);
-        return new Shown(
+        return new Output(
                 file + " is complete, and this version can restore it." + System.lineSeparator()
                         + BackupText.text(backup),
                 Json.write(BackupText.json(file, backup)));
     }
 
-    private Shown restored(MusterConfig config) throws IOException, StartException {
+    private Output restored(MusterConfig config) throws IOException, StartException {
         Restore.Outcome outcome = NodeRestore.run(file, config);
         Map<String, Object> json = BackupText.json(file, outcome.backup());
         json.put("dataDirectory", config.node().dataDirectory().toString());
@@ -86,6 +86,6 @@ public final class RestoreCommand implements Callable<Integer> {
                                 BackupText.text(outcome.backup()),
                                 config.node().dataDirectory(),
                                 outcome.incarnation());
-        return new Shown(text, Json.write(json));
+        return new Output(text, Json.write(json));
     }
 }

@@ -2,9 +2,9 @@ package io.muster.cli.groups;
 
 import io.grpc.Status;
 import io.grpc.StatusRuntimeException;
-import io.muster.cli.client.AdminFailure;
-import io.muster.cli.client.AdminNodes;
-import io.muster.cli.client.AdminOptions.Shown;
+import io.muster.cli.client.AdminOptions.Output;
+import io.muster.cli.client.CommandFailure;
+import io.muster.cli.client.FailoverClient;
 import io.muster.cli.client.Json;
 import io.muster.cli.client.Table;
 import io.muster.rpc.proto.AdminServiceGrpc.AdminServiceBlockingStub;
@@ -34,7 +34,7 @@ final class AllGroupsRelease {
     private final Map<String, GroupRelease> unfinished = new ConcurrentSkipListMap<>();
     private final Set<String> released = new ConcurrentSkipListSet<>();
 
-    /** Why each of the groups that were tried is still Muster's. */
+    /** Why each group that was tried is not released. */
     private final Map<String, String> reasons = new ConcurrentSkipListMap<>();
 
     private final boolean awaitsMembers;
@@ -47,8 +47,8 @@ final class AllGroupsRelease {
         this.progress = progress;
     }
 
-    /** Throws {@link AdminFailure} only if the groups cannot be listed. */
-    Shown run(AdminNodes nodes) {
+    /** Throws {@link CommandFailure} only if the groups cannot be listed. */
+    Output run(FailoverClient nodes) {
         GroupList.Listing listing = nodes.read(GroupList::all);
         listing.groups()
                 .forEach(group ->
@@ -59,7 +59,7 @@ final class AllGroupsRelease {
             if (!nodes.read(stub -> repeatRounds(stub, callers))) {
                 progress.accept("Stopped waiting: --timeout is over.");
             }
-        } catch (AdminFailure e) {
+        } catch (CommandFailure e) {
             progress.accept("Stopped: " + e.getMessage());
             unfinished.keySet().forEach(groupId -> reasons.putIfAbsent(groupId, "Not confirmed: " + e.getMessage()));
         } finally {
@@ -98,14 +98,14 @@ final class AllGroupsRelease {
     private void step(AdminServiceBlockingStub stub, String groupId, GroupRelease release) {
         try {
             release.step(stub).ifPresentOrElse(awaited -> reasons.put(groupId, awaited), () -> onReleased(groupId));
-        } catch (AdminFailure e) {
+        } catch (CommandFailure e) {
             onRefused(groupId, String.valueOf(e.getMessage()));
         } catch (StatusRuntimeException e) {
             onError(groupId, e);
         }
     }
 
-    /** An error without a reason is about the node or the caller, not the group. {@link AdminNodes} decides whether to ask another node. */
+    /** An error without a reason is about the node or the caller, not the group. {@link FailoverClient} decides whether to ask another node. */
     private void onError(String groupId, StatusRuntimeException error) {
         String reason = ErrorDetails.reasonOf(error);
         if (reason.isEmpty() || reason.equals(ErrorDetails.NODE_STARTING)) {
@@ -131,7 +131,7 @@ final class AllGroupsRelease {
         reasons.put(groupId, reason);
     }
 
-    private Shown show(Set<Integer> missingShards) {
+    private Output show(Set<Integer> missingShards) {
         List<String> lines = new ArrayList<>();
         lines.add("Released " + released.size() + " of " + (released.size() + reasons.size()) + " group(s).");
         if (!reasons.isEmpty()) {
@@ -150,7 +150,7 @@ final class AllGroupsRelease {
                         .map(kept -> new KeptJson(kept.getKey(), kept.getValue()))
                         .toList());
         json.put("missingShards", missingShards);
-        return new Shown(
+        return new Output(
                 String.join(System.lineSeparator(), lines),
                 Json.write(json),
                 reasons.isEmpty() && missingShards.isEmpty() ? 0 : INCOMPLETE_EXIT);

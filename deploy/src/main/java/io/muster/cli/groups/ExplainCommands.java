@@ -1,7 +1,7 @@
 package io.muster.cli.groups;
 
 import io.muster.cli.client.AdminOptions;
-import io.muster.cli.client.AdminOptions.Shown;
+import io.muster.cli.client.AdminOptions.Output;
 import io.muster.cli.client.Json;
 import io.muster.cli.client.WatchOutput;
 import io.muster.core.value.Durations;
@@ -19,7 +19,7 @@ import picocli.CommandLine.Mixin;
 import picocli.CommandLine.Option;
 import picocli.CommandLine.Parameters;
 
-/** The subcommands of {@code muster groups} that explain, foresee and hold back rebalances. */
+/** The subcommands of {@code muster groups} that explain, predict and freeze rebalances. */
 @SuppressWarnings("NullAway.Init") // picocli sets the fields
 final class ExplainCommands {
     private ExplainCommands() {}
@@ -57,7 +57,7 @@ final class ExplainCommands {
                     ? options.watch(
                             stub -> stub.watchGroup(request()),
                             (stub, update) -> ExplainOutput.of(stub.explainGroup(request())))
-                    : options.look(stub -> ExplainOutput.of(stub.explainGroup(request())));
+                    : options.read(stub -> ExplainOutput.of(stub.explainGroup(request())));
         }
     }
 
@@ -68,7 +68,7 @@ final class ExplainCommands {
     static final class RefusalsCommand extends OfGroup {
         @Override
         public Integer call() {
-            return options.look(stub ->
+            return options.read(stub ->
                     RefusalOutput.of(groupId, stub.listRefusals(request()).getRefusalsList()));
         }
     }
@@ -114,7 +114,7 @@ final class ExplainCommands {
                     .addAllRemove(remove)
                     .setAssignor(assignor)
                     .build();
-            return options.look(stub -> WhatIfOutput.of(stub.whatIf(request)));
+            return options.read(stub -> WhatIfOutput.of(stub.whatIf(request)));
         }
     }
 
@@ -152,16 +152,16 @@ final class ExplainCommands {
             int millis = ConfigDurations.parse(duration)
                     .filter(given -> !given.isZero() && given.compareTo(Duration.ofMillis(FreezeState.MAX_MILLIS)) <= 0)
                     .map(given -> (int) given.toMillis())
-                    .orElseThrow(() -> options.wrongUsage(
+                    .orElseThrow(() -> options.usageError(
                             "--for must be a duration such as 90s, 15m or 2h, at most 24h, but is '" + duration + "'"));
-            return options.ask(stub -> {
+            return options.change(stub -> {
                 var unused = stub.freezeGroup(AdminWire.FreezeGroupRequest.newBuilder()
                         .setGroupId(groupId)
                         .setDurationMillis(millis)
                         .setKeepLost(keepLost)
                         .setNote(note)
                         .build());
-                return new Shown(
+                return new Output(
                         "Group " + groupId + " is frozen for " + Durations.text(millis)
                                 + ". Nobody processes the partitions of a member that "
                                 + (keepLost ? "leaves or times out" : "leaves") + " until its successor joins.",
@@ -178,9 +178,9 @@ final class ExplainCommands {
     static final class ThawCommand extends OfGroup {
         @Override
         public Integer call() {
-            return options.ask(stub -> {
+            return options.change(stub -> {
                 var unused = stub.thawGroup(request());
-                return new Shown("Group " + groupId + " is not frozen now.", Json.write(Map.of("thawed", groupId)));
+                return new Output("Group " + groupId + " is not frozen now.", Json.write(Map.of("thawed", groupId)));
             });
         }
     }

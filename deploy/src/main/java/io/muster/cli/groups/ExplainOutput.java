@@ -1,6 +1,6 @@
 package io.muster.cli.groups;
 
-import io.muster.cli.client.AdminOptions.Shown;
+import io.muster.cli.client.AdminOptions.Output;
 import io.muster.cli.client.Json;
 import io.muster.cli.client.Table;
 import io.muster.core.value.Durations;
@@ -23,15 +23,15 @@ import java.util.stream.Stream;
 final class ExplainOutput {
     private static final int PROBLEM_FOUND = 3;
     private static final int WIDTH = 100;
-    private static final int MOST_REBALANCES = 5;
+    private static final int MAX_REBALANCES = 5;
     private static final String NL = System.lineSeparator();
 
     private ExplainOutput() {}
 
-    static Shown of(GroupExplanation explanation) {
+    static Output of(GroupExplanation explanation) {
         boolean problem = Stream.concat(explanation.getWaitsList().stream(), explanation.getFindingsList().stream())
                 .anyMatch(finding -> finding.getSeverity() == Finding.Severity.SEVERITY_PROBLEM);
-        return new Shown(text(explanation), Json.write(json(explanation)), problem ? PROBLEM_FOUND : 0);
+        return new Output(text(explanation), Json.write(json(explanation)), problem ? PROBLEM_FOUND : 0);
     }
 
     private static String text(GroupExplanation explanation) {
@@ -83,7 +83,7 @@ final class ExplainOutput {
 
     private static String rebalances(List<Rebalance> oldestFirst) {
         Table table = new Table("BEGAN", "EPOCH", "STABLE AFTER", "CAUSE");
-        for (int at = oldestFirst.size() - 1; at >= Math.max(0, oldestFirst.size() - MOST_REBALANCES); at--) {
+        for (int at = oldestFirst.size() - 1; at >= Math.max(0, oldestFirst.size() - MAX_REBALANCES); at--) {
             Rebalance each = oldestFirst.get(at);
             String took = switch (each.getOutcome()) {
                 case OUTCOME_STABLE -> Durations.text(each.getDurationMillis());

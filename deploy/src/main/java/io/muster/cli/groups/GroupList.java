@@ -1,7 +1,7 @@
 package io.muster.cli.groups;
 
 import io.muster.cli.client.AdminOptions;
-import io.muster.cli.client.AdminOptions.Shown;
+import io.muster.cli.client.AdminOptions.Output;
 import io.muster.cli.client.Json;
 import io.muster.cli.client.Table;
 import io.muster.core.value.GroupState;
@@ -60,7 +60,7 @@ final class GroupList {
     static final class TypeNames implements Iterable<String> {
         @Override
         public Iterator<String> iterator() {
-            return Stream.of(GroupType.values()).map(GroupType::word).iterator();
+            return Stream.of(GroupType.values()).map(GroupType::kafkaName).iterator();
         }
     }
 
@@ -78,7 +78,7 @@ final class GroupList {
     /** Checks the options, and returns the request for the first page. */
     ListGroupsRequest request(AdminOptions options) {
         if (limit < 1) {
-            throw options.wrongUsage("--limit must be 1 or more, but is " + limit);
+            throw options.usageError("--limit must be 1 or more, but is " + limit);
         }
         ListGroupsRequest.Builder request = ListGroupsRequest.newBuilder()
                 .setIdPrefix(prefix)
@@ -86,17 +86,17 @@ final class GroupList {
                 .setPageSize(Math.min(limit, PAGE_SIZE));
         for (String type : types) {
             request.addTypes(AdminGroupCodec.encode(find(GroupType.values(), type)
-                    .orElseThrow(() -> options.wrongUsage("there is no --type " + type))));
+                    .orElseThrow(() -> options.usageError("there is no --type " + type))));
         }
         for (String state : states) {
             request.addStates(find(GroupState.values(), state)
-                    .orElseThrow(() -> options.wrongUsage("there is no --state " + state))
+                    .orElseThrow(() -> options.usageError("there is no --state " + state))
                     .name());
         }
         return request.build();
     }
 
-    Shown fetch(AdminServiceBlockingStub stub, ListGroupsRequest first) {
+    Output fetch(AdminServiceBlockingStub stub, ListGroupsRequest first) {
         Listing listing = read(stub, first, limit);
         return show(listing.groups(), listing.missingShards(), listing.more());
     }
@@ -124,7 +124,7 @@ final class GroupList {
                 groups.subList(0, Math.min(limit, groups.size())), missing, !token.isEmpty() || groups.size() > limit);
     }
 
-    private static Shown show(List<GroupListing> groups, Set<Integer> missing, boolean more) {
+    private static Output show(List<GroupListing> groups, Set<Integer> missing, boolean more) {
         Table table = new Table("GROUP", "TYPE", "STATE", "EPOCH", "MEMBERS");
         groups.forEach(group -> table.row(
                 group.getGroupId(),
@@ -144,7 +144,7 @@ final class GroupList {
         json.put("groups", groups.stream().map(GroupJson::listing).toList());
         json.put("missingShards", missing);
         json.put("more", more);
-        return new Shown(text, Json.write(json), missing.isEmpty() ? 0 : INCOMPLETE_EXIT);
+        return new Output(text, Json.write(json), missing.isEmpty() ? 0 : INCOMPLETE_EXIT);
     }
 
     /** Accepts NotReady as well as NOT_READY, in any case. */

@@ -3,7 +3,7 @@ package io.muster.cli.groups;
 import io.grpc.Deadline;
 import io.grpc.Status;
 import io.grpc.StatusRuntimeException;
-import io.muster.cli.client.AdminFailure;
+import io.muster.cli.client.CommandFailure;
 import io.muster.core.value.GroupError;
 import io.muster.rpc.proto.AdminServiceGrpc.AdminServiceBlockingStub;
 import io.muster.rpc.proto.AdminWire;
@@ -38,7 +38,7 @@ final class GroupRelease {
                 progress.accept(reported);
             }
             if (!pause(stub)) {
-                throw new AdminFailure("group " + request.getGroupId() + " was not released within --timeout");
+                throw new CommandFailure("group " + request.getGroupId() + " was not released within --timeout");
             }
         }
     }
@@ -46,7 +46,7 @@ final class GroupRelease {
     /**
      * Returns what the release still waits for, or empty if it is complete.
      *
-     * @throws AdminFailure if the group has members, and they are not to be waited for
+     * @throws CommandFailure if the group has members, and they are not to be waited for
      */
     Optional<String> step(AdminServiceBlockingStub stub) {
         accepted = accepted || tryRelease(stub);
@@ -63,7 +63,7 @@ final class GroupRelease {
         return true;
     }
 
-    /** Returns false after a refusal, which says that the group is still Muster's. */
+    /** Returns false after a refusal, which means that Muster still owns the group. */
     private boolean tryRelease(AdminServiceBlockingStub stub) {
         try {
             var unused = stub.releaseGroup(request);
@@ -72,7 +72,8 @@ final class GroupRelease {
             String reason = ErrorDetails.reasonOf(e);
             boolean hasMembers = reason.equals(GroupError.NON_EMPTY_GROUP.name());
             if (hasMembers && !awaitsMembers) {
-                throw new AdminFailure("The group is not empty. Stop its clients; --wait waits until they have left.");
+                throw new CommandFailure(
+                        "The group is not empty. Stop its clients; --wait waits until they have left.");
             }
             if (!hasMembers && !reason.equals(GroupError.COORDINATOR_NOT_AVAILABLE.name())) {
                 throw e;
@@ -85,7 +86,7 @@ final class GroupRelease {
     private Optional<String> awaitedDowngrade(AdminServiceBlockingStub stub) {
         try {
             GroupDetails group = stub.describeGroup(request);
-            return isOnItsWayBack(group) ? Optional.of(group.getWaiting(0)) : Optional.empty();
+            return isDowngrading(group) ? Optional.of(group.getWaiting(0)) : Optional.empty();
         } catch (StatusRuntimeException e) {
             if (e.getStatus().getCode() != Status.Code.NOT_FOUND) {
                 throw e;
@@ -95,7 +96,7 @@ final class GroupRelease {
     }
 
     /** A consumer group waits for nothing but a migration. */
-    private static boolean isOnItsWayBack(GroupDetails group) {
+    private static boolean isDowngrading(GroupDetails group) {
         return group.getType() == AdminWire.GroupType.GROUP_TYPE_CONSUMER && group.getWaitingCount() > 0;
     }
 

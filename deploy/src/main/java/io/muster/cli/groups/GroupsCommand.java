@@ -1,7 +1,7 @@
 package io.muster.cli.groups;
 
 import io.muster.cli.client.AdminOptions;
-import io.muster.cli.client.AdminOptions.Shown;
+import io.muster.cli.client.AdminOptions.Output;
 import io.muster.cli.client.Json;
 import io.muster.cli.client.WatchOutput;
 import io.muster.cli.cluster.ClusterCommand;
@@ -49,7 +49,7 @@ public final class GroupsCommand {
         // Every change of a group moves its shard's applied index.
         return watch
                 ? options.watch(ClusterCommand::updates, (stub, update) -> list.fetch(stub, request))
-                : options.look(stub -> list.fetch(stub, request));
+                : options.read(stub -> list.fetch(stub, request));
     }
 
     @Command(
@@ -70,7 +70,7 @@ public final class GroupsCommand {
                     boolean watch) {
         return watch
                 ? watch(options, groupId, GroupsCommand::show)
-                : options.look(stub -> show(stub.describeGroup(request(groupId))));
+                : options.read(stub -> show(stub.describeGroup(request(groupId))));
     }
 
     @Command(
@@ -86,7 +86,7 @@ public final class GroupsCommand {
                     boolean watch) {
         return watch
                 ? watch(options, groupId, group -> show(groupId, group.getHistoryList()))
-                : options.look(stub ->
+                : options.read(stub ->
                         show(groupId, stub.groupHistory(request(groupId)).getEntriesList()));
     }
 
@@ -111,7 +111,7 @@ public final class GroupsCommand {
                 ? options.watch(
                         stub -> stub.watchGroup(request(groupId)),
                         (stub, update) -> LagOutput.of(groupId, stub.groupLag(request(groupId))))
-                : options.look(stub -> LagOutput.of(groupId, stub.groupLag(request(groupId))));
+                : options.read(stub -> LagOutput.of(groupId, stub.groupLag(request(groupId))));
     }
 
     @Command(
@@ -119,7 +119,7 @@ public final class GroupsCommand {
             footer = {"%nExample:", "  muster groups delete orders --admin muster1:7070"},
             description = "Deletes an empty group from Muster. Its offsets stay on the brokers.")
     int delete(@Mixin AdminOptions options, @Parameters(paramLabel = "GROUP") String groupId) {
-        return options.ask(stub -> {
+        return options.change(stub -> {
             var unused = stub.deleteGroup(request(groupId));
             return done("Group " + groupId + " is deleted.", "deleted", groupId);
         });
@@ -148,12 +148,12 @@ public final class GroupsCommand {
                     boolean all,
             @Option(names = "--wait", description = "Waits for the members to leave, up to --timeout.") boolean wait) {
         if (all == (groupId != null)) {
-            throw options.wrongUsage("give either GROUP or --all");
+            throw options.usageError("give either GROUP or --all");
         }
         if (groupId == null) {
             return options.with(new AllGroupsRelease(wait, options::progress)::run);
         }
-        return options.ask(stub -> {
+        return options.change(stub -> {
             new GroupRelease(groupId, wait).run(stub, options::progress);
             return done("Group " + groupId + " is the brokers' again.", "released", groupId);
         });
@@ -165,7 +165,7 @@ public final class GroupsCommand {
             description =
                     "Lets the next member of a Streams group without members bring another topology. The offsets stay.")
     int resetTopology(@Mixin AdminOptions options, @Parameters(paramLabel = "GROUP") String groupId) {
-        return options.ask(stub -> {
+        return options.change(stub -> {
             var unused = stub.resetTopology(request(groupId));
             return done("The topology of group " + groupId + " is reset.", "reset", groupId);
         });
@@ -175,28 +175,28 @@ public final class GroupsCommand {
         return AdminWire.GroupRequest.newBuilder().setGroupId(groupId).build();
     }
 
-    private static Shown done(String text, String what, String groupId) {
-        return new Shown(text, Json.write(Map.of(what, groupId)));
+    private static Output done(String text, String what, String groupId) {
+        return new Output(text, Json.write(Map.of(what, groupId)));
     }
 
-    private static int watch(AdminOptions options, String groupId, Function<GroupDetails, Shown> show) {
+    private static int watch(AdminOptions options, String groupId, Function<GroupDetails, Output> show) {
         return options.watch(
                 stub -> stub.watchGroup(request(groupId)), (stub, update) -> switch (update.getUpdateCase()) {
                     case GROUP -> show.apply(update.getGroup());
                     case ABSENT ->
-                        new Shown("Muster has no group " + groupId + ".", Json.write(Map.of("absent", true)));
+                        new Output("Muster has no group " + groupId + ".", Json.write(Map.of("absent", true)));
                     case UNAVAILABLE, UPDATE_NOT_SET ->
-                        new Shown(
+                        new Output(
                                 "The group cannot be read: " + update.getUnavailable(),
                                 Json.write(Map.of("unavailable", update.getUnavailable())));
                 });
     }
 
-    private static Shown show(GroupDetails group) {
-        return new Shown(GroupText.describe(group), Json.write(GroupJson.describe(group)));
+    private static Output show(GroupDetails group) {
+        return new Output(GroupText.describe(group), Json.write(GroupJson.describe(group)));
     }
 
-    private static Shown show(String groupId, List<AdminWire.GroupHistoryEntry> entries) {
-        return new Shown(GroupText.history(groupId, entries), Json.write(GroupJson.history(entries)));
+    private static Output show(String groupId, List<AdminWire.GroupHistoryEntry> entries) {
+        return new Output(GroupText.history(groupId, entries), Json.write(GroupJson.history(entries)));
     }
 }

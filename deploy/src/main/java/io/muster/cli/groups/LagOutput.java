@@ -1,6 +1,6 @@
 package io.muster.cli.groups;
 
-import io.muster.cli.client.AdminOptions.Shown;
+import io.muster.cli.client.AdminOptions.Output;
 import io.muster.cli.client.Json;
 import io.muster.cli.client.Table;
 import io.muster.rpc.proto.AdminWire.GroupLagResponse;
@@ -16,7 +16,7 @@ final class LagOutput {
 
     private LagOutput() {}
 
-    static Shown of(String groupId, GroupLagResponse lag) {
+    static Output of(String groupId, GroupLagResponse lag) {
         Map<String, Object> json = new LinkedHashMap<>();
         json.put("groupId", groupId);
         json.put("totalLag", lag.getTotalLag());
@@ -24,7 +24,7 @@ final class LagOutput {
         json.put(
                 "partitions",
                 lag.getPartitionsList().stream().map(LagOutput::json).toList());
-        return new Shown(text(groupId, lag), Json.write(json), lag.getTrouble().isEmpty() ? 0 : INCOMPLETE);
+        return new Output(text(groupId, lag), Json.write(json), lag.getTrouble().isEmpty() ? 0 : INCOMPLETE);
     }
 
     private static String text(String groupId, GroupLagResponse lag) {
@@ -42,9 +42,9 @@ final class LagOutput {
                     each.getMemberId().isEmpty() ? "-" : each.getMemberId(),
                     each.getClientId().isEmpty() ? "-" : each.getClientId());
         }
-        String trouble =
+        String missing =
                 lag.getTrouble().isEmpty() ? "" : NL + "End offsets are missing: " + Printable.line(lag.getTrouble());
-        return table + NL + NL + "Total lag: " + lag.getTotalLag() + trouble;
+        return table + NL + NL + "Total lag: " + lag.getTotalLag() + missing;
     }
 
     private static Map<String, Object> json(PartitionLag lag) {

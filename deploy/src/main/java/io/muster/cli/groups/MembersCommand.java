@@ -1,7 +1,7 @@
 package io.muster.cli.groups;
 
 import io.muster.cli.client.AdminOptions;
-import io.muster.cli.client.AdminOptions.Shown;
+import io.muster.cli.client.AdminOptions.Output;
 import io.muster.cli.client.Json;
 import io.muster.rpc.proto.AdminWire;
 import java.util.Map;
@@ -24,16 +24,16 @@ public final class MembersCommand {
             @Option(names = "--instance", defaultValue = "", description = "Instance id of a static member.")
                     String instanceId) {
         if (memberId.isEmpty() && instanceId.isEmpty()) {
-            throw options.wrongUsage("say which member: MEMBER or --instance");
+            throw options.usageError("say which member: MEMBER or --instance");
         }
-        return options.ask(stub -> {
+        return options.change(stub -> {
             var unused = stub.removeMember(AdminWire.RemoveMemberRequest.newBuilder()
                     .setGroupId(groupId)
                     .setMemberId(memberId)
                     .setInstanceId(instanceId)
                     .build());
             String member = memberId.isEmpty() ? instanceId : memberId;
-            return new Shown(
+            return new Output(
                     "Member " + member + " is removed from group " + groupId + ".",
                     Json.write(Map.of("groupId", groupId, "removed", member)));
         });

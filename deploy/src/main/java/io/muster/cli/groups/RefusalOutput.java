@@ -1,6 +1,6 @@
 package io.muster.cli.groups;
 
-import io.muster.cli.client.AdminOptions.Shown;
+import io.muster.cli.client.AdminOptions.Output;
 import io.muster.cli.client.Json;
 import io.muster.cli.client.Table;
 import io.muster.rpc.proto.AdminWire.Refusal;
@@ -18,11 +18,11 @@ final class RefusalOutput {
 
     private RefusalOutput() {}
 
-    static Shown of(String groupId, List<Refusal> refusals) {
+    static Output of(String groupId, List<Refusal> refusals) {
         String text = refusals.isEmpty()
                 ? "No client of group " + groupId + " was refused during the last day."
                 : refusals.stream().map(RefusalOutput::text).collect(Collectors.joining(NL + NL));
-        return new Shown(text, Json.write(json(refusals)));
+        return new Output(text, Json.write(json(refusals)));
     }
 
     private static String text(Refusal refusal) {

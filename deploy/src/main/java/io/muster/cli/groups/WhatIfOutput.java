@@ -1,6 +1,6 @@
 package io.muster.cli.groups;
 
-import io.muster.cli.client.AdminOptions.Shown;
+import io.muster.cli.client.AdminOptions.Output;
 import io.muster.cli.client.Json;
 import io.muster.cli.client.Table;
 import io.muster.rpc.proto.AdminWire;
@@ -15,7 +15,7 @@ final class WhatIfOutput {
 
     private WhatIfOutput() {}
 
-    static Shown of(WhatIfResponse answer) {
+    static Output of(WhatIfResponse answer) {
         Table table = new Table("MEMBER", "CLIENT", "GAINS", "LOSES", "NOW", "THEN");
         answer.getMembersList()
                 .forEach(each -> table.row(
@@ -37,7 +37,7 @@ final class WhatIfOutput {
                         .map(each -> json(each, answer.getType()))
                         .toList());
         json.put("notes", List.copyOf(answer.getNotesList()));
-        return new Shown(
+        return new Output(
                 table + NL + NL + ExplainOutput.wrap("", String.join(" ", answer.getNotesList())), Json.write(json));
     }
 

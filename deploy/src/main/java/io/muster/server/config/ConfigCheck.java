@@ -6,7 +6,7 @@ import io.muster.gateway.broker.UpstreamProbe.BrokerAnswer;
 import io.muster.gateway.config.GatewayLocation;
 import io.muster.node.data.StartException;
 import io.muster.server.config.MusterConfig.Role;
-import io.muster.server.config.yaml.ConfigException;
+import io.muster.server.config.yaml.InvalidConfigException;
 import io.muster.support.DaemonThreads;
 import java.nio.file.Path;
 import java.util.ArrayList;
@@ -50,35 +50,35 @@ public record ConfigCheck(
             Optional<NodeMemory> memory = NodeMemory.of(config);
             Optional<String> tooLittle = memory.flatMap(NodeMemory::fault);
             if (tooLittle.isPresent()) {
-                throw new ConfigException(tooLittle.get());
+                throw new InvalidConfigException(tooLittle.get());
             }
             checkDataFormat(config, warnings);
             memory.flatMap(NodeMemory::warning).ifPresent(warnings::add);
             return online && config.node().has(Role.GATEWAY)
                     ? withUpstream(config, warnings)
                     : new ConfigCheck(List.of(), warnings, UpstreamState.NOT_ASKED, "", List.of());
-        } catch (ConfigException e) {
+        } catch (InvalidConfigException e) {
             return new ConfigCheck(e.faults(), warnings, UpstreamState.NOT_ASKED, "", List.of());
         }
     }
 
-    private static void checkDataFormat(MusterConfig config, List<String> warnings) throws ConfigException {
+    private static void checkDataFormat(MusterConfig config, List<String> warnings) throws InvalidConfigException {
         try {
             if (config.needsMigration()) {
                 warnings.add("node.dataDirectory: " + config.node().dataDirectory()
                         + " is in format 1. 'muster server' will migrate it; stop all nodes first");
             }
         } catch (StartException e) {
-            throw new ConfigException("node.dataDirectory: " + e.getMessage());
+            throw new InvalidConfigException("node.dataDirectory: " + e.getMessage());
         }
     }
 
-    private static ConfigCheck withUpstream(MusterConfig config, List<String> warnings) throws ConfigException {
+    private static ConfigCheck withUpstream(MusterConfig config, List<String> warnings) throws InvalidConfigException {
         List<BrokerAnswer> answers = askAll(config, config.upstream().bootstrapServers());
         answers.stream()
                 .filter(answer -> !answer.answered())
                 .forEach(answer ->
-                        warnings.add("upstream.bootstrapServers: " + answer.address() + ": " + answer.trouble()));
+                        warnings.add("upstream.bootstrapServers: " + answer.address() + ": " + answer.failure()));
         List<BrokerAnswer> answered =
                 answers.stream().filter(BrokerAnswer::answered).toList();
         if (answered.isEmpty()) {
@@ -95,7 +95,7 @@ public record ConfigCheck(
         }
         askAll(config, first.brokers().values()).stream()
                 .filter(answer -> !answer.answered())
-                .forEach(answer -> warnings.add("a broker advertises " + answer.address() + ": " + answer.trouble()));
+                .forEach(answer -> warnings.add("a broker advertises " + answer.address() + ": " + answer.failure()));
         warnings.addAll(portWarnings(config, first.brokers().keySet()));
         return new ConfigCheck(
                 List.of(),
@@ -134,7 +134,8 @@ public record ConfigCheck(
     }
 
     /** Asks them side by side, so that silent ones cost one timeout. */
-    private static List<BrokerAnswer> askAll(MusterConfig config, Collection<String> addresses) throws ConfigException {
+    private static List<BrokerAnswer> askAll(MusterConfig config, Collection<String> addresses)
+            throws InvalidConfigException {
         Executor threads =
                 task -> DaemonThreads.named("upstream-probe").newThread(task).start();
         List<CompletableFuture<BrokerAnswer>> asked = addresses.stream()
@@ -145,7 +146,7 @@ public record ConfigCheck(
             return asked.stream().map(CompletableFuture::join).toList();
         } catch (CompletionException e) {
             if (e.getCause() instanceof IllegalArgumentException refused) {
-                throw new ConfigException(String.valueOf(refused.getMessage()));
+                throw new InvalidConfigException(String.valueOf(refused.getMessage()));
             }
             throw e;
         }

@@ -11,10 +11,10 @@ import io.muster.server.config.MusterConfig.ConfiguredNode;
 import io.muster.server.config.MusterConfig.OwnNode;
 import io.muster.server.config.MusterConfig.Role;
 import io.muster.server.config.MusterConfig.Upstream;
-import io.muster.server.config.yaml.ConfigException;
 import io.muster.server.config.yaml.ConfigReading;
 import io.muster.server.config.yaml.ConfigScalars;
 import io.muster.server.config.yaml.ConfigSection;
+import io.muster.server.config.yaml.InvalidConfigException;
 import io.muster.server.config.yaml.YamlDocument;
 import java.nio.file.Files;
 import java.nio.file.Path;
@@ -37,16 +37,16 @@ public final class ConfigFile {
 
     private ConfigFile() {}
 
-    /** @throws ConfigException if the file cannot be used, with one line for each fault */
-    public static MusterConfig read(Path file) throws ConfigException {
+    /** @throws InvalidConfigException if the file cannot be used, with one line for each fault */
+    public static MusterConfig read(Path file) throws InvalidConfigException {
         return read(file, warning -> {});
     }
 
     /**
      * @param warnings gets one line for each thing that is probably not meant, even if the file has faults
-     * @throws ConfigException if the file cannot be used, with one line for each fault
+     * @throws InvalidConfigException if the file cannot be used, with one line for each fault
      */
-    public static MusterConfig read(Path file, Consumer<String> warnings) throws ConfigException {
+    public static MusterConfig read(Path file, Consumer<String> warnings) throws InvalidConfigException {
         ConfigReading reading = new ConfigReading(YamlDocument.read(file));
         try {
             return read(reading);
@@ -55,11 +55,11 @@ public final class ConfigFile {
         }
     }
 
-    static MusterConfig read(ConfigReading reading) throws ConfigException {
+    static MusterConfig read(ConfigReading reading) throws InvalidConfigException {
         MusterConfig config;
         try {
             config = config(reading.root());
-        } catch (ConfigException | IllegalArgumentException e) {
+        } catch (InvalidConfigException | IllegalArgumentException e) {
             reading.fault("", String.valueOf(e.getMessage()));
             reading.requireNoFault();
             throw e;
@@ -68,11 +68,11 @@ public final class ConfigFile {
         return config;
     }
 
-    private static MusterConfig config(ConfigSection root) throws ConfigException {
+    private static MusterConfig config(ConfigSection root) throws InvalidConfigException {
         OwnNode node = node(root.section("node"));
         ConfiguredCluster cluster = cluster(root, node);
         CoordinatorConfig coordinator = CoordinatorSection.read(root.section("coordinator"), cluster.name());
-        RaftConfig.Pace raft = raft(root.section("raft"));
+        RaftConfig.Timing raft = raft(root.section("raft"));
         Upstream upstream = upstream(root.section("upstream"), node.roles());
         MonitoringConfig monitoring =
                 MonitoringConfig.read(root.section("monitoring"), ConsoleConfig.read(root, node, cluster));
@@ -103,7 +103,7 @@ public final class ConfigFile {
         return config;
     }
 
-    private static ConfiguredCluster cluster(ConfigSection root, OwnNode node) throws ConfigException {
+    private static ConfiguredCluster cluster(ConfigSection root, OwnNode node) throws InvalidConfigException {
         List<ConfiguredNode> nodes = nodes(root);
         ConfigSection section = root.section("cluster");
         ConfiguredCluster cluster = new ConfiguredCluster(
@@ -117,7 +117,7 @@ public final class ConfigFile {
         return cluster;
     }
 
-    private static OwnNode node(ConfigSection section) throws ConfigException {
+    private static OwnNode node(ConfigSection section) throws InvalidConfigException {
         String id = name(section, "id");
         Set<Role> roles = roles(section);
         OwnNode node = new OwnNode(
@@ -193,7 +193,7 @@ public final class ConfigFile {
 
     private static ConfiguredGateway gateway(
             ConfigSection section, ConfiguredCluster cluster, OwnNode node, Set<Integer> namedPorts)
-            throws ConfigException {
+            throws InvalidConfigException {
         boolean used = node.has(Role.GATEWAY);
         section.renamed("requestPatience", "retryTimeout");
         String listenHost = ConfigHosts.host(section, "listenHost", "0.0.0.0", used, "gateway.basePort");
@@ -233,13 +233,13 @@ public final class ConfigFile {
 
     /** By default, a loopback address is not offered to the clients of other machines. */
     private static Advertise advertise(ConfigSection section, String advertisedHost, ConfiguredCluster cluster)
-            throws ConfigException {
+            throws InvalidConfigException {
         boolean localOnly = isLocalOnly(advertisedHost, cluster);
         String value = section.choice("advertise", "", List.of("all", "self")).orElse(localOnly ? "self" : "all");
         return value.equals("all") ? Advertise.ALL : Advertise.SELF;
     }
 
-    private static ConnectionLimits limits(ConfigSection section) throws ConfigException {
+    private static ConnectionLimits limits(ConfigSection section) throws InvalidConfigException {
         ConnectionLimits usual = ConnectionLimits.defaults();
         int requestBytes = section.integer("maxRequestBytes", usual.requestBytes(), 1024, MAX_REQUEST_BYTES);
         long requestMemory =
@@ -263,7 +263,7 @@ public final class ConfigFile {
                 timeouts(section));
     }
 
-    private static ConnectionLimits.Timeouts timeouts(ConfigSection section) throws ConfigException {
+    private static ConnectionLimits.Timeouts timeouts(ConfigSection section) throws InvalidConfigException {
         return new ConnectionLimits.Timeouts(
                 Duration.ofMillis(section.millis("firstRequestTimeout", "30s", "1s", "10m")),
                 Duration.ofMillis(section.millis("requestTimeout", "30s", "1s", "1h")),
@@ -272,12 +272,12 @@ public final class ConfigFile {
                 Duration.ofMillis(section.millis("staleAfter", "2s", "1500ms", "10m")));
     }
 
-    private static long megabytes(ConfigSection section, String key, long byDefault) throws ConfigException {
+    private static long megabytes(ConfigSection section, String key, long byDefault) throws InvalidConfigException {
         int megabytes = section.integer(key, 0, 1, MAX_MEGABYTES);
         return megabytes == 0 ? byDefault : MEGABYTE * megabytes;
     }
 
-    static Upstream upstream(ConfigSection section, Set<Role> roles) throws ConfigException {
+    static Upstream upstream(ConfigSection section, Set<Role> roles) throws InvalidConfigException {
         boolean needed = roles.contains(Role.GATEWAY) || section.has("bootstrapServers");
         List<String> servers = section.has("bootstrapServers") ? section.strings("bootstrapServers") : List.of();
         UpstreamProperties properties = UpstreamProperties.read(section, needed);
@@ -297,7 +297,7 @@ public final class ConfigFile {
         return upstream;
     }
 
-    private static Set<SharedRight> sharedRights(ConfigSection section) throws ConfigException {
+    private static Set<SharedRight> sharedRights(ConfigSection section) throws InvalidConfigException {
         Set<SharedRight> shared = EnumSet.noneOf(SharedRight.class);
         if (section.flag("shareCertificate", false)) {
             shared.add(SharedRight.CERTIFICATE);
@@ -308,10 +308,10 @@ public final class ConfigFile {
         return shared;
     }
 
-    private static RaftConfig.Pace raft(ConfigSection section) throws ConfigException {
+    private static RaftConfig.Timing raft(ConfigSection section) throws InvalidConfigException {
         int minMillis = section.millis("electionTimeoutMin", "1s", "100ms", "30s");
         int maxMillis = section.millis("electionTimeoutMax", "2s", "200ms", "60s");
-        RaftConfig.Pace raft = new RaftConfig.Pace(
+        RaftConfig.Timing raft = new RaftConfig.Timing(
                 maxMillis <= minMillis && !section.has("electionTimeoutMin") ? maxMillis / 2 : minMillis,
                 maxMillis,
                 section.flag("fastFailover", true),

@@ -49,7 +49,7 @@ final class ConfigHosts {
         section.declare(key, "host", byDefault);
         Optional<String> given = section.optionalString(key).map(String::strip);
         given.ifPresent(host -> {
-            causeAgainst(host, portKey)
+            whyInvalid(host, portKey)
                     .ifPresent(cause ->
                             section.refuse(key, "must be a host name or an IP address, but '" + host + "' " + cause));
             if (!used) {
@@ -60,7 +60,7 @@ final class ConfigHosts {
     }
 
     /** Why a text cannot be a host, as the end of a sentence that begins with it. */
-    static Optional<String> causeAgainst(String host, String portKey) {
+    static Optional<String> whyInvalid(String host, String portKey) {
         return mistakeIn(host)
                 .or(() -> WITH_PORT.matcher(host).matches()
                         ? Optional.of("has a port; that belongs in " + portKey)

@@ -28,7 +28,7 @@ public record ConsoleConfig(String listenHost, int port, List<String> hostNames)
                 port,
                 section.has("hostNames") ? section.strings("hostNames") : List.of());
         config.hostNames()
-                .forEach(name -> ConfigHosts.causeAgainst(name, "console.port")
+                .forEach(name -> ConfigHosts.whyInvalid(name, "console.port")
                         .ifPresent(cause -> section.warn(
                                 "hostNames",
                                 "console.hostNames: no request will match '" + name + "', which " + cause)));

@@ -5,14 +5,14 @@ import io.muster.core.value.CoordinatorConfig.Retention;
 import io.muster.core.value.CoordinatorConfig.StreamsDefaults;
 import io.muster.core.value.CoordinatorConfig.TypeDefaults;
 import io.muster.core.value.MigrationPolicy;
-import io.muster.server.config.yaml.ConfigException;
 import io.muster.server.config.yaml.ConfigSection;
+import io.muster.server.config.yaml.InvalidConfigException;
 
 /** Reads the defaults and limits of groups. They should be the same on all nodes. */
 final class CoordinatorSection {
     private CoordinatorSection() {}
 
-    static CoordinatorConfig read(ConfigSection section, String clusterName) throws ConfigException {
+    static CoordinatorConfig read(ConfigSection section, String clusterName) throws InvalidConfigException {
         section.renamed("emptyGroupLook", "emptyGroupCheckInterval");
         section.renamed("patience", "brokerWaitTimeout");
         ConfigSection streams = section.section("streams");
@@ -30,7 +30,7 @@ final class CoordinatorSection {
                             + onlyStreams.numStandbyReplicas());
         }
         ConfigSection consumer = section.section("consumer");
-        MigrationPolicy policy = consumer.choice("migrationPolicy", "bidirectional", MigrationPolicy.words())
+        MigrationPolicy policy = consumer.choice("migrationPolicy", "bidirectional", MigrationPolicy.configValues())
                 .flatMap(MigrationPolicy::named)
                 .orElseThrow();
         CoordinatorConfig config = new CoordinatorConfig(
@@ -50,7 +50,7 @@ final class CoordinatorSection {
         return config;
     }
 
-    private static TypeDefaults type(ConfigSection section) throws ConfigException {
+    private static TypeDefaults type(ConfigSection section) throws InvalidConfigException {
         TypeDefaults kafka = TypeDefaults.KAFKA;
         TypeDefaults defaults = new TypeDefaults(
                 section.millis("sessionTimeout", "45s", "1s", "1h"),

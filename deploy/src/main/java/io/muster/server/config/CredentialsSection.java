@@ -5,8 +5,8 @@ import io.muster.security.ClusterRole;
 import io.muster.security.ClusterTls;
 import io.muster.server.config.MusterConfig.ConfiguredNode;
 import io.muster.server.config.MusterConfig.OwnNode;
-import io.muster.server.config.yaml.ConfigException;
 import io.muster.server.config.yaml.ConfigSection;
+import io.muster.server.config.yaml.InvalidConfigException;
 import java.nio.file.Path;
 import java.util.List;
 import java.util.Optional;
@@ -43,11 +43,11 @@ final class CredentialsSection {
                 .orElse(null);
     }
 
-    private static ClusterTls tls(Path directory, OwnNode node) throws ConfigException {
+    private static ClusterTls tls(Path directory, OwnNode node) throws InvalidConfigException {
         ClusterTls tls = TlsDirectory.read("cluster.tlsDirectory", directory);
         ClusterRole needed = node.has(MusterConfig.Role.COORDINATOR) ? ClusterRole.NODE : ClusterRole.GATEWAY;
         if (!tls.role().includes(needed)) {
-            throw new ConfigException("cluster.tlsDirectory: this process needs the role " + needed
+            throw new InvalidConfigException("cluster.tlsDirectory: this process needs the role " + needed
                     + ", but the certificate has the role " + tls.role());
         }
         return tls;

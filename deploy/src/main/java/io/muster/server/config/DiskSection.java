@@ -18,8 +18,7 @@ final class DiskSection {
         OptionalLong warn = bytes(section, "warnBelowMegabytes", 0);
         OptionalLong refuse = bytes(section, "refuseBelowMegabytes", 0);
         OptionalLong stop = bytes(section, "stopBelowMegabytes", 0);
-        long logBytes =
-                bytes(section, "logMegabytes", DiskLimits.SMALLEST_LOG_BYTES).orElse(usual.logBytes());
+        long logBytes = bytes(section, "logMegabytes", DiskLimits.MIN_LOG_BYTES).orElse(usual.logBytes());
         section.requireNothingElse();
         long refuseBytes = refuse.orElse(
                 Math.max(stop.orElse(0), Math.min(warn.orElse(Long.MAX_VALUE), usual.refuseBelowBytes())));

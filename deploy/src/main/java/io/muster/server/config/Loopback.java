@@ -6,7 +6,7 @@ import java.util.Optional;
 import java.util.regex.Pattern;
 import java.util.stream.Stream;
 
-/** Tells whether the nodes can be reached from other machines; then they need credentials. Nothing is looked up. */
+/** Checks whether the nodes can be reached from other machines; then they need credentials. Nothing is looked up. */
 final class Loopback {
     private static final Pattern ADDRESS = Pattern.compile("localhost|127(\\.\\d{1,3}){3}|\\[?::1]?");
 

@@ -16,7 +16,7 @@ import io.muster.node.data.StartException;
 import io.muster.raft.config.RaftConfig;
 import io.muster.raft.config.RaftMember;
 import io.muster.security.ClusterCredentials;
-import io.muster.server.config.yaml.ConfigException;
+import io.muster.server.config.yaml.InvalidConfigException;
 import java.net.InetSocketAddress;
 import java.nio.file.Path;
 import java.time.Duration;
@@ -33,7 +33,7 @@ public record MusterConfig(
         ConfiguredGateway gateway,
         Upstream upstream,
         CoordinatorConfig coordinator,
-        RaftConfig.Pace raft,
+        RaftConfig.Timing raft,
         MonitoringConfig monitoring,
         DiskLimits disk) {
     /**
@@ -100,14 +100,14 @@ public record MusterConfig(
          * Reads {@code host:port}.
          *
          * @param name the name of the setting, for the error message
-         * @throws ConfigException if the text is not a valid address
+         * @throws InvalidConfigException if the text is not a valid address
          */
-        public static Address parse(String name, String text) throws ConfigException {
+        public static Address parse(String name, String text) throws InvalidConfigException {
             int colon = text.lastIndexOf(':');
             String digits = text.substring(colon + 1);
             int port = digits.matches("\\d{1,5}") ? Integer.parseInt(digits) : 0;
             if (colon < 1 || port < 1 || port > MAX_PORT) {
-                throw new ConfigException(name + " must be host:port, but is '" + text + "'");
+                throw new InvalidConfigException(name + " must be host:port, but is '" + text + "'");
             }
             return new Address(text.substring(0, colon), port);
         }
@@ -119,7 +119,7 @@ public record MusterConfig(
     }
 
     /**
-     * @param location the host that clients are told, the ports and the rack
+     * @param location the advertised host, the ports and the rack
      * @param advertise which gateways clients are sent to
      * @param retryTimeoutMillis how long commits are tried again, and requests wait for earlier ones
      * @param permissionRefreshMillis how long a granted permission is cached before the broker is asked again

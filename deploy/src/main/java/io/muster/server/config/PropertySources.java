@@ -1,12 +1,12 @@
 package io.muster.server.config;
 
 import com.fasterxml.jackson.databind.JsonNode;
-import io.muster.gateway.config.ClientKeys;
-import io.muster.gateway.config.ClientKeys.Kind;
-import io.muster.server.config.yaml.ConfigException;
+import io.muster.gateway.config.ClientPropertyKeys;
+import io.muster.gateway.config.ClientPropertyKeys.Kind;
 import io.muster.server.config.yaml.ConfigScalars;
 import io.muster.server.config.yaml.ConfigSection;
 import io.muster.server.config.yaml.ConfigVariables;
+import io.muster.server.config.yaml.InvalidConfigException;
 import io.muster.server.config.yaml.YamlDocument;
 import java.io.IOException;
 import java.io.StringReader;
@@ -58,7 +58,7 @@ final class PropertySources {
         } else if (source.isTextual() && !source.asText().isBlank()) {
             try {
                 addFile(path, source.asText());
-            } catch (ConfigException e) {
+            } catch (InvalidConfigException e) {
                 upstream.fault(path, "upstream.properties: " + e.getMessage());
             }
         } else {
@@ -72,7 +72,7 @@ final class PropertySources {
             String key = prefix + field.getKey();
             String path = outerPath + "." + field.getKey();
             JsonNode value = field.getValue();
-            Kind kind = ClientKeys.kindOf(key);
+            Kind kind = ClientPropertyKeys.kindOf(key);
             if (value.isObject() && kind != Kind.PASSWORD && !value.isEmpty()) {
                 addMapping(path, key + ".", value, into);
             } else if (value.isContainerNode() && !isList(value, kind)) {
@@ -102,28 +102,30 @@ final class PropertySources {
     }
 
     /** Reads it as Kafka's tools do, which is in ISO 8859-1. */
-    private void addFile(String path, String written) throws ConfigException {
+    private void addFile(String path, String written) throws InvalidConfigException {
         ConfigVariables variables = upstream.variables();
         String name = variables.resolve(upstream.at(path), written);
         Path file = variables.locate(name);
         if (name.matches("(?s).*(=|:\\s|\\n).*") && !Files.exists(file)) {
-            throw new ConfigException("write key: value, not key=value, or give only the path of a properties file");
+            throw new InvalidConfigException(
+                    "write key: value, not key=value, or give only the path of a properties file");
         }
         String text = new String(ConfigVariables.bytesOf(file), StandardCharsets.ISO_8859_1);
         text = text.startsWith(BYTE_ORDER_MARK) ? text.substring(BYTE_ORDER_MARK.length()) : text;
         if (text.indexOf(0) >= 0) {
-            throw new ConfigException(file + " is not a properties file");
+            throw new InvalidConfigException(file + " is not a properties file");
         }
         Properties loaded = new Properties();
         try {
             loaded.load(new StringReader(text));
         } catch (IOException | IllegalArgumentException e) {
-            throw new ConfigException(file + " is not a properties file; a backslash in a value must be doubled");
+            throw new InvalidConfigException(
+                    file + " is not a properties file; a backslash in a value must be doubled");
         }
         List<String> lines = text.lines().toList();
         for (String key : loaded.stringPropertyNames()) {
             // Such a file usually serves applications too.
-            if (ClientKeys.kindOf(key) != Kind.FOR_PRODUCERS_OR_CONSUMERS) {
+            if (ClientPropertyKeys.kindOf(key) != Kind.FOR_PRODUCERS_OR_CONSUMERS) {
                 properties.put(key, new ClientProperty(key, loaded.getProperty(key), path, file + lineOf(key, lines)));
             }
         }

@@ -1,11 +1,11 @@
 package io.muster.server.config;
 
-import io.muster.gateway.config.ClientKeys;
-import io.muster.gateway.config.ClientKeys.Kind;
+import io.muster.gateway.config.ClientPropertyKeys;
+import io.muster.gateway.config.ClientPropertyKeys.Kind;
 import io.muster.gateway.config.ConfigProviders;
 import io.muster.gateway.config.JaasSyntax;
-import io.muster.server.config.yaml.ConfigException;
 import io.muster.server.config.yaml.ConfigSection;
+import io.muster.server.config.yaml.InvalidConfigException;
 import io.muster.server.config.yaml.Variable;
 import java.util.Collection;
 import java.util.List;
@@ -50,10 +50,10 @@ final class PropertyVariables {
             try {
                 String value = Variable.replaceAll(
                         property.text(),
-                        variable -> isMeant(property, variable),
+                        variable -> isVariable(property, variable),
                         variable -> textOf(property, variable));
                 values.put(property.key(), isSecret(property) ? value : hide(property, property.text(), value));
-            } catch (ConfigException e) {
+            } catch (InvalidConfigException e) {
                 upstream.fault(property.path(), property.subject() + ": " + e.getMessage());
             }
             warnOfOthers(property);
@@ -61,7 +61,7 @@ final class PropertyVariables {
         return values;
     }
 
-    private boolean isMeant(ClientProperty property, Variable variable) {
+    private boolean isVariable(ClientProperty property, Variable variable) {
         boolean whole = (variable.before().isBlank() && variable.after().isBlank())
                 || (isJaas(property) && JaasSyntax.isOptionValue(variable.before(), variable.after()));
         return variable.isBuiltIn()
@@ -69,7 +69,7 @@ final class PropertyVariables {
                 || (whole && variable.isNamed() && property.key().matches("(ssl|sasl|security)\\..*"));
     }
 
-    /** No message quotes a part of a password. */
+    /** The warnings never quote a part of a password. */
     private void warnOfOthers(ClientProperty property) {
         if (PLACEHOLDER.matcher(property.text()).find()) {
             upstream.warn(
@@ -78,7 +78,7 @@ final class PropertyVariables {
                             + " write ${env:NAME} for an environment variable");
         }
         for (Variable variable : Variable.allIn(property.text())) {
-            if (isMeant(property, variable) || !variable.isNamed()) {
+            if (isVariable(property, variable) || !variable.isNamed()) {
                 continue;
             }
             if (!isSecret(property)) {
@@ -92,7 +92,7 @@ final class PropertyVariables {
         }
     }
 
-    private String textOf(ClientProperty property, Variable variable) throws ConfigException {
+    private String textOf(ClientProperty property, Variable variable) throws InvalidConfigException {
         boolean inQuotes = isJaas(property) && JaasSyntax.isInQuotes(variable.before());
         Optional<String> provided = provided(variable).map(value -> hide(property, variable.written(), value));
         if (provided.isPresent()) {
@@ -108,13 +108,13 @@ final class PropertyVariables {
     }
 
     /** Empty if the variable is not a provider's. A provider named env or file comes first, with its restrictions. */
-    private Optional<String> provided(Variable variable) throws ConfigException {
+    private Optional<String> provided(Variable variable) throws InvalidConfigException {
         String name = variable.source();
         boolean hasKey = variable.argument().contains(":");
         if (!providers.has(name)) {
             if (!variable.isBuiltIn() && variable.isOfProvider()) {
-                throw new ConfigException("there is no config provider " + name + "; list it in config.providers,"
-                        + " and set config.providers." + name + ".class");
+                throw new InvalidConfigException("there is no config provider " + name
+                        + "; list it in config.providers," + " and set config.providers." + name + ".class");
             }
             return Optional.empty();
         }
@@ -122,11 +122,12 @@ final class PropertyVariables {
             Optional<String> value = providers.valueOf(name, variable.written());
             // Kafka's provider for files has no use for ${file:PATH}, so that keeps its meaning.
             if (value.isEmpty() && (hasKey || !name.equals(Variable.FILE))) {
-                throw new ConfigException("the config provider " + name + " has no value for " + variable.written());
+                throw new InvalidConfigException(
+                        "the config provider " + name + " has no value for " + variable.written());
             }
             return value;
         } catch (IllegalArgumentException e) {
-            throw new ConfigException("the config provider " + name + " failed: " + e.getMessage());
+            throw new InvalidConfigException("the config provider " + name + " failed: " + e.getMessage());
         }
     }
 
@@ -151,7 +152,7 @@ final class PropertyVariables {
     }
 
     private static boolean isSecret(ClientProperty property) {
-        Kind kind = ClientKeys.kindOf(property.key());
+        Kind kind = ClientPropertyKeys.kindOf(property.key());
         return kind == Kind.PASSWORD || kind == Kind.UNKNOWN || ConfigProviders.isSetBy(property.key());
     }
 }

@@ -1,7 +1,7 @@
 package io.muster.server.config;
 
-import io.muster.gateway.config.ClientKeys;
-import io.muster.gateway.config.ClientKeys.Kind;
+import io.muster.gateway.config.ClientPropertyKeys;
+import io.muster.gateway.config.ClientPropertyKeys.Kind;
 import io.muster.gateway.config.JaasSyntax;
 import io.muster.server.config.yaml.ConfigSection;
 import io.muster.server.config.yaml.YamlDocument;
@@ -14,7 +14,7 @@ import java.util.Map;
 import java.util.Optional;
 
 /**
- * Warns of client properties that Kafka's client would ignore without a word. None is refused: a plug-in may read any key, and a node
+ * Warns of client properties that Kafka's client would silently ignore. None is refused: a plug-in may read any key, and a node
  * that has run with one must still start.
  */
 final class PropertyWarnings {
@@ -70,15 +70,15 @@ final class PropertyWarnings {
         }
     }
 
-    private void warnOfFirst(Collection<ClientProperty> properties, String prefix, String complaint) {
+    private void warnOfFirst(Collection<ClientProperty> properties, String prefix, String message) {
         properties.stream()
-                .filter(each -> each.key().startsWith(prefix) && ClientKeys.kindOf(each.key()) != Kind.UNKNOWN)
+                .filter(each -> each.key().startsWith(prefix) && ClientPropertyKeys.kindOf(each.key()) != Kind.UNKNOWN)
                 .findFirst()
-                .ifPresent(each -> upstream.warn(each.path(), each.subject() + complaint));
+                .ifPresent(each -> upstream.warn(each.path(), each.subject() + message));
     }
 
     private Optional<String> aboutKey(ClientProperty property) {
-        return switch (ClientKeys.kindOf(property.key())) {
+        return switch (ClientPropertyKeys.kindOf(property.key())) {
             case TEXT, PASSWORD, LIST, NUMBER, FLAG -> Optional.empty();
             case FOR_PRODUCERS_OR_CONSUMERS ->
                 Optional.of(property.subject() + " has no effect: it is for producers or consumers");
@@ -122,7 +122,7 @@ final class PropertyWarnings {
     /** The known key that differs by a few letters, by case and punctuation, or by a prefix such as {@code consumer.}. */
     private static Optional<String> nearest(String key) {
         String letters = lettersOf(YamlDocument.withoutValue(key));
-        return ClientKeys.names().stream()
+        return ClientPropertyKeys.names().stream()
                 .filter(known -> distance(letters, lettersOf(known)) <= Math.min(MAX_TYPOS, known.length() / 6)
                         || (known.contains(".") && key.endsWith("." + known)))
                 .min(Comparator.comparingInt(known -> distance(letters, lettersOf(known))));

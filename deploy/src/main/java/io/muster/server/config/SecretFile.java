@@ -1,7 +1,7 @@
 package io.muster.server.config;
 
 import io.muster.security.ClusterSecret;
-import io.muster.server.config.yaml.ConfigException;
+import io.muster.server.config.yaml.InvalidConfigException;
 import java.io.IOException;
 import java.nio.file.FileSystems;
 import java.nio.file.Files;
@@ -28,31 +28,30 @@ public final class SecretFile {
      * Reads the secret.
      *
      * @param key the setting that names the file, for the error message
-     * @throws ConfigException if it cannot be used, with one line that says why
+     * @throws InvalidConfigException if it cannot be used, with one line that says why
      */
-    public static ClusterSecret read(String key, Path file) throws ConfigException {
+    public static ClusterSecret read(String key, Path file) throws InvalidConfigException {
         try {
             requireOwnersOnly(key, file);
             String secret = Files.readString(file).strip();
-            if (secret.length() < ClusterSecret.LEAST_CHARACTERS
-                    || secret.lines().count() != 1) {
-                throw new ConfigException(key + ": " + file + " must hold one line of " + ClusterSecret.LEAST_CHARACTERS
-                        + " characters or more");
+            if (secret.length() < ClusterSecret.MIN_CHARACTERS || secret.lines().count() != 1) {
+                throw new InvalidConfigException(key + ": " + file + " must hold one line of "
+                        + ClusterSecret.MIN_CHARACTERS + " characters or more");
             }
             return new ClusterSecret(secret);
         } catch (IOException e) {
-            throw new ConfigException(key + ": " + file + " cannot be read");
+            throw new InvalidConfigException(key + ": " + file + " cannot be read");
         }
     }
 
-    static void requireOwnersOnly(String key, Path file) throws IOException, ConfigException {
+    static void requireOwnersOnly(String key, Path file) throws IOException, InvalidConfigException {
         PosixFileAttributeView view = Files.getFileAttributeView(file, PosixFileAttributeView.class);
         if (view == null || !Files.exists(file, new LinkOption[0])) {
             return; // a file system without owners; or no file, which reading it will say
         }
         for (PosixFilePermission permission : view.readAttributes().permissions()) {
             if (OTHERS.contains(permission)) {
-                throw new ConfigException(
+                throw new InvalidConfigException(
                         key + ": " + file + " can be read or written by others than its owner; run chmod 600 on it");
             }
         }

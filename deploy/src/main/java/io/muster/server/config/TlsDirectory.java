@@ -3,7 +3,7 @@ package io.muster.server.config;
 import io.grpc.util.CertificateUtils;
 import io.muster.security.CertifiedKey;
 import io.muster.security.ClusterTls;
-import io.muster.server.config.yaml.ConfigException;
+import io.muster.server.config.yaml.InvalidConfigException;
 import java.io.IOException;
 import java.io.InputStream;
 import java.nio.file.Files;
@@ -27,15 +27,15 @@ public final class TlsDirectory {
      * Reads the three files and checks that they belong together.
      *
      * @param setting the setting that names the directory, for the error message
-     * @throws ConfigException if they cannot be used, with one line that says why
+     * @throws InvalidConfigException if they cannot be used, with one line that says why
      */
-    public static ClusterTls read(String setting, Path directory) throws ConfigException {
+    public static ClusterTls read(String setting, Path directory) throws InvalidConfigException {
         Path certificate = directory.resolve(CERTIFICATE);
         CertifiedKey own = readKey(setting, certificate, directory.resolve(KEY));
         try {
             return new ClusterTls(own, certificates(setting, directory.resolve(AUTHORITIES)));
         } catch (GeneralSecurityException e) {
-            throw new ConfigException("%s: %s is not valid in the cluster of %s: %s"
+            throw new InvalidConfigException("%s: %s is not valid in the cluster of %s: %s"
                     .formatted(setting, certificate, AUTHORITIES, e.getMessage()));
         }
     }
@@ -43,51 +43,52 @@ public final class TlsDirectory {
     /**
      * Reads a certificate and its key.
      *
-     * @throws ConfigException if they do not match, the certificate is not valid now, or others can read the key
+     * @throws InvalidConfigException if they do not match, the certificate is not valid now, or others can read the key
      */
-    public static CertifiedKey readKey(String setting, Path certificateFile, Path keyFile) throws ConfigException {
+    public static CertifiedKey readKey(String setting, Path certificateFile, Path keyFile)
+            throws InvalidConfigException {
         CertifiedKey pair = new CertifiedKey(key(setting, keyFile), certificates(setting, certificateFile));
         if (!pair.matches()) {
-            throw new ConfigException(setting + ": " + keyFile + " is not the key of " + certificateFile);
+            throw new InvalidConfigException(setting + ": " + keyFile + " is not the key of " + certificateFile);
         }
         Instant from = pair.certificate().getNotBefore().toInstant();
         Instant until = pair.certificate().getNotAfter().toInstant();
         if (Instant.now().isBefore(from) || Instant.now().isAfter(until)) {
-            throw new ConfigException(
+            throw new InvalidConfigException(
                     "%s: %s is valid only from %s until %s".formatted(setting, certificateFile, from, until));
         }
         return pair;
     }
 
-    private static List<X509Certificate> certificates(String setting, Path file) throws ConfigException {
+    private static List<X509Certificate> certificates(String setting, Path file) throws InvalidConfigException {
         requireReadable(setting, file);
-        String complaint = setting + ": " + file + " must hold certificates in PEM format";
+        String message = setting + ": " + file + " must hold certificates in PEM format";
         try (InputStream in = Files.newInputStream(file)) {
             List<X509Certificate> certificates = List.of(CertificateUtils.getX509Certificates(in));
             if (certificates.isEmpty()) {
-                throw new ConfigException(complaint);
+                throw new InvalidConfigException(message);
             }
             return certificates;
         } catch (IOException | CertificateException e) {
-            throw new ConfigException(complaint);
+            throw new InvalidConfigException(message);
         }
     }
 
     /** The parser's message is dropped, because it may quote the key. */
-    private static PrivateKey key(String setting, Path file) throws ConfigException {
+    private static PrivateKey key(String setting, Path file) throws InvalidConfigException {
         requireReadable(setting, file);
         try (InputStream in = Files.newInputStream(file)) {
             SecretFile.requireOwnersOnly(setting, file);
             return CertificateUtils.getPrivateKey(in);
         } catch (IOException | GeneralSecurityException | IllegalArgumentException e) {
-            throw new ConfigException(
+            throw new InvalidConfigException(
                     setting + ": " + file + " must hold an EC or RSA key in unencrypted PKCS#8 (BEGIN PRIVATE KEY)");
         }
     }
 
-    private static void requireReadable(String setting, Path file) throws ConfigException {
+    private static void requireReadable(String setting, Path file) throws InvalidConfigException {
         if (!Files.isReadable(file)) {
-            throw new ConfigException(setting + ": " + file + " cannot be read");
+            throw new InvalidConfigException(setting + ": " + file + " cannot be read");
         }
     }
 }

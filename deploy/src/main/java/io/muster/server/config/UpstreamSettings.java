@@ -4,8 +4,8 @@ import com.fasterxml.jackson.databind.node.JsonNodeFactory;
 import com.fasterxml.jackson.databind.node.ObjectNode;
 import io.muster.server.config.MusterConfig.Role;
 import io.muster.server.config.MusterConfig.Upstream;
-import io.muster.server.config.yaml.ConfigException;
 import io.muster.server.config.yaml.ConfigReading;
+import io.muster.server.config.yaml.InvalidConfigException;
 import io.muster.server.config.yaml.YamlDocument;
 import java.nio.file.Path;
 import java.util.EnumSet;
@@ -24,10 +24,10 @@ public final class UpstreamSettings {
      * @param configFile a node's configuration
      * @param bootstrapServers replace the file's, unless empty
      * @param propertiesFile replaces the file's {@code upstream.properties}
-     * @throws ConfigException if the result cannot be used, with one line for each fault
+     * @throws InvalidConfigException if the result cannot be used, with one line for each fault
      */
     public static Upstream read(@Nullable Path configFile, List<String> bootstrapServers, @Nullable Path propertiesFile)
-            throws ConfigException {
+            throws InvalidConfigException {
         YamlDocument file = configFile == null
                 ? new YamlDocument(NO_FILE, JsonNodeFactory.instance.objectNode(), Map.of())
                 : YamlDocument.read(configFile);

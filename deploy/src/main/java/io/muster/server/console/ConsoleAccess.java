@@ -4,7 +4,7 @@ import com.sun.net.httpserver.HttpExchange;
 import com.sun.net.httpserver.HttpsExchange;
 import io.muster.security.ClusterRole;
 import io.muster.security.ClusterTls;
-import io.muster.security.RefusalLog;
+import io.muster.security.RefusedPeerLog;
 import java.net.HttpURLConnection;
 import java.util.List;
 import java.util.Objects;
@@ -18,7 +18,7 @@ final class ConsoleAccess {
 
     private final Optional<ClusterTls> tls;
     private final List<String> hostNames;
-    private final RefusalLog refusals = new RefusalLog("a request to the console is refused");
+    private final RefusedPeerLog refusals = new RefusedPeerLog("a request to the console is refused");
 
     ConsoleAccess(Optional<ClusterTls> tls, List<String> hostNames) {
         this.tls = tls;
@@ -26,14 +26,14 @@ final class ConsoleAccess {
     }
 
     /** The response to a request that must not be served; empty if it may be. */
-    Optional<Reply> refusal(HttpExchange exchange) {
+    Optional<ConsoleResponse> refusal(HttpExchange exchange) {
         Optional<String> reason = (tls.isPresent()
                         ? wrongRole(tls.get(), (HttpsExchange) exchange)
                         : wrongHost(exchange))
                 .or(() -> wrongSite(exchange));
         reason.ifPresent(
                 text -> refusals.add(exchange.getRemoteAddress().getAddress().getHostAddress(), text));
-        return reason.map(text -> Reply.error(HttpURLConnection.HTTP_FORBIDDEN, text));
+        return reason.map(text -> ConsoleResponse.error(HttpURLConnection.HTTP_FORBIDDEN, text));
     }
 
     private static Optional<String> wrongRole(ClusterTls tls, HttpsExchange exchange) {

@@ -12,7 +12,7 @@ import java.util.regex.Pattern;
 
 /** Finds the page's files on the class path: its own beside this class, and those of libraries in their WebJars. */
 final class ConsoleFiles {
-    /** Neither pattern admits a way out of its directory. */
+    /** Neither pattern matches a path outside its directory. */
     private static final Pattern OWN = Pattern.compile("/([a-z-]+\\.(html|js|css|svg))");
 
     private static final Pattern LIBRARY =
@@ -24,7 +24,7 @@ final class ConsoleFiles {
     private ConsoleFiles() {}
 
     /** The file at a URL's path; empty if there is none. */
-    static Optional<Reply> find(String path) throws IOException {
+    static Optional<ConsoleResponse> find(String path) throws IOException {
         Matcher own = OWN.matcher(path.equals("/") ? "/index.html" : path);
         if (own.matches()) {
             return reply(own.group(1), own.group(2));
@@ -43,8 +43,8 @@ final class ConsoleFiles {
         return "/META-INF/resources/webjars/" + library + "/" + pom.getProperty("version") + "/";
     }
 
-    private static Optional<Reply> reply(String resource, String extension) throws IOException {
-        return read(resource).map(text -> Reply.ok(MEDIA_TYPES.getOrDefault(extension, "text/plain"), text));
+    private static Optional<ConsoleResponse> reply(String resource, String extension) throws IOException {
+        return read(resource).map(text -> ConsoleResponse.ok(MEDIA_TYPES.getOrDefault(extension, "text/plain"), text));
     }
 
     private static Optional<String> read(String resource) throws IOException {

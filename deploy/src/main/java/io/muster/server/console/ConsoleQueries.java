@@ -50,15 +50,15 @@ final class ConsoleQueries {
     }
 
     /** Blocks for up to 20 s. Empty if the path names no query. */
-    Optional<Reply> answer(URI uri) {
+    Optional<ConsoleResponse> answer(URI uri) {
         AdminServiceBlockingStub admin =
                 AdminServiceGrpc.newBlockingStub(node).withDeadlineAfter(TIMEOUT_SECONDS, TimeUnit.SECONDS);
         try {
             return Optional.ofNullable(CALLS.get(uri.getPath()))
-                    .map(call -> Reply.ok("application/json", json(call.apply(admin, parameters(uri)))));
+                    .map(call -> ConsoleResponse.ok("application/json", json(call.apply(admin, parameters(uri)))));
         } catch (StatusRuntimeException e) {
             Status status = e.getStatus();
-            return Optional.of(Reply.error(
+            return Optional.of(ConsoleResponse.error(
                     httpStatus(status.getCode()),
                     Objects.requireNonNullElse(
                             status.getDescription(), status.getCode().name())));

@@ -7,9 +7,9 @@ import com.sun.net.httpserver.HttpsParameters;
 import com.sun.net.httpserver.HttpsServer;
 import io.grpc.Grpc;
 import io.grpc.ManagedChannel;
-import io.muster.core.limit.Limits;
+import io.muster.core.limit.MessageSizeLimits;
 import io.muster.node.data.StartException;
-import io.muster.rpc.client.SecretProved;
+import io.muster.rpc.client.SecretClientInterceptor;
 import io.muster.rpc.transport.RpcCredentials;
 import io.muster.security.ClusterCredentials;
 import io.muster.security.ClusterTls;
@@ -38,7 +38,7 @@ import org.slf4j.LoggerFactory;
 /** Serves the console on threads of its own, over TLS if the cluster has certificates. It costs nothing while no page is open. */
 public final class ConsoleServer implements AutoCloseable {
     /** Each takes up to two of the node's 256 watches. */
-    static final int MOST_PAGES = 32;
+    static final int MAX_PAGES = 32;
 
     private static final Logger LOG = LoggerFactory.getLogger(ConsoleServer.class);
 
@@ -60,7 +60,7 @@ public final class ConsoleServer implements AutoCloseable {
             "GET, HEAD");
 
     private final ExecutorService threads = Executors.newCachedThreadPool(DaemonThreads.named("console"));
-    private final Semaphore pages = new Semaphore(MOST_PAGES);
+    private final Semaphore pages = new Semaphore(MAX_PAGES);
     private final HttpServer http;
     private final ConsoleAccess access;
     private final String nodeId;
@@ -73,8 +73,8 @@ public final class ConsoleServer implements AutoCloseable {
         this.nodeId = self.id();
         this.node = Grpc.newChannelBuilderForAddress(
                         self.rpc().host(), self.rpc().port(), RpcCredentials.ofClient(credentials))
-                .intercept(new SecretProved(credentials))
-                .maxInboundMessageSize(Limits.DEFAULT.answerBytes())
+                .intercept(new SecretClientInterceptor(credentials))
+                .maxInboundMessageSize(MessageSizeLimits.DEFAULT.responseBytes())
                 .build();
     }
 
@@ -119,7 +119,7 @@ public final class ConsoleServer implements AutoCloseable {
         }
     }
 
-    /** A browser without a certificate completes the handshake, so that {@link ConsoleAccess} can tell it what it needs. */
+    /** A browser without a certificate completes the handshake, so that {@link ConsoleAccess} can explain the refusal. */
     private static HttpsConfigurator askingForCertificates(ClusterTls tls) throws GeneralSecurityException {
         SSLContext context = SSLContext.getInstance("TLS");
         context.init(new KeyManager[] {tls.keyManager()}, new TrustManager[] {tls.trustManager()}, null);
@@ -137,11 +137,11 @@ public final class ConsoleServer implements AutoCloseable {
         try (exchange) {
             HEADERS.forEach(exchange.getResponseHeaders()::set);
             String method = exchange.getRequestMethod();
-            Optional<Reply> refusal = access.refusal(exchange);
+            Optional<ConsoleResponse> refusal = access.refusal(exchange);
             if (refusal.isPresent()) {
                 refusal.get().send(exchange);
             } else if (!method.equals("GET") && !method.equals("HEAD")) {
-                Reply.error(HttpURLConnection.HTTP_BAD_METHOD, "The console is read-only.")
+                ConsoleResponse.error(HttpURLConnection.HTTP_BAD_METHOD, "The console is read-only.")
                         .send(exchange);
             } else if (method.equals("GET")
                     && exchange.getRequestURI().getPath().equals("/api/events")) {
@@ -152,15 +152,17 @@ public final class ConsoleServer implements AutoCloseable {
         }
     }
 
-    private Reply answer(URI uri) throws IOException {
+    private ConsoleResponse answer(URI uri) throws IOException {
         return ConsoleFiles.find(uri.getPath())
                 .or(() -> new ConsoleQueries(node).answer(uri))
-                .orElseGet(() -> Reply.error(HttpURLConnection.HTTP_NOT_FOUND, "The console has no such page."));
+                .orElseGet(
+                        () -> ConsoleResponse.error(HttpURLConnection.HTTP_NOT_FOUND, "The console has no such page."));
     }
 
     private void stream(HttpExchange exchange) throws IOException {
         if (!pages.tryAcquire()) {
-            Reply.error(HttpURLConnection.HTTP_UNAVAILABLE, "A node updates at most " + MOST_PAGES + " open pages.")
+            ConsoleResponse.error(
+                            HttpURLConnection.HTTP_UNAVAILABLE, "A node updates at most " + MAX_PAGES + " open pages.")
                     .send(exchange);
             return;
         }

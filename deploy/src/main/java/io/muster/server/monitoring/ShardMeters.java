@@ -13,7 +13,7 @@ import io.muster.raft.RatisNode;
 import io.muster.raft.ShardStatus;
 import io.muster.runtime.budget.StateBudget;
 import io.muster.runtime.query.ClaimCounts;
-import io.muster.runtime.query.GroupCensus;
+import io.muster.runtime.query.GroupCounts;
 import io.muster.runtime.query.ShardCounters;
 import io.muster.runtime.query.ShardHealth.OverdueTopics;
 import java.util.EnumSet;
@@ -32,7 +32,7 @@ public final class ShardMeters {
     private final int shard;
     private final NodeShards shards;
     private final Meters meters;
-    private @Nullable GroupCensus census;
+    private @Nullable GroupCounts census;
     private long countedNanos;
 
     private ShardMeters(int shard, NodeShards shards, Meters meters) {
@@ -137,7 +137,7 @@ public final class ShardMeters {
         }
         registerClaims(ClaimStatus.HELD, ClaimCounts::held);
         registerClaims(ClaimStatus.WAITING, ClaimCounts::waiting);
-        registerClaims(ClaimStatus.IN_TROUBLE, ClaimCounts::inTrouble);
+        registerClaims(ClaimStatus.IN_TROUBLE, ClaimCounts::failing);
     }
 
     private void registerState(StateBudget budget) {
@@ -200,9 +200,9 @@ public final class ShardMeters {
         raft.observeCommits(shard, nanos -> commits.record(nanos, TimeUnit.NANOSECONDS));
     }
 
-    private synchronized GroupCensus census() {
+    private synchronized GroupCounts census() {
         if (census == null || System.nanoTime() - countedNanos > CENSUS_NANOS) {
-            census = shards.leader(shard).census();
+            census = shards.leader(shard).groupCounts();
             countedNanos = System.nanoTime();
         }
         return census;

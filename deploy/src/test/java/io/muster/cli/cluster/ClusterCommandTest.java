@@ -87,7 +87,7 @@ class ClusterCommandTest {
     void status_withOneGatewayCutOffFromUpstream_isUnhealthy() {
         var status = healthy();
         status.getNodesBuilderList()
-                .forEach(node -> node.addGatewayTroubles("a-1: " + ConnectedGateways.UPSTREAM_AWAY));
+                .forEach(node -> node.addGatewayTroubles("a-1: " + ConnectedGateways.UPSTREAM_UNREACHABLE));
 
         assertUnhealthy(status, "1 gateway(s) cannot reach upstream");
     }

@@ -5,7 +5,7 @@ import static org.assertj.core.api.Assertions.assertThat;
 import com.fasterxml.jackson.databind.ObjectMapper;
 import com.google.protobuf.Descriptors.FieldDescriptor;
 import com.google.protobuf.Message;
-import io.muster.cli.client.AdminOptions.Shown;
+import io.muster.cli.client.AdminOptions.Output;
 import io.muster.cli.client.Json;
 import io.muster.cli.cluster.DoctorCommand;
 import io.muster.rpc.proto.AdminWire;
@@ -20,11 +20,11 @@ import org.junit.jupiter.params.provider.MethodSource;
 class ClientTextInOutputTest {
     private static final String TEXT = "id\u001b[2J\u0007\nFORGED\r\u009b31m\u202e\u2028\u007f";
 
-    static Stream<Named<Shown>> outputs() {
+    static Stream<Named<Output>> outputs() {
         AdminWire.GroupDetails group = filled(AdminWire.GroupDetails.getDefaultInstance());
         return Stream.of(
-                Named.of("describe", new Shown(GroupText.describe(group), Json.write(GroupJson.describe(group)))),
-                Named.of("history", new Shown(GroupText.history(TEXT, group.getHistoryList()), Json.write(TEXT))),
+                Named.of("describe", new Output(GroupText.describe(group), Json.write(GroupJson.describe(group)))),
+                Named.of("history", new Output(GroupText.history(TEXT, group.getHistoryList()), Json.write(TEXT))),
                 Named.of("explain", ExplainOutput.of(filled(AdminWire.GroupExplanation.getDefaultInstance()))),
                 Named.of("lag", LagOutput.of(TEXT, filled(AdminWire.GroupLagResponse.getDefaultInstance()))),
                 Named.of("what-if", WhatIfOutput.of(filled(AdminWire.WhatIfResponse.getDefaultInstance()))),
@@ -34,7 +34,7 @@ class ClientTextInOutputTest {
 
     @ParameterizedTest
     @MethodSource("outputs")
-    void text_showsControlCharactersAsQuestionMarks(Shown shown) {
+    void text_showsControlCharactersAsQuestionMarks(Output shown) {
         assertThat(shown.text())
                 .contains("id?[2J??FORGED??31m???")
                 .doesNotContain("\nFORGED")
@@ -43,7 +43,7 @@ class ClientTextInOutputTest {
 
     @ParameterizedTest
     @MethodSource("outputs")
-    void json_escapesThemAndKeepsTheValue(Shown shown) throws IOException {
+    void json_escapesThemAndKeepsTheValue(Output shown) throws IOException {
         ObjectMapper json = new ObjectMapper();
 
         assertThat(shown.json()).matches("[\\n -~]*");

@@ -24,7 +24,7 @@ final class ExplainCommandsTest {
                 .setText("Member m is silent.")
                 .setAdvice("Do not wait: muster members remove orders m");
 
-        AdminOptions.Shown shown = ExplainOutput.of(explanation.build());
+        AdminOptions.Output shown = ExplainOutput.of(explanation.build());
 
         assertThat(shown.exitCode()).isEqualTo(3);
         assertThat(shown.text()).isEqualToNormalizingNewlines("""

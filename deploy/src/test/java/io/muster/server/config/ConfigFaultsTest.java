@@ -109,8 +109,8 @@ class ConfigFaultsTest {
 
     @ParameterizedTest
     @MethodSource
-    void hostileFile_getsOneLine(String content, String complaint) throws IOException {
-        assertThat(faultsOf(content)).singleElement().asString().contains(complaint);
+    void hostileFile_getsOneLine(String content, String expectedError) throws IOException {
+        assertThat(faultsOf(content)).singleElement().asString().contains(expectedError);
     }
 
     static Stream<Arguments> hostileFile_getsOneLine() {

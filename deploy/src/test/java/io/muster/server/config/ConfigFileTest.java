@@ -8,7 +8,7 @@ import io.muster.core.value.CoordinatorConfig;
 import io.muster.gateway.config.ConnectionLimits;
 import io.muster.gateway.config.GatewayConfig.Advertise;
 import io.muster.server.config.MusterConfig.Role;
-import io.muster.server.config.yaml.ConfigException;
+import io.muster.server.config.yaml.InvalidConfigException;
 import java.io.IOException;
 import java.nio.file.Files;
 import java.nio.file.Path;
@@ -45,7 +45,7 @@ class ConfigFileTest {
 
         assertThat(config.coordinator().onlyStreams().numStandbyReplicas()).isEqualTo(2);
         assertThatThrownBy(() -> ConfigFile.read(tooMany))
-                .isInstanceOf(ConfigException.class)
+                .isInstanceOf(InvalidConfigException.class)
                 .hasMessageEndingWith(
                         "coordinator.streams.numStandbyReplicas must be at most maxStandbyReplicas (2), but is 3");
     }
@@ -86,12 +86,12 @@ class ConfigFileTest {
                 "topicPollInterval: 2s | properties: {security.protocol: ssl, ssl.keystore.location: k} | upstream.shareCertificate",
                 "topicPollInterval: 2s | properties: {security.protocol: SSL, ssl.truststore.location: t} | upstream.properties: Failed to load",
             })
-    void read_withAMistake_saysItInOneLine(String right, String wrong, String complaint) throws IOException {
+    void read_withAMistake_saysItInOneLine(String right, String wrong, String expectedError) throws IOException {
         Path file = file(minimal().replace(right.equals("DIRECTORY") ? directory.toString() : right, wrong));
 
         assertThatThrownBy(() -> ConfigFile.read(file))
-                .isInstanceOf(ConfigException.class)
-                .hasMessageContaining(complaint)
+                .isInstanceOf(InvalidConfigException.class)
+                .hasMessageContaining(expectedError)
                 .message()
                 .doesNotContain("\n");
     }
@@ -107,16 +107,16 @@ class ConfigFileTest {
                 "rw-------|too short|must hold one line of 16 characters or more",
                 "NONE|sixteen characters|cannot be read",
             })
-    void read_ofASecret_isForItsOwnerOnly(String permissions, String text, String complaint) throws Exception {
+    void read_ofASecret_isForItsOwnerOnly(String permissions, String text, String expectedError) throws Exception {
         Path secret = permissions.equals("NONE") ? directory.resolve("none") : secret(permissions, text);
         Path file = file(minimal().replace("name: test", "name: test, secretFile: " + secret));
 
-        if (complaint == null) {
+        if (expectedError == null) {
             assertThat(ConfigFile.read(file).cluster().credentials()).isNotNull();
         } else {
             assertThatThrownBy(() -> ConfigFile.read(file))
-                    .isInstanceOf(ConfigException.class)
-                    .hasMessageContaining("cluster.secretFile: " + secret + " " + complaint);
+                    .isInstanceOf(InvalidConfigException.class)
+                    .hasMessageContaining("cluster.secretFile: " + secret + " " + expectedError);
         }
     }
 
@@ -126,7 +126,7 @@ class ConfigFileTest {
         String open = minimal().replace("localhost:7071", raft);
 
         assertThatThrownBy(() -> ConfigFile.read(file(open)))
-                .isInstanceOf(ConfigException.class)
+                .isInstanceOf(InvalidConfigException.class)
                 .hasMessageContaining("cluster.tlsDirectory is missing");
         String withSecret = open.replace(
                 "name: test",
@@ -139,7 +139,7 @@ class ConfigFileTest {
         Path file = file(minimal().replace("id: node1, data", "id: node1, listenHost: 0.0.0.0, data"));
 
         assertThatThrownBy(() -> ConfigFile.read(file))
-                .isInstanceOf(ConfigException.class)
+                .isInstanceOf(InvalidConfigException.class)
                 .hasMessageContaining("cluster.tlsDirectory is missing");
     }
 
@@ -159,12 +159,12 @@ class ConfigFileTest {
                 "advertise: some           | gateway.advertise must be all or self",
                 "idleTimeout: 1s           | gateway.idleTimeout must be between 10s and 7d",
             })
-    void read_withAMistakeOfTheGateway_saysIt(String wrong, String complaint) throws IOException {
+    void read_withAMistakeOfTheGateway_saysIt(String wrong, String expectedError) throws IOException {
         Path file = file(minimal() + "gateway: {" + wrong + "}");
 
         assertThatThrownBy(() -> ConfigFile.read(file))
-                .isInstanceOf(ConfigException.class)
-                .hasMessageContaining(complaint);
+                .isInstanceOf(InvalidConfigException.class)
+                .hasMessageContaining(expectedError);
     }
 
     @ParameterizedTest
@@ -194,7 +194,7 @@ class ConfigFileTest {
     @Test
     void read_ofNoFile_saysSo() {
         assertThatThrownBy(() -> ConfigFile.read(directory.resolve("none.yaml")))
-                .isInstanceOf(ConfigException.class)
+                .isInstanceOf(InvalidConfigException.class)
                 .hasMessageEndingWith("none.yaml cannot be read");
     }
 

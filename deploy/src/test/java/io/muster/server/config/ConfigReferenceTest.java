@@ -2,7 +2,7 @@ package io.muster.server.config;
 
 import static org.assertj.core.api.Assertions.assertThat;
 
-import io.muster.server.config.yaml.ConfigKey;
+import io.muster.server.config.yaml.DeclaredKey;
 import java.io.IOException;
 import java.nio.file.Files;
 import java.nio.file.Path;
@@ -23,7 +23,7 @@ class ConfigReferenceTest {
     private static final Pattern SECTION = Pattern.compile("## ([a-z][\\w.]*)");
     private static final Pattern ROW = Pattern.compile("\\| (`[^|]+`) \\|[^|]*\\|[^|]*\\| (\\S.*) \\|");
 
-    private final Map<String, ConfigKey> keys = ParsedKeys.all();
+    private final Map<String, DeclaredKey> keys = ParsedKeys.all();
     private final List<String> documented = new ArrayList<>();
     private final StringBuilder current = new StringBuilder();
 
@@ -68,18 +68,18 @@ class ConfigReferenceTest {
                 .map(name -> prefix + name)
                 .toList();
         documented.addAll(paths);
-        List<ConfigKey> described = paths.stream()
-                .map(path -> keys.getOrDefault(path, new ConfigKey(path, "unknown key", "")))
+        List<DeclaredKey> described = paths.stream()
+                .map(path -> keys.getOrDefault(path, new DeclaredKey(path, "unknown key", "")))
                 .toList();
         return "| %s | %s | %s | %s |"
                 .formatted(
                         row.group(1),
-                        cell(described, ConfigKey::values),
+                        cell(described, DeclaredKey::values),
                         cell(described, key -> key.byDefault().isEmpty() ? "-" : "`" + key.byDefault() + "`"),
                         row.group(2));
     }
 
-    private static String cell(List<ConfigKey> described, Function<ConfigKey, String> text) {
+    private static String cell(List<DeclaredKey> described, Function<DeclaredKey, String> text) {
         return described.stream().map(text).collect(Collectors.joining("<br>"));
     }
 }

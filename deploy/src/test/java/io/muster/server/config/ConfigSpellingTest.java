@@ -4,7 +4,7 @@ import static org.assertj.core.api.Assertions.assertThat;
 import static org.junit.jupiter.params.provider.Arguments.arguments;
 
 import io.muster.server.config.yaml.ConfigDurations;
-import io.muster.server.config.yaml.ConfigException;
+import io.muster.server.config.yaml.InvalidConfigException;
 import java.io.IOException;
 import java.nio.charset.Charset;
 import java.nio.charset.StandardCharsets;
@@ -219,7 +219,7 @@ class ConfigSpellingTest {
                 "advertisedHost: '::'           | That address is for listenHost",
                 "bootstrapServers: SSL://a:9092 | SSL:// has no effect, and Muster connects with PLAINTEXT",
             })
-    void doubtfulValue_isTakenWithAWarning(String line, String cause) throws Exception {
+    void suspiciousValue_isTakenWithAWarning(String line, String cause) throws Exception {
         read(with(line));
 
         assertThat(warnings).singleElement().asString().contains(cause);
@@ -343,11 +343,11 @@ class ConfigSpellingTest {
                 CLEAN.substring(0, CLEAN.indexOf("  " + key + ":") + 1).lines().count();
     }
 
-    private MusterConfig read(String text) throws IOException, ConfigException {
+    private MusterConfig read(String text) throws IOException, InvalidConfigException {
         return read(text.getBytes(StandardCharsets.UTF_8));
     }
 
-    private MusterConfig read(byte[] content) throws IOException, ConfigException {
+    private MusterConfig read(byte[] content) throws IOException, InvalidConfigException {
         return ConfigFile.read(write(content), warnings::add);
     }
 

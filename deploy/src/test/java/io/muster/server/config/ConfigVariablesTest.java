@@ -283,7 +283,7 @@ class ConfigVariablesTest {
                 "config.providers: file", FILE_PROVIDER, "security.protocol: ${file:" + secrets + ":protocol}"));
 
         assertThat(read.upstreamConfig().usesTls()).isTrue();
-        assertThat(read.upstreamConfig().asksForNames()).isTrue();
+        assertThat(read.upstreamConfig().usesSasl()).isTrue();
     }
 
     @Test

@@ -10,7 +10,7 @@ import io.muster.security.ClusterCredentials;
 import io.muster.security.ClusterRole;
 import io.muster.security.ClusterSecret;
 import io.muster.security.ClusterTls;
-import io.muster.server.config.yaml.ConfigException;
+import io.muster.server.config.yaml.InvalidConfigException;
 import java.io.IOException;
 import java.nio.file.Files;
 import java.nio.file.Path;
@@ -61,10 +61,10 @@ class CredentialsSectionTest {
         "n/tls.key, n/tls.crt, must hold certificates",
         "o/tls.crt, n/ca.crt, is not valid in the cluster of ca.crt"
     })
-    void filesThatDoNotBelongTogether_areRefused(String from, String to, String complaint) throws IOException {
+    void filesThatDoNotBelongTogether_areRefused(String from, String to, String expectedError) throws IOException {
         Files.writeString(directory.resolve(to), Files.readString(directory.resolve(from)));
 
-        assertRefused(tls("n"), complaint);
+        assertRefused(tls("n"), expectedError);
     }
 
     @Test
@@ -87,13 +87,13 @@ class CredentialsSectionTest {
         return "tlsDirectory: " + directory.resolve(holder);
     }
 
-    private void assertRefused(String keys, String complaint) {
+    private void assertRefused(String keys, String expectedError) {
         assertThatThrownBy(() -> read("coordinator", keys))
-                .isInstanceOf(ConfigException.class)
-                .hasMessageContaining(complaint);
+                .isInstanceOf(InvalidConfigException.class)
+                .hasMessageContaining(expectedError);
     }
 
-    private @Nullable ClusterCredentials read(String role, String keys) throws IOException, ConfigException {
+    private @Nullable ClusterCredentials read(String role, String keys) throws IOException, InvalidConfigException {
         Path file = Files.writeString(directory.resolve("muster.yaml"), """
                 cluster: {name: test, %s}
                 node: {id: n, roles: [%s], dataDirectory: '%s'}

@@ -4,7 +4,7 @@ import static org.assertj.core.api.Assertions.assertThat;
 import static org.assertj.core.api.Assertions.assertThatThrownBy;
 
 import io.muster.capacity.DiskLimits;
-import io.muster.server.config.yaml.ConfigException;
+import io.muster.server.config.yaml.InvalidConfigException;
 import io.muster.support.ByteSizes;
 import java.nio.file.Files;
 import java.nio.file.Path;
@@ -28,7 +28,7 @@ class DiskSectionTest {
     @Test
     void read_ofWatermarksInTheWrongOrder_isRefused() {
         assertThatThrownBy(() -> read("{warnBelowMegabytes: 10, stopBelowMegabytes: 20}"))
-                .isInstanceOf(ConfigException.class)
+                .isInstanceOf(InvalidConfigException.class)
                 .hasMessageContaining("disk.warnBelowMegabytes must be at least");
     }
 

@@ -2,8 +2,8 @@ package io.muster.server.config;
 
 import static org.assertj.core.api.Assertions.assertThatThrownBy;
 
-import io.muster.server.config.yaml.ConfigException;
 import io.muster.server.config.yaml.ConfigReading;
+import io.muster.server.config.yaml.InvalidConfigException;
 import io.muster.server.config.yaml.YamlDocument;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.CsvSource;
@@ -22,10 +22,10 @@ class GatewayTlsSectionTest {
                 "{keyStoreFile: absent.p12}             | absent.p12 cannot be read",
                 "{certificateFile: pom.xml, keyFile: pom.xml} | cannot be used",
             })
-    void read_withAMistake_saysItInOneLine(String tls, String complaint) {
+    void read_withAMistake_saysItInOneLine(String tls, String expectedError) {
         assertThatThrownBy(() -> read("tls: " + tls))
-                .isInstanceOf(ConfigException.class)
-                .hasMessageContaining(complaint)
+                .isInstanceOf(InvalidConfigException.class)
+                .hasMessageContaining(expectedError)
                 .message()
                 .hasLineCount(1);
     }
@@ -36,7 +36,7 @@ class GatewayTlsSectionTest {
         assertThatThrownBy(() -> read(yaml)).hasMessageContaining("needs a domain, and gateway.tls");
     }
 
-    private static void read(String gateway) throws ConfigException {
+    private static void read(String gateway) throws InvalidConfigException {
         ConfigReading reading = new ConfigReading(YamlDocument.parse("muster.yaml", gateway));
         var unused = GatewayTlsSection.read(reading.root());
         reading.requireNoFault();

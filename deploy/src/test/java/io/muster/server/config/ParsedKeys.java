@@ -2,9 +2,9 @@ package io.muster.server.config;
 
 import com.fasterxml.jackson.databind.node.JsonNodeFactory;
 import com.fasterxml.jackson.databind.node.ObjectNode;
-import io.muster.server.config.yaml.ConfigException;
-import io.muster.server.config.yaml.ConfigKey;
 import io.muster.server.config.yaml.ConfigReading;
+import io.muster.server.config.yaml.DeclaredKey;
+import io.muster.server.config.yaml.InvalidConfigException;
 import io.muster.server.config.yaml.YamlDocument;
 import java.util.LinkedHashMap;
 import java.util.List;
@@ -15,12 +15,12 @@ final class ParsedKeys {
     private ParsedKeys() {}
 
     /** By path. Whatever the parser only looked for is put into the file, until it shows no new key. */
-    static Map<String, ConfigKey> all() {
+    static Map<String, DeclaredKey> all() {
         ObjectNode tree = JsonNodeFactory.instance.objectNode();
         tree.putArray("nodes").addObject();
         while (true) {
             ConfigReading reading = read(tree);
-            Map<String, ConfigKey> keys = new LinkedHashMap<>();
+            Map<String, DeclaredKey> keys = new LinkedHashMap<>();
             reading.keys().forEach(key -> keys.put(key.path(), key));
             List<String> unopened = reading.asked().stream()
                     .filter(path ->
@@ -42,7 +42,7 @@ final class ParsedKeys {
         try {
             ConfigFile.read(reading);
             throw new IllegalStateException("a file without values was accepted");
-        } catch (ConfigException expected) {
+        } catch (InvalidConfigException expected) {
             return reading;
         }
     }

@@ -7,7 +7,7 @@ import ch.qos.logback.classic.Logger;
 import ch.qos.logback.classic.spi.ILoggingEvent;
 import ch.qos.logback.core.read.ListAppender;
 import io.muster.gateway.config.UpstreamConfig;
-import io.muster.server.config.yaml.ConfigException;
+import io.muster.server.config.yaml.InvalidConfigException;
 import java.io.IOException;
 import java.nio.file.Files;
 import java.nio.file.Path;
@@ -53,7 +53,7 @@ class SecretsStayHiddenTest {
             })
     void mistakeNearAPassword_isRefusedWithoutQuotingIt(String line) {
         assertThatThrownBy(() -> read(line))
-                .isInstanceOf(ConfigException.class)
+                .isInstanceOf(InvalidConfigException.class)
                 .hasNoCause()
                 .message()
                 .doesNotContainIgnoringCase(PASSWORD);
@@ -78,7 +78,7 @@ class SecretsStayHiddenTest {
         assertThat(log.list).noneMatch(event -> event.getFormattedMessage().contains(PASSWORD));
     }
 
-    private MusterConfig read(String upstreamLine) throws IOException, ConfigException {
+    private MusterConfig read(String upstreamLine) throws IOException, InvalidConfigException {
         Path secret = directory.resolve("secret");
         SecretFile.create(secret, PASSWORD.repeat(3));
         String text = """

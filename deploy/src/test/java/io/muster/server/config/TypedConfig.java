@@ -2,8 +2,8 @@ package io.muster.server.config;
 
 import static org.assertj.core.api.Assertions.catchThrowableOfType;
 
-import io.muster.server.config.yaml.ConfigException;
 import io.muster.server.config.yaml.ConfigReading;
+import io.muster.server.config.yaml.InvalidConfigException;
 import io.muster.server.config.yaml.YamlDocument;
 import java.io.IOException;
 import java.nio.file.Files;
@@ -47,7 +47,7 @@ final class TypedConfig {
         return Files.writeString(directory.resolve(name), content);
     }
 
-    MusterConfig read(String text) throws IOException, ConfigException {
+    MusterConfig read(String text) throws IOException, InvalidConfigException {
         ConfigReading reading = new ConfigReading(YamlDocument.read(write("muster.yaml", text)), environment);
         try {
             return ConfigFile.read(reading);
@@ -56,13 +56,13 @@ final class TypedConfig {
         }
     }
 
-    Map<String, String> properties(String... lines) throws IOException, ConfigException {
+    Map<String, String> properties(String... lines) throws IOException, InvalidConfigException {
         return read(withProperties(lines)).upstreamConfig().clientProperties();
     }
 
     /** Each begins with its line, and names files without their directory. */
     List<String> faults(String text) {
-        ConfigException refusal = catchThrowableOfType(ConfigException.class, () -> read(text));
+        InvalidConfigException refusal = catchThrowableOfType(InvalidConfigException.class, () -> read(text));
         return refusal == null ? List.of() : shortened(refusal.faults());
     }
 

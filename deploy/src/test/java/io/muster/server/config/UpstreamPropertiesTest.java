@@ -82,13 +82,13 @@ class UpstreamPropertiesTest {
                 "${file:client.properties} | a=http://hunter2     | write key: value, not key=value",
                 "a=hunter2         | a=b                          | write key: value, not key=value",
             })
-    void unusableFile_isOneFault(String name, String line, String complaint) throws Exception {
+    void unusableFile_isOneFault(String name, String line, String expectedError) throws Exception {
         config.write("client.properties", "# A comment\n" + line);
 
         assertThat(config.faults(withUpstream(SERVERS, "properties: " + name)))
                 .singleElement()
                 .asString()
-                .startsWith("6: upstream.properties: " + complaint)
+                .startsWith("6: upstream.properties: " + expectedError)
                 .doesNotContain("hunter2");
     }
 

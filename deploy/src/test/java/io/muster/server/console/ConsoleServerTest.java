@@ -16,7 +16,7 @@ import io.muster.server.config.ConsoleConfig;
 import io.muster.server.config.MusterConfig.Address;
 import io.muster.server.config.MusterConfig.ConfiguredNode;
 import io.muster.server.config.TlsDirectory;
-import io.muster.server.config.yaml.ConfigException;
+import io.muster.server.config.yaml.InvalidConfigException;
 import io.muster.testing.TestPorts;
 import java.io.IOException;
 import java.net.InetAddress;
@@ -100,7 +100,7 @@ class ConsoleServerTest {
     }
 
     @Test
-    void withTls_admitsTheRolesThatMayRead() throws Exception {
+    void withTls_acceptsTheRolesThatMayRead() throws Exception {
         CommandRun.of(
                         "certs --out %s --node node=127.0.0.1 --gateway gateway=127.0.0.1 --operator operator --reader reader",
                         directory)
@@ -120,10 +120,10 @@ class ConsoleServerTest {
     void openPages_areLimited_andEndTheirWatchesWhenTheyGo() throws Exception {
         start(null);
         Deque<Socket> pages = new ArrayDeque<>();
-        for (int i = 0; i < ConsoleServer.MOST_PAGES; i++) {
+        for (int i = 0; i < ConsoleServer.MAX_PAGES; i++) {
             pages.add(request("GET /api/events", "Host: localhost"));
         }
-        await().atMost(LIMIT).until(() -> watches.size() == ConsoleServer.MOST_PAGES);
+        await().atMost(LIMIT).until(() -> watches.size() == ConsoleServer.MAX_PAGES);
 
         assertThat(get("/api/events")).contains(" 503 ");
         assertThat(get("/api/groups")).contains(" 200 ");
@@ -145,7 +145,7 @@ class ConsoleServerTest {
                         .isOn())
                 .isTrue();
         assertThatThrownBy(() -> read("{port: 9180, listenHost: 0.0.0.0}"))
-                .isInstanceOf(ConfigException.class)
+                .isInstanceOf(InvalidConfigException.class)
                 .hasMessageContaining("console.allowPlaintext");
     }
 
@@ -170,7 +170,7 @@ class ConsoleServerTest {
                 new ConsoleConfig(HOST, port, List.of("muster1")), new ConfiguredNode("a", rpc, rpc), tls));
     }
 
-    private ClusterTls tls(String holder) throws ConfigException {
+    private ClusterTls tls(String holder) throws InvalidConfigException {
         return TlsDirectory.read(holder, directory.resolve(holder));
     }
 

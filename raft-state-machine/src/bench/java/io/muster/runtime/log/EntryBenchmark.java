@@ -77,7 +77,7 @@ public class EntryBenchmark {
             group = engine.evolve(group, record);
         }
         List<GroupRecord> records = content.startsWith("one") ? decide(group).records() : all;
-        entry = new LogEntry(1, 1, List.of(new RecordBatch(GROUP, Token.NONE, records)));
+        entry = new LogEntry(1, 1, List.of(new GroupBatch(GROUP, Token.NONE, records)));
         bytes = LogEntryCodec.encode(entry);
         if (records.isEmpty()) {
             throw new IllegalStateException("nothing was decided");

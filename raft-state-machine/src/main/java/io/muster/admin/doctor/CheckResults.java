@@ -32,8 +32,8 @@ final class CheckResults {
         add(Severity.SEVERITY_PROBLEM, summary, advice);
     }
 
-    /** Says that all is well, unless something was found. */
-    void otherwise(String summary) {
+    /** Adds an OK result, unless something was found. */
+    void okIfEmpty(String summary) {
         if (found.isEmpty()) {
             add(Severity.SEVERITY_OK, summary, "");
         }

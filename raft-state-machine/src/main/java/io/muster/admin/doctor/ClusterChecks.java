@@ -18,8 +18,8 @@ final class ClusterChecks {
 
     private ClusterChecks() {}
 
-    static void quorum(Examination examination, CheckResults results) {
-        for (NodeState node : examination.status().getNodesList()) {
+    static void quorum(ClusterReport report, CheckResults results) {
+        for (NodeState node : report.status().getNodesList()) {
             if (!node.getReachable() && node.getDisk().getState() == DiskStatus.State.STATE_STOPPING) {
                 results.problem(
                         node.getNodeId() + " does not coordinate: " + node.getTrouble(),
@@ -31,8 +31,8 @@ final class ClusterChecks {
                         "Start it, or replace it if it is lost. Stop no other node until then.");
             }
         }
-        IntStream.range(0, examination.status().getShards()).forEach(shard -> leadership(shard, examination, results));
-        int nodes = examination.status().getNodesCount();
+        IntStream.range(0, report.status().getShards()).forEach(shard -> leadership(shard, report, results));
+        int nodes = report.status().getNodesCount();
         if (nodes < 3) {
             results.note(
                     "a cluster of " + nodes + " has no node to spare",
@@ -40,19 +40,19 @@ final class ClusterChecks {
         } else if (nodes % 2 == 0) {
             results.note(nodes + " nodes survive no more failures than " + (nodes - 1), "Add a node, or remove one.");
         }
-        results.otherwise("all " + nodes + " nodes answer, and every shard has a leader");
+        results.okIfEmpty("all " + nodes + " nodes answer, and every shard has a leader");
     }
 
-    private static void leadership(int shard, Examination examination, CheckResults results) {
-        Optional<ShardState> leader = examination.leaderOf(shard);
+    private static void leadership(int shard, ClusterReport report, CheckResults results) {
+        Optional<ShardState> leader = report.leaderOf(shard);
         if (leader.isEmpty()) {
             results.problem(
                     "shard " + shard + " has no leader",
                     "Bring back a majority of the nodes. If they are up, check the network between their raft ports.");
             return;
         }
-        Map<String, ShardState> replicas = examination.replicasOf(shard);
-        for (NodeState node : examination.reachable()) {
+        Map<String, ShardState> replicas = report.replicasOf(shard);
+        for (NodeState node : report.reachable()) {
             ShardState replica = replicas.get(node.getNodeId());
             if (replica == null || replica.getRole().equals("LISTENER")) {
                 results.warning(
@@ -67,17 +67,17 @@ final class ClusterChecks {
         }
     }
 
-    static void lag(Examination examination, CheckResults results) {
-        long most = 0;
-        for (int shard = 0; shard < examination.status().getShards(); shard++) {
-            Map<String, ShardState> replicas = examination.replicasOf(shard);
+    static void lag(ClusterReport report, CheckResults results) {
+        long maxBehind = 0;
+        for (int shard = 0; shard < report.status().getShards(); shard++) {
+            Map<String, ShardState> replicas = report.replicasOf(shard);
             long committed = replicas.values().stream()
                     .mapToLong(ShardState::getCommitIndex)
                     .max()
                     .orElse(0);
             for (Map.Entry<String, ShardState> replica : replicas.entrySet()) {
                 long behind = committed - replica.getValue().getAppliedIndex();
-                most = Math.max(most, behind);
+                maxBehind = Math.max(maxBehind, behind);
                 if (behind > TOLERATED_ENTRIES) {
                     results.warning(
                             "%s is %s entries behind in shard %s".formatted(replica.getKey(), behind, shard),
@@ -85,51 +85,52 @@ final class ClusterChecks {
                 }
             }
         }
-        results.otherwise(
-                most == 0
+        results.okIfEmpty(
+                maxBehind == 0
                         ? "all nodes that answer are caught up"
-                        : "the slowest node that answers is " + most + (most == 1 ? " entry" : " entries") + " behind");
+                        : "the slowest node that answers is " + maxBehind + (maxBehind == 1 ? " entry" : " entries")
+                                + " behind");
     }
 
-    static void claims(Examination examination, CheckResults results) {
-        List<ClaimCounts> counts = examination.leaders().stream()
+    static void claims(ClusterReport report, CheckResults results) {
+        List<ClaimCounts> counts = report.leaders().stream()
                 .filter(ShardState::hasClaims)
                 .map(ShardState::getClaims)
                 .toList();
-        int inTrouble = counts.stream().mapToInt(ClaimCounts::getInTrouble).sum();
-        if (inTrouble > 0) {
+        int failing = counts.stream().mapToInt(ClaimCounts::getInTrouble).sum();
+        if (failing > 0) {
             results.warning(
-                    inTrouble + " claim(s) are in trouble, which can hold up commits and hand-overs",
+                    failing + " claim(s) are in trouble, which can hold up commits and hand-overs",
                     "muster groups describe GROUP says why. Check upstream, and that Muster's principal may READ the groups.");
         }
-        int uncounted = examination.status().getShards() - counts.size();
+        int uncounted = report.status().getShards() - counts.size();
         if (uncounted > 0) {
             results.note("not counted in " + uncounted + " shard(s), whose leader is missing or busy", "");
         }
-        results.otherwise("%s held, %s waiting"
+        results.okIfEmpty("%s held, %s waiting"
                 .formatted(
                         counts.stream().mapToInt(ClaimCounts::getHeld).sum(),
                         counts.stream().mapToInt(ClaimCounts::getWaiting).sum()));
     }
 
-    static void upstream(Examination examination, CheckResults results) {
-        TreeSet<String> troubles = new TreeSet<>();
-        examination.reachable().forEach(node -> troubles.addAll(node.getGatewayTroublesList()));
-        for (String trouble : troubles) {
-            if (trouble.endsWith(ConnectedGateways.UPSTREAM_AWAY)) {
-                results.problem("gateway " + trouble, "Run muster check-config on its machine, which says why.");
+    static void upstream(ClusterReport report, CheckResults results) {
+        TreeSet<String> warnings = new TreeSet<>();
+        report.reachable().forEach(node -> warnings.addAll(node.getGatewayTroublesList()));
+        for (String warning : warnings) {
+            if (warning.endsWith(ConnectedGateways.UPSTREAM_UNREACHABLE)) {
+                results.problem("gateway " + warning, "Run muster check-config on its machine, which says why.");
             } else {
-                results.warning("gateway " + trouble, "See that gateway's log. It tries again every 10 seconds.");
+                results.warning("gateway " + warning, "See that gateway's log. It tries again every 10 seconds.");
             }
         }
-        int gateways = examination.reachable().stream()
+        int gateways = report.reachable().stream()
                 .mapToInt(NodeState::getGateways)
                 .max()
                 .orElse(0);
         if (gateways == 0) {
             results.problem("no gateway is connected", "Start a process with the role gateway, or see its log.");
         }
-        for (NodeState node : examination.reachable()) {
+        for (NodeState node : report.reachable()) {
             if (node.getGateways() < gateways) {
                 results.warning(
                         "only %s of %s gateways are connected to %s"
@@ -137,6 +138,6 @@ final class ClusterChecks {
                         "This passes within seconds after a start. If it stays, check the network to its rpc port.");
             }
         }
-        results.otherwise("reached by all " + gateways + " gateway(s)");
+        results.okIfEmpty("reached by all " + gateways + " gateway(s)");
     }
 }

@@ -7,7 +7,7 @@ import java.util.function.BiConsumer;
 
 /** Runs all checks. A new check is one method and one line here. */
 public final class Diagnosis {
-    private record Check(String name, boolean needsFacts, BiConsumer<Examination, CheckResults> run) {}
+    private record Check(String name, boolean needsFacts, BiConsumer<ClusterReport, CheckResults> run) {}
 
     private static final List<Check> CHECKS = List.of(
             new Check("versions", false, ReleaseChecks::versions),
@@ -25,31 +25,31 @@ public final class Diagnosis {
             new Check("clocks", true, MachineChecks::clocks),
             new Check("configuration", true, MachineChecks::configuration));
 
-    /** The checks that have something to say when full disks have stopped every coordinator. */
+    /** The checks that still apply when full disks have stopped every coordinator. */
     private static final List<String> WITHOUT_COORDINATORS = List.of("quorum", "disk");
 
     private Diagnosis() {}
 
     /** At least one result per check, always in the same order of checks. */
-    public static DiagnoseResponse of(Examination examination) {
+    public static DiagnoseResponse of(ClusterReport report) {
         return DiagnoseResponse.newBuilder()
-                .setClusterName(examination.status().getClusterName())
+                .setClusterName(report.status().getClusterName())
                 .addAllResults(CHECKS.stream()
-                        .flatMap(check -> run(check, examination).stream())
+                        .flatMap(check -> run(check, report).stream())
                         .toList())
                 .build();
     }
 
-    private static List<CheckResult> run(Check check, Examination examination) {
+    private static List<CheckResult> run(Check check, ClusterReport report) {
         CheckResults results = new CheckResults(check.name());
-        if (examination.reachable().isEmpty() && !WITHOUT_COORDINATORS.contains(check.name())) {
+        if (report.reachable().isEmpty() && !WITHOUT_COORDINATORS.contains(check.name())) {
             results.note("not checked: no coordinator runs", "");
         } else if (check.needsFacts()
-                && examination.facts().isEmpty()
-                && !examination.reachable().isEmpty()) {
+                && report.facts().isEmpty()
+                && !report.reachable().isEmpty()) {
             results.note("not checked: the node that was asked is too old", "");
         } else {
-            check.run().accept(examination, results);
+            check.run().accept(report, results);
         }
         return results.all();
     }

@@ -1,7 +1,7 @@
 package io.muster.admin.doctor;
 
-import io.muster.admin.doctor.Examination.Sample;
-import io.muster.core.collection.Copies;
+import io.muster.admin.doctor.ClusterReport.Sample;
+import io.muster.core.collection.SafeCopies;
 import io.muster.rpc.proto.AdminWire.NodeFactsResponse;
 import io.muster.rpc.proto.AdminWire.NodeState;
 import java.time.Duration;
@@ -15,7 +15,7 @@ import java.util.Optional;
 import java.util.Set;
 import java.util.TreeMap;
 
-/** What each node says of its machine and its files. Nodes of an older release say nothing, and are left out. */
+/** Checks each node's machine and files. Nodes of an older release report nothing, and are left out. */
 final class MachineChecks {
     private static final long MEGABYTE = 1024 * 1024;
     private static final Duration RENEW_SOON = Duration.ofDays(30);
@@ -24,9 +24,9 @@ final class MachineChecks {
 
     private MachineChecks() {}
 
-    /** Each node judges its disk by its own watermarks. */
-    static void disk(Examination examination, CheckResults results) {
-        List<NodeState> nodes = examination.status().getNodesList().stream()
+    /** Each node compares its free space with its own watermarks. */
+    static void disk(ClusterReport report, CheckResults results) {
+        List<NodeState> nodes = report.status().getNodesList().stream()
                 .filter(NodeState::hasDisk)
                 .toList();
         for (NodeState node : nodes) {
@@ -42,16 +42,15 @@ final class MachineChecks {
                             summary + ", and its coordinator is stopped", "Make room. It starts again by itself.");
             }
         }
-        long least = nodes.stream()
+        long minFreeBytes = nodes.stream()
                 .mapToLong(node -> node.getDisk().getFreeBytes())
                 .min()
                 .orElse(0);
-        results.otherwise("at least " + least / MEGABYTE + " MB are free on " + checkedNodes(examination));
+        results.okIfEmpty("at least " + minFreeBytes / MEGABYTE + " MB are free on " + checkedNodes(report));
     }
 
-    static void certificates(Examination examination, CheckResults results) {
-        examination
-                .facts()
+    static void certificates(ClusterReport report, CheckResults results) {
+        report.facts()
                 .forEach((node, sample) -> sample.facts().getCertificatesList().forEach(certificate -> {
                     Duration left = Duration.ofMillis(certificate.getExpiresAtMillis() - sample.sentAtMillis());
                     String summary = "%s of %s %s at %s"
@@ -66,12 +65,12 @@ final class MachineChecks {
                         results.warning(summary, renewalOf(certificate.getKind()));
                     }
                 }));
-        Optional<Long> first = examination.facts().values().stream()
+        Optional<Long> first = report.facts().values().stream()
                 .flatMap(sample -> sample.facts().getCertificatesList().stream())
                 .map(NodeFactsResponse.Certificate::getExpiresAtMillis)
                 .min(Comparator.naturalOrder());
-        results.otherwise(first.map(millis -> "the first expires at " + time(millis))
-                        .orElse("none in use") + " on " + checkedNodes(examination));
+        results.okIfEmpty(first.map(millis -> "the first expires at " + time(millis))
+                        .orElse("none in use") + " on " + checkedNodes(report));
     }
 
     private static String nameOf(NodeFactsResponse.Certificate.Kind kind) {
@@ -94,53 +93,52 @@ final class MachineChecks {
     }
 
     /** A node read its clock at some moment of the round trip. Only the difference that no such moment explains is counted. */
-    static void clocks(Examination examination, CheckResults results) {
-        Set<Map.Entry<String, Sample>> samples = examination.facts().entrySet();
+    static void clocks(ClusterReport report, CheckResults results) {
+        Set<Map.Entry<String, Sample>> samples = report.facts().entrySet();
         Map.Entry<String, Sample> ahead =
-                Collections.max(samples, Comparator.comparingLong(node -> leastOffset(node.getValue())));
+                Collections.max(samples, Comparator.comparingLong(node -> minOffset(node.getValue())));
         Map.Entry<String, Sample> behind =
-                Collections.min(samples, Comparator.comparingLong(node -> mostOffset(node.getValue())));
-        long skew = leastOffset(ahead.getValue()) - mostOffset(behind.getValue());
+                Collections.min(samples, Comparator.comparingLong(node -> maxOffset(node.getValue())));
+        long skew = minOffset(ahead.getValue()) - maxOffset(behind.getValue());
         if (skew > TOLERATED_SKEW_MILLIS) {
             results.warning(
                     "the clock of %s is %s s ahead of that of %s"
                             .formatted(ahead.getKey(), Math.round(skew / 1000.0), behind.getKey()),
                     "Run NTP. Sessions and elections do not depend on it, but histories and certificates do.");
         }
-        results.otherwise("no difference above " + TOLERATED_SKEW_MILLIS / 1000 + " s on " + checkedNodes(examination));
+        results.okIfEmpty("no difference above " + TOLERATED_SKEW_MILLIS / 1000 + " s on " + checkedNodes(report));
     }
 
-    private static long mostOffset(Sample sample) {
+    private static long maxOffset(Sample sample) {
         return sample.facts().getClockMillis() - sample.sentAtMillis();
     }
 
-    private static long leastOffset(Sample sample) {
-        return mostOffset(sample) - sample.roundTripMillis();
+    private static long minOffset(Sample sample) {
+        return maxOffset(sample) - sample.roundTripMillis();
     }
 
     /** A note, because a change of the configuration is rolled like an upgrade. A key that only some releases have is compared among these. */
-    static void configuration(Examination examination, CheckResults results) {
+    static void configuration(ClusterReport report, CheckResults results) {
         Map<String, Map<String, String>> byKey = new TreeMap<>();
-        examination
-                .facts()
+        report.facts()
                 .forEach((node, sample) -> sample.facts()
                         .getSettingsMap()
                         .forEach((key, value) -> byKey.computeIfAbsent(key, unused -> new TreeMap<>())
                                 .put(node, value)));
         byKey.forEach((key, values) -> {
-            if (Copies.setOf(values.values()).size() > 1) {
+            if (SafeCopies.setOf(values.values()).size() > 1) {
                 results.note(
                         key + " is " + CheckResults.byValue(values),
                         "Make it the same and restart the nodes that differ. Until then the cluster's behaviour depends on who leads.");
             }
         });
-        results.otherwise("the shared settings are equal on " + checkedNodes(examination));
+        results.okIfEmpty("the shared settings are equal on " + checkedNodes(report));
     }
 
-    private static String checkedNodes(Examination examination) {
-        return examination.facts().size() == examination.status().getNodesCount()
+    private static String checkedNodes(ClusterReport report) {
+        return report.facts().size() == report.status().getNodesCount()
                 ? "all nodes"
-                : String.join(", ", examination.facts().keySet()) + "; the others were not checked";
+                : String.join(", ", report.facts().keySet()) + "; the others were not checked";
     }
 
     private static Instant time(long millis) {

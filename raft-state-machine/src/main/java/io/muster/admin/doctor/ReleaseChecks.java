@@ -1,6 +1,6 @@
 package io.muster.admin.doctor;
 
-import io.muster.core.collection.Copies;
+import io.muster.core.collection.SafeCopies;
 import io.muster.rpc.proto.AdminWire.NodeState;
 import io.muster.rpc.proto.AdminWire.ShardState;
 import java.util.IntSummaryStatistics;
@@ -15,35 +15,35 @@ import java.util.stream.IntStream;
 final class ReleaseChecks {
     private ReleaseChecks() {}
 
-    static void versions(Examination examination, CheckResults results) {
+    static void versions(ClusterReport report, CheckResults results) {
         Map<String, String> nodes = new TreeMap<>();
-        examination.reachable().forEach(node -> nodes.put(node.getNodeId(), versionOf(node, examination)));
-        Set<String> versions = Copies.setOf(nodes.values());
+        report.reachable().forEach(node -> nodes.put(node.getNodeId(), versionOf(node, report)));
+        Set<String> versions = SafeCopies.setOf(nodes.values());
         if (versions.size() > 1) {
             results.note("the nodes differ: " + CheckResults.byValue(nodes), "Finish the upgrade, one node at a time.");
-        } else if (examination.facts().isEmpty()) {
+        } else if (report.facts().isEmpty()) {
             results.note(
                     CheckResults.byValue(nodes), "Ask an upgraded node, once there is one, for the remaining checks.");
         }
-        Map<String, String> gateways = gatewaysUnlikeTheirNodes(examination);
+        Map<String, String> gateways = gatewaysUnlikeTheirNodes(report);
         if (versions.size() == 1 && !gateways.isEmpty()) {
             results.note(
                     "gateways differ from the nodes: " + CheckResults.byValue(gateways),
                     "Upgrade these gateways before you raise the level.");
         }
-        results.otherwise("all nodes that answer and their gateways run " + String.join(", ", versions));
+        results.okIfEmpty("all nodes that answer and their gateways run " + String.join(", ", versions));
     }
 
-    private static String versionOf(NodeState node, Examination examination) {
-        String version = Optional.ofNullable(examination.facts().get(node.getNodeId()))
+    private static String versionOf(NodeState node, ClusterReport report) {
+        String version = Optional.ofNullable(report.facts().get(node.getNodeId()))
                 .map(sample -> sample.facts().getVersion())
                 .orElse("an unknown version");
         return version + " (reads level " + node.getSupportedFeatureLevel() + ")";
     }
 
-    private static Map<String, String> gatewaysUnlikeTheirNodes(Examination examination) {
+    private static Map<String, String> gatewaysUnlikeTheirNodes(ClusterReport report) {
         Map<String, String> gateways = new TreeMap<>();
-        for (Examination.Sample sample : examination.facts().values()) {
+        for (ClusterReport.Sample sample : report.facts().values()) {
             sample.facts().getGatewayVersionsMap().forEach((gateway, version) -> {
                 if (!version.equals(sample.facts().getVersion())) {
                     gateways.put(gateway, version.isEmpty() ? "an older version" : version);
@@ -53,19 +53,18 @@ final class ReleaseChecks {
         return gateways;
     }
 
-    static void levels(Examination examination, CheckResults results) {
-        IntSummaryStatistics levels = IntStream.range(0, examination.status().getShards())
-                .mapToObj(shard -> examination.replicasOf(shard).values().stream()
+    static void levels(ClusterReport report, CheckResults results) {
+        IntSummaryStatistics levels = IntStream.range(0, report.status().getShards())
+                .mapToObj(shard -> report.replicasOf(shard).values().stream()
                         .mapToInt(ShardState::getFeatureLevel)
                         .max())
                 .flatMapToInt(OptionalInt::stream)
                 .summaryStatistics();
-        int common = examination.reachable().stream()
+        int common = report.reachable().stream()
                 .mapToInt(NodeState::getSupportedFeatureLevel)
                 .min()
                 .orElse(0);
-        boolean allAnswer =
-                examination.reachable().size() == examination.status().getNodesCount();
+        boolean allAnswer = report.reachable().size() == report.status().getNodesCount();
         if (levels.getCount() == 0) {
             results.note("not checked: no node has opened a shard", "");
         } else if (levels.getMin() < levels.getMax()) {
@@ -77,6 +76,6 @@ final class ReleaseChecks {
                     "the cluster is at feature level " + levels.getMax() + ", and all nodes read " + common,
                     "Run muster cluster raise-level once you trust this version. It rules out a downgrade.");
         }
-        results.otherwise("the cluster is at feature level " + levels.getMax());
+        results.okIfEmpty("the cluster is at feature level " + levels.getMax());
     }
 }

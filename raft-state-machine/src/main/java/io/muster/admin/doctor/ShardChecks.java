@@ -16,13 +16,13 @@ final class ShardChecks {
 
     private ShardChecks() {}
 
-    static void threads(Examination examination, CheckResults results) {
-        forEachReplica(examination, (nodeId, shard) -> {
+    static void threads(ClusterReport report, CheckResults results) {
+        forEachReplica(report, (nodeId, shard) -> {
             if (shard.hasStuckThread()) {
                 stuckThread(nodeId, shard, results);
             }
         });
-        results.otherwise("no node reports a stuck shard");
+        results.okIfEmpty("no node reports a stuck shard");
     }
 
     private static void stuckThread(String nodeId, ShardState shard, CheckResults results) {
@@ -38,8 +38,8 @@ final class ShardChecks {
                         : "Stop the group's clients, or the next leader may get stuck too. " + restart);
     }
 
-    static void decisions(Examination examination, CheckResults results) {
-        forEachReplica(examination, (nodeId, shard) -> {
+    static void decisions(ClusterReport report, CheckResults results) {
+        forEachReplica(report, (nodeId, shard) -> {
             FailingGroups failing = shard.getFailingGroups();
             for (FailingGroups.Group group : failing.getGroupsList()) {
                 results.warning(
@@ -55,11 +55,11 @@ final class ShardChecks {
                         "The node itself may be at fault: see its log, and restart it.");
             }
         });
-        results.otherwise("no node reports a failure in the last minute");
+        results.okIfEmpty("no node reports a failure in the last minute");
     }
 
-    static void topics(Examination examination, CheckResults results) {
-        for (ShardState leader : examination.leaders()) {
+    static void topics(ClusterReport report, CheckResults results) {
+        for (ShardState leader : report.leaders()) {
             OverdueTopics overdue = leader.getOverdueTopics();
             if (overdue.getCount() > 0) {
                 results.warning(
@@ -73,18 +73,16 @@ final class ShardChecks {
                                 + " and see the gateways' logs.");
             }
         }
-        results.otherwise("no leader waits for a report");
+        results.okIfEmpty("no leader waits for a report");
     }
 
     /** Any node may lead next, so the smallest budget counts. */
-    static void memory(Examination examination, CheckResults results) {
+    static void memory(ClusterReport report, CheckResults results) {
         long fullestPercent = 0;
-        for (ShardState leader : examination.leaders()) {
-            Optional<Map.Entry<String, ShardState>> smallest =
-                    examination.replicasOf(leader.getShard()).entrySet().stream()
-                            .filter(replica -> replica.getValue().getStateBudgetBytes() > 0)
-                            .min(Comparator.comparingLong(
-                                    replica -> replica.getValue().getStateBudgetBytes()));
+        for (ShardState leader : report.leaders()) {
+            Optional<Map.Entry<String, ShardState>> smallest = report.replicasOf(leader.getShard()).entrySet().stream()
+                    .filter(replica -> replica.getValue().getStateBudgetBytes() > 0)
+                    .min(Comparator.comparingLong(replica -> replica.getValue().getStateBudgetBytes()));
             if (smallest.isEmpty()) {
                 continue;
             }
@@ -105,12 +103,12 @@ final class ShardChecks {
                 results.warning(summary, advice);
             }
         }
-        results.otherwise("no leader reports more than " + fullestPercent + "% of its budget for groups in use");
+        results.okIfEmpty("no leader reports more than " + fullestPercent + "% of its budget for groups in use");
     }
 
-    private static void forEachReplica(Examination examination, BiConsumer<String, ShardState> check) {
-        for (int shard = 0; shard < examination.status().getShards(); shard++) {
-            examination.replicasOf(shard).forEach(check);
+    private static void forEachReplica(ClusterReport report, BiConsumer<String, ShardState> check) {
+        for (int shard = 0; shard < report.status().getShards(); shard++) {
+            report.replicasOf(shard).forEach(check);
         }
     }
 }

@@ -1,6 +1,6 @@
 package io.muster.admin.explain;
 
-import static io.muster.admin.explain.Phrases.capital;
+import static io.muster.admin.explain.Phrases.capitalize;
 import static io.muster.admin.explain.Phrases.count;
 
 import io.muster.core.message.FeatureLevel;
@@ -45,7 +45,7 @@ public final class Explanations {
         explanation
                 .setType(AdminGroupCodec.encode(facts.type()))
                 .setState(facts.state().name())
-                .setSummary(doing(facts) + lastRebalance(rebalances, facts.nowMillis()) + frozen(facts));
+                .setSummary(activity(facts) + lastRebalance(rebalances, facts.nowMillis()) + frozen(facts));
         facts.group()
                 .freeze()
                 .terms()
@@ -59,7 +59,7 @@ public final class Explanations {
             explanation.addGaps("The time until the group is stable is recorded from feature level "
                     + FeatureLevel.REBALANCE_ENDINGS + ".");
         }
-        new Waits(facts).all().forEach(explanation::addWaits);
+        new WaitFindings(facts).all().forEach(explanation::addWaits);
         classicMembers(facts).ifPresent(explanation::addFindings);
         return with(with(explanation.build(), new MemberFindings(facts).all()), HistoryFindings.of(facts, rebalances));
     }
@@ -106,11 +106,11 @@ public final class Explanations {
             return "Muster has no such group. No member has joined it through Muster, or it uses the classic protocol, which the brokers coordinate.";
         }
         HistoryEntry last = history.get(history.size() - 1);
-        return "Muster no longer has this group. " + capital(Rebalances.cause(last)) + " "
+        return "Muster no longer has this group. " + capitalize(Rebalances.cause(last)) + " "
                 + Phrases.ago(nowMillis - last.atMillis()) + ".";
     }
 
-    private static String doing(GroupFacts facts) {
+    private static String activity(GroupFacts facts) {
         int shares = facts.members().stream()
                 .mapToInt(member -> member.shares().target().active().size())
                 .sum();
@@ -123,7 +123,7 @@ public final class Explanations {
                         ? member.shares().target().active().size()
                         : member.awaited().size())
                 .sum();
-        if (facts.state() == GroupState.RECONCILING && onlyWaitsForAbsentees(facts)) {
+        if (facts.state() == GroupState.RECONCILING && onlyWaitsForStaticMembers(facts)) {
             return "The group has " + members + ", and waits for "
                     + count(facts.origins(GroupFacts.MemberFacts::isAway).size(), "static member") + " to come back.";
         }
@@ -145,7 +145,7 @@ public final class Explanations {
         };
     }
 
-    private static boolean onlyWaitsForAbsentees(GroupFacts facts) {
+    private static boolean onlyWaitsForStaticMembers(GroupFacts facts) {
         int epoch = facts.group().typed().assignmentEpoch();
         return facts.members().stream()
                 .allMatch(member -> member.isAway() || member.member().isReconciledTo(epoch));
@@ -175,7 +175,7 @@ public final class Explanations {
                 .freeze()
                 .terms()
                 .map(terms -> " It is frozen for another "
-                        + Durations.text(facts.leftMillis(TimerKey.Kind.THAW, "")
+                        + Durations.text(facts.remainingMillis(TimerKey.Kind.THAW, "")
                                 .orElse(terms.untilMillis() - facts.nowMillis()))
                         + (terms.note().isEmpty() ? "." : " (" + terms.note() + ")."))
                 .orElse("");

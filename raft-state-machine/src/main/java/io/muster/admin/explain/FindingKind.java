@@ -34,7 +34,7 @@ enum FindingKind {
     GROUP_LAG,
     REFUSED;
 
-    private static final int MOST_MEMBER_IDS = 20;
+    private static final int MAX_MEMBER_IDS = 20;
 
     Finding.Builder info(String text) {
         return of(Finding.Severity.SEVERITY_INFO, text);
@@ -52,11 +52,11 @@ enum FindingKind {
     static List<String> ids(List<MemberOrigin> members) {
         return members.stream()
                 .map(MemberOrigin::memberId)
-                .limit(MOST_MEMBER_IDS)
+                .limit(MAX_MEMBER_IDS)
                 .toList();
     }
 
     private Finding.Builder of(Finding.Severity severity, String text) {
-        return Finding.newBuilder().setKind(name()).setSeverity(severity).setText(Phrases.capital(text));
+        return Finding.newBuilder().setKind(name()).setSeverity(severity).setText(Phrases.capitalize(text));
     }
 }

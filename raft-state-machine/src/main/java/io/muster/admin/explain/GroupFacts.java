@@ -10,8 +10,8 @@ import io.muster.core.state.GroupMember;
 import io.muster.core.value.Durations;
 import io.muster.core.value.GroupState;
 import io.muster.core.value.GroupType;
+import io.muster.core.value.MemberAssignments;
 import io.muster.core.value.MemberOrigin;
-import io.muster.core.value.MemberShares;
 import io.muster.core.value.TaskAssignment;
 import io.muster.core.value.TimerKey;
 import io.muster.runtime.query.LeaderSnapshot;
@@ -22,9 +22,9 @@ import java.util.function.Predicate;
 /** An existing group as its leader saw it, in the terms that explanations need. Times are milliseconds since 1970. */
 record GroupFacts(LeaderSnapshot leader, GroupInspection inspection, GroupType type, List<MemberFacts> members) {
     /** How many members get a finding of their own for one cause. */
-    static final int MOST_NAMED = 5;
+    static final int MAX_NAMED = 5;
 
-    record MemberFacts(GroupMember member, MemberOrigin origin, MemberShares shares) {
+    record MemberFacts(GroupMember member, MemberOrigin origin, MemberAssignments shares) {
         boolean isAway() {
             return member.epoch() == MemberHeartbeat.TEMPORARY_LEAVE_EPOCH;
         }
@@ -45,7 +45,7 @@ record GroupFacts(LeaderSnapshot leader, GroupInspection inspection, GroupType t
                         inspection,
                         group.typed().type().orElseThrow(),
                         group.typed().members().all().stream()
-                                .map(member -> new MemberFacts(member, member.origin(), member.shares(group)))
+                                .map(member -> new MemberFacts(member, member.origin(), member.assignments(group)))
                                 .toList()));
     }
 
@@ -66,18 +66,18 @@ record GroupFacts(LeaderSnapshot leader, GroupInspection inspection, GroupType t
     }
 
     /** How long until this timer fires; empty if it is not armed. */
-    Optional<Long> leftMillis(TimerKey.Kind kind, String subject) {
+    Optional<Long> remainingMillis(TimerKey.Kind kind, String subject) {
         return Optional.ofNullable(leader.dueMillis().get(new TimerKey(kind, subject)))
                 .map(due -> Math.max(0, due - nowMillis()));
     }
 
-    /** The time since the member's last heartbeat. If this leader has had none, the session timer tells. */
+    /** The time since the member's last heartbeat. If this leader has had none, it follows from the session timer. */
     long silentMillis(MemberFacts member) {
-        Long heardMillis = leader.lastHeartbeatMillis().get(member.origin().memberId());
+        Long heartbeatMillis = leader.lastHeartbeatMillis().get(member.origin().memberId());
         int sessionMillis = sessionTimeoutMillis(member);
-        return heardMillis != null
-                ? nowMillis() - heardMillis
-                : leftMillis(TimerKey.Kind.SESSION, member.origin().memberId())
+        return heartbeatMillis != null
+                ? nowMillis() - heartbeatMillis
+                : remainingMillis(TimerKey.Kind.SESSION, member.origin().memberId())
                         .map(left -> sessionMillis - left)
                         .orElse(0L);
     }
@@ -96,7 +96,7 @@ record GroupFacts(LeaderSnapshot leader, GroupInspection inspection, GroupType t
 
     /** As in {@code in 12 s}, or {@code soon} if the timer is not armed yet. */
     String when(TimerKey.Kind kind, MemberFacts member) {
-        return leftMillis(kind, member.origin().memberId())
+        return remainingMillis(kind, member.origin().memberId())
                 .map(left -> "in " + Durations.text(left))
                 .orElse("soon");
     }

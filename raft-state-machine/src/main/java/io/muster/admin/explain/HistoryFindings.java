@@ -26,7 +26,7 @@ import java.util.stream.Stream;
 
 /**
  * Finds patterns in the last hour of a group's history. A client keeps its member id for as long as it lives (KIP-1082), so the id
- * tells a client that left and came back from one that was restarted.
+ * distinguishes a client that left and came back from one that was restarted.
  *
  * @param recent oldest first
  */
@@ -68,7 +68,7 @@ record HistoryFindings(GroupType type, List<HistoryEntry> recent, long nowMillis
         return perMember(
                 returnsAfter(Reason.LEFT),
                 entries -> FindingKind.FLAPPING
-                        .warning(Rebalances.who(last(entries)) + " left and came back " + howOften(entries)
+                        .warning(Rebalances.memberName(last(entries)) + " left and came back " + howOften(entries)
                                 + ". It kept its member id, so the process did not restart. Most likely " + slow + ".")
                         .setAdvice(
                                 "Look for \"poll timeout has expired\" in the client's log. Lower max.poll.records, make the processing faster, or raise max.poll.interval.ms."));
@@ -78,7 +78,7 @@ record HistoryFindings(GroupType type, List<HistoryEntry> recent, long nowMillis
         return perMember(
                 returnsAfter(Reason.SESSION_EXPIRED),
                 entries -> FindingKind.SESSION_TIMEOUTS
-                        .warning(Rebalances.who(last(entries)) + " timed out and came back " + howOften(entries)
+                        .warning(Rebalances.memberName(last(entries)) + " timed out and came back " + howOften(entries)
                                 + ". The process lived on, but its heartbeats did not arrive.")
                         .setAdvice(
                                 "Look for long garbage collections, a throttled or suspended container, or a broken network path. If such pauses are normal, raise the group config "
@@ -91,7 +91,7 @@ record HistoryFindings(GroupType type, List<HistoryEntry> recent, long nowMillis
                         .filter(entry -> entry.reason() == Reason.REVOCATION_TIMED_OUT)
                         .toList(),
                 entries -> FindingKind.NOT_ACKNOWLEDGING
-                        .warning(Rebalances.who(last(entries)) + " was removed " + howOften(entries)
+                        .warning(Rebalances.memberName(last(entries)) + " was removed " + howOften(entries)
                                 + ", because it did not confirm in time that it had given up " + Phrases.unit(type)
                                 + "s. The rebalance waited for it until then.")
                         .setAdvice(
@@ -130,7 +130,7 @@ record HistoryFindings(GroupType type, List<HistoryEntry> recent, long nowMillis
         }
         return restarts.entrySet().stream()
                 .filter(each -> each.getValue().size() >= MANY_RESTARTS)
-                .limit(GroupFacts.MOST_NAMED)
+                .limit(GroupFacts.MAX_NAMED)
                 .map(
                         each -> about(
                                 each.getValue(),
@@ -142,7 +142,7 @@ record HistoryFindings(GroupType type, List<HistoryEntry> recent, long nowMillis
                                                 "See its log for why it stops. For planned restarts, set group.instance.id or use muster groups freeze.")));
     }
 
-    /** The request stands until the group has been empty. */
+    /** The request stays in force until the group has been empty. */
     private Optional<Finding.Builder> shutdown() {
         Optional<HistoryEntry> request = Optional.empty();
         for (HistoryEntry entry : recent) {
@@ -192,7 +192,7 @@ record HistoryFindings(GroupType type, List<HistoryEntry> recent, long nowMillis
                 .values()
                 .stream()
                 .sorted(Comparator.comparingInt(some -> -some.size()))
-                .limit(GroupFacts.MOST_NAMED)
+                .limit(GroupFacts.MAX_NAMED)
                 .map(some -> about(some, finding.apply(some)));
     }
 

@@ -40,7 +40,7 @@ final class LagFindings {
         long median = members.isEmpty() ? 0 : members.get(members.size() / 2).total();
         List<Finding.Builder> laggards = members.stream()
                 .filter(member -> member.total() >= NOTABLE_RECORDS && member.total() > TIMES_THE_MEDIAN * median)
-                .limit(GroupFacts.MOST_NAMED)
+                .limit(GroupFacts.MAX_NAMED)
                 .map(member -> lagging(member, median))
                 .toList();
         if (!laggards.isEmpty() || lag.getTotalLag() < NOTABLE_RECORDS) {

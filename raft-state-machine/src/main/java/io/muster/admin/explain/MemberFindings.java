@@ -42,7 +42,7 @@ record MemberFindings(GroupFacts facts) {
     private Stream<Finding.Builder> silent() {
         List<MemberFacts> silent =
                 facts.members().stream().filter(facts::isSilent).toList();
-        if (silent.size() > GroupFacts.MOST_NAMED) {
+        if (silent.size() > GroupFacts.MAX_NAMED) {
             return Stream.of(FindingKind.SILENT
                     .problem(silent.size() + " of " + count(facts.members().size(), "member")
                             + " have missed two or more heartbeats. Muster removes them when their sessions end.")
@@ -65,7 +65,7 @@ record MemberFindings(GroupFacts facts) {
         });
     }
 
-    /** A Streams group's missing topics keep it from being ready, which {@link Waits} reports. */
+    /** A Streams group's missing topics keep it from being ready, which {@link WaitFindings} reports. */
     private Optional<Finding.Builder> missingTopics() {
         if (!(facts.inspection().description() instanceof GroupDescription.Consumer group)
                 || group.state() != GroupState.STABLE) {
@@ -77,7 +77,7 @@ record MemberFindings(GroupFacts facts) {
         String advice = "Check the spelling, create the topic, or let Muster's principal DESCRIBE it.";
         if (!missing.isEmpty()) {
             return Optional.of(FindingKind.MISSING_TOPICS
-                    .problem("Members subscribe to " + HistoryMessages.some(missing)
+                    .problem("Members subscribe to " + HistoryMessages.abbreviated(missing)
                             + ", which Muster cannot find on the brokers.")
                     .setAdvice(advice));
         }

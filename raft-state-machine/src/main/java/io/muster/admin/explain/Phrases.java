@@ -26,12 +26,12 @@ final class Phrases {
         return millis < 1_000 ? "just now" : Durations.text(millis) + " ago";
     }
 
-    static String capital(String text) {
+    static String capitalize(String text) {
         return text.isEmpty() ? text : Character.toUpperCase(text.charAt(0)) + text.substring(1);
     }
 
     static String sentence(String text) {
-        return capital(text) + (text.endsWith(".") ? "" : ".");
+        return capitalize(text) + (text.endsWith(".") ? "" : ".");
     }
 
     /** Leaves out the slash that Kafka puts before an address. */
@@ -45,7 +45,7 @@ final class Phrases {
 
     /** As in {@code member 7Kq (billing-1 at 10.0.0.7)}. A static member goes by its instance id. */
     static String name(MemberOrigin member) {
-        return (member.instanceId().isEmpty() ? "member " : "instance ") + member.lastingId() + " ("
+        return (member.instanceId().isEmpty() ? "member " : "instance ") + member.stableId() + " ("
                 + client(member.client().clientId(), member.client().clientHost()) + ")";
     }
 
@@ -67,6 +67,6 @@ final class Phrases {
         share.standby().forEach((key, number) -> labels.add(key + separator + number + " (standby)"));
         share.warmup().forEach((key, number) -> labels.add(key + separator + number + " (warm-up)"));
         String noun = labels.size() == 1 ? "task " : "tasks ";
-        return (type == GroupType.STREAMS ? noun : "") + HistoryMessages.some(labels);
+        return (type == GroupType.STREAMS ? noun : "") + HistoryMessages.abbreviated(labels);
     }
 }

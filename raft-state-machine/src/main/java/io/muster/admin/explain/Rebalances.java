@@ -18,7 +18,7 @@ import java.util.stream.Collectors;
 final class Rebalances {
     private static final Set<Reason> NOTES =
             EnumSet.of(Reason.FROZEN, Reason.RETURNED, Reason.TASKS_ORPHANED, Reason.DELETED);
-    private static final int MOST_CAUSES = 3;
+    private static final int MAX_CAUSES = 3;
 
     private Rebalances() {}
 
@@ -91,7 +91,7 @@ final class Rebalances {
 
     private static String causes(HistoryEntry first, List<HistoryEntry> entries) {
         long later = entries.get(entries.size() - 1).sequence() - first.sequence();
-        return later < MOST_CAUSES && first.equals(entries.get(0))
+        return later < MAX_CAUSES && first.equals(entries.get(0))
                 ? entries.stream().map(Rebalances::cause).collect(Collectors.joining(", then "))
                 : cause(first) + ", followed by " + count(later, "more change");
     }
@@ -129,7 +129,7 @@ final class Rebalances {
     }
 
     /** The member of an entry about a join or removal, as in {@code member 7Kq (client billing-1 at 10.0.0.7)}. */
-    static String who(HistoryEntry entry) {
+    static String memberName(HistoryEntry entry) {
         return with(
                 "member " + entry.memberId(),
                 Phrases.plain(HistoryMessages.memberIn(entry.detail())).replaceFirst("(^|, )client ", "$1"));
@@ -137,17 +137,17 @@ final class Rebalances {
 
     private static String ofJoin(HistoryEntry entry) {
         if (entry.detail().endsWith(HistoryMessages.ofFirst(true, true))) {
-            return who(entry) + " founded the group";
+            return memberName(entry) + " founded the group";
         }
         return entry.detail().endsWith(HistoryMessages.ofFirst(false, true))
-                ? who(entry) + " joined the empty group"
+                ? memberName(entry) + " joined the empty group"
                 : ofMember(entry, "joined");
     }
 
     private static String ofMember(HistoryEntry entry, String verb) {
         String rest = entry.detail()
                 .substring(HistoryMessages.memberIn(entry.detail()).length());
-        return with(who(entry) + " " + verb, rest.replaceFirst("^: ", ""));
+        return with(memberName(entry) + " " + verb, rest.replaceFirst("^: ", ""));
     }
 
     private static String with(String clause, String detail) {

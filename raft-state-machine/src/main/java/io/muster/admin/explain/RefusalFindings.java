@@ -72,7 +72,7 @@ final class RefusalFindings {
                 .filter(refusal ->
                         refusal.getLastAtMillis() >= nowMillis - WINDOW_MILLIS && refusal.getClientsCount() > 0)
                 .filter(refusal -> !ROUTINE.containsKey(refusal.getError()) || refusal.getCount() >= FREQUENT)
-                .limit(GroupFacts.MOST_NAMED)
+                .limit(GroupFacts.MAX_NAMED)
                 .map(refusal -> finding(refusal, nowMillis))
                 .toList();
     }

@@ -9,7 +9,7 @@ import io.muster.core.collection.Partitions;
 import io.muster.core.message.GroupDescription;
 import io.muster.core.value.GroupState;
 import io.muster.core.value.GroupType;
-import io.muster.core.value.Hypothesis;
+import io.muster.core.value.HypotheticalChange;
 import io.muster.core.value.MemberOrigin;
 import io.muster.core.value.TaskAssignment;
 import io.muster.core.value.Topology.TaskId;
@@ -35,18 +35,18 @@ import org.jspecify.annotations.Nullable;
 
 /** Answers WhatIf: runs an assignor on a changed copy of a group, and counts the moves. */
 public final class WhatIf {
-    private static final int MOST_ADDED = 10_000;
+    private static final int MAX_ADDED = 10_000;
 
     private final GroupFacts facts;
     private final WhatIfRequest request;
 
     /** The request does not fit the group. */
-    public static final class UnfitRequestException extends Exception {
+    public static final class InvalidWhatIfException extends Exception {
         private static final long serialVersionUID = 1;
 
         private final String field;
 
-        UnfitRequestException(String field, String message) {
+        InvalidWhatIfException(String field, String message) {
             super(message);
             this.field = field;
         }
@@ -64,23 +64,23 @@ public final class WhatIf {
 
     /** Empty if the group does not exist. Takes as long as the assignor does. */
     public static Optional<WhatIfResponse> of(LeaderSnapshot leader, WhatIfRequest request)
-            throws UnfitRequestException {
+            throws InvalidWhatIfException {
         Optional<GroupFacts> facts = GroupFacts.of(leader);
         return facts.isEmpty() ? Optional.empty() : Optional.of(new WhatIf(facts.get(), request).answer());
     }
 
-    private WhatIfResponse answer() throws UnfitRequestException {
+    private WhatIfResponse answer() throws InvalidWhatIfException {
         if (facts.members().isEmpty() || facts.state() == GroupState.NOT_READY) {
-            throw new UnfitRequestException(
+            throw new InvalidWhatIfException(
                     "group_id",
                     facts.members().isEmpty()
                             ? "the group has no members, so there is no assignment to start from"
                             : "the group's topics are not ready, so it has no tasks to assign");
         }
-        Hypothesis hypothesis = new Hypothesis(added(), removed(), assignor());
+        HypotheticalChange hypothesis = new HypotheticalChange(added(), removed(), assignor());
         if (hypothesis.added().isEmpty()
                 && hypothesis.removed().size() == facts.members().size()) {
-            throw new UnfitRequestException("remove", "no member would be left");
+            throw new InvalidWhatIfException("remove", "no member would be left");
         }
         SortedMap<String, TaskAssignment> target = facts.leader().snapshot().targetIf(hypothesis);
         WhatIfResponse.Builder response = WhatIfResponse.newBuilder()
@@ -103,14 +103,14 @@ public final class WhatIf {
                 .build();
     }
 
-    private List<List<String>> added() throws UnfitRequestException {
+    private List<List<String>> added() throws InvalidWhatIfException {
         boolean streams = facts.type() == GroupType.STREAMS;
         if (request.getThreads() < 0 || (request.getThreads() > 0 && !streams)) {
-            throw new UnfitRequestException("threads", "threads must be 1 or more, and only Streams groups have them");
+            throw new InvalidWhatIfException("threads", "threads must be 1 or more, and only Streams groups have them");
         }
-        long threads = !streams ? 1 : request.getThreads() > 0 ? request.getThreads() : mostThreads();
-        if (request.getAdd() < 0 || request.getAdd() * threads > MOST_ADDED) {
-            throw new UnfitRequestException("add", "between 0 and " + count(MOST_ADDED, "member") + " can be added");
+        long threads = !streams ? 1 : request.getThreads() > 0 ? request.getThreads() : maxThreads();
+        if (request.getAdd() < 0 || request.getAdd() * threads > MAX_ADDED) {
+            throw new InvalidWhatIfException("add", "between 0 and " + count(MAX_ADDED, "member") + " can be added");
         }
         String prefix = "new-";
         while (isInUse(prefix)) {
@@ -129,13 +129,13 @@ public final class WhatIf {
                 .anyMatch(member -> member.origin().memberId().startsWith(prefix));
     }
 
-    private long mostThreads() {
+    private long maxThreads() {
         return Collections.max(facts.members().stream()
                 .collect(Collectors.groupingBy(member -> member.origin().processId(), Collectors.counting()))
                 .values());
     }
 
-    private Set<String> removed() throws UnfitRequestException {
+    private Set<String> removed() throws InvalidWhatIfException {
         Set<String> names = new LinkedHashSet<>(request.getRemoveList());
         Set<String> unknown = new LinkedHashSet<>(names);
         Set<String> removed = new HashSet<>();
@@ -149,7 +149,7 @@ public final class WhatIf {
                     });
         }
         if (!unknown.isEmpty()) {
-            throw new UnfitRequestException(
+            throw new InvalidWhatIfException(
                     "remove",
                     "the group has no member, instance or process '"
                             + unknown.iterator().next() + "'");
@@ -157,7 +157,7 @@ public final class WhatIf {
         return removed;
     }
 
-    private String assignor() throws UnfitRequestException {
+    private String assignor() throws InvalidWhatIfException {
         if (request.getAssignor().isEmpty()) {
             return facts.inspection()
                     .description()
@@ -165,9 +165,9 @@ public final class WhatIf {
         }
         List<String> known = facts.type() == GroupType.STREAMS ? TaskAssignors.names() : PartitionAssignors.names();
         if (!known.contains(request.getAssignor())) {
-            throw new UnfitRequestException(
+            throw new InvalidWhatIfException(
                     "assignor",
-                    "a " + facts.type().word() + " group has no assignor '" + request.getAssignor() + "'; choose "
+                    "a " + facts.type().kafkaName() + " group has no assignor '" + request.getAssignor() + "'; choose "
                             + String.join(" or ", known));
         }
         return request.getAssignor();
@@ -206,7 +206,7 @@ public final class WhatIf {
         }));
     }
 
-    private int newCopies(Hypothesis hypothesis, Map<String, TaskAssignment> target) {
+    private int newCopies(HypotheticalChange hypothesis, Map<String, TaskAssignment> target) {
         Map<String, Set<TaskId>> byProcess = new HashMap<>();
         for (MemberFacts member : facts.members()) {
             TaskAssignment share = member.shares().target();
@@ -244,7 +244,7 @@ public final class WhatIf {
                                 + " would have to be restored.");
     }
 
-    private List<String> assumptions(Hypothesis hypothesis, Map<String, TaskAssignment> target) {
+    private List<String> assumptions(HypotheticalChange hypothesis, Map<String, TaskAssignment> target) {
         List<String> notes = new ArrayList<>();
         if (target.values().stream().anyMatch(share -> !share.warmup().isEmpty())) {
             notes.add("More tasks would move later, as their warm-up copies catch up.");

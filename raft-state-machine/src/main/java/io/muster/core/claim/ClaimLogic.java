@@ -31,7 +31,7 @@ import java.util.OptionalLong;
  */
 public final class ClaimLogic implements ClaimRules {
     @Override
-    public boolean admitsJoin(GroupDraft draft, int index, Arrival arrival) {
+    public boolean allowsJoin(GroupDraft draft, int index, Arrival arrival) {
         if (isHandingBack(draft)) {
             // A classic member waits, so that it reaches the brokers before a join of the new protocol claims the group
             // again.
@@ -42,25 +42,25 @@ public final class ClaimLogic implements ClaimRules {
         if (isHeld(draft) && !isLeaving(draft)) {
             return true;
         }
-        ClaimProgress progress = Progress.of(draft);
+        ClaimProgress progress = ClaimDraft.of(draft);
         if (servesBeforeClaim(draft)) {
             return true;
         }
         // The occupants of a group that is being upgraded are on their way out. A classic member waits in any case,
         // because its gateway would pass a refused join to the brokers, where it would keep the claim out.
         boolean occupied = progress.operation().isEmpty()
-                && arrival.arrivedAtMillis() <= progress.trouble().elsewhereAtMillis()
+                && arrival.arrivedAtMillis() <= progress.failures().occupiedAtMillis()
                 && !Upgrade.isUnderWay(draft)
                 && !(arrival.command() instanceof ClassicCommand);
         if (occupied && arrival.command() instanceof ConsumerHeartbeat join && Upgrade.isPossible(draft)) {
-            Progress.start(draft, Upgrade.begin(join));
+            ClaimDraft.start(draft, Upgrade.begin(join));
         } else if (occupied) {
-            draft.refuse(index, GroupError.GROUP_ID_NOT_FOUND, ClaimMessages.elsewhere(draft, arrival.command()));
+            draft.refuse(index, GroupError.GROUP_ID_NOT_FOUND, ClaimMessages.occupied(draft, arrival.command()));
             return false;
         } else if (!isHeld(draft)) {
-            Progress.want(draft, Wanted.JOIN);
+            ClaimDraft.want(draft, Wanted.JOIN);
         }
-        waitOrRefuse(draft, index, arrival.mayWait(), ClaimMessages.notYet(draft));
+        waitOrRefuse(draft, index, arrival.mayWait(), ClaimMessages.notClaimedYet(draft));
         return false;
     }
 
@@ -86,11 +86,11 @@ public final class ClaimLogic implements ClaimRules {
 
     @Override
     public boolean mayHandOver(GroupDraft draft, TopicPartition partition, String newOwner) {
-        if (handOversKnown(draft) && !Ledger.hasCommitOfAnother(draft, partition, newOwner)) {
+        if (handOversKnown(draft) && !Admissions.hasCommitOfAnother(draft, partition, newOwner)) {
             return true;
         }
         if (isHeld(draft)) {
-            Progress.want(draft, Wanted.FENCE);
+            ClaimDraft.want(draft, Wanted.FENCE);
         }
         return false;
     }
@@ -107,10 +107,10 @@ public final class ClaimLogic implements ClaimRules {
     }
 
     @Override
-    public boolean admitsDelete(GroupDraft draft, int index, Arrival arrival, CommitCommand.AdmitDelete delete) {
-        if (!isHeld(draft) && Progress.of(draft).operation().isEmpty()) {
-            Progress.change(draft, progress -> progress.withDeletion(Optional.of(delete.admissionId())));
-            Progress.armRetry(draft, ClaimReports.DELETION_WINDOW_MILLIS);
+    public boolean allowsOffsetDelete(GroupDraft draft, int index, Arrival arrival, CommitCommand.AdmitDelete delete) {
+        if (!isHeld(draft) && ClaimDraft.of(draft).operation().isEmpty()) {
+            ClaimDraft.change(draft, progress -> progress.withDeletion(Optional.of(delete.admissionId())));
+            ClaimDraft.armRetry(draft, ClaimReports.DELETION_WINDOW_MILLIS);
             return true;
         }
         leaveFor(draft, index, arrival);
@@ -128,30 +128,30 @@ public final class ClaimLogic implements ClaimRules {
     }
 
     @Override
-    public boolean reported(GroupDraft draft, InternalCommand.ClaimReported report, long arrivedAtMillis) {
+    public boolean onReport(GroupDraft draft, InternalCommand.ClaimReported report, long arrivedAtMillis) {
         return ClaimReports.accept(draft, report, arrivedAtMillis);
     }
 
     @Override
-    public void loaded(GroupDraft draft, InternalCommand.Loaded loaded) {
+    public void onLoaded(GroupDraft draft, InternalCommand.Loaded loaded) {
         Upgrade.giveUpUnlessStored(draft, "the shard's leader has changed");
         if (draft.group().claim() instanceof Claim.Held held) {
             if (loaded.claimDelayMillis() == 0) {
                 renew(draft, held);
             } else {
-                Progress.armFirstHeartbeat(draft, held, loaded.claimDelayMillis());
+                ClaimDraft.armFirstHeartbeat(draft, held, loaded.claimDelayMillis());
             }
         }
     }
 
     @Override
     public void conclude(GroupDraft draft) {
-        if (isHeld(draft) && Ledger.hasAdmissionOfRemovedMember(draft)) {
+        if (isHeld(draft) && Admissions.hasAdmissionOfRemovedMember(draft)) {
             // Its gateway may reuse the admission; the fence recalls it (ADR 4).
-            Progress.want(draft, Wanted.FENCE);
+            ClaimDraft.want(draft, Wanted.FENCE);
         }
-        EarlyService.endIfOver(draft);
-        ClaimProgress progress = Progress.of(draft);
+        DeferredClaim.endIfOver(draft);
+        ClaimProgress progress = ClaimDraft.of(draft);
         if (progress.operation().isEmpty() && isHandingBack(draft) && !hasMembers(draft)) {
             finishHandingBack(draft);
         }
@@ -160,7 +160,7 @@ public final class ClaimLogic implements ClaimRules {
         }
         ListedPartitions.follow(draft);
         OffsetRetention.follow(draft);
-        Progress.keepReleaseTimer(draft, isIdle(draft));
+        ClaimDraft.keepReleaseTimer(draft, isIdle(draft));
     }
 
     @Override
@@ -174,11 +174,11 @@ public final class ClaimLogic implements ClaimRules {
      */
     private static void renew(GroupDraft draft, Claim.Held held) {
         if (hasMembers(draft) && !draft.memory().commits().known()) {
-            Progress.want(draft, Wanted.FENCE);
+            ClaimDraft.want(draft, Wanted.FENCE);
         } else if (ListedPartitions.areOutdated(draft)) {
             ListedPartitions.update(draft, held);
         } else {
-            Progress.start(draft, new ClaimOperation.Heartbeat(held.identity()));
+            ClaimDraft.start(draft, new ClaimOperation.Heartbeat(held.identity()));
         }
     }
 
@@ -188,44 +188,44 @@ public final class ClaimLogic implements ClaimRules {
      */
     private static void finishHandingBack(GroupDraft draft) {
         if (draft.group().claim() instanceof Claim.Lost) {
-            Progress.change(draft, progress -> progress.wanting(Wanted.JOIN));
+            ClaimDraft.change(draft, progress -> progress.wanting(Wanted.JOIN));
         } else if (!isHeld(draft)) {
             long tookMillis = draft.clock().wallMillis()
                     - draft.group().typed().migration().sinceMillis();
             draft.delete("given back to the brokers in " + Durations.text(tookMillis));
-        } else if (Progress.of(draft).wanted() == Wanted.NOTHING) {
-            Progress.want(draft, Wanted.LEAVE);
+        } else if (ClaimDraft.of(draft).wanted() == Wanted.NOTHING) {
+            ClaimDraft.want(draft, Wanted.LEAVE);
         }
     }
 
     private static void startWanted(GroupDraft draft) {
         if (Upgrade.isUnderWay(draft)) {
-            Upgrade.nextOperation(draft).ifPresent(next -> Progress.start(draft, next));
+            Upgrade.nextOperation(draft).ifPresent(next -> ClaimDraft.start(draft, next));
             return;
         }
-        Wanted wanted = Progress.of(draft).wanted();
+        Wanted wanted = ClaimDraft.of(draft).wanted();
         if (!(draft.group().claim() instanceof Claim.Held held)) {
             if (wanted == Wanted.JOIN || hasMembers(draft)) {
-                Progress.start(
+                ClaimDraft.start(
                         draft,
                         new ClaimOperation.Join(
                                 draft.context().config().retention().claimSessionTimeoutMillis(),
                                 draft.group().claim() instanceof Claim.None));
             } else {
-                Progress.wantNothing(draft);
+                ClaimDraft.wantNothing(draft);
             }
             return;
         }
-        OptionalLong newest = Ledger.newestAt(draft);
+        OptionalLong newest = Admissions.newestAt(draft);
         if (wanted == Wanted.LEAVE && newest.isEmpty()) {
-            // While members are left, the claim only steps aside for a deletion of offsets.
+            // While members are left, the claim is only suspended for a deletion of offsets.
             ClassicMembers successors = hasMembers(draft)
                     ? ClassicMembers.NONE
                     : draft.group().typed().migration().returning();
-            Progress.start(draft, new ClaimOperation.Leave(held.identity(), successors));
+            ClaimDraft.start(draft, new ClaimOperation.Leave(held.identity(), successors));
         } else if (wanted == Wanted.FENCE
-                || (wanted == Wanted.LEAVE && Settlement.isGraceOver(draft, newest.getAsLong()))) {
-            Progress.start(draft, ListedPartitions.fence(draft, held));
+                || (wanted == Wanted.LEAVE && AdmissionTimeouts.isGraceOver(draft, newest.getAsLong()))) {
+            ClaimDraft.start(draft, ListedPartitions.fence(draft, held));
         }
     }
 
@@ -240,19 +240,19 @@ public final class ClaimLogic implements ClaimRules {
         } else if (MemberConnections.isSuperseded(draft, admit, arrival.arrivedAtMillis())) {
             draft.reply(index, new Response.CommitRefused(GroupError.CONNECTION_SUPERSEDED, true));
         } else if (draft.group().claim() instanceof Claim.Held && needsFenceFirst(draft, admit)) {
-            Progress.want(draft, Wanted.FENCE);
+            ClaimDraft.want(draft, Wanted.FENCE);
             waitForClaim(draft, index, arrival);
         } else if (draft.group().claim() instanceof Claim.Held held && takesCommits(draft)) {
-            OptionalLong contested = Ledger.contestedAt(draft, admit);
+            OptionalLong contested = Admissions.contestedAt(draft, admit);
             if (contested.isEmpty()) {
                 MemberConnections.record(draft, admit);
-                Settlement.follow(draft);
-                Ledger.count(draft, admit);
+                AdmissionTimeouts.armIfFirst(draft);
+                Admissions.add(draft, admit);
                 draft.reply(index, new Response.CommitAdmitted(held.identity()));
                 return;
             }
-            if (Settlement.isGraceOver(draft, contested.getAsLong())) {
-                Progress.want(draft, Wanted.FENCE);
+            if (AdmissionTimeouts.isGraceOver(draft, contested.getAsLong())) {
+                ClaimDraft.want(draft, Wanted.FENCE);
             }
             waitForClaim(draft, index, arrival);
         } else {
@@ -270,7 +270,7 @@ public final class ClaimLogic implements ClaimRules {
     }
 
     private static void waitForClaim(GroupDraft draft, int index, Arrival arrival) {
-        EarlyService.hurry(draft);
+        DeferredClaim.prioritize(draft);
         if (arrival.mayWait()) {
             draft.await(index);
         } else {
@@ -279,15 +279,15 @@ public final class ClaimLogic implements ClaimRules {
     }
 
     @Override
-    public void settled(GroupDraft draft, int index, CommitCommand.Settled settled) {
-        ClaimProgress progress = Progress.of(draft);
+    public void onSettled(GroupDraft draft, int index, CommitCommand.Settled settled) {
+        ClaimProgress progress = ClaimDraft.of(draft);
         if (Optional.of(settled.admissionId()).equals(progress.deletion())) {
-            Progress.change(draft, before -> before.withDeletion(Optional.empty()));
-            Progress.disarmRetry(draft);
+            ClaimDraft.change(draft, before -> before.withDeletion(Optional.empty()));
+            ClaimDraft.disarmRetry(draft);
         }
-        boolean counted = Ledger.uncount(draft, settled.admissionId());
+        boolean counted = Admissions.remove(draft, settled.admissionId());
         if (counted && settled.claimRefused() && isHeld(draft)) {
-            Progress.want(draft, Wanted.FENCE);
+            ClaimDraft.want(draft, Wanted.FENCE);
         }
         draft.reply(index, new Response.Done());
     }
@@ -304,7 +304,7 @@ public final class ClaimLogic implements ClaimRules {
     private static void giveUp(GroupDraft draft, int index, Arrival arrival, String reason) {
         if (hasMembers(draft)) {
             draft.refuse(index, GroupError.NON_EMPTY_GROUP, "The group is not empty.");
-        } else if (isHeld(draft) || Progress.of(draft).operation().isPresent()) {
+        } else if (isHeld(draft) || ClaimDraft.of(draft).operation().isPresent()) {
             leaveFor(draft, index, arrival);
         } else {
             draft.delete(reason);
@@ -312,45 +312,45 @@ public final class ClaimLogic implements ClaimRules {
         }
     }
 
-    /** Stops admitting, and leaves once the commits in flight are heard back. */
+    /** Stops admitting, and leaves once the commits in flight are settled. */
     private static void leaveFor(GroupDraft draft, int index, Arrival arrival) {
-        EarlyService.hurry(draft);
+        DeferredClaim.prioritize(draft);
         if (arrival.mayWait()) {
             if (isHeld(draft) && !isOperating(draft, ClaimOperation.Leave.class)) {
-                Progress.want(draft, Wanted.LEAVE);
+                ClaimDraft.want(draft, Wanted.LEAVE);
             }
             draft.await(index);
             return;
         }
         // A commit that nobody will ever settle must not keep the claim for ever.
-        Wanted instead = isHeld(draft) && !Ledger.isEmpty(draft) ? Wanted.FENCE : Wanted.NOTHING;
-        Progress.change(draft, progress -> progress.wanting(instead));
+        Wanted instead = isHeld(draft) && !Admissions.isEmpty(draft) ? Wanted.FENCE : Wanted.NOTHING;
+        ClaimDraft.change(draft, progress -> progress.wanting(instead));
         if (arrival.command() instanceof CommitCommand) {
             draft.reply(index, new Response.CommitRefused(GroupError.COORDINATOR_NOT_AVAILABLE, true));
         } else {
-            draft.refuse(index, GroupError.COORDINATOR_NOT_AVAILABLE, ClaimMessages.notYet(draft));
+            draft.refuse(index, GroupError.COORDINATOR_NOT_AVAILABLE, ClaimMessages.notClaimedYet(draft));
         }
     }
 
     @Override
-    public void timerFired(GroupDraft draft, TimerKey.Kind kind) {
+    public void onTimer(GroupDraft draft, TimerKey.Kind kind) {
         switch (kind) {
             case CLAIM_HEARTBEAT -> beat(draft);
             case CLAIM_RETRY -> {
-                Progress.change(draft, progress -> progress.withDeletion(Optional.empty()));
-                Progress.retryFired(draft);
+                ClaimDraft.change(draft, progress -> progress.withDeletion(Optional.empty()));
+                ClaimDraft.onRetryTimer(draft);
             }
-            case CLAIM_SETTLE -> Settlement.fired(draft);
+            case CLAIM_SETTLE -> AdmissionTimeouts.onTimer(draft);
             case CLAIM_RELEASE -> {
-                Progress.releaseFired(draft);
+                ClaimDraft.onReleaseTimer(draft);
                 if (isIdle(draft)) {
                     giveUpIdle(draft);
                 }
             }
-            case CLAIM_HASTEN -> {
+            case CLAIM_EARLY_FENCE -> {
                 // The timer only causes the waiting commands to be decided again.
             }
-            case SESSION, REBALANCE, JOIN, SYNC, THAW, INITIAL_DELAY, INTERNAL_TOPICS, PENDING_MOVES, PATIENCE ->
+            case SESSION, REBALANCE, JOIN, SYNC, THAW, INITIAL_DELAY, INTERNAL_TOPICS, PENDING_MOVES, WAIT_DEADLINE ->
                 throw new IllegalStateException("not a timer of a claim: " + kind);
         }
     }
@@ -358,15 +358,16 @@ public final class ClaimLogic implements ClaimRules {
     /** The claim leaves an empty group first, so that upstream's retention runs; when that is over, the group goes too. */
     private static void giveUpIdle(GroupDraft draft) {
         if (!isHeld(draft)) {
-            Progress.start(draft, new ClaimOperation.Look(draft.clock().nowMillis()));
-        } else if (Ledger.isEmpty(draft)) {
-            Progress.want(draft, Wanted.LEAVE);
+            ClaimDraft.start(
+                    draft, new ClaimOperation.CheckExistence(draft.clock().nowMillis()));
+        } else if (Admissions.isEmpty(draft)) {
+            ClaimDraft.want(draft, Wanted.LEAVE);
         }
     }
 
     /** Whether an empty group waits for its end. */
     private static boolean isIdle(GroupDraft draft) {
-        ClaimProgress progress = Progress.of(draft);
+        ClaimProgress progress = ClaimDraft.of(draft);
         if (hasMembers(draft) || draft.group().typed().migration().isUnderWay()) {
             return false;
         }
@@ -383,12 +384,12 @@ public final class ClaimLogic implements ClaimRules {
             return;
         }
         // A pending operation also renews the session, and a heartbeat must not displace it.
-        boolean idle =
-                Progress.of(draft).operation().isEmpty() && Progress.of(draft).wanted() == Wanted.NOTHING;
+        boolean idle = ClaimDraft.of(draft).operation().isEmpty()
+                && ClaimDraft.of(draft).wanted() == Wanted.NOTHING;
         if (idle) {
             renew(draft, held);
         } else {
-            Progress.armHeartbeat(draft, held);
+            ClaimDraft.armHeartbeat(draft, held);
         }
     }
 
@@ -398,28 +399,28 @@ public final class ClaimLogic implements ClaimRules {
      */
     private static boolean needsFenceFirst(GroupDraft draft, CommitCommand.Admit admit) {
         return !draft.memory().commits().known()
-                || (admit.memberId().isEmpty() && Ledger.hasAdmissionOfRemovedMember(draft));
+                || (admit.memberId().isEmpty() && Admissions.hasAdmissionOfRemovedMember(draft));
     }
 
     private static boolean takesCommits(GroupDraft draft) {
-        Wanted wanted = Progress.of(draft).wanted();
+        Wanted wanted = ClaimDraft.of(draft).wanted();
         return wanted != Wanted.FENCE
                 && wanted != Wanted.LEAVE
-                && (Progress.of(draft).operation().isEmpty()
+                && (ClaimDraft.of(draft).operation().isEmpty()
                         || isOperating(draft, ClaimOperation.Heartbeat.class)
                         || ListedPartitions.areBeingUpdated(draft));
     }
 
     private static boolean servesBeforeClaim(GroupDraft draft) {
-        return Progress.of(draft).locked() || EarlyService.isOn(draft);
+        return ClaimDraft.of(draft).locked() || DeferredClaim.isServing(draft);
     }
 
     private static boolean isLeaving(GroupDraft draft) {
-        return Progress.of(draft).wanted() == Wanted.LEAVE || isOperating(draft, ClaimOperation.Leave.class);
+        return ClaimDraft.of(draft).wanted() == Wanted.LEAVE || isOperating(draft, ClaimOperation.Leave.class);
     }
 
     private static boolean isOperating(GroupDraft draft, Class<? extends ClaimOperation> kind) {
-        return Progress.of(draft).operation().filter(kind::isInstance).isPresent();
+        return ClaimDraft.of(draft).operation().filter(kind::isInstance).isPresent();
     }
 
     private static boolean isHeld(GroupDraft draft) {
@@ -434,7 +435,8 @@ public final class ClaimLogic implements ClaimRules {
     private static boolean isClaimed(GroupDraft draft) {
         return isHeld(draft)
                 || Upgrade.isUnderWay(draft)
-                || (Progress.of(draft).operation().isPresent() && !isOperating(draft, ClaimOperation.Look.class));
+                || (ClaimDraft.of(draft).operation().isPresent()
+                        && !isOperating(draft, ClaimOperation.CheckExistence.class));
     }
 
     private static boolean hasMembers(GroupDraft draft) {

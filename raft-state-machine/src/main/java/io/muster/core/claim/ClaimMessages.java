@@ -12,22 +12,22 @@ import io.muster.core.state.LeaderMemory.ClaimProgress;
 import io.muster.core.value.Claim;
 import io.muster.core.value.ClaimIdentity;
 
-/** The claim in words for people. */
+/** Describes the claim for clients and operators. */
 final class ClaimMessages {
     private ClaimMessages() {}
 
-    /** Why a member may not join a group that others live in upstream: in Kafka's words where Kafka refuses it too. */
-    static String elsewhere(GroupDraft draft, Command join) {
+    /** Why a member may not join a group that others live in upstream: with Kafka's message where Kafka refuses it too. */
+    static String occupied(GroupDraft draft, Command join) {
         String id = draft.group().id();
         if (join instanceof StreamsHeartbeat) {
             return "Group " + id + " is not a streams group.";
         }
-        LeaderMemory.ClaimTrouble trouble = Progress.of(draft).trouble();
-        return switch (trouble.occupants().orElse(Occupants.CONSUMERS)) {
+        LeaderMemory.ClaimFailures failures = ClaimDraft.of(draft).failures();
+        return switch (failures.occupants().orElse(Occupants.CONSUMERS)) {
             case CONSUMERS ->
-                "Group " + id + " is in use on the brokers and cannot be coordinated here: " + trouble.detail();
+                "Group " + id + " is in use on the brokers and cannot be coordinated here: " + failures.detail();
             case CLASSIC_CONSUMERS -> cannotUpgrade(id, whyNotTried(draft));
-            case UNCONVERTIBLE_CONSUMERS -> cannotUpgrade(id, trouble.detail());
+            case UNCONVERTIBLE_CONSUMERS -> cannotUpgrade(id, failures.detail());
             case OTHER_CLASSIC_MEMBERS -> cannotUpgrade(id, "the group does not use the consumer embedded protocol.");
             case OTHER_TYPE -> "Group " + id + " is not a consumer group.";
         };
@@ -46,35 +46,35 @@ final class ClaimMessages {
                 : "online upgrade is disabled.";
     }
 
-    static String notYet(GroupDraft draft) {
-        String trouble = Progress.of(draft).trouble().detail();
-        return "The group is not claimed on the brokers yet" + (trouble.isEmpty() ? "." : ": " + trouble);
+    static String notClaimedYet(GroupDraft draft) {
+        String failures = ClaimDraft.of(draft).failures().detail();
+        return "The group is not claimed on the brokers yet" + (failures.isEmpty() ? "." : ": " + failures);
     }
 
     static String describe(Group group, LeaderMemory memory) {
-        StringBuilder words = new StringBuilder(standing(group.claim(), memory.claim()));
-        memory.claim().operation().ifPresent(operation -> words.append("; ").append(underWay(operation)));
+        StringBuilder text = new StringBuilder(state(group.claim(), memory.claim()));
+        memory.claim().operation().ifPresent(operation -> text.append("; ").append(underWay(operation)));
         int inFlight = memory.commits().inFlight().size();
         if (inFlight > 0) {
-            words.append("; ")
+            text.append("; ")
                     .append(inFlight)
                     .append(inFlight == 1 ? " commit" : " commits")
                     .append(" in flight");
         }
         if (group.claim() instanceof Claim.Held && !memory.commits().known()) {
-            words.append("; hand-overs need a fence first");
+            text.append("; hand-overs need a fence first");
         }
-        LeaderMemory.ClaimTrouble trouble = memory.claim().trouble();
-        if (trouble.failures() > 0) {
-            words.append("; failed ")
-                    .append(trouble.failures())
+        LeaderMemory.ClaimFailures failures = memory.claim().failures();
+        if (failures.count() > 0) {
+            text.append("; failed ")
+                    .append(failures.count())
                     .append(" times in a row: ")
-                    .append(trouble.detail());
+                    .append(failures.detail());
         }
-        return (ClaimStatus.of(group, memory) == ClaimStatus.IN_TROUBLE ? "in trouble: " : "") + words;
+        return (ClaimStatus.of(group, memory) == ClaimStatus.IN_TROUBLE ? "in trouble: " : "") + text;
     }
 
-    private static String standing(Claim claim, ClaimProgress progress) {
+    private static String state(Claim claim, ClaimProgress progress) {
         if (claim instanceof Claim.Held held) {
             ClaimIdentity identity = held.identity();
             return "held as " + identity.memberId() + ", generation " + identity.generation();
@@ -98,7 +98,7 @@ final class ClaimMessages {
         if (operation instanceof ClaimOperation.Fence) {
             return "fence under way";
         }
-        if (operation instanceof ClaimOperation.Look) {
+        if (operation instanceof ClaimOperation.CheckExistence) {
             return "looking whether the brokers have anything left of it";
         }
         return operation instanceof ClaimOperation.Leave ? "being given up" : "heartbeat under way";

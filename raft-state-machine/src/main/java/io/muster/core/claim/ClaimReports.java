@@ -6,8 +6,8 @@ import io.muster.core.message.CommonRecord;
 import io.muster.core.message.InternalCommand;
 import io.muster.core.migration.Upgrade;
 import io.muster.core.state.GroupDraft;
+import io.muster.core.state.LeaderMemory.ClaimFailures;
 import io.muster.core.state.LeaderMemory.ClaimProgress.Wanted;
-import io.muster.core.state.LeaderMemory.ClaimTrouble;
 import io.muster.core.state.LeaderMemory.FirstJoin.Stage;
 import io.muster.core.value.Claim;
 import io.muster.core.value.ClaimIdentity;
@@ -19,18 +19,18 @@ final class ClaimReports {
     static final long DELETION_WINDOW_MILLIS = 5_000;
 
     /** The reason recorded when the claim leaves briefly on purpose. */
-    private static final String STEPPED_ASIDE = "stepped aside while offsets are deleted";
+    private static final String SUSPENDED = "stepped aside while offsets are deleted";
 
     private ClaimReports() {}
 
     /** Returns whether the claim is held again after a gap in which other clients may have used the group. */
     static boolean accept(GroupDraft draft, InternalCommand.ClaimReported report, long arrivedAtMillis) {
-        if (!Optional.of(report.operation()).equals(Progress.of(draft).operation())) {
+        if (!Optional.of(report.operation()).equals(ClaimDraft.of(draft).operation())) {
             return false;
         }
         boolean wasOpen = stoodOpen(draft, report.operation(), report.outcome());
         take(draft, report, arrivedAtMillis);
-        EarlyService.endIfOver(draft);
+        DeferredClaim.endIfOver(draft);
         return wasOpen;
     }
 
@@ -42,8 +42,8 @@ final class ClaimReports {
 
             boolean missedCommits = operation instanceof ClaimOperation.TakeOver
                     ? Upgrade.wasInterrupted(draft, joined)
-                    : cameWithoutLock(draft) && !EarlyService.missedNothing(draft, joined);
-            boolean lostMeanwhile = before instanceof Claim.Lost && !steppedAside(before) && !inPlace;
+                    : cameWithoutLock(draft) && !DeferredClaim.missedNothing(draft, joined);
+            boolean lostMeanwhile = before instanceof Claim.Lost && !isSuspended(before) && !inPlace;
             return known || missedCommits || lostMeanwhile;
         }
         return outcome instanceof ClaimOutcome.Fenced fenced
@@ -53,18 +53,18 @@ final class ClaimReports {
 
     /** Whether no earlier try has failed. A failed one may have created the member that this one replaced. */
     private static boolean isFirstTry(GroupDraft draft) {
-        return Progress.of(draft).trouble().failures() == 0;
+        return ClaimDraft.of(draft).failures().count() == 0;
     }
 
     /** Whether members joined without this leader's lock: the group was found vacant, or an earlier leader's join never finished. */
     private static boolean cameWithoutLock(GroupDraft draft) {
         return draft.group().claim() instanceof Claim.None
                 && hasMembers(draft)
-                && !Progress.of(draft).locked();
+                && !ClaimDraft.of(draft).locked();
     }
 
-    private static boolean steppedAside(Claim claim) {
-        return claim instanceof Claim.Lost lost && lost.detail().equals(STEPPED_ASIDE);
+    private static boolean isSuspended(Claim claim) {
+        return claim instanceof Claim.Lost lost && lost.detail().equals(SUSPENDED);
     }
 
     private static void take(GroupDraft draft, InternalCommand.ClaimReported report, long arrivedAtMillis) {
@@ -74,19 +74,19 @@ final class ClaimReports {
             return;
         }
         if (outcome instanceof ClaimOutcome.Vacant vacant) {
-            EarlyService.vacant(draft, vacant.offsets());
+            DeferredClaim.onVacant(draft, vacant.offsets());
             return;
         }
-        boolean wasLocked = Progress.of(draft).locked();
-        boolean servedWithoutLock = EarlyService.isOn(draft) || cameWithoutLock(draft);
-        Progress.change(draft, progress -> progress.ended());
+        boolean wasLocked = ClaimDraft.of(draft).locked();
+        boolean servedWithoutLock = DeferredClaim.isServing(draft) || cameWithoutLock(draft);
+        ClaimDraft.change(draft, progress -> progress.ended());
         ListedPartitions.onEnded(draft, report.operation(), outcome);
         if (outcome instanceof ClaimOutcome.Joined joined) {
             held(draft, joined.identity(), joined.sessionTimeoutMillis());
             Upgrade.onClaimed(draft);
         } else if (outcome instanceof ClaimOutcome.Observed seen
                 && report.operation() instanceof ClaimOperation.AskGateways asked) {
-            Upgrade.onObserved(draft, asked, seen.group()).ifPresent(next -> Progress.start(draft, next));
+            Upgrade.onObserved(draft, asked, seen.group()).ifPresent(next -> ClaimDraft.start(draft, next));
         } else if (outcome instanceof ClaimOutcome.Convertible found
                 && report.operation() instanceof ClaimOperation.ReadMembers read) {
             onRead(draft, Upgrade.onRead(draft, read.asked(), found.group()));
@@ -115,7 +115,7 @@ final class ClaimReports {
 
     private static void onRead(GroupDraft draft, Upgrade.Reading reading) {
         if (reading == Upgrade.Reading.STORED) {
-            Progress.succeeded(draft);
+            ClaimDraft.onSuccess(draft);
         } else if (reading == Upgrade.Reading.TOPICS_CHANGED) {
             onReadFailed(draft, "the members have changed their topics");
         }
@@ -124,20 +124,20 @@ final class ClaimReports {
     /** The next try begins with a join, because the classic members may have left. */
     private static void onReadFailed(GroupDraft draft, String detail) {
         Upgrade.giveUpUnlessStored(draft, detail);
-        Progress.change(
+        ClaimDraft.change(
                 draft,
-                progress -> progress.withTrouble(
-                        ClaimTrouble.NONE.withFailures(progress.trouble().failures(), detail)));
-        Progress.failed(draft, detail);
+                progress -> progress.withFailures(
+                        ClaimFailures.NONE.withCount(progress.failures().count(), detail)));
+        ClaimDraft.onFailure(draft, detail);
     }
 
     private static void locked(GroupDraft draft) {
-        // The listed member proves a new lock only for a first claim, or after the claim stepped aside.
+        // The listed member proves a new lock only for a first claim, or after a suspension.
         // Otherwise it may be our old member, whose identity can still commit.
         Claim claim = draft.group().claim();
-        if ((claim instanceof Claim.None && (!hasMembers(draft) || Upgrade.isUnderWay(draft))) || steppedAside(claim)) {
-            Ledger.startOver(draft);
-            Progress.change(
+        if ((claim instanceof Claim.None && (!hasMembers(draft) || Upgrade.isUnderWay(draft))) || isSuspended(claim)) {
+            Admissions.reset(draft);
+            ClaimDraft.change(
                     draft,
                     progress -> progress.withFirstJoin(progress.firstJoin().at(Stage.LOCKED)));
         }
@@ -146,13 +146,13 @@ final class ClaimReports {
     private static void held(GroupDraft draft, ClaimIdentity identity, int sessionTimeoutMillis) {
         Claim.Held held = new Claim.Held(identity, sessionTimeoutMillis);
         draft.emit(new CommonRecord.ClaimSet(held));
-        Ledger.startOver(draft);
-        Progress.succeeded(draft);
-        if (Progress.of(draft).wanted() != Wanted.LEAVE) {
-            Progress.wantNothing(draft);
+        Admissions.reset(draft);
+        ClaimDraft.onSuccess(draft);
+        if (ClaimDraft.of(draft).wanted() != Wanted.LEAVE) {
+            ClaimDraft.wantNothing(draft);
         }
-        Progress.change(draft, progress -> progress.withDeletion(Optional.empty()));
-        Progress.armHeartbeat(draft, held);
+        ClaimDraft.change(draft, progress -> progress.withDeletion(Optional.empty()));
+        ClaimDraft.armHeartbeat(draft, held);
     }
 
     private static int sessionTimeoutMillis(GroupDraft draft, ClaimOperation operation) {
@@ -162,23 +162,23 @@ final class ClaimReports {
     }
 
     private static void beat(GroupDraft draft) {
-        Progress.succeeded(draft);
+        ClaimDraft.onSuccess(draft);
         if (draft.group().claim() instanceof Claim.Held held) {
-            Progress.armHeartbeat(draft, held);
+            ClaimDraft.armHeartbeat(draft, held);
         }
     }
 
     /** If the group still has members, the claim left only for an offset deletion. If it does not exist, its first member never joined. */
     private static void left(GroupDraft draft) {
-        Progress.succeeded(draft);
-        Progress.wantNothing(draft);
-        Progress.cancelHeartbeat(draft);
+        ClaimDraft.onSuccess(draft);
+        ClaimDraft.wantNothing(draft);
+        ClaimDraft.cancelHeartbeat(draft);
         OffsetRetention.onLeft(draft);
         if (!draft.group().exists()) {
             draft.delete("");
         } else if (hasMembers(draft)) {
-            draft.emit(new CommonRecord.ClaimSet(new Claim.Lost(STEPPED_ASIDE, false)));
-            Progress.armRetry(draft, DELETION_WINDOW_MILLIS);
+            draft.emit(new CommonRecord.ClaimSet(new Claim.Lost(SUSPENDED, false)));
+            ClaimDraft.armRetry(draft, DELETION_WINDOW_MILLIS);
         } else {
             draft.emit(new CommonRecord.ClaimSet(new Claim.None()));
         }
@@ -190,21 +190,21 @@ final class ClaimReports {
         if (draft.group().exists()
                 && !claimed
                 && !hasMembers(draft)
-                && Progress.of(draft).wanted() == Wanted.NOTHING) {
+                && ClaimDraft.of(draft).wanted() == Wanted.NOTHING) {
             draft.delete("empty, and the brokers keep no offsets of it any more");
         }
     }
 
     private static void ownedElsewhere(GroupDraft draft, ClaimOutcome.OwnedElsewhere answer, long atMillis) {
         String detail = answer.detail();
-        Progress.elsewhere(draft, answer, atMillis);
-        Progress.wantNothing(draft);
-        Progress.cancelHeartbeat(draft);
+        ClaimDraft.onOccupied(draft, answer, atMillis);
+        ClaimDraft.wantNothing(draft);
+        ClaimDraft.cancelHeartbeat(draft);
         if (Upgrade.canBeGivenUp(draft)) {
             Upgrade.giveUp(draft, detail);
         } else if (hasMembers(draft)) {
             lose(draft, detail, true);
-            Progress.failed(draft, detail);
+            ClaimDraft.onFailure(draft, detail);
         } else if (draft.group().exists() || draft.group().claim() instanceof Claim.Held) {
             draft.delete("in use on the brokers: " + detail);
         }
@@ -213,17 +213,17 @@ final class ClaimReports {
     private static void lost(GroupDraft draft, ClaimOperation operation, ClaimOutcome.Lost lost) {
         if (operation instanceof ClaimOperation.Leave) {
             // The report of an earlier fence was lost. Fence again to get a valid identity, then leave with it.
-            Progress.change(draft, progress -> progress.wanting(Wanted.FENCE));
+            ClaimDraft.change(draft, progress -> progress.wanting(Wanted.FENCE));
             return;
         }
         if (operation instanceof ClaimOperation.Heartbeat && !lost.gone()) {
             // The likely cause is a late fence of ours. The next fence's generation shows whether others joined.
-            Progress.want(draft, Wanted.FENCE);
+            ClaimDraft.want(draft, Wanted.FENCE);
             return;
         }
-        Progress.cancelHeartbeat(draft);
-        if (Progress.of(draft).wanted() != Wanted.LEAVE) {
-            Progress.wantNothing(draft);
+        ClaimDraft.cancelHeartbeat(draft);
+        if (ClaimDraft.of(draft).wanted() != Wanted.LEAVE) {
+            ClaimDraft.wantNothing(draft);
         }
         if (hasMembers(draft)) {
             lose(draft, lost.detail(), lost.gone());
@@ -236,28 +236,28 @@ final class ClaimReports {
 
     private static void unavailable(GroupDraft draft, ClaimOperation operation, String detail, boolean wasLocked) {
         if (operation instanceof ClaimOperation.Heartbeat) {
-            Progress.heartbeatFailed(draft, detail);
+            ClaimDraft.onHeartbeatFailure(draft, detail);
             return;
         }
-        if (operation instanceof ClaimOperation.Look) {
-            // No request waits for a look, and the timer repeats it.
+        if (operation instanceof ClaimOperation.CheckExistence) {
+            // No request waits for the check, and the timer repeats it.
             return;
         }
         if (operation instanceof ClaimOperation.AskGateways || operation instanceof ClaimOperation.ReadMembers) {
             onReadFailed(draft, detail);
             return;
         }
-        Progress.failed(draft, detail);
+        ClaimDraft.onFailure(draft, detail);
         if (operation instanceof ClaimOperation.Fence) {
-            Progress.want(draft, Wanted.FENCE);
+            ClaimDraft.want(draft, Wanted.FENCE);
         } else if (operation instanceof ClaimOperation.Leave) {
-            Progress.want(draft, Wanted.LEAVE);
-        } else if (hasMembers(draft) && steppedAside(draft.group().claim())) {
+            ClaimDraft.want(draft, Wanted.LEAVE);
+        } else if (hasMembers(draft) && isSuspended(draft.group().claim())) {
             // The claim cannot return at once, so others may join.
             lose(draft, detail, false);
         } else if (wasLocked && hasMembers(draft)) {
             lose(draft, "upstream dropped the join before it was complete: " + detail, true);
-        } else if (EarlyService.hasFailedTooOften(draft) && hasMembers(draft)) {
+        } else if (DeferredClaim.hasFailedTooOften(draft) && hasMembers(draft)) {
             lose(draft, "the group could not be claimed: " + detail, true);
         }
     }

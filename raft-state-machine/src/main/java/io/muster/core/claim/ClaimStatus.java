@@ -5,7 +5,7 @@ import io.muster.core.state.Group;
 import io.muster.core.state.LeaderMemory;
 import io.muster.core.value.Claim;
 
-/** How a group's claim stands, as operators see it. */
+/** The state of a group's claim, as operators see it. */
 public enum ClaimStatus {
     /** The group has no claim and needs none. */
     NONE,
@@ -24,7 +24,7 @@ public enum ClaimStatus {
         if (!held && !joining && group.typed().isEmpty()) {
             return NONE;
         }
-        if (group.claim() instanceof Claim.Lost || progress.trouble().failures() > 0) {
+        if (group.claim() instanceof Claim.Lost || progress.failures().count() > 0) {
             return IN_TROUBLE;
         }
         return held ? HELD : WAITING;

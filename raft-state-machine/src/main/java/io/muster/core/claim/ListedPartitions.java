@@ -43,7 +43,7 @@ final class ListedPartitions {
                 draft,
                 new ClaimListing(listing.partitionCounts(), group.topicBasis(), outdated ? Update.DUE : Update.IDLE));
         if (outdated) {
-            Progress.armHeartbeatIn(draft, DELAY_MILLIS);
+            ClaimDraft.armHeartbeatIn(draft, DELAY_MILLIS);
         }
     }
 
@@ -53,7 +53,7 @@ final class ListedPartitions {
     }
 
     static void update(GroupDraft draft, Claim.Held held) {
-        Progress.start(draft, fence(draft, held));
+        ClaimDraft.start(draft, fence(draft, held));
         set(draft, listing(draft).at(Update.SENT));
     }
 
@@ -85,7 +85,7 @@ final class ListedPartitions {
         return draft.group().claim() instanceof Claim.Held
                 && !draft.group().typed().isEmpty()
                 && draft.memory().commits().known()
-                && Progress.of(draft).operation().isEmpty();
+                && ClaimDraft.of(draft).operation().isEmpty();
     }
 
     /** The partition counts of the topics that fit, in the order of their names. An empty group keeps what it had, so its lag shows. */
@@ -110,10 +110,10 @@ final class ListedPartitions {
     }
 
     private static ClaimListing listing(GroupDraft draft) {
-        return Progress.of(draft).listing();
+        return ClaimDraft.of(draft).listing();
     }
 
     private static void set(GroupDraft draft, ClaimListing next) {
-        Progress.change(draft, progress -> progress.withListing(next));
+        ClaimDraft.change(draft, progress -> progress.withListing(next));
     }
 }

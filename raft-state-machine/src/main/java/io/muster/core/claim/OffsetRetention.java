@@ -10,7 +10,7 @@ import io.muster.core.state.LeaderMemory.ClaimRelease;
  * group's offset for a retention after its commit, but those of a classic group only for a retention after its last member left.
  */
 final class OffsetRetention {
-    /** Just long enough to admit the commits that waited. While the claim stands, it keeps out the brokers' own clients. */
+    /** Just long enough to admit the commits that waited. While the claim is held, it keeps out the brokers' own clients. */
     static final long BRIEF_HOLD_MILLIS = 20;
 
     /** Their back-offs add up to less than a second. */
@@ -28,20 +28,20 @@ final class OffsetRetention {
         if (!draft.group().exists() || !commit.memberId().isEmpty()) {
             return false;
         }
-        ClaimRelease release = Progress.of(draft).release();
+        ClaimRelease release = ClaimDraft.of(draft).release();
         long nowMillis = draft.clock().nowMillis();
-        int failures = Progress.of(draft).trouble().failures();
+        int failures = ClaimDraft.of(draft).failures().count();
         boolean repeats = release.brief() && failures > 0 && failures < MAX_ATTEMPTS;
         if (repeats || nowMillis - release.retainedFromMillis() >= emptyGroupReleaseMillis(draft)) {
-            Progress.want(draft, Wanted.JOIN);
+            ClaimDraft.want(draft, Wanted.JOIN);
             set(draft, true, nowMillis);
         }
-        return Progress.of(draft).wanted() == Wanted.JOIN;
+        return ClaimDraft.of(draft).wanted() == Wanted.JOIN;
     }
 
     /** A claim that has served members is no brief one. */
     static void follow(GroupDraft draft) {
-        ClaimRelease release = Progress.of(draft).release();
+        ClaimRelease release = ClaimDraft.of(draft).release();
         if (release.brief() && !draft.group().typed().isEmpty()) {
             set(draft, false, release.retainedFromMillis());
         }
@@ -53,7 +53,7 @@ final class OffsetRetention {
 
     /** How long the claim stays in the empty group. */
     static long holdMillis(GroupDraft draft) {
-        return Progress.of(draft).release().brief() ? BRIEF_HOLD_MILLIS : emptyGroupReleaseMillis(draft);
+        return ClaimDraft.of(draft).release().brief() ? BRIEF_HOLD_MILLIS : emptyGroupReleaseMillis(draft);
     }
 
     private static long emptyGroupReleaseMillis(GroupDraft draft) {
@@ -61,7 +61,7 @@ final class OffsetRetention {
     }
 
     private static void set(GroupDraft draft, boolean brief, long retainedFromMillis) {
-        Progress.change(
+        ClaimDraft.change(
                 draft,
                 progress -> progress.withRelease(new ClaimRelease(progress.releaseArmed(), brief, retainedFromMillis)));
     }

@@ -25,7 +25,7 @@ import java.util.UUID;
  *
  * @param index the arrival's place in the decision
  */
-record ClassicAnswers(ConsumerSteps steps, GroupDraft draft, int index, Arrival arrival)
+record ClassicAnswers(ConsumerReconciler steps, GroupDraft draft, int index, Arrival arrival)
         implements ClassicCommand.Handler<Optional<Response>> {
     /** Replies, or leaves a join to wait for a partition that is about to be free. */
     void answer(ClassicCommand command) {
@@ -48,7 +48,7 @@ record ClassicAnswers(ConsumerSteps steps, GroupDraft draft, int index, Arrival 
             return Optional.of(new Response.JoinUpstream(false));
         }
         PartitionReconciliation.Step step = steps.next(draft, member, owned);
-        if (step.withheld() && arrival.mayWait() && ConsumerSteps.hasSameProfileAsBefore(draft, member)) {
+        if (step.withheld() && arrival.mayWait() && ConsumerReconciler.hasSameProfileAsBefore(draft, member)) {
             return Optional.empty();
         }
         if (!step.current().equals(member.current())) {
@@ -61,10 +61,10 @@ record ClassicAnswers(ConsumerSteps steps, GroupDraft draft, int index, Arrival 
     }
 
     /** The group forgets the name of a topic that nobody subscribes to. Any unknown name may stand for such a topic of the member's. */
-    private Partitions<UUID> owned(Partitions<String> said, ConsumerMember member) {
+    private Partitions<UUID> owned(Partitions<String> reported, ConsumerMember member) {
         KnownTopics topics = KnownTopics.of(draft);
-        Partitions<UUID> owned = topics.byId(said);
-        if (topics.unknownAmong(said.byKey().keySet()).isEmpty()) {
+        Partitions<UUID> owned = topics.byId(reported);
+        if (topics.unknownAmong(reported.byKey().keySet()).isEmpty()) {
             return owned;
         }
         Map<UUID, String> names = ConsumerHandOvers.topicNames(draft);
@@ -105,7 +105,7 @@ record ClassicAnswers(ConsumerSteps steps, GroupDraft draft, int index, Arrival 
 
     /** Whether it has too much, or all that it lacks is free. An eager member stops for each rejoin, so it waits for all of it. */
     private boolean canAdvance(ConsumerMember member) {
-        Partitions<UUID> target = steps.due(draft, member).target();
+        Partitions<UUID> target = steps.withEffectiveTarget(draft, member).target();
         Partitions<UUID> assigned = member.current().assigned();
         if (target.equals(assigned)) {
             return false;

@@ -83,7 +83,7 @@ record ClassicMembership(ClaimRules claims, ConsumerMembership membership) {
             Optional.ofNullable(join.sender().instanceId())
                     .flatMap(draft.group().typed()::findStatic)
                     .ifPresent(predecessor -> MemberRemoval.forget(draft, predecessor));
-            claims.admitsJoin(draft, index, arrival);
+            claims.allowsJoin(draft, index, arrival);
         }
     }
 

@@ -28,7 +28,7 @@ final class ConsumerGroupEpoch {
 
     /** Raises the epoch by one and says why in the history. An empty group needs no target: its assignment epoch follows. */
     static void raise(GroupDraft draft, Reason reason, String memberId, String detail) {
-        Patterns.forgetUnused(draft);
+        PatternSubscriptions.forgetUnused(draft);
         ConsumerGroup group = ConsumerGroup.of(draft);
         nextBasis(draft).ifPresent(basis -> EpochRecords.setBasis(draft, basis));
         GroupSet status = group.status();

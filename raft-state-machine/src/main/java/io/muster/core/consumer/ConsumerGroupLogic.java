@@ -20,7 +20,7 @@ import io.muster.core.state.HistoryMessages;
 import io.muster.core.state.TypedGroup;
 import io.muster.core.value.GroupError;
 import io.muster.core.value.GroupType;
-import io.muster.core.value.Hypothesis;
+import io.muster.core.value.HypotheticalChange;
 import io.muster.core.value.Migration;
 import io.muster.core.value.TaskAssignment;
 import java.util.List;
@@ -31,15 +31,15 @@ import java.util.SortedMap;
 public final class ConsumerGroupLogic extends MemberGroupLogic<ConsumerCommand, ConsumerGroupRecord> {
     private final ConsumerMembership membership;
     private final ClassicMembership classicMembership;
-    private final ConsumerSteps steps;
-    private final ConsumerHeartbeatAnswers answers;
+    private final ConsumerReconciler steps;
+    private final ConsumerHeartbeatResponses answers;
 
     public ConsumerGroupLogic(ClaimRules claims) {
         super(GroupType.CONSUMER, ConsumerGroupEpoch.REMOVAL);
         this.membership = new ConsumerMembership(claims);
         this.classicMembership = new ClassicMembership(claims, membership);
-        this.steps = new ConsumerSteps(claims);
-        this.answers = new ConsumerHeartbeatAnswers(steps);
+        this.steps = new ConsumerReconciler(claims);
+        this.answers = new ConsumerHeartbeatResponses(steps);
     }
 
     @Override
@@ -59,13 +59,13 @@ public final class ConsumerGroupLogic extends MemberGroupLogic<ConsumerCommand, 
 
             @Override
             public GroupDraft on(ConsumerCommand.PatternsResolved found) {
-                Patterns.resolved(draft, index, arrival.mayWait(), found);
+                PatternSubscriptions.onResolved(draft, index, arrival.mayWait(), found);
                 return draft;
             }
         });
     }
 
-    /** While classic members are being removed upstream, one that left here might stay there. */
+    /** While classic members are being removed from the brokers, one that left here might stay there. */
     @Override
     public void removeMembers(GroupDraft draft, int index, GroupCommand.RemoveMembers command) {
         Migration migration = ConsumerGroup.of(draft).migration();
@@ -79,12 +79,12 @@ public final class ConsumerGroupLogic extends MemberGroupLogic<ConsumerCommand, 
     }
 
     @Override
-    public boolean handsBack(GroupDraft draft) {
+    public boolean beginDowngrade(GroupDraft draft) {
         return Downgrade.onRequest(draft);
     }
 
     @Override
-    public List<String> waiting(Group group, DecisionContext context) {
+    public List<String> describeWaits(Group group, DecisionContext context) {
         ConsumerGroup consumers = ConsumerGroup.of(group);
         return switch (consumers.migration().stage()) {
             case NONE -> List.of();
@@ -100,7 +100,7 @@ public final class ConsumerGroupLogic extends MemberGroupLogic<ConsumerCommand, 
     }
 
     @Override
-    public void targetComputed(GroupDraft draft, TargetComputed computed) {
+    public void onTargetComputed(GroupDraft draft, TargetComputed computed) {
         ConsumerTargetAssignments.take(draft, computed);
     }
 
@@ -144,7 +144,7 @@ public final class ConsumerGroupLogic extends MemberGroupLogic<ConsumerCommand, 
     }
 
     @Override
-    public SortedMap<String, TaskAssignment> targetIf(GroupDraft draft, Hypothesis hypothesis) {
+    public SortedMap<String, TaskAssignment> targetIf(GroupDraft draft, HypotheticalChange hypothesis) {
         return ConsumerTargetAssignments.targetIf(draft, hypothesis);
     }
 
@@ -160,8 +160,8 @@ public final class ConsumerGroupLogic extends MemberGroupLogic<ConsumerCommand, 
     }
 
     @Override
-    public Optional<GroupError> judgeCommit(Group group, CommitCommand.Admit commit) {
-        return ConsumerCommitJudgement.judge(group, commit);
+    public Optional<GroupError> validateCommit(Group group, CommitCommand.Admit commit) {
+        return ConsumerCommitValidation.validate(group, commit);
     }
 
     @Override

@@ -12,7 +12,7 @@ import io.muster.core.state.Group;
 import io.muster.core.state.GroupMember;
 import io.muster.core.state.HistoryMessages;
 import io.muster.core.value.ClassicProfile;
-import io.muster.core.value.MemberShares;
+import io.muster.core.value.MemberAssignments;
 import java.util.List;
 import java.util.Objects;
 import java.util.Optional;
@@ -49,7 +49,7 @@ record ConsumerMember(MemberSet profile, CurrentSet current, Partitions<UUID> ta
     }
 
     @Override
-    public boolean gaveUp(MemberHeartbeat heartbeat) {
+    public boolean acknowledgesRevocation(MemberHeartbeat heartbeat) {
         return owned(heartbeat)
                 .filter(owned -> owned.intersect(current.pendingRevocation()).isEmpty())
                 .isPresent();
@@ -62,8 +62,8 @@ record ConsumerMember(MemberSet profile, CurrentSet current, Partitions<UUID> ta
     }
 
     @Override
-    public String pendingRevocation(Group group) {
-        return HistoryMessages.some(HistoryMessages.partitions(current.pendingRevocation(), group.topicBasis()));
+    public String describePendingRevocation(Group group) {
+        return HistoryMessages.abbreviated(HistoryMessages.partitions(current.pendingRevocation(), group.topicBasis()));
     }
 
     @Override
@@ -77,9 +77,9 @@ record ConsumerMember(MemberSet profile, CurrentSet current, Partitions<UUID> ta
     }
 
     @Override
-    public MemberShares shares(Group group) {
+    public MemberAssignments assignments(Group group) {
         NamedPartitions names = NamedPartitions.of(group);
-        return new MemberShares(
+        return new MemberAssignments(
                 names.named(current.assigned()), names.named(current.pendingRevocation()), names.named(target));
     }
 }

@@ -1,8 +1,8 @@
 package io.muster.core.consumer;
 
-import io.muster.core.collection.Copies;
 import io.muster.core.collection.Partitions;
 import io.muster.core.collection.PersistentMap;
+import io.muster.core.collection.SafeCopies;
 import io.muster.core.group.Counts;
 import io.muster.core.group.MemberIndex;
 import io.muster.core.group.MemberIndex.Parts;
@@ -95,7 +95,7 @@ record ConsumerMembers(
     SortedSet<String> subscribedTopics(MemberSet profile) {
         List<String> subscribed = new ArrayList<>(profile.subscribedTopicNames());
         subscribed.addAll(matchesOf(profile.subscribedTopicRegex()));
-        return Copies.sortedSetOf(subscribed);
+        return SafeCopies.sortedSetOf(subscribed);
     }
 
     /** Whether this profile subscribes to the topic, by name or by pattern. */

@@ -1,7 +1,7 @@
 package io.muster.core.consumer;
 
-import io.muster.core.collection.Copies;
 import io.muster.core.collection.Partitions;
+import io.muster.core.collection.SafeCopies;
 import io.muster.core.consumer.ConsumerMemberProfiles.Report;
 import io.muster.core.group.EpochRecords;
 import io.muster.core.group.Freezes;
@@ -13,7 +13,7 @@ import io.muster.core.message.ConsumerGroupRecord.GroupSet;
 import io.muster.core.message.ConsumerGroupRecord.MemberSet;
 import io.muster.core.message.ConsumerGroupRecord.TargetSet;
 import io.muster.core.message.ConsumerHeartbeat;
-import io.muster.core.message.Response.ConsumerHeartbeatAnswer;
+import io.muster.core.message.Response.ConsumerHeartbeatResponse;
 import io.muster.core.message.Response.Refused;
 import io.muster.core.state.ClaimRules;
 import io.muster.core.state.GroupDraft;
@@ -67,16 +67,16 @@ final class ConsumerMembership {
     /** Requests the claim and the topic metadata together, and waits for both. */
     private boolean mayGoOn(GroupDraft draft, int index, Arrival arrival, ConsumerHeartbeat heartbeat) {
         List<String> names = Objects.requireNonNullElse(heartbeat.subscribedTopicNames(), List.of());
-        boolean admitted = !heartbeat.joins() || claims.admitsJoin(draft, index, arrival);
+        boolean allowed = !heartbeat.joins() || claims.allowsJoin(draft, index, arrival);
         if (draft.isAnswered(index)) {
             return false;
         }
-        if (arrival.mayWait() && (!admitted || names.stream().anyMatch(KnownTopics.of(draft)::isUnknown))) {
+        if (arrival.mayWait() && (!allowed || names.stream().anyMatch(KnownTopics.of(draft)::isUnknown))) {
             // Ask for the known topics too, or they could be dropped from the catalogue while the claim is pending.
-            draft.awaitTopics(index, Copies.sortedSetOf(names));
+            draft.awaitTopics(index, SafeCopies.sortedSetOf(names));
             return false;
         }
-        return admitted;
+        return allowed;
     }
 
     private void join(GroupDraft draft, int index, Arrival arrival, Report report) {
@@ -86,15 +86,15 @@ final class ConsumerMembership {
         if (predecessor.isPresent() && !predecessor.get().id().equals(report.memberId())) {
             replace(draft, index, arrival, report, predecessor.get());
         } else {
-            enter(draft, report);
+            addOrRejoin(draft, report);
         }
     }
 
     /** Adds a new member, or lets a known one rejoin. */
-    private static void enter(GroupDraft draft, Report report) {
-        boolean founds = !draft.group().exists();
+    private static void addOrRejoin(GroupDraft draft, Report report) {
+        boolean createsGroup = !draft.group().exists();
         boolean wasEmpty = ConsumerGroup.of(draft).isEmpty();
-        if (founds) {
+        if (createsGroup) {
             draft.emit(new GroupSet(1, 1, 0));
         }
         Optional<ConsumerMember> known = ConsumerGroup.of(draft).members().find(report.memberId());
@@ -112,12 +112,12 @@ final class ConsumerMembership {
         }
         MemberSet profile = ConsumerMemberProfiles.joined(report);
         draft.emit(profile);
-        Freezes.joined(draft, report.memberId());
+        Freezes.onJoin(draft, report.memberId());
         if (!profile.subscribedTopicNames().isEmpty()
                 || profile.serverAssignor() != null
-                || Patterns.isResolved(draft, profile.subscribedTopicRegex())) {
+                || PatternSubscriptions.isResolved(draft, profile.subscribedTopicRegex())) {
             ConsumerGroupEpoch.raise(
-                    draft, Reason.JOINED, report.memberId(), HistoryMessages.ofFirst(founds, wasEmpty));
+                    draft, Reason.JOINED, report.memberId(), HistoryMessages.ofFirst(createsGroup, wasEmpty));
         } else if (!profile.subscribedTopicRegex().isEmpty()) {
             String detail = "pattern " + profile.subscribedTopicRegex() + " is looked up";
             EpochRecords.note(draft, Reason.JOINED, report.memberId(), detail);
@@ -166,8 +166,8 @@ final class ConsumerMembership {
         String assignor =
                 ConsumerTargetAssignments.assignorOf(ConsumerGroup.of(draft)).name();
         draft.emit(after);
-        String difference =
-                ConsumerMemberProfiles.targetDifference(before, after, pattern -> Patterns.isResolved(draft, pattern));
+        String difference = ConsumerMemberProfiles.targetDifference(
+                before, after, pattern -> PatternSubscriptions.isResolved(draft, pattern));
         String voted =
                 ConsumerTargetAssignments.assignorOf(ConsumerGroup.of(draft)).name();
         if (difference.isEmpty() && !voted.equals(assignor)) {
@@ -182,7 +182,7 @@ final class ConsumerMembership {
         ConsumerGroupEpoch.REMOVAL.leave(draft, heartbeat);
         draft.reply(
                 index,
-                new ConsumerHeartbeatAnswer(
+                new ConsumerHeartbeatResponse(
                         heartbeat.memberId(), heartbeat.memberEpoch(), 0, null, Collections.emptySortedSet()));
     }
 }

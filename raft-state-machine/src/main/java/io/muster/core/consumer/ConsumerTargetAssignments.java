@@ -16,7 +16,7 @@ import io.muster.core.state.Group;
 import io.muster.core.state.GroupConfigs;
 import io.muster.core.state.GroupDraft;
 import io.muster.core.value.HistoryEntry;
-import io.muster.core.value.Hypothesis;
+import io.muster.core.value.HypotheticalChange;
 import io.muster.core.value.TaskAssignment;
 import io.muster.core.value.TopicInfo;
 import java.util.Comparator;
@@ -41,7 +41,7 @@ final class ConsumerTargetAssignments {
         ConsumerGroup group = ConsumerGroup.of(draft);
         if (group.assignmentEpoch() < group.groupEpoch() && intervalIsOver(draft, group)) {
             ConsumerTarget.Computation computation = new ConsumerTarget.Computation(draft.group());
-            if (!LargeTargets.areComputedAside(draft, computation.shares(), () -> computation)) {
+            if (!LargeTargets.offloadIfLarge(draft, computation.shares(), () -> computation)) {
                 adopt(draft, computation.compute());
             }
         }
@@ -70,14 +70,14 @@ final class ConsumerTargetAssignments {
                     draft.emit(new TargetSet(member.id(), partitions));
                 }
             }
-            Freezes.adopted(draft, target.filled());
+            Freezes.onTargetAdopted(draft, target.filled());
             draft.emit(new GroupSet(
                     group.groupEpoch(), target.groupEpoch(), draft.clock().wallMillis()));
         });
     }
 
     /** Added members subscribe as the group's first member does, and have no rack. */
-    static SortedMap<String, TaskAssignment> targetIf(GroupDraft draft, Hypothesis hypothesis) {
+    static SortedMap<String, TaskAssignment> targetIf(GroupDraft draft, HypotheticalChange hypothesis) {
         MemberSet model = ConsumerGroup.of(draft).members().all().get(0).profile();
         hypothesis.added().stream()
                 .flatMap(List::stream)

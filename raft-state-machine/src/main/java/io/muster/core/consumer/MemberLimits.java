@@ -18,7 +18,7 @@ import java.util.List;
 import java.util.Optional;
 
 /**
- * Holds what the members of a consumer group bring against {@link ClientLimit}. What the group has already is never refused, because
+ * Checks what the members of a consumer group send against {@link ClientLimit}. What the group has already is never refused, because
  * an earlier release may have stored more.
  */
 public final class MemberLimits {

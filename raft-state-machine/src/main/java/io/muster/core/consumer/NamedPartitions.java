@@ -11,7 +11,7 @@ import java.util.SortedSet;
 import java.util.TreeMap;
 import java.util.UUID;
 
-/** Translates partitions between topic ids and the form of {@link io.muster.core.value.MemberShares}. */
+/** Translates partitions between topic ids and the form of {@link io.muster.core.value.MemberAssignments}. */
 record NamedPartitions(Map<String, TopicInfo> basis, Map<UUID, String> names) {
     static NamedPartitions of(Group group) {
         Map<UUID, String> names = new HashMap<>();

@@ -1,6 +1,6 @@
 package io.muster.core.consumer;
 
-import io.muster.core.collection.Copies;
+import io.muster.core.collection.SafeCopies;
 import io.muster.core.group.Counts;
 import java.util.ArrayList;
 import java.util.Collection;
@@ -77,7 +77,7 @@ final class SubscribedTopics {
         if (known == null) {
             List<String> topics = new ArrayList<>(named.byKey().keys());
             topics.addAll(matched.byKey().keys());
-            known = Copies.sortedSetOf(topics);
+            known = SafeCopies.sortedSetOf(topics);
             all = known;
         }
         return known;

@@ -100,7 +100,7 @@ public final class Freezes {
     }
 
     /** A new leader waits for the rest of the freeze, and never for longer than the whole of it. */
-    static void loaded(GroupDraft draft) {
+    static void onLoaded(GroupDraft draft) {
         draft.group().freeze().terms().ifPresent(terms -> {
             long leftMillis = terms.untilMillis() - draft.clock().wallMillis();
             draft.arm(TIMER, Math.max(0, Math.min(leftMillis, terms.durationMillis())), 0);
@@ -108,24 +108,24 @@ public final class Freezes {
     }
 
     /** Lets a new member of a frozen group wait for a vacancy. */
-    public static void joined(GroupDraft draft, String memberId) {
+    public static void onJoin(GroupDraft draft, String memberId) {
         if (draft.group().freeze().isFrozen()) {
             draft.emit(new CommonRecord.NewcomerSet(
-                    draft.group().typed().find(memberId).orElseThrow().origin().lastingId(), true));
+                    draft.group().typed().find(memberId).orElseThrow().origin().stableId(), true));
         }
     }
 
     /** Keeps the target of a member that is about to be removed, if the freeze covers the reason. */
-    static void leaves(GroupDraft draft, GroupMember member, Reason reason) {
+    static void onRemoval(GroupDraft draft, GroupMember member, Reason reason) {
         FreezeState freeze = draft.group().freeze();
         if (freeze.terms().isEmpty()) {
             return;
         }
         MemberOrigin origin = member.origin();
-        if (freeze.newcomers().containsKey(origin.lastingId())) {
-            draft.emit(new CommonRecord.NewcomerSet(origin.lastingId(), false));
+        if (freeze.newcomers().containsKey(origin.stableId())) {
+            draft.emit(new CommonRecord.NewcomerSet(origin.stableId(), false));
         } else if (covers(freeze.terms().get(), member, reason)) {
-            TaskAssignment share = member.shares(draft.group()).target();
+            TaskAssignment share = member.assignments(draft.group()).target();
             // An idle stream thread needs its own place back, or it would take the tasks of another process.
             if (!share.isEmpty() || !origin.processId().isEmpty()) {
                 draft.emit(new CommonRecord.VacancySet(
@@ -143,7 +143,7 @@ public final class Freezes {
     }
 
     /** Closes the vacancies that an adopted target has assigned. The freeze may have changed since the target was computed. */
-    public static void adopted(GroupDraft draft, FrozenTarget.Filled filled) {
+    public static void onTargetAdopted(GroupDraft draft, FrozenTarget.Filled filled) {
         FreezeState freeze = draft.group().freeze();
         filled.vacancies().stream()
                 .filter(freeze.vacancies()::containsKey)

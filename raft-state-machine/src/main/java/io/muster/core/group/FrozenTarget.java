@@ -17,7 +17,7 @@ import java.util.stream.Stream;
 /**
  * The target assignment of a frozen group: members keep what they have, and newcomers fill vacancies.
  *
- * @param byMember in the form of {@link io.muster.core.value.MemberShares}
+ * @param byMember in the form of {@link io.muster.core.value.MemberAssignments}
  */
 public record FrozenTarget(SortedMap<String, TaskAssignment> byMember, Filled filled) {
     /**

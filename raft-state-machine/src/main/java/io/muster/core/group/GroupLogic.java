@@ -13,7 +13,7 @@ import io.muster.core.state.GroupDraft;
 import io.muster.core.state.TypedGroup;
 import io.muster.core.value.GroupError;
 import io.muster.core.value.GroupType;
-import io.muster.core.value.Hypothesis;
+import io.muster.core.value.HypotheticalChange;
 import io.muster.core.value.TaskAssignment;
 import java.util.List;
 import java.util.Optional;
@@ -39,7 +39,7 @@ public interface GroupLogic<C extends Command, R extends GroupRecord> {
     void removeMembers(GroupDraft draft, int index, GroupCommand.RemoveMembers command);
 
     /** Begins to give a group with members back to the brokers, if they can all go on there; returns whether it is on its way. */
-    default boolean handsBack(GroupDraft draft) {
+    default boolean beginDowngrade(GroupDraft draft) {
         return false;
     }
 
@@ -53,22 +53,22 @@ public interface GroupLogic<C extends Command, R extends GroupRecord> {
     void thaw(GroupDraft draft, int index);
 
     /** See {@code GroupSnapshot.targetIf}. It ignores a freeze, and the draft is thrown away afterwards. */
-    SortedMap<String, TaskAssignment> targetIf(GroupDraft draft, Hypothesis hypothesis);
+    SortedMap<String, TaskAssignment> targetIf(GroupDraft draft, HypotheticalChange hypothesis);
 
     /** The group's configs changed. */
-    default void configsChanged(GroupDraft draft) {}
+    default void onConfigsChanged(GroupDraft draft) {}
 
     /** A timer of the group fired, which may be out of date; members whose time is up are removed in {@link #conclude}. */
-    default void timerFired(GroupDraft draft, InternalCommand.TimerFired fired) {}
+    default void onTimer(GroupDraft draft, InternalCommand.TimerFired fired) {}
 
     /** A background computation of the target has finished. */
-    void targetComputed(GroupDraft draft, InternalCommand.TargetComputed computed);
+    void onTargetComputed(GroupDraft draft, InternalCommand.TargetComputed computed);
 
     /** A new leader loaded the group: arms its timers. */
-    void loaded(GroupDraft draft);
+    void onLoaded(GroupDraft draft);
 
     /** Records what is left of the member's session, if it has missed heartbeats. */
-    void memberSilent(GroupDraft draft, InternalCommand.MemberSilent silent);
+    void onMemberSilent(GroupDraft draft, InternalCommand.MemberSilent silent);
 
     /**
      * Called once after all arrivals of a decision: computes a target if one is due, reconciles the members that sent heartbeats
@@ -86,15 +86,15 @@ public interface GroupLogic<C extends Command, R extends GroupRecord> {
     GroupDescription describe(Group group, DecisionContext context);
 
     /** What the group waits for, one sentence each for an operator; empty if nothing. */
-    default List<String> waiting(Group group, DecisionContext context) {
+    default List<String> describeWaits(Group group, DecisionContext context) {
         return List.of();
     }
 
-    /** Whether a commit of this group may be admitted, as Kafka would judge it; empty if it may. */
-    Optional<GroupError> judgeCommit(Group group, CommitCommand.Admit commit);
+    /** Whether a commit of this group may be admitted, by Kafka's rules; empty if it may. */
+    Optional<GroupError> validateCommit(Group group, CommitCommand.Admit commit);
 
-    /** Whether a member may fetch offsets, as Kafka would judge it; empty if it may. */
-    Optional<GroupError> judgeFetch(Group group, CommitCommand.AdmitFetch fetch);
+    /** Whether a member may fetch offsets, by Kafka's rules; empty if it may. */
+    Optional<GroupError> validateFetch(Group group, CommitCommand.AdmitFetch fetch);
 
     /** Whether the group's members consume this topic, so that its offsets must not be deleted. */
     boolean consumes(Group group, String topic);

@@ -28,7 +28,7 @@ public final class GroupValidation {
         }
         String id = draft.group().id();
         if (!(group instanceof NoGroup)) {
-            return refused(GroupError.GROUP_ID_NOT_FOUND, "Group " + id + " is not a " + type.word() + " group.");
+            return refused(GroupError.GROUP_ID_NOT_FOUND, "Group " + id + " is not a " + type.kafkaName() + " group.");
         }
         if (heartbeat.joins()) {
             return Optional.empty();
@@ -54,7 +54,8 @@ public final class GroupValidation {
 
     /** The refusal for a heartbeat whose group does not exist. */
     public static Refused notFound(GroupDraft draft, GroupType type) {
-        String kind = Character.toUpperCase(type.word().charAt(0)) + type.word().substring(1);
+        String kind = Character.toUpperCase(type.kafkaName().charAt(0))
+                + type.kafkaName().substring(1);
         return new Refused(
                 GroupError.GROUP_ID_NOT_FOUND, kind + " group " + draft.group().id() + " not found.");
     }
@@ -82,7 +83,7 @@ public final class GroupValidation {
         }
         return refused(
                 GroupError.GROUP_MAX_SIZE_REACHED,
-                "The " + type.word() + " group has reached its maximum capacity of " + limit + " members.");
+                "The " + type.kafkaName() + " group has reached its maximum capacity of " + limit + " members.");
     }
 
     private static Optional<Refused> unreleasedRefusal(TypedGroup group, MemberHeartbeat heartbeat) {
@@ -123,15 +124,15 @@ public final class GroupValidation {
             return fenced("greater", heartbeat, member.current());
         }
         // The answer with the new epoch may have been lost: then the member owns no more than it was given.
-        boolean isLateButFine =
+        boolean isValidPreviousEpoch =
                 heartbeat.memberEpoch() == member.current().previousMemberEpoch() && member.ownsOnlyAssigned(heartbeat);
-        return isLateButFine ? Optional.empty() : fenced("smaller", heartbeat, member.current());
+        return isValidPreviousEpoch ? Optional.empty() : fenced("smaller", heartbeat, member.current());
     }
 
     private static Optional<Refused> fenced(String how, MemberHeartbeat heartbeat, CurrentAssignment current) {
         return refused(
                 GroupError.FENCED_MEMBER_EPOCH,
-                "The " + heartbeat.groupType().word() + " group member has a " + how + " member epoch ("
+                "The " + heartbeat.groupType().kafkaName() + " group member has a " + how + " member epoch ("
                         + heartbeat.memberEpoch() + ") than the one known by the group coordinator ("
                         + current.memberEpoch() + "). The member must abandon all its partitions and rejoin.");
     }

@@ -1,7 +1,7 @@
 package io.muster.core.group;
 
 import io.muster.core.limit.ClientLimit;
-import io.muster.core.limit.Utf8;
+import io.muster.core.limit.ClientText;
 import io.muster.core.message.MemberHeartbeat;
 import io.muster.core.message.Response.Refused;
 import io.muster.core.value.GroupError;
@@ -37,13 +37,13 @@ public final class HeartbeatValidation {
 
     /** Refuses with INVALID_REQUEST if any of the strings is past {@link ClientLimit#STRING_BYTES}. */
     public static Optional<Refused> longStrings(Collection<? extends @Nullable String> strings) {
-        long most = 0;
+        long max = 0;
         for (String string : strings) {
-            if (string != null && string.length() > ClientLimit.STRING_BYTES.max() / Utf8.MAX_BYTES_PER_CHAR) {
-                most = Math.max(most, Utf8.length(string));
+            if (string != null && string.length() > ClientLimit.STRING_BYTES.max() / ClientText.MAX_BYTES_PER_CHAR) {
+                max = Math.max(max, ClientText.utf8Length(string));
             }
         }
-        return past(ClientLimit.STRING_BYTES, most);
+        return past(ClientLimit.STRING_BYTES, max);
     }
 
     /** Refuses with INVALID_REQUEST if the count is past the limit. */

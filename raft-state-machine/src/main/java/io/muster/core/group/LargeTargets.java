@@ -27,30 +27,29 @@ public final class LargeTargets {
     private LargeTargets() {}
 
     /** Whether assigning this many partitions or tasks would hold up the shard's thread. */
-    public static boolean isLarge(GroupDraft draft, long shares) {
-        return size(draft, shares) > draft.context().config().largeTargetSize();
+    public static boolean isLarge(GroupDraft draft, long units) {
+        return size(draft, units) > draft.context().config().largeTargetSize();
     }
 
-    private static double size(GroupDraft draft, long shares) {
-        return (double) Math.max(draft.group().typed().members().size(), MIN_MEMBERS) * shares;
+    private static double size(GroupDraft draft, long units) {
+        return (double) Math.max(draft.group().typed().members().size(), MIN_MEMBERS) * units;
     }
 
     /**
      * Returns whether the target belongs in the background, and if so starts its computation unless one is running. After a failure,
      * members keep their targets until the group epoch changes.
      *
-     * @param shares the number of partitions or tasks to assign
+     * @param units the number of partitions or tasks to assign
      */
-    public static boolean areComputedAside(
-            GroupDraft draft, long shares, Supplier<? extends TargetComputation> computation) {
-        boolean staysInPlace =
-                !GroupConfigs.offloadsAssignor(draft.group()) && size(draft, shares) <= MAX_SIZE_IN_PLACE;
-        if (!isLarge(draft, shares) || staysInPlace) {
+    public static boolean offloadIfLarge(
+            GroupDraft draft, long units, Supplier<? extends TargetComputation> computation) {
+        boolean staysInPlace = !GroupConfigs.offloadsAssignor(draft.group()) && size(draft, units) <= MAX_SIZE_IN_PLACE;
+        if (!isLarge(draft, units) || staysInPlace) {
             return false;
         }
         int groupEpoch = draft.group().typed().groupEpoch();
         LargeTarget target = draft.memory().largeTarget();
-        if (target.underWay() == 0 && target.givenUp() != groupEpoch) {
+        if (target.computingEpoch() == 0 && target.failedEpoch() != groupEpoch) {
             draft.remember(draft.memory().withLargeTarget(new LargeTarget(groupEpoch, 0)));
             draft.effect(new Effect.ComputeTarget(draft.group().id(), computation.get()));
         }
@@ -59,7 +58,7 @@ public final class LargeTargets {
 
     /** The computed target, unless it is stale: a newer one is in force, or the group has been deleted since. */
     public static Optional<ComputedTarget> take(GroupDraft draft, InternalCommand.TargetComputed command) {
-        int underWay = draft.memory().largeTarget().underWay();
+        int underWay = draft.memory().largeTarget().computingEpoch();
         TypedGroup group = draft.group().typed();
         int givenUp = command.target().isPresent() ? 0 : underWay;
         draft.remember(draft.memory().withLargeTarget(new LargeTarget(0, givenUp)));
@@ -80,17 +79,17 @@ public final class LargeTargets {
         }
         TreeMap<String, T> fitted = new TreeMap<>();
         for (Map.Entry<String, T> entry : byMember.entrySet()) {
-            Optional<String> heir = heirOf(entry.getKey(), computedFor, now);
-            if (heir.isEmpty()) {
+            Optional<String> successor = successorOf(entry.getKey(), computedFor, now);
+            if (successor.isEmpty()) {
                 return Optional.empty();
             }
-            fitted.put(heir.get(), entry.getValue());
+            fitted.put(successor.get(), entry.getValue());
         }
         return Optional.of(fitted);
     }
 
     /** The member itself, or its replacement if it was static and rejoined. */
-    private static Optional<String> heirOf(String memberId, TypedGroup before, TypedGroup now) {
+    private static Optional<String> successorOf(String memberId, TypedGroup before, TypedGroup now) {
         return now.find(memberId)
                 .or(() -> before.find(memberId)
                         .map(member -> member.profile().instanceId())

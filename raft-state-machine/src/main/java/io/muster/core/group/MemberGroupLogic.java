@@ -37,18 +37,18 @@ public abstract class MemberGroupLogic<C extends Command, R extends GroupRecord>
 
     @Override
     public void removeMembers(GroupDraft draft, int index, RemoveMembers command) {
-        removal.answer(draft, index, command);
+        removal.removeMembers(draft, index, command);
     }
 
     @Override
     public final void shortenSession(GroupDraft draft, int index, ShortenSession command) {
-        MemberTimers.answer(draft, index, command);
+        MemberTimers.shortenSession(draft, index, command);
     }
 
     @Override
-    public void loaded(GroupDraft draft) {
+    public void onLoaded(GroupDraft draft) {
         MemberTimers.armAll(draft);
-        Freezes.loaded(draft);
+        Freezes.onLoaded(draft);
     }
 
     @Override
@@ -63,7 +63,7 @@ public abstract class MemberGroupLogic<C extends Command, R extends GroupRecord>
     }
 
     @Override
-    public final void memberSilent(GroupDraft draft, MemberSilent silent) {
+    public final void onMemberSilent(GroupDraft draft, MemberSilent silent) {
         MemberTimers.recordRemainder(draft, silent);
     }
 
@@ -86,7 +86,7 @@ public abstract class MemberGroupLogic<C extends Command, R extends GroupRecord>
     }
 
     @Override
-    public final Optional<GroupError> judgeFetch(Group group, AdmitFetch fetch) {
-        return CommitJudgement.judge(group.typed(), fetch);
+    public final Optional<GroupError> validateFetch(Group group, AdmitFetch fetch) {
+        return CommitValidation.validate(group.typed(), fetch);
     }
 }

@@ -33,7 +33,7 @@ import org.jspecify.annotations.Nullable;
  */
 public record MemberRemoval(EpochRaise epoch, BiConsumer<GroupDraft, GroupMember> beforeRemoval) {
     /** More sessions than this that end in one decision share one epoch and one history entry (ADR 6). */
-    private static final int MOST_SINGLE_EXPIRIES = 10;
+    private static final int MAX_SINGLE_EXPIRIES = 10;
 
     public MemberRemoval(EpochRaise epoch) {
         this(epoch, (draft, member) -> {});
@@ -50,7 +50,7 @@ public record MemberRemoval(EpochRaise epoch, BiConsumer<GroupDraft, GroupMember
     public void leave(GroupDraft draft, MemberHeartbeat heartbeat) {
         String memberId = heartbeat.memberId();
         if (heartbeat.memberEpoch() == MemberHeartbeat.TEMPORARY_LEAVE_EPOCH) {
-            MemberSteps.leaveForAWhile(draft, memberId);
+            MemberSteps.leaveTemporarily(draft, memberId);
         } else {
             remove(draft, draft.group().typed().find(memberId).orElseThrow(), Reason.LEFT);
             epoch.raise(draft, Reason.LEFT, memberId, "");
@@ -59,7 +59,7 @@ public record MemberRemoval(EpochRaise epoch, BiConsumer<GroupDraft, GroupMember
 
     private void remove(GroupDraft draft, GroupMember member, Reason reason) {
         beforeRemoval.accept(draft, member);
-        Freezes.leaves(draft, member, reason);
+        Freezes.onRemoval(draft, member, reason);
         forget(draft, member);
     }
 
@@ -87,14 +87,14 @@ public record MemberRemoval(EpochRaise epoch, BiConsumer<GroupDraft, GroupMember
                         epoch.raise(draft, reason, first.id(), HistoryMessages.withOthers(detail, members.size())));
     }
 
-    /** LeaveGroup, and the operator's removal: each entry is judged by the group as it was before, and the epoch is raised once. */
-    public void answer(GroupDraft draft, int index, RemoveMembers command) {
+    /** LeaveGroup, and the operator's removal: each entry is checked against the group as it was before, and the epoch is raised once. */
+    public void removeMembers(GroupDraft draft, int index, RemoveMembers command) {
         Reason reason = command.byOperator() ? Reason.REMOVED_BY_OPERATOR : Reason.LEFT;
         List<MemberResult> results = new ArrayList<>();
         Map<String, GroupMember> leaving = new LinkedHashMap<>();
         for (MemberKey key : command.members()) {
             Optional<GroupMember> member = find(draft.group().typed(), key);
-            GroupError error = complaint(key, member);
+            GroupError error = errorOf(key, member);
             if (error == null) {
                 leaving.put(member.orElseThrow().id(), member.orElseThrow());
             }
@@ -108,7 +108,7 @@ public record MemberRemoval(EpochRaise epoch, BiConsumer<GroupDraft, GroupMember
         return key.instanceId().isEmpty() ? group.find(key.memberId()) : group.findStatic(key.instanceId());
     }
 
-    private static @Nullable GroupError complaint(MemberKey key, Optional<GroupMember> member) {
+    private static @Nullable GroupError errorOf(MemberKey key, Optional<GroupMember> member) {
         if (member.isEmpty()) {
             return GroupError.UNKNOWN_MEMBER_ID;
         }
@@ -119,33 +119,34 @@ public record MemberRemoval(EpochRaise epoch, BiConsumer<GroupDraft, GroupMember
 
     /** Removes members whose timer fired, unless a heartbeat in the same decision satisfies it. */
     public void expire(GroupDraft draft, SortedMap<Integer, Arrival> accepted) {
-        Map<String, List<MemberHeartbeat>> heard = new LinkedHashMap<>();
+        Map<String, List<MemberHeartbeat>> heartbeats = new LinkedHashMap<>();
         List<TimerFired> fired = new ArrayList<>();
         accepted.forEach((index, arrival) -> {
             if (arrival.command() instanceof MemberHeartbeat heartbeat && !draft.isAnswered(index)) {
-                heard.computeIfAbsent(heartbeat.memberId(), id -> new ArrayList<>())
+                heartbeats
+                        .computeIfAbsent(heartbeat.memberId(), id -> new ArrayList<>())
                         .add(heartbeat);
             } else if (arrival.command() instanceof TimerFired timer) {
                 fired.add(timer);
             }
         });
-        if (fired.size() > MOST_SINGLE_EXPIRIES) {
-            expireTogether(draft, fired, heard.keySet());
+        if (fired.size() > MAX_SINGLE_EXPIRIES) {
+            expireTogether(draft, fired, heartbeats.keySet());
         }
         for (TimerFired timer : fired) {
             memberOf(draft, timer)
-                    .ifPresent(member ->
-                            expire(draft, timer.timer().kind(), member, heard.getOrDefault(member.id(), List.of())));
+                    .ifPresent(member -> expire(
+                            draft, timer.timer().kind(), member, heartbeats.getOrDefault(member.id(), List.of())));
         }
     }
 
-    private void expireTogether(GroupDraft draft, List<TimerFired> fired, Set<String> heard) {
+    private void expireTogether(GroupDraft draft, List<TimerFired> fired, Set<String> heartbeats) {
         List<GroupMember> silent = fired.stream()
                 .filter(timer -> timer.timer().kind() == TimerKey.Kind.SESSION
-                        && !heard.contains(timer.timer().subject()))
+                        && !heartbeats.contains(timer.timer().subject()))
                 .flatMap(timer -> memberOf(draft, timer).stream())
                 .toList();
-        if (silent.size() > MOST_SINGLE_EXPIRIES) {
+        if (silent.size() > MAX_SINGLE_EXPIRIES) {
             removeTogether(draft, silent, Reason.SESSION_EXPIRED, HistoryMessages.ofSession(false));
         }
     }
@@ -159,15 +160,15 @@ public record MemberRemoval(EpochRaise epoch, BiConsumer<GroupDraft, GroupMember
                 .filter(member -> !member.isClassic() || !draft.supersedes(timer.timer()));
     }
 
-    private void expire(GroupDraft draft, TimerKey.Kind kind, GroupMember member, List<MemberHeartbeat> heard) {
-        if (kind == TimerKey.Kind.SESSION && heard.isEmpty()) {
+    private void expire(GroupDraft draft, TimerKey.Kind kind, GroupMember member, List<MemberHeartbeat> heartbeats) {
+        if (kind == TimerKey.Kind.SESSION && heartbeats.isEmpty()) {
             boolean wasAway = member.epoch() == MemberHeartbeat.TEMPORARY_LEAVE_EPOCH;
             remove(draft, member, Reason.SESSION_EXPIRED);
             epoch.raise(draft, Reason.SESSION_EXPIRED, member.id(), HistoryMessages.ofSession(wasAway));
         } else if (kind == TimerKey.Kind.REBALANCE
                 && member.current().isRevoking()
-                && heard.stream().noneMatch(member::gaveUp)) {
-            String kept = member.pendingRevocation(draft.group());
+                && heartbeats.stream().noneMatch(member::acknowledgesRevocation)) {
+            String kept = member.describePendingRevocation(draft.group());
             remove(draft, member, Reason.REVOCATION_TIMED_OUT);
             epoch.raise(
                     draft,

@@ -24,16 +24,16 @@ public final class MemberSteps {
             draft.await(index);
         } else if (!after.equals(before.current())) {
             draft.emit(after);
-            MemberTimers.followStep(draft, before, after);
+            MemberTimers.updateRebalanceTimeout(draft, before, after);
         }
         return !waits;
     }
 
     /** Records that a static member left: it keeps what it has, and has one session timeout to come back. */
-    public static void leaveForAWhile(GroupDraft draft, String memberId) {
+    public static void leaveTemporarily(GroupDraft draft, String memberId) {
         CurrentAssignment current =
                 draft.group().typed().find(memberId).orElseThrow().current();
-        GroupRecord away = current.away();
+        GroupRecord away = current.afterTemporaryLeave();
         if (!away.equals(current)) {
             draft.emit(away);
         }

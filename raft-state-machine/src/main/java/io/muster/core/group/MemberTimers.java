@@ -18,7 +18,7 @@ import java.util.Optional;
 public final class MemberTimers {
     private MemberTimers() {}
 
-    /** Gives a member that was just heard its full session. */
+    /** Gives a member that has just sent a request its full session. */
     public static void armSession(GroupDraft draft, String memberId, int memberEpoch) {
         if (draft.group().sessionRemainders().find(memberId).isPresent()) {
             draft.emit(new SessionRemainderSet(memberId, 0));
@@ -27,7 +27,7 @@ public final class MemberTimers {
     }
 
     /** Shortens a session to two heartbeat intervals. A live member's next heartbeat restores the full timeout. */
-    public static void answer(GroupDraft draft, int index, ShortenSession command) {
+    public static void shortenSession(GroupDraft draft, int index, ShortenSession command) {
         Optional<GroupMember> member = draft.group().typed().find(command.memberId());
         if (member.isEmpty()) {
             draft.reply(index, GroupValidation.unknownMember(draft, command.memberId()));
@@ -61,7 +61,7 @@ public final class MemberTimers {
     }
 
     /** Arms or cancels the rebalance timeout after a step of the member. */
-    public static void followStep(GroupDraft draft, GroupMember before, CurrentAssignment after) {
+    public static void updateRebalanceTimeout(GroupDraft draft, GroupMember before, CurrentAssignment after) {
         if (after.isRevoking()) {
             armRebalance(draft, before.profile().rebalanceTimeoutMillis(), after);
         } else if (before.current().isRevoking()) {

@@ -23,10 +23,10 @@ import java.util.function.Function;
 /** Gives each newcomer of a frozen group the vacancy of the member that it most likely replaces. Used once. */
 final class VacancyMatching {
     /** These prove that a newcomer is the member that left. */
-    private static final List<Function<MemberOrigin, String>> PROOFS =
+    private static final List<Function<MemberOrigin, String>> IDENTITIES =
             List.of(MemberOrigin::memberId, MemberOrigin::instanceId, MemberOrigin::processId);
 
-    private static final List<Function<MemberOrigin, String>> GUESSES = List.of(
+    private static final List<Function<MemberOrigin, String>> HEURISTICS = List.of(
             origin -> origin.client().clientId() + " " + origin.client().clientHost(),
             origin -> origin.client().clientHost(),
             origin -> "anybody");
@@ -57,12 +57,12 @@ final class VacancyMatching {
         }
         List<Holder> waiting = members.stream()
                 .filter(member -> member.target().isEmpty()
-                        && newcomers.containsKey(member.origin().lastingId()))
+                        && newcomers.containsKey(member.origin().stableId()))
                 .toList();
-        PROOFS.forEach(key -> match(waiting, open, key));
+        IDENTITIES.forEach(key -> match(waiting, open, key));
         List<Vacancy> withWork =
                 open.stream().filter(vacancy -> !vacancy.share().isEmpty()).toList();
-        GUESSES.forEach(key -> match(waiting, withWork, key));
+        HEURISTICS.forEach(key -> match(waiting, withWork, key));
         return Optional.of(new FrozenTarget(target, new FrozenTarget.Filled(List.copyOf(filled), List.copyOf(placed))));
     }
 
@@ -75,7 +75,7 @@ final class VacancyMatching {
         byKey.remove("");
         for (Holder member : waiting) {
             Deque<Vacancy> candidates = byKey.get(key.apply(member.origin()));
-            if (candidates != null && !placed.contains(member.origin().lastingId())) {
+            if (candidates != null && !placed.contains(member.origin().stableId())) {
                 takeFirstThatFits(member, candidates.iterator());
             }
         }
@@ -88,7 +88,7 @@ final class VacancyMatching {
                 candidates.remove();
                 give(member, vacancy.share());
                 filled.add(vacancy.origin().memberId());
-                placed.add(member.origin().lastingId());
+                placed.add(member.origin().stableId());
                 return;
             }
         }

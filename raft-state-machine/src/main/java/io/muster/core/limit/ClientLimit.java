@@ -3,7 +3,7 @@ package io.muster.core.limit;
 import java.util.Optional;
 
 /**
- * The table of limits on what one client may bring. One thread serves all groups of a shard, so input is measured before it is
+ * The table of limits on what one client may send. One thread serves all groups of a shard, so input is measured before it is
  * compiled, decoded in depth or stored. Each limit is well above what applications need, and has a row in {@code docs/limits.md}.
  */
 public enum ClientLimit {

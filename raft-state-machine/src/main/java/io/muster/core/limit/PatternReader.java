@@ -31,11 +31,11 @@ final class PatternReader {
     static final class Rejection extends Exception {
         private static final long serialVersionUID = 1L;
 
-        private final String complaint;
+        private final String reason;
 
-        private Rejection(String complaint) {
-            super(complaint, null, false, false);
-            this.complaint = complaint;
+        private Rejection(String reason) {
+            super(reason, null, false, false);
+            this.reason = reason;
         }
 
         static Rejection invalid(String description) {
@@ -50,8 +50,8 @@ final class PatternReader {
         }
 
         /** Continues a sentence whose subject is the pattern. */
-        String complaint() {
-            return complaint;
+        String reason() {
+            return reason;
         }
     }
 

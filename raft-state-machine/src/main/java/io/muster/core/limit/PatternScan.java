@@ -8,7 +8,7 @@ import java.util.Set;
 
 /**
  * Checks the structure of an RE2 pattern and counts its steps, in one pass and without recursion. It accepts what RE2/J accepts
- * within the limits, and complains in the same words, which Kafka's clients get from a broker too.
+ * within the limits, and gives the same error messages as RE2/J, and so as a broker.
  */
 final class PatternScan {
     private static final int MAX_REPEAT = 1_000;
@@ -40,7 +40,7 @@ final class PatternScan {
     }
 
     static Result of(String pattern) throws Rejection {
-        Rejection.throwIfPast(ClientLimit.STRING_BYTES, Utf8.length(pattern));
+        Rejection.throwIfPast(ClientLimit.STRING_BYTES, ClientText.utf8Length(pattern));
         return new PatternScan(pattern).scan();
     }
 

@@ -15,12 +15,12 @@ public final class TopicPattern {
     private static final int MAX_QUOTED_LENGTH = 1_000;
 
     private final String text;
-    private final Optional<String> complaint;
+    private final Optional<String> error;
     private final PatternScan.Result scanned;
 
-    private TopicPattern(String text, Optional<String> complaint, PatternScan.Result scanned) {
+    private TopicPattern(String text, Optional<String> error, PatternScan.Result scanned) {
         this.text = text;
-        this.complaint = complaint;
+        this.error = error;
         this.scanned = scanned;
     }
 
@@ -29,7 +29,7 @@ public final class TopicPattern {
         try {
             return new TopicPattern(text, Optional.empty(), PatternScan.of(text));
         } catch (PatternReader.Rejection rejection) {
-            return new TopicPattern(text, Optional.of(rejection.complaint()), new PatternScan.Result(0, ""));
+            return new TopicPattern(text, Optional.of(rejection.reason()), new PatternScan.Result(0, ""));
         }
     }
 
@@ -39,12 +39,12 @@ public final class TopicPattern {
 
     /** The message for the client if the pattern is invalid or past a limit. */
     public Optional<String> refusal() {
-        return complaint.map(why -> "SubscribedTopicRegex `" + quoted() + "` " + why);
+        return error.map(why -> "SubscribedTopicRegex `" + quoted() + "` " + why);
     }
 
     /** The text, cut to a length that suits a message. */
     public String quoted() {
-        return text.length() <= MAX_QUOTED_LENGTH ? text : Utf8.truncate(text, MAX_QUOTED_LENGTH) + "...";
+        return text.length() <= MAX_QUOTED_LENGTH ? text : ClientText.truncate(text, MAX_QUOTED_LENGTH) + "...";
     }
 
     /** At least the number of instructions that it compiles to. Matching takes at most this many steps for each character. */
@@ -58,7 +58,7 @@ public final class TopicPattern {
      * @throws IllegalStateException if the pattern has a {@link #refusal}
      */
     public Predicate<String> compile() {
-        if (complaint.isPresent()) {
+        if (error.isPresent()) {
             throw new IllegalStateException(refusal().orElseThrow());
         }
         return Pattern.compile(scanned.withoutCaptures())::matches;

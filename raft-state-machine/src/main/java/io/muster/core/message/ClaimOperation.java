@@ -13,7 +13,7 @@ public sealed interface ClaimOperation {
     interface Handler<T> {
         T on(Join operation);
 
-        T on(Hurry operation);
+        T on(Prioritize operation);
 
         T on(Fence operation);
 
@@ -21,7 +21,7 @@ public sealed interface ClaimOperation {
 
         T on(Leave operation);
 
-        T on(Look operation);
+        T on(CheckExistence operation);
 
         T on(AskGateways operation);
 
@@ -57,7 +57,7 @@ public sealed interface ClaimOperation {
     }
 
     /** Moves the group's deferred join ahead of the other deferred joins. Reports nothing. */
-    record Hurry() implements ClaimOperation {
+    record Prioritize() implements ClaimOperation {
         @Override
         public <T> T accept(Handler<T> handler) {
             return handler.on(this);
@@ -116,9 +116,9 @@ public sealed interface ClaimOperation {
      * Checks whether an unclaimed group still exists upstream. Reports {@link ClaimOutcome.Absent} or
      * {@link ClaimOutcome.Present}.
      *
-     * @param askedAtMillis the leader's monotonic time; it matches a report to this look
+     * @param askedAtMillis the leader's monotonic time; it matches a report to this check
      */
-    record Look(long askedAtMillis) implements ClaimOperation {
+    record CheckExistence(long askedAtMillis) implements ClaimOperation {
         @Override
         public <T> T accept(Handler<T> handler) {
             return handler.on(this);

@@ -61,7 +61,7 @@ public sealed interface ClassicCommand extends ConsumerCommand, MemberRequest {
      * JoinGroup; answered with {@link Response.ClassicJoined} or {@link Response.JoinUpstream}.
      *
      * @param isNew whether the client named no member id, so that its gateway made one up
-     * @param learnsId whether a new dynamic member is told its id first, and joins again (KIP-394)
+     * @param learnsId whether a new dynamic member gets its id first, and joins again (KIP-394)
      */
     record Join(
             Sender sender,
@@ -72,7 +72,7 @@ public sealed interface ClassicCommand extends ConsumerCommand, MemberRequest {
             ClassicSubscription subscription)
             implements ClassicCommand {
         @Override
-        public Join on(Connection current) {
+        public Join withConnection(Connection current) {
             return new Join(sender.on(current), isNew, learnsId, client, protocolType, subscription);
         }
 
@@ -89,7 +89,7 @@ public sealed interface ClassicCommand extends ConsumerCommand, MemberRequest {
             @Nullable String protocolType,
             @Nullable String protocolName) implements ClassicCommand {
         @Override
-        public Sync on(Connection current) {
+        public Sync withConnection(Connection current) {
             return new Sync(sender.on(current), generation, protocolType, protocolName);
         }
 
@@ -102,7 +102,7 @@ public sealed interface ClassicCommand extends ConsumerCommand, MemberRequest {
     /** Heartbeat; answered with {@link Response.Done}, or with REBALANCE_IN_PROGRESS if the member must rejoin. */
     record Heartbeat(Sender sender, int generation) implements ClassicCommand {
         @Override
-        public Heartbeat on(Connection current) {
+        public Heartbeat withConnection(Connection current) {
             return new Heartbeat(sender.on(current), generation);
         }
 

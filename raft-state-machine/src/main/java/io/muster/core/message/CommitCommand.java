@@ -1,6 +1,6 @@
 package io.muster.core.message;
 
-import io.muster.core.collection.Copies;
+import io.muster.core.collection.SafeCopies;
 import java.util.Set;
 
 /** What an offset request of an owned group needs from its coordinator before it goes upstream under the claim. */
@@ -42,11 +42,11 @@ public sealed interface CommitCommand extends Command {
             Set<TopicPartition> partitions)
             implements CommitCommand, MemberRequest {
         public Admit {
-            partitions = Copies.setOf(partitions);
+            partitions = SafeCopies.setOf(partitions);
         }
 
         @Override
-        public Admit on(Connection current) {
+        public Admit withConnection(Connection current) {
             return new Admit(groupId, admissionId, current, committer, kind, apiVersion, partitions);
         }
 
@@ -116,13 +116,13 @@ public sealed interface CommitCommand extends Command {
 
     /**
      * Asks which of the topics' offsets may be deleted (OffsetDelete): answered with {@link Response.TopicsAllowed} once the
-     * claim has stepped aside, since upstream deletes no offset under it; {@link Settled} brings it back.
+     * claim is suspended, since upstream deletes no offset under it; {@link Settled} brings it back.
      *
      * @param admissionId names this admission until {@link Settled}
      */
     record AdmitDelete(String groupId, String admissionId, Set<String> topics) implements CommitCommand {
         public AdmitDelete {
-            topics = Copies.setOf(topics);
+            topics = SafeCopies.setOf(topics);
         }
 
         @Override

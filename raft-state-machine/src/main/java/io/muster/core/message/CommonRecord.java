@@ -119,7 +119,7 @@ public sealed interface CommonRecord extends GroupRecord {
     /**
      * What is left of a silent member's session, for the next leader (ADR 9). Forgotten with the member.
      *
-     * @param leftMillis 0 once the member has been heard again, which restores its full session
+     * @param leftMillis 0 once the member has sent a heartbeat again, which restores its full session
      */
     record SessionRemainderSet(String memberId, int leftMillis) implements CommonRecord, GroupRecord.OfMember {
         @Override

@@ -83,7 +83,7 @@ public sealed interface ConsumerGroupRecord extends GroupRecord {
         }
     }
 
-    /** Replaces where the group stands on its way from or to the classic protocol. */
+    /** Replaces the state of the group's migration from or to the classic protocol. */
     record MigrationSet(Migration migration) implements ConsumerGroupRecord {
         @Override
         public <T> T accept(Handler<T> handler) {
@@ -156,7 +156,7 @@ public sealed interface ConsumerGroupRecord extends GroupRecord {
         }
 
         @Override
-        public CurrentSet away() {
+        public CurrentSet afterTemporaryLeave() {
             return new CurrentSet(
                     memberId,
                     MemberHeartbeat.TEMPORARY_LEAVE_EPOCH,

@@ -85,7 +85,7 @@ public record ConsumerHeartbeat(
     }
 
     @Override
-    public ConsumerHeartbeat on(Connection current) {
+    public ConsumerHeartbeat withConnection(Connection current) {
         return new ConsumerHeartbeat(
                 sender,
                 subscribedTopicNames,

@@ -11,5 +11,5 @@ public interface CurrentAssignment extends GroupRecord.OfMember {
     boolean isRevoking();
 
     /** The record for a temporary leave: the member keeps its assignment and has no pending revocation. */
-    GroupRecord away();
+    GroupRecord afterTemporaryLeave();
 }

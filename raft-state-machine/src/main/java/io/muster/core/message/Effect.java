@@ -2,7 +2,7 @@ package io.muster.core.message;
 
 /** A side effect that runs once the decision's records are applied. Its outcome comes back as a command. */
 public sealed interface Effect {
-    /** Do this to the group's claim on the upstream broker; comes back as {@link InternalCommand.ClaimReported}. */
+    /** Performs a claim operation at the brokers; comes back as {@link InternalCommand.ClaimReported}. */
     record ClaimUpstream(String groupId, ClaimOperation operation) implements Effect {}
 
     /** Compute this on another thread; comes back as {@link InternalCommand.TargetComputed}. */

@@ -100,7 +100,7 @@ public sealed interface GroupCommand extends Command {
         }
 
         @Override
-        public RemoveMembers on(Connection current) {
+        public RemoveMembers withConnection(Connection current) {
             return new RemoveMembers(groupId, members, byOperator, current);
         }
 
@@ -121,7 +121,7 @@ public sealed interface GroupCommand extends Command {
         }
 
         @Override
-        public ShortenSession on(Connection current) {
+        public ShortenSession withConnection(Connection current) {
             return new ShortenSession(groupId, memberId, current);
         }
 

@@ -17,7 +17,7 @@ public sealed interface InternalCommand extends Command {
 
         T on(TargetComputed command);
 
-        T on(HistoryOutlived command);
+        T on(HistoryExpired command);
 
         T on(Loaded command);
     }
@@ -88,7 +88,7 @@ public sealed interface InternalCommand extends Command {
     }
 
     /** The history of a deleted group may have passed its retention. */
-    record HistoryOutlived(String groupId) implements InternalCommand {
+    record HistoryExpired(String groupId) implements InternalCommand {
         @Override
         public <T> T accept(Handler<T> handler) {
             return handler.on(this);

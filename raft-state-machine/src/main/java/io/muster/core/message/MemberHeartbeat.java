@@ -62,7 +62,7 @@ public sealed interface MemberHeartbeat extends MemberRequest permits ConsumerHe
     Delivery delivery();
 
     @Override
-    MemberHeartbeat on(Connection current);
+    MemberHeartbeat withConnection(Connection current);
 
     @Override
     default Connection connection() {

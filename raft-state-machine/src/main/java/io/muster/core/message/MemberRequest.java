@@ -15,17 +15,17 @@ public sealed interface MemberRequest extends Command
      *
      * @param id unique over all gateways and time
      * @param ageMillis how long ago it was opened
-     * @param heardBefore the latest times of shards that its gateway had heard of when it was opened
+     * @param timesAtOpen the latest times of shards that its gateway had received when it was opened
      */
-    record Connection(String id, long ageMillis, List<ShardTime> heardBefore) {
+    record Connection(String id, long ageMillis, List<ShardTime> timesAtOpen) {
         /** Of an operator's request, and of one from a gateway of an older release. Such a request is never late. */
         public static final Connection UNKNOWN = justOpened("");
 
         public Connection {
-            heardBefore = List.copyOf(heardBefore);
+            timesAtOpen = List.copyOf(timesAtOpen);
         }
 
-        /** A connection that was just opened, by a gateway that has heard of no times. */
+        /** A connection that was just opened, by a gateway that has received no times. */
         public static Connection justOpened(String id) {
             return new Connection(id, 0, List.of());
         }
@@ -36,7 +36,7 @@ public sealed interface MemberRequest extends Command
 
         /** The same connection so many milliseconds later. */
         public Connection after(long millis) {
-            return new Connection(id, ageMillis + millis, heardBefore);
+            return new Connection(id, ageMillis + millis, timesAtOpen);
         }
 
         /** The same connection with only this shard's time. */
@@ -44,22 +44,22 @@ public sealed interface MemberRequest extends Command
             return new Connection(
                     id,
                     ageMillis,
-                    heardBefore.stream().filter(time -> time.shard() == shard).toList());
+                    timesAtOpen.stream().filter(time -> time.shard() == shard).toList());
         }
 
         /** Whether it was certainly opened after this time. */
         public boolean wasOpenedAfter(ShardTime time) {
-            return heardBefore.stream().anyMatch(heard -> heard.hasReached(time));
+            return timesAtOpen.stream().anyMatch(known -> known.hasReached(time));
         }
 
         /** Whether its gateway knew only an earlier time of that shard when it was opened. */
-        public boolean wasOpenedBeforeHearingOf(ShardTime time) {
-            return heardBefore.stream().anyMatch(heard -> heard.shard() == time.shard() && !heard.hasReached(time));
+        public boolean wasOpenedBeforeReceiving(ShardTime time) {
+            return timesAtOpen.stream().anyMatch(known -> known.shard() == time.shard() && !known.hasReached(time));
         }
     }
 
     Connection connection();
 
     /** The same request with the connection as it is now. */
-    MemberRequest on(Connection current);
+    MemberRequest withConnection(Connection current);
 }

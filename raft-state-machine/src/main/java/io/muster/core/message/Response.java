@@ -1,7 +1,7 @@
 package io.muster.core.message;
 
 import io.muster.core.collection.Partitions;
-import io.muster.core.limit.Utf8;
+import io.muster.core.limit.ClientText;
 import io.muster.core.value.ClaimIdentity;
 import io.muster.core.value.Endpoint;
 import io.muster.core.value.GroupError;
@@ -18,8 +18,8 @@ import org.jspecify.annotations.Nullable;
 public sealed interface Response
         permits Response.Refused,
                 Response.Done,
-                Response.ConsumerHeartbeatAnswer,
-                Response.StreamsHeartbeatAnswer,
+                Response.ConsumerHeartbeatResponse,
+                Response.StreamsHeartbeatResponse,
                 Response.ClassicJoined,
                 Response.ClassicSynced,
                 Response.JoinUpstream,
@@ -43,7 +43,7 @@ public sealed interface Response
      * @param assignment by topic id; null if it did not change
      * @param patternsToResolve patterns whose topics the gateway looks up on the client's own connection
      */
-    record ConsumerHeartbeatAnswer(
+    record ConsumerHeartbeatResponse(
             String memberId,
             int memberEpoch,
             int heartbeatIntervalMillis,
@@ -57,7 +57,7 @@ public sealed interface Response
      * @param assignment null if it did not change
      * @param followUps work for the member or its gateway
      */
-    record StreamsHeartbeatAnswer(
+    record StreamsHeartbeatResponse(
             String memberId,
             int memberEpoch,
             MemberSettings settings,
@@ -67,8 +67,8 @@ public sealed interface Response
             FollowUps followUps)
             implements Response {
         /** The answer to a leave. */
-        public static StreamsHeartbeatAnswer left(String memberId, int memberEpoch) {
-            return new StreamsHeartbeatAnswer(
+        public static StreamsHeartbeatResponse left(String memberId, int memberEpoch) {
+            return new StreamsHeartbeatResponse(
                     memberId,
                     memberEpoch,
                     MemberSettings.NONE,
@@ -78,8 +78,8 @@ public sealed interface Response
                     FollowUps.NONE);
         }
 
-        public StreamsHeartbeatAnswer withStatus(List<StreamsStatus> next) {
-            return new StreamsHeartbeatAnswer(
+        public StreamsHeartbeatResponse withStatus(List<StreamsStatus> next) {
+            return new StreamsHeartbeatResponse(
                     memberId, memberEpoch, settings, next, assignment, endpointInformation, followUps);
         }
     }
@@ -118,7 +118,7 @@ public sealed interface Response
         public static final int MAX_DETAIL_LENGTH = 10_000;
 
         public StreamsStatus {
-            detail = Utf8.truncate(detail, MAX_DETAIL_LENGTH);
+            detail = ClientText.truncate(detail, MAX_DETAIL_LENGTH);
         }
 
         /** Kafka's status codes in their order, from 0. */
@@ -173,7 +173,7 @@ public sealed interface Response
 
     record Configs(SortedMap<String, String> configs) implements Response {}
 
-    /** @param identity what the commit must carry upstream */
+    /** @param identity what the commit must carry to the broker */
     record CommitAdmitted(ClaimIdentity identity) implements Response {}
 
     /**

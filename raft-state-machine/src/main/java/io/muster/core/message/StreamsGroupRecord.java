@@ -267,7 +267,7 @@ public sealed interface StreamsGroupRecord extends GroupRecord {
         }
 
         @Override
-        public CurrentSet away() {
+        public CurrentSet afterTemporaryLeave() {
             return new CurrentSet(
                     memberId,
                     MemberHeartbeat.TEMPORARY_LEAVE_EPOCH,

@@ -90,7 +90,7 @@ public record StreamsHeartbeat(
     }
 
     @Override
-    public StreamsHeartbeat on(Connection current) {
+    public StreamsHeartbeat withConnection(Connection current) {
         return new StreamsHeartbeat(
                 sender,
                 endpointInformationEpoch,

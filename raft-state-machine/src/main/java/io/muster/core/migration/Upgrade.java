@@ -41,7 +41,7 @@ public final class Upgrade {
     /** Whether a consumer that found the group occupied upstream may try to convert it. */
     public static boolean isPossible(GroupDraft draft) {
         return !draft.group().exists()
-                && draft.memory().claim().trouble().occupants().equals(Optional.of(Occupants.CLASSIC_CONSUMERS))
+                && draft.memory().claim().failures().occupants().equals(Optional.of(Occupants.CLASSIC_CONSUMERS))
                 && draft.context().featureLevel() >= FeatureLevel.CLASSIC_MEMBERS
                 && GroupConfigs.migrationPolicy(draft.group(), draft.context().config())
                         .allowsUpgrade();

@@ -15,7 +15,7 @@ public interface ClaimRules {
      * Whether members may join, because the group is claimed or was found vacant. If not, this method requests the claim and lets the
      * arrival wait. It refuses the arrival if that cannot wait or the group is owned elsewhere. The caller must not answer it again.
      */
-    boolean admitsJoin(GroupDraft draft, int index, Arrival arrival);
+    boolean allowsJoin(GroupDraft draft, int index, Arrival arrival);
 
     /**
      * Lets a classic member's request wait while its group is being read for an upgrade. If it can wait no longer, the upgrade is given
@@ -45,7 +45,7 @@ public interface ClaimRules {
      * Whether the group's offsets can be deleted upstream now. Brokers refuse that while the claim is held. If not, the claim leaves
      * temporarily and the arrival waits, or is refused if it cannot wait. The caller must not answer it again.
      */
-    boolean admitsDelete(GroupDraft draft, int index, Arrival arrival, CommitCommand.AdmitDelete delete);
+    boolean allowsOffsetDelete(GroupDraft draft, int index, Arrival arrival, CommitCommand.AdmitDelete delete);
 
     /** Admits, refuses or delays a commit that the group type has not refused. */
     void admitCommit(GroupDraft draft, int index, Arrival arrival, CommitCommand.Admit admit);
@@ -54,7 +54,7 @@ public interface ClaimRules {
     void admitFetch(GroupDraft draft, int index);
 
     /** Records that an admitted commit or offset deletion has finished. */
-    void settled(GroupDraft draft, int index, CommitCommand.Settled settled);
+    void onSettled(GroupDraft draft, int index, CommitCommand.Settled settled);
 
     /** Deletes the group once its claim has left. Refuses if the group has members. */
     void delete(GroupDraft draft, int index, Arrival arrival);
@@ -67,13 +67,13 @@ public interface ClaimRules {
      *
      * @return whether other clients may have used the group upstream since its members joined; the caller then removes all members
      */
-    boolean reported(GroupDraft draft, InternalCommand.ClaimReported report, long arrivedAtMillis);
+    boolean onReport(GroupDraft draft, InternalCommand.ClaimReported report, long arrivedAtMillis);
 
     /** Handles one of the claim's timers. Throws {@link IllegalStateException} for any other kind. */
-    void timerFired(GroupDraft draft, TimerKey.Kind kind);
+    void onTimer(GroupDraft draft, TimerKey.Kind kind);
 
     /** Resumes a held claim after the leader has loaded the group. */
-    void loaded(GroupDraft draft, InternalCommand.Loaded loaded);
+    void onLoaded(GroupDraft draft, InternalCommand.Loaded loaded);
 
     /** Starts the claim operation that the decision needs, if any. Called once, at the end of each decision. */
     void conclude(GroupDraft draft);

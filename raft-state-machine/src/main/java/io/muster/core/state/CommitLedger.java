@@ -1,7 +1,7 @@
 package io.muster.core.state;
 
-import io.muster.core.collection.Copies;
 import io.muster.core.collection.PersistentMap;
+import io.muster.core.collection.SafeCopies;
 import io.muster.core.message.CommitCommand.TopicPartition;
 import java.util.List;
 import java.util.Optional;
@@ -39,7 +39,7 @@ public record CommitLedger(
     public record Admission(
             String memberId, String connectionId, long admittedAtMillis, Set<TopicPartition> partitions) {
         public Admission {
-            partitions = Copies.setOf(partitions);
+            partitions = SafeCopies.setOf(partitions);
         }
     }
 

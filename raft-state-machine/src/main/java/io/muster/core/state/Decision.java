@@ -12,8 +12,8 @@ import java.util.TreeSet;
 /**
  * The result of some commands: records to log and, once they are applied, replies, timers and effects.
  *
- * @param waiting indices of arrivals that stay in the mailbox until the group, its topics or its claim change, or until their patience
- *     ends; no record was emitted on their behalf
+ * @param waiting indices of arrivals that stay in the mailbox until the group, its topics or its claim change, or until their deadline
+ *     passes; no record was emitted on their behalf
  * @param topicsNeeded the topics that waiting arrivals need metadata for
  * @param after the group with all records folded in
  * @param memory what the leadership remembers from now on

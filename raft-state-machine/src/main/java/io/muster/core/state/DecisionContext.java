@@ -12,7 +12,7 @@ import io.muster.core.value.TopicCatalogue;
  * @param wallMillis milliseconds since 1970, for display and storage; may jump, and differs between nodes
  * @param topicsCreatedAtMillis when a gateway last saw topics being created, by the monotonic clock; {@link LeaderMemory#NEVER} if none
  *     did
- * @param topics what is known of the upstream topics
+ * @param topics what is known of the brokers' topics
  * @param config the cluster's defaults and limits
  * @param memory what this leadership remembers of the group
  * @param featureLevel what the cluster has agreed to write, see {@link FeatureLevel}

@@ -64,7 +64,7 @@ public record Group(
         return typed.type().isPresent();
     }
 
-    /** Whether the group has no members and holds no claim. It only waits for its offsets to expire upstream. */
+    /** Whether the group has no members and holds no claim. It only waits for its offsets to expire at the brokers. */
     public boolean isDormant() {
         return typed.isEmpty()
                 && exists()

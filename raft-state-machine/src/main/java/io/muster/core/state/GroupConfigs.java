@@ -1,6 +1,6 @@
 package io.muster.core.state;
 
-import io.muster.core.collection.Copies;
+import io.muster.core.collection.SafeCopies;
 import io.muster.core.limit.ClientLimit;
 import io.muster.core.value.CoordinatorConfig;
 import io.muster.core.value.GroupType;
@@ -65,7 +65,7 @@ public final class GroupConfigs {
                     STREAMS_ASSIGNOR_OFFLOAD,
                     "true",
                     CONSUMER_MIGRATION_POLICY,
-                    MigrationPolicy.BIDIRECTIONAL.word(),
+                    MigrationPolicy.BIDIRECTIONAL.configValue(),
                     STREAMS_RACK_AWARE_TAGS,
                     "")));
 
@@ -123,7 +123,7 @@ public final class GroupConfigs {
         LIST
     }
 
-    /** Whether this name, known or not, belongs to Muster rather than to the upstream brokers. */
+    /** Whether this name, known or not, belongs to Muster rather than to the brokers. */
     public static boolean isKept(String name) {
         return name.startsWith("consumer.") || name.startsWith("streams.");
     }
@@ -160,7 +160,7 @@ public final class GroupConfigs {
     /** The default value of a config, as DescribeConfigs shows it. */
     public static String defaultText(String name, CoordinatorConfig config) {
         if (name.equals(CONSUMER_MIGRATION_POLICY)) {
-            return config.onlyConsumer().migrationPolicy().word();
+            return config.onlyConsumer().migrationPolicy().configValue();
         }
         String text = TEXT_DEFAULTS.get(name);
         return text == null ? String.valueOf(defaultOf(name, config)) : text;
@@ -226,31 +226,31 @@ public final class GroupConfigs {
     }
 
     /** Kafka's error message for invalid changes; empty if they are valid. */
-    public static Optional<String> complaint(Map<String, Optional<String>> changes, CoordinatorConfig config) {
+    public static Optional<String> validate(Map<String, Optional<String>> changes, CoordinatorConfig config) {
         for (Map.Entry<String, Optional<String>> change : changes.entrySet()) {
             if (!NAMES.contains(change.getKey()) && !TEXT_DEFAULTS.containsKey(change.getKey())) {
                 return Optional.of("Unknown group config name: " + change.getKey());
             }
-            Optional<String> complaint = change.getValue().flatMap(value -> complaint(change.getKey(), value, config));
-            if (complaint.isPresent()) {
-                return complaint;
+            Optional<String> error = change.getValue().flatMap(value -> validate(change.getKey(), value, config));
+            if (error.isPresent()) {
+                return error;
             }
         }
         return Optional.empty();
     }
 
-    private static Optional<String> complaint(String name, String value, CoordinatorConfig config) {
+    private static Optional<String> validate(String name, String value, CoordinatorConfig config) {
         return switch (name) {
-            case STREAMS_ASSIGNOR_NAME -> assignorComplaint(value);
-            case CONSUMER_MIGRATION_POLICY -> policyComplaint(value);
-            case STREAMS_RACK_AWARE_TAGS -> tagsComplaint(value);
-            case STREAMS_ASSIGNOR_OFFLOAD, CONSUMER_ASSIGNOR_OFFLOAD -> booleanComplaint(name, value);
-            default -> numberComplaint(name, value, config);
+            case STREAMS_ASSIGNOR_NAME -> validateAssignor(value);
+            case CONSUMER_MIGRATION_POLICY -> validatePolicy(value);
+            case STREAMS_RACK_AWARE_TAGS -> validateTags(value);
+            case STREAMS_ASSIGNOR_OFFLOAD, CONSUMER_ASSIGNOR_OFFLOAD -> validateBoolean(name, value);
+            default -> validateNumber(name, value, config);
         };
     }
 
     /** Uses Kafka's message, which lists only Kafka's own assignor. The documentation lists all of them. */
-    private static Optional<String> assignorComplaint(String value) {
+    private static Optional<String> validateAssignor(String value) {
         return TASK_ASSIGNORS.contains(value.trim())
                 ? Optional.empty()
                 : Optional.of(STREAMS_ASSIGNOR_NAME + " '" + value.trim()
@@ -258,18 +258,19 @@ public final class GroupConfigs {
                         + "].");
     }
 
-    private static Optional<String> policyComplaint(String value) {
+    private static Optional<String> validatePolicy(String value) {
         return MigrationPolicy.named(value.trim()).isPresent()
                 ? Optional.empty()
                 : Optional.of("Invalid value " + value + " for configuration " + CONSUMER_MIGRATION_POLICY
-                        + ": String must be one of (case insensitive): " + String.join(", ", MigrationPolicy.words()));
+                        + ": String must be one of (case insensitive): "
+                        + String.join(", ", MigrationPolicy.configValues()));
     }
 
-    private static Optional<String> tagsComplaint(String value) {
+    private static Optional<String> validateTags(String value) {
         List<String> tags = value.isBlank()
                 ? List.of()
                 : Stream.of(value.split(",", -1)).map(String::trim).toList();
-        if (Copies.setOf(tags).size() != tags.size()) {
+        if (SafeCopies.setOf(tags).size() != tags.size()) {
             return Optional.of(STREAMS_RACK_AWARE_TAGS + " must not contain duplicate tag keys.");
         }
         return tags.contains("")
@@ -277,7 +278,7 @@ public final class GroupConfigs {
                 : ClientLimit.RACK_AWARE_TAGS.refusal(tags.size());
     }
 
-    private static Optional<String> booleanComplaint(String name, String value) {
+    private static Optional<String> validateBoolean(String name, String value) {
         return value.equalsIgnoreCase("true") || value.equalsIgnoreCase("false")
                 ? Optional.empty()
                 : Optional.of("Invalid value " + value + " for configuration " + name
@@ -291,7 +292,7 @@ public final class GroupConfigs {
                 .toList();
     }
 
-    private static Optional<String> numberComplaint(String name, String value, CoordinatorConfig config) {
+    private static Optional<String> validateNumber(String name, String value, CoordinatorConfig config) {
         long number;
         try {
             number = typeOf(name) == ValueType.LONG ? Long.parseLong(value.trim()) : Integer.parseInt(value.trim());

@@ -1,6 +1,6 @@
 package io.muster.core.state;
 
-import io.muster.core.limit.Utf8;
+import io.muster.core.limit.ClientText;
 import io.muster.core.message.Arrival;
 import io.muster.core.message.CommonRecord;
 import io.muster.core.message.Effect;
@@ -188,13 +188,13 @@ public final class GroupDraft {
                 group.typed().groupEpoch(),
                 reason,
                 memberId,
-                Utf8.truncate(detail, HistoryMessages.MAX_DETAIL_LENGTH),
+                ClientText.truncate(detail, HistoryMessages.MAX_DETAIL_LENGTH),
                 ending,
                 group.history().last().flatMap(HistoryEntry::openRebalance))));
     }
 
-    /** Adds the ending to the last history entry if this decision has brought the group to rest. It never causes a write by itself. */
-    public void endRebalanceIfAtRest() {
+    /** Adds the ending to the last history entry if this decision has left the group stable or empty. It never causes a write by itself. */
+    public void endRebalanceIfStable() {
         if (records.isEmpty() || !group.exists() || group.typed().migration().isUnderWay()) {
             return;
         }

@@ -5,8 +5,8 @@ import io.muster.core.message.GroupRecord;
 import io.muster.core.message.MemberHeartbeat;
 import io.muster.core.message.MemberProfile;
 import io.muster.core.value.ClassicProfile;
+import io.muster.core.value.MemberAssignments;
 import io.muster.core.value.MemberOrigin;
-import io.muster.core.value.MemberShares;
 import java.util.List;
 import java.util.Objects;
 
@@ -42,13 +42,13 @@ public interface GroupMember {
     boolean ownsOnlyAssigned(MemberHeartbeat heartbeat);
 
     /** Whether the heartbeat acknowledges the member's pending revocation. */
-    boolean gaveUp(MemberHeartbeat heartbeat);
+    boolean acknowledgesRevocation(MemberHeartbeat heartbeat);
 
     /** Describes the member's pending revocation, for the history. */
-    String pendingRevocation(Group group);
+    String describePendingRevocation(Group group);
 
     /** Its assignments. Partitions of topics that are not in the group's basis appear under the topic's id. */
-    MemberShares shares(Group group);
+    MemberAssignments assignments(Group group);
 
     default MemberOrigin origin() {
         return new MemberOrigin(

@@ -1,7 +1,7 @@
 package io.muster.core.state;
 
 import io.muster.core.collection.Partitions;
-import io.muster.core.limit.Utf8;
+import io.muster.core.limit.ClientText;
 import io.muster.core.message.MemberProfile;
 import io.muster.core.value.HistoryEntry.Reason;
 import io.muster.core.value.TopicInfo;
@@ -27,9 +27,9 @@ public final class HistoryMessages {
     /** The detail for a Streams member's request to stop the application. */
     public static final String ASKED_FOR_SHUTDOWN = "asked for a shutdown of the whole application";
 
-    private static final int NAMED = 10;
+    private static final int MAX_LISTED = 10;
 
-    private static final Set<Reason> COMES_OR_GOES = EnumSet.of(
+    private static final Set<Reason> MEMBERSHIP_CHANGES = EnumSet.of(
             Reason.JOINED,
             Reason.RETURNED,
             Reason.LEFT,
@@ -88,9 +88,9 @@ public final class HistoryMessages {
         if (member.instanceId() != null) {
             who.add("instance " + member.instanceId());
         }
-        if (COMES_OR_GOES.contains(reason)) {
-            who.add("client " + Utf8.truncate(member.client().clientId(), MAX_NAME_LENGTH) + " at "
-                    + Utf8.truncate(member.client().clientHost(), MAX_NAME_LENGTH));
+        if (MEMBERSHIP_CHANGES.contains(reason)) {
+            who.add("client " + ClientText.truncate(member.client().clientId(), MAX_NAME_LENGTH) + " at "
+                    + ClientText.truncate(member.client().clientHost(), MAX_NAME_LENGTH));
         }
         String name = String.join(", ", who);
         return name + (name.isEmpty() || detail.isEmpty() ? "" : ": ") + detail;
@@ -103,8 +103,8 @@ public final class HistoryMessages {
     }
 
     /** The detail for a join into a new or empty group. */
-    public static String ofFirst(boolean founds, boolean wasEmpty) {
-        if (founds) {
+    public static String ofFirst(boolean createsGroup, boolean wasEmpty) {
+        if (createsGroup) {
             return "founds the group";
         }
         return wasEmpty ? "the group was empty" : "";
@@ -136,9 +136,9 @@ public final class HistoryMessages {
     }
 
     /** Some of the names, and how many more there are. */
-    public static String some(Collection<?> names) {
-        String first = names.stream().limit(NAMED).map(String::valueOf).collect(Collectors.joining(", "));
-        int more = names.size() - NAMED;
+    public static String abbreviated(Collection<?> names) {
+        String first = names.stream().limit(MAX_LISTED).map(String::valueOf).collect(Collectors.joining(", "));
+        int more = names.size() - MAX_LISTED;
         return more > 0 ? first + " and " + more + " more" : first;
     }
 }

@@ -12,7 +12,7 @@ import java.util.List;
  * @param completeSinceMillis every connection that was used since then has passed through here; what the log keeps may be older
  * @param newest the newest connection for each use
  * @param bytes the heap that {@code newest} takes
- * @param toAnnounce the logical time that the gateways must hear of, so that their next connections are provably newer
+ * @param toAnnounce the logical time that the gateways must receive, so that their next connections are provably newer
  */
 public record KnownConnections(
         long completeSinceMillis, PersistentMap<ConnectionUse, Newest> newest, long bytes, ShardTime toAnnounce) {

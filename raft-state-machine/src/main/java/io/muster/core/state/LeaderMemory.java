@@ -18,12 +18,12 @@ import java.util.TreeMap;
  * What one leadership remembers of a group and the log does not keep: emptied when the leadership ends and whenever an outcome is
  * unknown. All its times are the leader's monotonic milliseconds.
  *
- * @param commits commits admitted and not heard back
+ * @param commits admitted commits that are not settled yet
  * @param connections the members' connections, as far as this leadership has seen them
  * @param claim the claim operation that is under way
  * @param streams what the streams logic remembers
- * @param largeTarget how the target that is computed in the background stands
- * @param patterns how the look-up of the group's patterns stands
+ * @param largeTarget the state of the target's computation in the background
+ * @param patterns the state of the look-up of the group's patterns
  * @param derived values computed from the topics and configs
  */
 public record LeaderMemory(
@@ -31,7 +31,7 @@ public record LeaderMemory(
         KnownConnections connections,
         ClaimProgress claim,
         StreamsMemory streams,
-        PatternLookUp patterns,
+        PatternLookup patterns,
         LargeTarget largeTarget,
         Derivation.Results derived) {
     /** A time before any clock reading, far enough from the minimum to avoid overflow. */
@@ -46,7 +46,7 @@ public record LeaderMemory(
             KnownConnections.UNKNOWN,
             ClaimProgress.IDLE,
             StreamsMemory.EMPTY,
-            PatternLookUp.NONE,
+            PatternLookup.NONE,
             LargeTarget.NONE,
             Derivation.Results.NONE);
 
@@ -63,7 +63,7 @@ public record LeaderMemory(
                 && claim.operation().isEmpty()
                 && claim.wanted() == ClaimProgress.Wanted.NOTHING
                 && claim.deletion().isEmpty()
-                && largeTarget.underWay() == 0
+                && largeTarget.computingEpoch() == 0
                 && !streams.creation().inFlight();
     }
 
@@ -83,7 +83,7 @@ public record LeaderMemory(
         return new LeaderMemory(commits, connections, claim, next, patterns, largeTarget, derived);
     }
 
-    public LeaderMemory withPatterns(PatternLookUp next) {
+    public LeaderMemory withPatterns(PatternLookup next) {
         return new LeaderMemory(commits, connections, claim, streams, next, largeTarget, derived);
     }
 
@@ -98,10 +98,10 @@ public record LeaderMemory(
     /**
      * The state of a target computation in the background.
      *
-     * @param underWay the group epoch for which it is being computed; 0 if none is
-     * @param givenUp the group epoch whose target could not be computed, or not be stored; 0 if there is none
+     * @param computingEpoch the group epoch for which it is being computed; 0 if none is
+     * @param failedEpoch the group epoch whose target could not be computed, or not be stored; 0 if there is none
      */
-    public record LargeTarget(int underWay, int givenUp) {
+    public record LargeTarget(int computingEpoch, int failedEpoch) {
         public static final LargeTarget NONE = new LargeTarget(0, 0);
     }
 
@@ -111,8 +111,8 @@ public record LeaderMemory(
      * @param askedAtMillis when a gateway was last asked; {@link #NEVER} if none was
      * @param answered whether it answered
      */
-    public record PatternLookUp(long askedAtMillis, boolean answered) {
-        public static final PatternLookUp NONE = new PatternLookUp(NEVER, true);
+    public record PatternLookup(long askedAtMillis, boolean answered) {
+        public static final PatternLookup NONE = new PatternLookup(NEVER, true);
     }
 
     /**
@@ -125,7 +125,7 @@ public record LeaderMemory(
      * @param retryArmed whether nothing is asked of upstream before the retry timer fires
      * @param release how giving up an empty group stands
      * @param listing what the brokers show as the claim's partitions
-     * @param trouble what went wrong lately
+     * @param failures what went wrong lately
      */
     public record ClaimProgress(
             Optional<ClaimOperation> operation,
@@ -135,7 +135,7 @@ public record LeaderMemory(
             boolean retryArmed,
             ClaimRelease release,
             ClaimListing listing,
-            ClaimTrouble trouble) {
+            ClaimFailures failures) {
         public static final ClaimProgress IDLE = new ClaimProgress(
                 Optional.empty(),
                 Wanted.NOTHING,
@@ -144,7 +144,7 @@ public record LeaderMemory(
                 false,
                 ClaimRelease.NONE,
                 ClaimListing.NONE,
-                ClaimTrouble.NONE);
+                ClaimFailures.NONE);
 
         /** What a claim needs of upstream. */
         public enum Wanted {
@@ -156,17 +156,17 @@ public record LeaderMemory(
 
         public ClaimProgress started(ClaimOperation next) {
             return new ClaimProgress(
-                    Optional.of(next), Wanted.NOTHING, firstJoin, deletion, retryArmed, release, listing, trouble);
+                    Optional.of(next), Wanted.NOTHING, firstJoin, deletion, retryArmed, release, listing, failures);
         }
 
         /** Nothing is under way any more. */
         public ClaimProgress ended() {
             return new ClaimProgress(
-                    Optional.empty(), wanted, firstJoin.ended(), deletion, retryArmed, release, listing, trouble);
+                    Optional.empty(), wanted, firstJoin.ended(), deletion, retryArmed, release, listing, failures);
         }
 
         public ClaimProgress wanting(Wanted next) {
-            return new ClaimProgress(operation, next, firstJoin, deletion, retryArmed, release, listing, trouble);
+            return new ClaimProgress(operation, next, firstJoin, deletion, retryArmed, release, listing, failures);
         }
 
         public boolean locked() {
@@ -174,15 +174,15 @@ public record LeaderMemory(
         }
 
         public ClaimProgress withFirstJoin(FirstJoin next) {
-            return new ClaimProgress(operation, wanted, next, deletion, retryArmed, release, listing, trouble);
+            return new ClaimProgress(operation, wanted, next, deletion, retryArmed, release, listing, failures);
         }
 
         public ClaimProgress withDeletion(Optional<String> next) {
-            return new ClaimProgress(operation, wanted, firstJoin, next, retryArmed, release, listing, trouble);
+            return new ClaimProgress(operation, wanted, firstJoin, next, retryArmed, release, listing, failures);
         }
 
         public ClaimProgress withRetryArmed(boolean next) {
-            return new ClaimProgress(operation, wanted, firstJoin, deletion, next, release, listing, trouble);
+            return new ClaimProgress(operation, wanted, firstJoin, deletion, next, release, listing, failures);
         }
 
         /** Whether the timer runs after which an empty group is given up. */
@@ -195,14 +195,14 @@ public record LeaderMemory(
         }
 
         public ClaimProgress withRelease(ClaimRelease next) {
-            return new ClaimProgress(operation, wanted, firstJoin, deletion, retryArmed, next, listing, trouble);
+            return new ClaimProgress(operation, wanted, firstJoin, deletion, retryArmed, next, listing, failures);
         }
 
         public ClaimProgress withListing(ClaimListing next) {
-            return new ClaimProgress(operation, wanted, firstJoin, deletion, retryArmed, release, next, trouble);
+            return new ClaimProgress(operation, wanted, firstJoin, deletion, retryArmed, release, next, failures);
         }
 
-        public ClaimProgress withTrouble(ClaimTrouble next) {
+        public ClaimProgress withFailures(ClaimFailures next) {
             return new ClaimProgress(operation, wanted, firstJoin, deletion, retryArmed, release, listing, next);
         }
     }
@@ -258,7 +258,7 @@ public record LeaderMemory(
             /** It waits behind the joins that somebody needs. */
             DEFERRED,
             /** It was deferred, and somebody needs it now. */
-            HURRIED,
+            PRIORITIZED,
             /** Upstream lists our member. */
             LOCKED
         }
@@ -277,15 +277,15 @@ public record LeaderMemory(
      *
      * @param failures tries in a row that did not succeed, for back-off
      * @param detail why the last one failed; empty if it did not
-     * @param elsewhereAtMillis when upstream last said that others live in the group: joins that arrived before are refused
+     * @param occupiedAtMillis when upstream last said that others live in the group: joins that arrived before are refused
      * @param occupants who lived there then; empty if upstream never said so
      */
-    public record ClaimTrouble(
-            int failures, String detail, long elsewhereAtMillis, Optional<ClaimOutcome.Occupants> occupants) {
-        public static final ClaimTrouble NONE = new ClaimTrouble(0, "", NEVER, Optional.empty());
+    public record ClaimFailures(
+            int count, String detail, long occupiedAtMillis, Optional<ClaimOutcome.Occupants> occupants) {
+        public static final ClaimFailures NONE = new ClaimFailures(0, "", NEVER, Optional.empty());
 
-        public ClaimTrouble withFailures(int count, String why) {
-            return new ClaimTrouble(count, why, elsewhereAtMillis, occupants);
+        public ClaimFailures withCount(int count, String why) {
+            return new ClaimFailures(count, why, occupiedAtMillis, occupants);
         }
     }
 
@@ -297,7 +297,7 @@ public record LeaderMemory(
      * @param delayEndsAtMillis when the initial rebalance delay is over; {@link #NEVER} if none runs
      * @param descriptionAskedAtMillis when a member was last asked to describe the topology; {@link #NEVER} if none was
      * @param reading the state of reading changelog end offsets
-     * @param justFounded whether the group has had only its first heartbeat; describe shows no partition counts until the second
+     * @param justCreated whether the group has had only its first heartbeat; describe shows no partition counts until the second
      */
     public record StreamsMemory(
             TopicCreation creation,
@@ -305,43 +305,43 @@ public record LeaderMemory(
             long delayEndsAtMillis,
             long descriptionAskedAtMillis,
             EndOffsetReading reading,
-            boolean justFounded,
+            boolean justCreated,
             CopyProgress progress) {
         public static final StreamsMemory EMPTY =
                 new StreamsMemory(TopicCreation.IDLE, 0, NEVER, NEVER, EndOffsetReading.IDLE, false, CopyProgress.NONE);
 
         public StreamsMemory withCreation(TopicCreation next) {
             return new StreamsMemory(
-                    next, endpointEpoch, delayEndsAtMillis, descriptionAskedAtMillis, reading, justFounded, progress);
+                    next, endpointEpoch, delayEndsAtMillis, descriptionAskedAtMillis, reading, justCreated, progress);
         }
 
         public StreamsMemory withEndpointEpoch(int next) {
             return new StreamsMemory(
-                    creation, next, delayEndsAtMillis, descriptionAskedAtMillis, reading, justFounded, progress);
+                    creation, next, delayEndsAtMillis, descriptionAskedAtMillis, reading, justCreated, progress);
         }
 
         public StreamsMemory withDelayEndsAtMillis(long next) {
             return new StreamsMemory(
-                    creation, endpointEpoch, next, descriptionAskedAtMillis, reading, justFounded, progress);
+                    creation, endpointEpoch, next, descriptionAskedAtMillis, reading, justCreated, progress);
         }
 
         public StreamsMemory withDescriptionAskedAtMillis(long next) {
-            return new StreamsMemory(creation, endpointEpoch, delayEndsAtMillis, next, reading, justFounded, progress);
+            return new StreamsMemory(creation, endpointEpoch, delayEndsAtMillis, next, reading, justCreated, progress);
         }
 
-        public StreamsMemory withJustFounded(boolean next) {
+        public StreamsMemory withJustCreated(boolean next) {
             return new StreamsMemory(
                     creation, endpointEpoch, delayEndsAtMillis, descriptionAskedAtMillis, reading, next, progress);
         }
 
         public StreamsMemory withReading(EndOffsetReading next) {
             return new StreamsMemory(
-                    creation, endpointEpoch, delayEndsAtMillis, descriptionAskedAtMillis, next, justFounded, progress);
+                    creation, endpointEpoch, delayEndsAtMillis, descriptionAskedAtMillis, next, justCreated, progress);
         }
 
         public StreamsMemory withProgress(CopyProgress next) {
             return new StreamsMemory(
-                    creation, endpointEpoch, delayEndsAtMillis, descriptionAskedAtMillis, reading, justFounded, next);
+                    creation, endpointEpoch, delayEndsAtMillis, descriptionAskedAtMillis, reading, justCreated, next);
         }
     }
 
@@ -377,7 +377,7 @@ public record LeaderMemory(
      * The state of reading changelog end offsets.
      *
      * @param askedAtMillis when the pending request was sent; {@link #NEVER} if none is pending
-     * @param again whether members reported other offsets since a gateway was asked
+     * @param stale whether members reported other offsets since a gateway was asked
      * @param failures consecutive incomplete answers, for back-off
      * @param notBeforeMillis no further request before this time
      * @param readAtMillis time of the last answer; {@link #NEVER} if there was none
@@ -385,7 +385,7 @@ public record LeaderMemory(
      */
     public record EndOffsetReading(
             long askedAtMillis,
-            boolean again,
+            boolean stale,
             int failures,
             long notBeforeMillis,
             long readAtMillis,
@@ -405,7 +405,7 @@ public record LeaderMemory(
         }
 
         public EndOffsetReading readAt(long millis, List<TaskOffset> sums) {
-            return new EndOffsetReading(NEVER, again, 0, NEVER, millis, sums);
+            return new EndOffsetReading(NEVER, stale, 0, NEVER, millis, sums);
         }
 
         public EndOffsetReading failed(long notBefore) {

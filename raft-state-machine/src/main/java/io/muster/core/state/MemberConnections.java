@@ -136,20 +136,20 @@ public final class MemberConnections {
                 || onlyLooksNewerThan(newest);
     }
 
-    /** The gateway of a connection that is really so young had heard of the newest one's first use. */
+    /** If the connection were really so young, its gateway would have received the time of the newest one's first use. */
     private boolean onlyLooksNewerThan(Newest newest) {
         return openedAtMillis > newest.firstUsedAtMillis() + TRANSIT_MILLIS
-                && connection.wasOpenedBeforeHearingOf(newest.firstUsedAt());
+                && connection.wasOpenedBeforeReceiving(newest.firstUsedAt());
     }
 
-    /** A time that was restored from a backup may be ahead of the leader's own, and then no gateway can have heard of it. */
+    /** A time that was restored from a backup may be ahead of the leader's own, and then no gateway can have received it. */
     private boolean mayBeOlderThan(RecordedConnection recorded) {
         ShardTime time = recorded.recordedAt();
         if (connection.id().equals(recorded.id()) || connection.wasOpenedAfter(time)) {
             return false;
         }
         return openedAtMillis < known().completeSinceMillis()
-                || (connection.wasOpenedBeforeHearingOf(time)
+                || (connection.wasOpenedBeforeReceiving(time)
                         && draft.context().time().hasReached(time));
     }
 

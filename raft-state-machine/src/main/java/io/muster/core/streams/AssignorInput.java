@@ -10,10 +10,10 @@ import java.util.TreeMap;
 
 /** All that the assignor's input is built from. Cheap to take and immutable, so the building can be left to another thread. */
 record AssignorInput(
-        StreamsGroup group, ConfiguredTopology configured, LocalStates states, TaskAssignor.Copies copies) {
+        StreamsGroup group, ConfiguredTopology configured, LocalStates states, TaskAssignor.Replicas copies) {
     static AssignorInput of(GroupDraft draft, ConfiguredTopology configured) {
         StreamsGroup group = StreamsGroup.of(draft);
-        TaskAssignor.Copies copies = new TaskAssignor.Copies(
+        TaskAssignor.Replicas copies = new TaskAssignor.Replicas(
                 group.status().numStandbyReplicas(),
                 draft.config(GroupConfigs.STREAMS_NUM_WARMUP_REPLICAS),
                 GroupConfigs.rackAwareTags(draft.group()));

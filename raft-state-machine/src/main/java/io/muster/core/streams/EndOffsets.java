@@ -29,10 +29,10 @@ import java.util.TreeMap;
  */
 final class EndOffsets {
     /** How long a gateway may take to answer, in milliseconds. */
-    static final long ANSWER_MILLIS = 15_000;
+    static final long READ_TIMEOUT_MILLIS = 15_000;
 
     private static final long FIRST_BACKOFF_MILLIS = 1_000;
-    private static final long LONGEST_BACKOFF_MILLIS = 60_000;
+    private static final long MAX_BACKOFF_MILLIS = 60_000;
 
     private static final Derivation<StreamsGroup, Partitions<String>> CHANGELOGS =
             new Derivation<>((draft, group) -> changelogs(draft));
@@ -47,7 +47,7 @@ final class EndOffsets {
         DecisionClock clock = draft.clock();
         EndOffsetReading reading = reading(draft);
         boolean asked = reading.askedAtMillis() != LeaderMemory.NEVER;
-        if (asked && clock.isBefore(reading.askedAtMillis() + ANSWER_MILLIS)) {
+        if (asked && clock.isBefore(reading.askedAtMillis() + READ_TIMEOUT_MILLIS)) {
             return Partitions.none();
         }
         if (asked) {
@@ -56,7 +56,7 @@ final class EndOffsets {
         }
         boolean fresh = reading.readAtMillis() != LeaderMemory.NEVER
                 && clock.isBefore(reading.readAtMillis() + intervalMillis(draft));
-        if (clock.isBefore(reading.notBeforeMillis()) || (fresh && !reading.again())) {
+        if (clock.isBefore(reading.notBeforeMillis()) || (fresh && !reading.stale())) {
             return Partitions.none();
         }
         Partitions<String> changelogs = CHANGELOGS.of(draft, StreamsGroup.of(draft));
@@ -68,13 +68,13 @@ final class EndOffsets {
 
     /** Schedules another read because a member's offsets changed. */
     static void readAgain(GroupDraft draft) {
-        if (!reading(draft).again()) {
+        if (!reading(draft).stale()) {
             remember(draft, reading(draft).toBeReadAgain());
         }
     }
 
     /** Applies a gateway's result. Raises the group epoch if newly caught-up copies would move a task. */
-    static void read(GroupDraft draft, EndOffsetsRead command) {
+    static void onRead(GroupDraft draft, EndOffsetsRead command) {
         if (StreamsGroup.of(draft).isEmpty()) {
             return;
         }
@@ -94,7 +94,7 @@ final class EndOffsets {
     /** The recently read end offsets, summed by task. */
     static List<TaskOffset> known(GroupDraft draft) {
         EndOffsetReading reading = reading(draft);
-        long keptMillis = 2 * intervalMillis(draft) + ANSWER_MILLIS;
+        long keptMillis = 2 * intervalMillis(draft) + READ_TIMEOUT_MILLIS;
         return draft.clock().isBefore(reading.readAtMillis() + keptMillis) ? reading.ends() : List.of();
     }
 
@@ -106,7 +106,7 @@ final class EndOffsets {
         Map<String, Map<Integer, Long>> byTopic = new HashMap<>();
         ends.forEach(end ->
                 byTopic.computeIfAbsent(end.topic(), topic -> new HashMap<>()).put(end.partition(), end.offset()));
-        Topology topology = TopologyStanding.of(draft).inForce().topology();
+        Topology topology = TopologyReadiness.of(draft).inForce().topology();
         boolean all = true;
         for (Map.Entry<String, List<Integer>> some : tasks(draft).entrySet()) {
             List<Map<Integer, Long>> changelogs = topology.changelogs(some.getKey()).stream()
@@ -134,7 +134,7 @@ final class EndOffsets {
     }
 
     private static Partitions<String> changelogs(GroupDraft draft) {
-        Topology topology = TopologyStanding.of(draft).inForce().topology();
+        Topology topology = TopologyReadiness.of(draft).inForce().topology();
         Map<String, List<Integer>> partitions = new HashMap<>();
         tasks(draft)
                 .forEach((id, numbers) -> topology.changelogs(id)
@@ -147,7 +147,7 @@ final class EndOffsets {
     /** The tasks with state on a member that does not run them, and with no reported end offset; by subtopology id, in order. */
     private static SortedMap<String, List<Integer>> tasks(GroupDraft draft) {
         StreamsMembers members = StreamsGroup.of(draft).members();
-        Map<String, Integer> counts = TopologyStanding.of(draft).inForce().taskCounts();
+        Map<String, Integer> counts = TopologyReadiness.of(draft).inForce().taskCounts();
         TreeMap<String, List<Integer>> tasks = new TreeMap<>();
         members.reported().withoutEnd().forEach((task, reports) -> {
             boolean exists = task.partition() >= 0 && task.partition() < counts.getOrDefault(task.subtopologyId(), 0);
@@ -166,7 +166,7 @@ final class EndOffsets {
 
     private static EndOffsetReading failed(EndOffsetReading reading, long now) {
         int doublings = Math.min(reading.failures(), 16);
-        long wait = Math.min(FIRST_BACKOFF_MILLIS << doublings, LONGEST_BACKOFF_MILLIS);
+        long wait = Math.min(FIRST_BACKOFF_MILLIS << doublings, MAX_BACKOFF_MILLIS);
         return reading.failed(now + wait);
     }
 

@@ -19,8 +19,8 @@ final class HeartbeatStatus {
     private HeartbeatStatus() {}
 
     static List<StreamsStatus> of(
-            GroupDraft draft, StreamsHeartbeat heartbeat, StreamsMember member, TopologyStanding standing) {
-        ConfiguredTopology configured = standing.heardBy(member.profile().topologyEpoch());
+            GroupDraft draft, StreamsHeartbeat heartbeat, StreamsMember member, TopologyReadiness readiness) {
+        ConfiguredTopology configured = readiness.reportedTo(member.profile().topologyEpoch());
         List<StreamsStatus> status = new ArrayList<>();
         addStaleTopology(status, StreamsGroup.of(draft), member);
         configured.problem().ifPresent(problem -> status.add(withFailures(draft, configured, problem)));
@@ -59,7 +59,7 @@ final class HeartbeatStatus {
     }
 
     private static void addDelay(List<StreamsStatus> status, GroupDraft draft) {
-        if (InitialDelay.runs(draft)) {
+        if (InitialDelay.isRunning(draft)) {
             status.add(new StreamsStatus(
                     Code.ASSIGNMENT_DELAYED, "Assignment delayed due to the configured initial rebalance delay."));
         } else if (StreamsTargetAssignments.isBehind(draft)) {

@@ -14,13 +14,13 @@ final class InitialDelay {
     /** Starts the delay if one is configured and none runs; called for the first member of a group. */
     static void start(GroupDraft draft) {
         int delay = draft.config(GroupConfigs.STREAMS_INITIAL_REBALANCE_DELAY);
-        if (delay > 0 && !runs(draft)) {
+        if (delay > 0 && !isRunning(draft)) {
             remember(draft, draft.clock().nowMillis() + delay);
             draft.arm(TIMER, delay, StreamsGroup.of(draft).groupEpoch());
         }
     }
 
-    static boolean runs(GroupDraft draft) {
+    static boolean isRunning(GroupDraft draft) {
         return draft.clock().isBefore(draft.memory().streams().delayEndsAtMillis());
     }
 

@@ -1,6 +1,6 @@
 package io.muster.core.streams;
 
-import io.muster.core.limit.Utf8;
+import io.muster.core.limit.ClientText;
 import io.muster.core.message.StreamsCommand.InternalTopicsReported;
 import io.muster.core.state.GroupDraft;
 import io.muster.core.state.LeaderMemory;
@@ -17,10 +17,10 @@ import java.util.stream.Collectors;
 /** Requests the creation of missing internal topics: one request in flight per group, with back-off between attempts. */
 final class InternalTopics {
     /** How long a gateway may take to report, in milliseconds. */
-    private static final long REPORT_MILLIS = 30_000;
+    private static final long REPORT_TIMEOUT_MILLIS = 30_000;
 
     private static final long FIRST_BACKOFF_MILLIS = 1_000;
-    private static final long LONGEST_BACKOFF_MILLIS = 30_000;
+    private static final long MAX_BACKOFF_MILLIS = 30_000;
     /** Every heartbeat's status repeats the failures, so only so much is kept of a report. */
     private static final int MAX_FAILURES = 200;
 
@@ -30,14 +30,14 @@ final class InternalTopics {
     private InternalTopics() {}
 
     /** The topics that the gateway of the member's heartbeat should create now. */
-    static List<InternalTopic> request(GroupDraft draft, TopologyStanding standing, StreamsMember member) {
-        ConfiguredTopology configured = standing.heardBy(member.profile().topologyEpoch());
+    static List<InternalTopic> request(GroupDraft draft, TopologyReadiness readiness, StreamsMember member) {
+        ConfiguredTopology configured = readiness.reportedTo(member.profile().topologyEpoch());
         TopicCreation creation = creation(draft);
         if (creation.inFlight()) {
             return List.of();
         }
         if (configured.missing().isEmpty()) {
-            if (standing.newest().isReady() && !creation.equals(TopicCreation.IDLE)) {
+            if (readiness.newest().isReady() && !creation.equals(TopicCreation.IDLE)) {
                 remember(draft, TopicCreation.IDLE);
             }
             return List.of();
@@ -47,28 +47,29 @@ final class InternalTopics {
         }
         int tries = creation.tries() + 1;
         remember(draft, new TopicCreation(true, creation.failures(), tries, creation.notBeforeMillis()));
-        draft.arm(TIMER, REPORT_MILLIS, tries);
+        draft.arm(TIMER, REPORT_TIMEOUT_MILLIS, tries);
         return List.copyOf(configured.missing().values());
     }
 
     /** Takes the outcome of a request. */
-    static void reported(GroupDraft draft, SortedMap<String, String> failures) {
+    static void onReport(GroupDraft draft, SortedMap<String, String> failures) {
         TreeMap<String, String> kept = new TreeMap<>();
         failures.entrySet().stream()
                 .limit(MAX_FAILURES)
-                .forEach(failure -> kept.put(failure.getKey(), Utf8.truncate(failure.getValue(), MAX_FAILURE_LENGTH)));
+                .forEach(failure ->
+                        kept.put(failure.getKey(), ClientText.truncate(failure.getValue(), MAX_FAILURE_LENGTH)));
         draft.cancel(TIMER);
         backOff(draft, kept);
     }
 
     /** Abandons a request that timed out. */
-    static void lapsed(GroupDraft draft, int tries) {
+    static void onTimeout(GroupDraft draft, int tries) {
         if (creation(draft).inFlight() && creation(draft).tries() == tries) {
             backOff(draft, creation(draft).failures());
         }
     }
 
-    /** Why the last request did not create these topics, in Kafka's words; empty if it did not fail. */
+    /** Why the last request did not create these topics, as Kafka's message; empty if it did not fail. */
     static String failures(LeaderMemory memory, ConfiguredTopology configured) {
         TreeMap<String, String> failures =
                 new TreeMap<>(memory.streams().creation().failures());
@@ -88,7 +89,7 @@ final class InternalTopics {
     private static void backOff(GroupDraft draft, SortedMap<String, String> failures) {
         int tries = creation(draft).tries();
         int doublings = Math.min(Math.max(tries - 1, 0), 16);
-        long wait = Math.min(FIRST_BACKOFF_MILLIS << doublings, LONGEST_BACKOFF_MILLIS);
+        long wait = Math.min(FIRST_BACKOFF_MILLIS << doublings, MAX_BACKOFF_MILLIS);
         remember(draft, new TopicCreation(false, failures, tries, draft.clock().nowMillis() + wait));
     }
 

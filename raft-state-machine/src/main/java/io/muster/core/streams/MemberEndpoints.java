@@ -48,12 +48,12 @@ final class MemberEndpoints {
      *
      * @param knownEpoch the epoch that the member has
      * @param raises whether this heartbeat changed the member's endpoint or the tasks that it serves
-     * @param founding whether this is the join that created the group: its epoch is 0 and stays so
+     * @param createsGroup whether this is the join that created the group: its epoch is 0 and stays so
      */
-    EndpointInformation inform(GroupDraft draft, int knownEpoch, boolean raises, boolean founding) {
+    EndpointInformation inform(GroupDraft draft, int knownEpoch, boolean raises, boolean createsGroup) {
         int epoch = draft.memory().streams().endpointEpoch() + (raises ? 1 : 0);
         List<EndpointPartitions> endpoints = epoch == knownEpoch ? null : all(draft);
-        if (founding) {
+        if (createsGroup) {
             return new EndpointInformation(0, endpoints);
         }
         if (raises) {

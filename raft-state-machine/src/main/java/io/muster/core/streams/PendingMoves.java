@@ -35,7 +35,8 @@ final class PendingMoves {
         }
         remember(draft, new CopyProgress(group.members().offsets(), PersistentMap.empty()));
         // Two reports, and the reading of the end offsets for the second.
-        draft.arm(TIMER, 2 * EndOffsets.intervalMillis(draft) + EndOffsets.ANSWER_MILLIS, group.assignmentEpoch());
+        draft.arm(
+                TIMER, 2 * EndOffsets.intervalMillis(draft) + EndOffsets.READ_TIMEOUT_MILLIS, group.assignmentEpoch());
     }
 
     /** An empty group gets no further target, and the state budget does not count the reports of members that have left. */
@@ -84,7 +85,7 @@ final class PendingMoves {
                 .toList();
         String detail = tasks.isEmpty()
                 ? "tasks were still waiting to be moved"
-                : "copies of tasks " + HistoryMessages.some(tasks)
+                : "copies of tasks " + HistoryMessages.abbreviated(tasks)
                         + " could not be seen to catch up, so tasks move there cold";
         StreamsGroupEpoch.raise(draft, Reason.TASKS_CAUGHT_UP, "", detail);
     }

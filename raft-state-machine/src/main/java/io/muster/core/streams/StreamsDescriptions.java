@@ -41,7 +41,7 @@ final class StreamsDescriptions {
             return null;
         }
         Topology sent = group.topology().get();
-        if (!group.isReady() || context.memory().streams().justFounded()) {
+        if (!group.isReady() || context.memory().streams().justCreated()) {
             return sent;
         }
         ConfiguredTopology configured = group.configured(KnownTopics.of(described, context), sent);

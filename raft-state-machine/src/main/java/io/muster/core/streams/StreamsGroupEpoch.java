@@ -58,7 +58,7 @@ final class StreamsGroupEpoch {
     private static void raise(GroupDraft draft, Reason reason, String memberId, String detail, SeenConfigs configs) {
         StreamsGroup group = StreamsGroup.of(draft);
 
-        ConfiguredTopology inForce = TopologyStanding.of(draft).inForce();
+        ConfiguredTopology inForce = TopologyReadiness.of(draft).inForce();
         NEW_BASIS.of(draft, group.topologies()).ifPresent(basis -> EpochRecords.setBasis(draft, basis));
         GroupSet status = group.status();
         boolean empty = group.isEmpty();
@@ -93,9 +93,10 @@ final class StreamsGroupEpoch {
 
         if (inForce.validatedEpoch() != status.validatedTopologyEpoch()
                 || TOPICS_CHANGED.of(draft, inForce.topology())) {
-            String trouble =
-                    inForce.trouble().map(problem -> "; not ready: " + problem).orElse("");
-            raise(draft, Reason.TOPICS_CHANGED, "", topicChanges(draft, inForce) + trouble);
+            String reason = inForce.whyNotReady()
+                    .map(problem -> "; not ready: " + problem)
+                    .orElse("");
+            raise(draft, Reason.TOPICS_CHANGED, "", topicChanges(draft, inForce) + reason);
             return;
         }
         String changes = CONFIG_CHANGES.of(draft, status);

@@ -21,7 +21,7 @@ import io.muster.core.state.TypedGroup;
 import io.muster.core.topology.ConfiguredTopology;
 import io.muster.core.value.GroupError;
 import io.muster.core.value.GroupType;
-import io.muster.core.value.Hypothesis;
+import io.muster.core.value.HypotheticalChange;
 import io.muster.core.value.TaskAssignment;
 import io.muster.core.value.TimerKey;
 import java.util.List;
@@ -63,14 +63,14 @@ public final class StreamsGroupLogic extends MemberGroupLogic<StreamsCommand, St
 
             @Override
             public GroupDraft on(StreamsCommand.InternalTopicsReported report) {
-                InternalTopics.reported(draft, report.failures());
+                InternalTopics.onReport(draft, report.failures());
                 draft.reply(index, new Response.Done());
                 return draft;
             }
 
             @Override
             public GroupDraft on(StreamsCommand.EndOffsetsRead read) {
-                EndOffsets.read(draft, read);
+                EndOffsets.onRead(draft, read);
                 draft.reply(index, new Response.Done());
                 return draft;
             }
@@ -78,27 +78,27 @@ public final class StreamsGroupLogic extends MemberGroupLogic<StreamsCommand, St
     }
 
     @Override
-    public void configsChanged(GroupDraft draft) {
+    public void onConfigsChanged(GroupDraft draft) {
         StreamsTargetAssignments.noteAssignor(draft);
     }
 
     @Override
-    public void timerFired(GroupDraft draft, TimerFired fired) {
+    public void onTimer(GroupDraft draft, TimerFired fired) {
         if (fired.timer().kind() == TimerKey.Kind.INTERNAL_TOPICS) {
-            InternalTopics.lapsed(draft, fired.epoch());
+            InternalTopics.onTimeout(draft, fired.epoch());
         } else if (fired.timer().kind() == TimerKey.Kind.PENDING_MOVES) {
             PendingMoves.check(draft, fired.epoch());
         }
     }
 
     @Override
-    public void loaded(GroupDraft draft) {
-        super.loaded(draft);
+    public void onLoaded(GroupDraft draft) {
+        super.onLoaded(draft);
         PendingMoves.watch(draft);
     }
 
     @Override
-    public void targetComputed(GroupDraft draft, TargetComputed computed) {
+    public void onTargetComputed(GroupDraft draft, TargetComputed computed) {
         StreamsTargetAssignments.take(draft, computed);
     }
 
@@ -110,18 +110,18 @@ public final class StreamsGroupLogic extends MemberGroupLogic<StreamsCommand, St
         if (open.isEmpty() && !isDelayOver(draft, accepted)) {
             return;
         }
-        TopologyStanding standing = TopologyStanding.of(draft);
+        TopologyReadiness readiness = TopologyReadiness.of(draft);
         if (!StreamsGroup.of(draft).isEmpty()) {
-            StreamsGroupEpoch.raiseIfDue(draft, standing.inForce());
-            assign(draft, standing.inForce());
+            StreamsGroupEpoch.raiseIfDue(draft, readiness.inForce());
+            assign(draft, readiness.inForce());
         }
-        StreamsHeartbeatAnswers answers = new StreamsHeartbeatAnswers(claims);
-        boolean founding = !draft.before().exists();
+        StreamsHeartbeatResponses answers = new StreamsHeartbeatResponses(claims);
+        boolean createsGroup = !draft.before().exists();
         for (Map.Entry<Integer, Arrival> entry : open.entrySet()) {
-            answers.answer(draft, entry.getKey(), entry.getValue(), standing, founding);
-            founding = false;
+            answers.answer(draft, entry.getKey(), entry.getValue(), readiness, createsGroup);
+            createsGroup = false;
         }
-        rememberFounding(draft, open.size());
+        rememberCreation(draft, open.size());
     }
 
     /** Clients cannot remove members of Streams groups with LeaveGroup; operators can. */
@@ -138,15 +138,15 @@ public final class StreamsGroupLogic extends MemberGroupLogic<StreamsCommand, St
         }
     }
 
-    private static void rememberFounding(GroupDraft draft, int heartbeats) {
-        boolean justFounded = !draft.before().exists() && heartbeats == 1;
-        if (draft.memory().streams().justFounded() != justFounded) {
-            draft.remember(draft.memory().withStreams(draft.memory().streams().withJustFounded(justFounded)));
+    private static void rememberCreation(GroupDraft draft, int heartbeats) {
+        boolean justCreated = !draft.before().exists() && heartbeats == 1;
+        if (draft.memory().streams().justCreated() != justCreated) {
+            draft.remember(draft.memory().withStreams(draft.memory().streams().withJustCreated(justCreated)));
         }
     }
 
     @Override
-    public SortedMap<String, TaskAssignment> targetIf(GroupDraft draft, Hypothesis hypothesis) {
+    public SortedMap<String, TaskAssignment> targetIf(GroupDraft draft, HypotheticalChange hypothesis) {
         return StreamsTargetAssignments.targetIf(draft, hypothesis);
     }
 
@@ -162,16 +162,17 @@ public final class StreamsGroupLogic extends MemberGroupLogic<StreamsCommand, St
     }
 
     @Override
-    public List<String> waiting(Group group, DecisionContext context) {
+    public List<String> describeWaits(Group group, DecisionContext context) {
         StreamsGroup streams = StreamsGroup.of(group);
         return streams.isEmpty()
                 ? List.of()
-                : TopologyStanding.of(streams, KnownTopics.of(group, context)).waiting(streams, context.memory());
+                : TopologyReadiness.of(streams, KnownTopics.of(group, context))
+                        .describeWaits(streams, context.memory());
     }
 
     @Override
-    public Optional<GroupError> judgeCommit(Group group, CommitCommand.Admit commit) {
-        return StreamsCommitJudgement.judge(StreamsGroup.of(group), commit);
+    public Optional<GroupError> validateCommit(Group group, CommitCommand.Admit commit) {
+        return StreamsCommitValidation.validate(StreamsGroup.of(group), commit);
     }
 
     @Override
@@ -184,7 +185,7 @@ public final class StreamsGroupLogic extends MemberGroupLogic<StreamsCommand, St
 
     private static void assign(GroupDraft draft, ConfiguredTopology configured) {
         if (StreamsTargetAssignments.isBehind(draft)
-                && !InitialDelay.runs(draft)
+                && !InitialDelay.isRunning(draft)
                 && StreamsTargetAssignments.intervalIsOver(draft)) {
             StreamsTargetAssignments.compute(draft, configured);
         }
@@ -194,6 +195,6 @@ public final class StreamsGroupLogic extends MemberGroupLogic<StreamsCommand, St
         boolean fired = accepted.values().stream()
                 .anyMatch(arrival -> arrival.command() instanceof TimerFired timer
                         && timer.timer().kind() == TimerKey.Kind.INITIAL_DELAY);
-        return fired && !InitialDelay.runs(draft);
+        return fired && !InitialDelay.isRunning(draft);
     }
 }

@@ -103,8 +103,8 @@ final class StreamsGroupValidation {
         }
         ConfiguredTopology configured = group.configured(draft, group.topologyOf(member));
         return configured
-                .flaw()
-                .map(TopologyValidation::unsound)
+                .structuralError()
+                .map(TopologyValidation::invalidTopology)
                 .or(() -> heartbeat.tasks().known().flatMap(owned -> taskRefusal(configured, owned)));
     }
 

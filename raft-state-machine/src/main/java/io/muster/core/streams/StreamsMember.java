@@ -10,7 +10,7 @@ import io.muster.core.message.StreamsGroupRecord.TaskOffsetsSet;
 import io.muster.core.message.StreamsHeartbeat;
 import io.muster.core.state.Group;
 import io.muster.core.state.GroupMember;
-import io.muster.core.value.MemberShares;
+import io.muster.core.value.MemberAssignments;
 import io.muster.core.value.TaskAssignment;
 import java.util.List;
 import java.util.Optional;
@@ -45,7 +45,7 @@ record StreamsMember(MemberSet profile, CurrentSet current, TaskAssignment targe
     }
 
     @Override
-    public boolean gaveUp(MemberHeartbeat heartbeat) {
+    public boolean acknowledgesRevocation(MemberHeartbeat heartbeat) {
         return owned(heartbeat)
                 .filter(owned -> owned.intersect(current.pendingRevocation()).isEmpty())
                 .isPresent();
@@ -56,7 +56,7 @@ record StreamsMember(MemberSet profile, CurrentSet current, TaskAssignment targe
     }
 
     @Override
-    public String pendingRevocation(Group group) {
+    public String describePendingRevocation(Group group) {
         return TaskOffsets.describe(current.pendingRevocation());
     }
 
@@ -71,7 +71,7 @@ record StreamsMember(MemberSet profile, CurrentSet current, TaskAssignment targe
     }
 
     @Override
-    public MemberShares shares(Group group) {
-        return new MemberShares(current.assigned(), current.pendingRevocation(), target);
+    public MemberAssignments assignments(Group group) {
+        return new MemberAssignments(current.assigned(), current.pendingRevocation(), target);
     }
 }

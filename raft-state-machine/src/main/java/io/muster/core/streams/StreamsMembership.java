@@ -7,7 +7,7 @@ import io.muster.core.group.MemberRemoval;
 import io.muster.core.group.WatchLimit;
 import io.muster.core.message.Arrival;
 import io.muster.core.message.Response.Refused;
-import io.muster.core.message.Response.StreamsHeartbeatAnswer;
+import io.muster.core.message.Response.StreamsHeartbeatResponse;
 import io.muster.core.message.StreamsGroupRecord.CurrentSet;
 import io.muster.core.message.StreamsGroupRecord.GroupSet;
 import io.muster.core.message.StreamsGroupRecord.MemberSet;
@@ -59,7 +59,7 @@ final class StreamsMembership {
             leave(draft, index, heartbeat);
         } else if (!heartbeat.joins()) {
             applyChanges(draft, heartbeat);
-        } else if (isSound(draft, index, arrival, heartbeat) && mayJoin(draft, index, arrival, heartbeat)) {
+        } else if (validateStructure(draft, index, arrival, heartbeat) && mayJoin(draft, index, arrival, heartbeat)) {
             join(draft, index, arrival, heartbeat);
         }
     }
@@ -67,16 +67,16 @@ final class StreamsMembership {
     /** As in Kafka, a leave's shutdown request counts even if the sender is no longer a member. */
     private static Optional<Refused> groupRefusal(GroupDraft draft, StreamsHeartbeat heartbeat) {
         if (heartbeat.leaves() && !StreamsGroup.of(draft).isEmpty()) {
-            askShutdown(draft, heartbeat);
+            requestShutdown(draft, heartbeat);
         }
         return StreamsGroupValidation.refusal(draft, heartbeat);
     }
 
     /** Refuses a topology that can never be configured. As in Kafka, missing or mismatched topics are reported first. */
-    private static boolean isSound(GroupDraft draft, int index, Arrival arrival, StreamsHeartbeat heartbeat) {
+    private static boolean validateStructure(GroupDraft draft, int index, Arrival arrival, StreamsHeartbeat heartbeat) {
         Topology sent = Objects.requireNonNull(heartbeat.topology());
         Optional<String> flaw =
-                StreamsGroup.of(draft).topologies().indexOf(sent).flaw();
+                StreamsGroup.of(draft).topologies().indexOf(sent).structuralError();
         if (flaw.isEmpty()) {
             return true;
         }
@@ -87,8 +87,8 @@ final class StreamsMembership {
             draft.awaitTopics(index, required);
             return false;
         }
-        Optional<String> found = TopologyConfiguration.configure(sent, topics).flaw();
-        (known ? found : flaw).ifPresent(text -> draft.reply(index, TopologyValidation.unsound(text)));
+        Optional<String> found = TopologyConfiguration.configure(sent, topics).structuralError();
+        (known ? found : flaw).ifPresent(text -> draft.reply(index, TopologyValidation.invalidTopology(text)));
         return !draft.isAnswered(index);
     }
 
@@ -100,20 +100,20 @@ final class StreamsMembership {
         boolean known = StreamsGroup.of(draft).isEmpty()
                 ? required.stream().allMatch(draft.context().topics()::knows)
                 : ALL_KNOWN.of(draft, required);
-        boolean admitted = claims.admitsJoin(draft, index, arrival);
+        boolean allowed = claims.allowsJoin(draft, index, arrival);
         if (draft.isAnswered(index)) {
             return false;
         }
-        if (arrival.mayWait() && !(admitted && known)) {
+        if (arrival.mayWait() && !(allowed && known)) {
             // Ask for the known topics too, or they could be dropped from the catalogue while the claim is pending.
             draft.awaitTopics(index, required);
             return false;
         }
-        if (admitted && arrival.mayWait() && isFirstOfLeadership(draft, heartbeat)) {
+        if (allowed && arrival.mayWait() && isFirstOfLeadership(draft, heartbeat)) {
             draft.await(index);
             return false;
         }
-        return admitted;
+        return allowed;
     }
 
     /**
@@ -135,30 +135,30 @@ final class StreamsMembership {
         if (predecessor.isPresent() && !predecessor.get().id().equals(heartbeat.memberId())) {
             replace(draft, index, arrival, predecessor.get());
         } else {
-            enter(draft, heartbeat);
+            addOrRejoin(draft, heartbeat);
         }
     }
 
     /** Adds a new member, or lets a known one rejoin. */
-    private static void enter(GroupDraft draft, StreamsHeartbeat heartbeat) {
+    private static void addOrRejoin(GroupDraft draft, StreamsHeartbeat heartbeat) {
         boolean wasEmpty = StreamsGroup.of(draft).isEmpty();
-        found(draft);
+        createGroupIfAbsent(draft);
         boolean updates = TopologyUpdates.take(draft, heartbeat);
         Optional<StreamsMember> known = StreamsGroup.of(draft).members().find(heartbeat.memberId());
         MemberSet profile = known.map(member -> StreamsMemberProfiles.updated(member.profile(), heartbeat))
                 .orElseGet(() -> StreamsMemberProfiles.joined(heartbeat));
-        known.ifPresent(member -> comeBack(draft, heartbeat, member));
+        known.ifPresent(member -> rejoin(draft, heartbeat, member));
         if (known.isEmpty()) {
             draft.emit(profile);
-            Freezes.joined(draft, heartbeat.memberId());
+            Freezes.onJoin(draft, heartbeat.memberId());
             FormerProcesses.onJoin(draft, profile.processId());
-            askShutdown(draft, heartbeat);
-            boolean founds = !draft.before().exists() && wasEmpty;
+            requestShutdown(draft, heartbeat);
+            boolean createsGroup = !draft.before().exists() && wasEmpty;
             StreamsGroupEpoch.raise(
-                    draft, Reason.JOINED, heartbeat.memberId(), HistoryMessages.ofFirst(founds, wasEmpty));
+                    draft, Reason.JOINED, heartbeat.memberId(), HistoryMessages.ofFirst(createsGroup, wasEmpty));
         } else {
             change(draft, heartbeat, known.get().profile(), profile);
-            askShutdown(draft, heartbeat);
+            requestShutdown(draft, heartbeat);
         }
         if (updates) {
             TopologyUpdates.note(draft, heartbeat.memberId());
@@ -170,7 +170,7 @@ final class StreamsMembership {
     }
 
     /** Resumes a member at its epoch, or at 0 after a temporary leave. A joining member has nothing left to revoke. */
-    private static void comeBack(GroupDraft draft, StreamsHeartbeat heartbeat, StreamsMember member) {
+    private static void rejoin(GroupDraft draft, StreamsHeartbeat heartbeat, StreamsMember member) {
         CurrentSet before = member.current();
         boolean wasAway = member.epoch() == StreamsHeartbeat.TEMPORARY_LEAVE_EPOCH;
         CurrentSet resumed = new CurrentSet(
@@ -197,7 +197,7 @@ final class StreamsMembership {
         }
     }
 
-    private static void found(GroupDraft draft) {
+    private static void createGroupIfAbsent(GroupDraft draft) {
         if (!draft.group().exists()) {
             int standbys = draft.config(GroupConfigs.STREAMS_NUM_STANDBY_REPLICAS);
             draft.emit(new GroupSet(1, 1, 0, -1, -1, standbys, StreamsGroupEpoch.assignmentConfigs(draft), ""));
@@ -235,7 +235,7 @@ final class StreamsMembership {
         if (updates) {
             TopologyUpdates.note(draft, heartbeat.memberId());
         }
-        askShutdown(draft, heartbeat);
+        requestShutdown(draft, heartbeat);
         TaskOffsets.applyReport(draft, heartbeat);
     }
 
@@ -243,15 +243,15 @@ final class StreamsMembership {
     private static TaskAssignment inherited(GroupDraft draft, StreamsHeartbeat heartbeat, StreamsMember predecessor) {
         String process =
                 StreamsMemberProfiles.updated(predecessor.profile(), heartbeat).processId();
-        Holdings others = new Holdings(StreamsGroup.of(draft), predecessor.id());
+        OtherMembersTasks others = new OtherMembersTasks(StreamsGroup.of(draft), predecessor.id());
         TaskAssignment assigned = TopologyUpdates.kept(
                 draft, heartbeat, predecessor, predecessor.current().assigned());
         return new TaskAssignment(
                 assigned.active()
                         .filter(others.blocksActive(process, Objects.requireNonNull(heartbeat.topology()))
                                 .negate()),
-                assigned.standby().filter(others.blocksSpare(process).negate()),
-                assigned.warmup().filter(others.blocksSpare(process).negate()));
+                assigned.standby().filter(others.blocksStandby(process).negate()),
+                assigned.warmup().filter(others.blocksStandby(process).negate()));
     }
 
     private static void applyChanges(GroupDraft draft, StreamsHeartbeat heartbeat) {
@@ -261,7 +261,7 @@ final class StreamsMembership {
                 .orElseThrow()
                 .profile();
         change(draft, heartbeat, before, StreamsMemberProfiles.updated(before, heartbeat));
-        askShutdown(draft, heartbeat);
+        requestShutdown(draft, heartbeat);
         TaskOffsets.applyReport(draft, heartbeat);
     }
 
@@ -277,7 +277,7 @@ final class StreamsMembership {
         }
     }
 
-    private static void askShutdown(GroupDraft draft, StreamsHeartbeat heartbeat) {
+    private static void requestShutdown(GroupDraft draft, StreamsHeartbeat heartbeat) {
         GroupSet status = StreamsGroup.of(draft).status();
         if (heartbeat.shutdownApplication() && status.shutdownMemberId().isEmpty()) {
             draft.emit(status.withShutdownMemberId(heartbeat.memberId()));
@@ -287,6 +287,6 @@ final class StreamsMembership {
 
     private static void leave(GroupDraft draft, int index, StreamsHeartbeat heartbeat) {
         StreamsGroupEpoch.REMOVAL.leave(draft, heartbeat);
-        draft.reply(index, StreamsHeartbeatAnswer.left(heartbeat.memberId(), heartbeat.memberEpoch()));
+        draft.reply(index, StreamsHeartbeatResponse.left(heartbeat.memberId(), heartbeat.memberEpoch()));
     }
 }

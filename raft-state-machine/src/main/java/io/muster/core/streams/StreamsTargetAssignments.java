@@ -14,7 +14,7 @@ import io.muster.core.state.GroupDraft;
 import io.muster.core.topology.ConfiguredTopology;
 import io.muster.core.value.ClientInfo;
 import io.muster.core.value.HistoryEntry.Reason;
-import io.muster.core.value.Hypothesis;
+import io.muster.core.value.HypotheticalChange;
 import io.muster.core.value.TaskAssignment;
 import java.util.List;
 import java.util.Optional;
@@ -62,7 +62,7 @@ final class StreamsTargetAssignments {
     /** Computes and records the target, in the background if it is large. A group that is not ready gets an empty target. */
     static void compute(GroupDraft draft, ConfiguredTopology configured) {
         Supplier<StreamsTarget.Computation> computation = () -> computation(draft, configured, assignor(draft.group()));
-        if (!LargeTargets.areComputedAside(draft, shares(draft, configured), computation)) {
+        if (!LargeTargets.offloadIfLarge(draft, shares(draft, configured), computation)) {
             adopt(draft, computation.get().compute(), configured);
         }
     }
@@ -90,8 +90,8 @@ final class StreamsTargetAssignments {
     }
 
     /** Added processes run the topology in force, and have no state and no client tags. */
-    static SortedMap<String, TaskAssignment> targetIf(GroupDraft draft, Hypothesis hypothesis) {
-        ConfiguredTopology configured = TopologyStanding.of(draft).inForce();
+    static SortedMap<String, TaskAssignment> targetIf(GroupDraft draft, HypotheticalChange hypothesis) {
+        ConfiguredTopology configured = TopologyReadiness.of(draft).inForce();
         for (List<String> process : hypothesis.added()) {
             for (String id : process) {
                 MemberProfile.Details details = new MemberProfile.Details(id, null, null, new ClientInfo("", ""), -1);
@@ -112,7 +112,7 @@ final class StreamsTargetAssignments {
     /** Adopts a target from the background. If it no longer fits the group, the next heartbeat requests another. */
     static void take(GroupDraft draft, InternalCommand.TargetComputed command) {
         if (LargeTargets.take(draft, command).orElse(null) instanceof StreamsTarget target) {
-            adopt(draft, target, TopologyStanding.of(draft).inForce());
+            adopt(draft, target, TopologyReadiness.of(draft).inForce());
         }
     }
 
@@ -126,7 +126,7 @@ final class StreamsTargetAssignments {
                     draft.emit(new TargetSet(member.id(), tasks));
                 }
             }
-            Freezes.adopted(draft, target.filled());
+            Freezes.onTargetAdopted(draft, target.filled());
             draft.emit(
                     group.status().assignedAt(target.groupEpoch(), draft.clock().wallMillis()));
             OrphanedTasks.note(draft, configured);
@@ -144,7 +144,7 @@ final class StreamsTargetAssignments {
      * as one large target: each earlier try followed a record.
      */
     static boolean wouldChange(GroupDraft draft, Function<TaskAssignment, ?> aspect) {
-        ConfiguredTopology configured = TopologyStanding.of(draft).inForce();
+        ConfiguredTopology configured = TopologyReadiness.of(draft).inForce();
         if (!configured.isReady() || draft.group().freeze().isFrozen()) {
             return false;
         }

@@ -36,8 +36,8 @@ final class TaskEpochs {
     }
 
     /**
-     * The active tasks that the member has held without a break since this epoch. A record without epochs vouches
-     * only for the previous one: nobody else can have had one of the member's tasks within a single step.
+     * The active tasks that the member has held without a break since this epoch. A record without epochs covers
+     * only the previous one: nobody else can have had one of the member's tasks within a single step.
      */
     static Partitions<String> heldSince(StreamsMember member, int epoch) {
         CurrentSet current = member.current();

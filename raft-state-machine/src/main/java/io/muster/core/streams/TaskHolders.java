@@ -12,9 +12,9 @@ import org.jspecify.annotations.Nullable;
  * The members that hold each task, including tasks pending revocation.
  *
  * @param active the ids of the members that run the task
- * @param spare the ids of the members that keep a copy of it, standby or warm-up
+ * @param standby the ids of the members that keep a copy of it, standby or warm-up
  */
-record TaskHolders(PersistentMap<TaskId, List<String>> active, PersistentMap<TaskId, List<String>> spare) {
+record TaskHolders(PersistentMap<TaskId, List<String>> active, PersistentMap<TaskId, List<String>> standby) {
     static final TaskHolders NONE = new TaskHolders(PersistentMap.empty(), PersistentMap.empty());
 
     /** Replaces what one member holds. Touches only the tasks that differ. */
@@ -22,7 +22,7 @@ record TaskHolders(PersistentMap<TaskId, List<String>> active, PersistentMap<Tas
         return new TaskHolders(
                 replace(active, memberId, before.active(), after.active()),
                 replace(
-                        spare,
+                        standby,
                         memberId,
                         before.standby().plus(before.warmup()),
                         after.standby().plus(after.warmup())));

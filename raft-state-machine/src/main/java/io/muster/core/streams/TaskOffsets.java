@@ -99,6 +99,6 @@ final class TaskOffsets {
     }
 
     private static String describe(Partitions<String> tasks) {
-        return "tasks " + HistoryMessages.some(TaskId.of(tasks));
+        return "tasks " + HistoryMessages.abbreviated(TaskId.of(tasks));
     }
 }

@@ -22,12 +22,12 @@ record TaskReconciliation(
      * What a member may get.
      *
      * @param blocksActive whether somebody else still has the task, or its process keeps a copy
-     * @param blocksSpare whether the member's process has the task already
+     * @param blocksStandby whether the member's process has the task already
      * @param mayTake whether nobody else can commit the task's partitions any more; asked only of tasks that are free otherwise
      */
     record Rules(
             BiPredicate<String, Integer> blocksActive,
-            BiPredicate<String, Integer> blocksSpare,
+            BiPredicate<String, Integer> blocksStandby,
             BiPredicate<String, Integer> mayTake) {}
 
     /**
@@ -99,7 +99,7 @@ record TaskReconciliation(
     }
 
     private Partitions<String> unblocked(Partitions<String> tasks) {
-        return tasks.filter(rules.blocksSpare().negate());
+        return tasks.filter(rules.blocksStandby().negate());
     }
 
     private CurrentSet moved(int epoch, TaskAssignment assigned, TaskAssignment pendingRevocation) {

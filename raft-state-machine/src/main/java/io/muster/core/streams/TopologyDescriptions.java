@@ -23,7 +23,7 @@ final class TopologyDescriptions {
     private static final long SETTLED_MILLIS = 10_000;
 
     /** How long one member is given to push before another is asked, in milliseconds. */
-    private static final long PATIENCE_MILLIS = 30_000;
+    private static final long PUSH_TIMEOUT_MILLIS = 30_000;
 
     private TopologyDescriptions() {}
 
@@ -80,7 +80,7 @@ final class TopologyDescriptions {
         StreamsMemory memory = draft.memory().streams();
         boolean due = wanted
                 && draft.clock().hasPassedSince(group.status().assignedAtMillis(), SETTLED_MILLIS)
-                && !draft.clock().isBefore(memory.descriptionAskedAtMillis() + PATIENCE_MILLIS);
+                && !draft.clock().isBefore(memory.descriptionAskedAtMillis() + PUSH_TIMEOUT_MILLIS);
         if (!due || group.state() != GroupState.STABLE) {
             return false;
         }

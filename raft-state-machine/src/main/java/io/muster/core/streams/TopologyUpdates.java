@@ -36,15 +36,15 @@ final class TopologyUpdates {
 
     /** Records in the history that a member updated the topology. */
     static void note(GroupDraft draft, String memberId) {
-        TopologyStanding standing = TopologyStanding.of(draft);
-        int newest = standing.newest().topology().epoch();
+        TopologyReadiness readiness = TopologyReadiness.of(draft);
+        int newest = readiness.newest().topology().epoch();
         String waits =
-                standing.newest().trouble().map(trouble -> ": " + trouble).orElse("");
-        String detail = standing.newest().isReady()
+                readiness.newest().whyNotReady().map(reason -> ": " + reason).orElse("");
+        String detail = readiness.newest().isReady()
                 ? inForceSince(newest, "")
                 : "topology epoch " + newest + " waits for its topics" + waits;
-        if (standing.isUpdating()) {
-            detail += "; topology epoch " + standing.inForce().topology().epoch() + " stays in force";
+        if (readiness.isUpdating()) {
+            detail += "; topology epoch " + readiness.inForce().topology().epoch() + " stays in force";
         }
         draft.history(Reason.TOPOLOGY_CHANGED, memberId, detail);
     }

@@ -15,14 +15,14 @@ import java.util.TreeMap;
  * @param taskCounts number of tasks by subtopology id; empty unless the group is ready
  * @param problem why the group is not ready; empty if it is ready or topic metadata is missing
  * @param missing internal topics that are known to be absent, by name, with final partition counts
- * @param flaw why the topology can never be configured; empty if it can, or if another problem comes first
+ * @param structuralError why the topology can never be configured; empty if it can, or if another problem comes first
  */
 public record ConfiguredTopology(
         Topology topology,
         SortedMap<String, Integer> taskCounts,
         Optional<StreamsStatus> problem,
         SortedMap<String, InternalTopic> missing,
-        Optional<String> flaw) {
+        Optional<String> structuralError) {
     public ConfiguredTopology {
         taskCounts = Collections.unmodifiableSortedMap(new TreeMap<>(taskCounts));
         missing = Collections.unmodifiableSortedMap(new TreeMap<>(missing));
@@ -37,7 +37,7 @@ public record ConfiguredTopology(
         return new ConfiguredTopology(topology, new TreeMap<>(), Optional.empty(), new TreeMap<>(), Optional.empty());
     }
 
-    static ConfiguredTopology wrong(Topology topology, StreamsStatus.Code code, String detail) {
+    static ConfiguredTopology notReady(Topology topology, StreamsStatus.Code code, String detail) {
         return new ConfiguredTopology(
                 topology,
                 new TreeMap<>(),
@@ -47,21 +47,21 @@ public record ConfiguredTopology(
     }
 
     /** Can never be ready, whatever topics there are. */
-    static ConfiguredTopology unsound(Topology topology) {
+    static ConfiguredTopology invalid(Topology topology) {
         return new ConfiguredTopology(
                 topology,
                 new TreeMap<>(),
                 Optional.empty(),
                 new TreeMap<>(),
-                Optional.of(TopologyValidation.structureFlaw(topology).orElseThrow()));
+                Optional.of(TopologyValidation.structuralError(topology).orElseThrow()));
     }
 
     /** Describes why the topology is not ready; empty if no reason is known. */
-    public Optional<String> trouble() {
-        return problem.map(StreamsStatus::detail).or(() -> flaw).map(ConfiguredTopology::withoutStop);
+    public Optional<String> whyNotReady() {
+        return problem.map(StreamsStatus::detail).or(() -> structuralError).map(ConfiguredTopology::withoutPeriod);
     }
 
-    private static String withoutStop(String sentence) {
+    private static String withoutPeriod(String sentence) {
         return sentence.endsWith(".") ? sentence.substring(0, sentence.length() - 1) : sentence;
     }
 

@@ -18,10 +18,13 @@ import java.util.stream.Collectors;
  *
  * @param readersByTopic the ids of the subtopologies that read each topic, ascending
  * @param stateful the ids of the subtopologies that have a changelog
- * @param flaw see {@link TopologyValidation#structureFlaw}
+ * @param structuralError see {@link TopologyValidation#structuralError}
  */
 public record IndexedTopology(
-        Topology topology, Map<String, List<String>> readersByTopic, Set<String> stateful, Optional<String> flaw) {
+        Topology topology,
+        Map<String, List<String>> readersByTopic,
+        Set<String> stateful,
+        Optional<String> structuralError) {
     static IndexedTopology of(Topology topology) {
         Map<String, List<String>> readers = new HashMap<>();
         for (Subtopology subtopology : topology.subtopologies()) {
@@ -37,7 +40,7 @@ public record IndexedTopology(
                 topology,
                 Collections.unmodifiableMap(readers),
                 Collections.unmodifiableSet(stateful),
-                TopologyValidation.structureFlaw(topology));
+                TopologyValidation.structuralError(topology));
     }
 
     public List<String> readers(String topic) {

@@ -66,7 +66,7 @@ final class PartitionCounts {
     /** Computes the counts of changelog topics. Every subtopology must have a source. */
     void decideChangelogs() {
         for (Subtopology subtopology : topology.subtopologies()) {
-            int count = RepartitionFlow.mostRead(subtopology, topics::partitions, decided)
+            int count = RepartitionFlow.maxSourcePartitions(subtopology, topics::partitions, decided)
                     .orElseThrow();
             subtopology.stateChangelogTopics().forEach(topic -> decided.put(topic.name(), count));
         }

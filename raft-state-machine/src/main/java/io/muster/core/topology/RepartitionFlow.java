@@ -35,7 +35,7 @@ final class RepartitionFlow {
             for (InternalTopic topic : order.get(place).repartitionSourceTopics()) {
                 readers.computeIfAbsent(topic.name(), name -> new ArrayList<>()).add(place);
             }
-            if (mostRead(order.get(place), external, counts).isPresent()) {
+            if (maxSourcePartitions(order.get(place), external, counts).isPresent()) {
                 due.add(place);
             }
         }
@@ -45,7 +45,7 @@ final class RepartitionFlow {
             place = Objects.requireNonNullElse(due.higher(place), due.first());
             due.remove(place);
             visited.set(place);
-            int count = mostRead(order.get(place), external, counts).orElseThrow();
+            int count = maxSourcePartitions(order.get(place), external, counts).orElseThrow();
             for (String sink : order.get(place).repartitionSinkTopics()) {
                 if (counts.putIfAbsent(sink, count) == null) {
                     readers.getOrDefault(sink, List.of()).stream()
@@ -71,16 +71,17 @@ final class RepartitionFlow {
     }
 
     /** The largest known count among the subtopology's sources. */
-    static OptionalInt mostRead(Subtopology subtopology, ToIntFunction<String> external, Map<String, Integer> counts) {
-        long most = Long.MIN_VALUE;
+    static OptionalInt maxSourcePartitions(
+            Subtopology subtopology, ToIntFunction<String> external, Map<String, Integer> counts) {
+        long max = Long.MIN_VALUE;
         for (String topic : subtopology.sourceTopics()) {
-            most = Math.max(most, external.applyAsInt(topic));
+            max = Math.max(max, external.applyAsInt(topic));
         }
         for (InternalTopic topic : subtopology.repartitionSourceTopics()) {
             Integer count = counts.get(topic.name());
-            most = count == null ? most : Math.max(most, count);
+            max = count == null ? max : Math.max(max, count);
         }
-        return most == Long.MIN_VALUE ? OptionalInt.empty() : OptionalInt.of((int) most);
+        return max == Long.MIN_VALUE ? OptionalInt.empty() : OptionalInt.of((int) max);
     }
 
     /** Kafka visits subtopologies in the hash order of their ids. */

@@ -21,15 +21,15 @@ record TaskVolume(long tasks, long partitions) {
         long tasks = 0;
         long partitions = 0;
         for (Subtopology subtopology : counted.subtopologies()) {
-            long most = 0;
+            long max = 0;
             for (String topic : subtopology.sourceTopics()) {
-                most = Math.max(most, topics.partitions(topic));
+                max = Math.max(max, topics.partitions(topic));
             }
             for (InternalTopic topic : subtopology.repartitionSourceTopics()) {
-                most = Math.max(most, topic.partitions());
+                max = Math.max(max, topic.partitions());
             }
-            tasks += most;
-            partitions += most
+            tasks += max;
+            partitions += max
                     * (subtopology.sourceCount()
                             + subtopology.stateChangelogTopics().size());
         }

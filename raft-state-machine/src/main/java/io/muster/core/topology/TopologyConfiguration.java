@@ -86,7 +86,7 @@ public final class TopologyConfiguration {
             return new Outcome(now.configured(), now.configured());
         }
         ConfiguredTopology tooLarge =
-                ConfiguredTopology.wrong(topology, Code.INCORRECTLY_PARTITIONED_TOPICS, excess.get());
+                ConfiguredTopology.notReady(topology, Code.INCORRECTLY_PARTITIONED_TOPICS, excess.get());
         Fit before = fit(topology, new KnownTopics(TopicCatalogue.EMPTY, topics.basis(), topics.withRacks()));
         return new Outcome(tooLarge, now.volume().isWithin(before.volume()) ? now.configured() : tooLarge);
     }
@@ -97,7 +97,7 @@ public final class TopologyConfiguration {
         TreeSet<String> absent = new TreeSet<>(external);
         absent.removeIf(name -> !topics.isAbsent(name));
         if (!absent.isEmpty()) {
-            return new Fit(ConfiguredTopology.wrong(
+            return new Fit(ConfiguredTopology.notReady(
                     topology, Code.MISSING_SOURCE_TOPICS, "Source topics " + summary(absent) + " are missing."));
         }
         if (!topics.unknownAmong(external).isEmpty()) {
@@ -105,14 +105,14 @@ public final class TopologyConfiguration {
         }
         PartitionCounts counts = new PartitionCounts(topology, topics);
         if (!counts.coversRepartition()) {
-            return new Fit(ConfiguredTopology.unsound(topology));
+            return new Fit(ConfiguredTopology.invalid(topology));
         }
         Optional<String> mismatch = counts.enforceCopartition();
         if (mismatch.isPresent()) {
-            return new Fit(ConfiguredTopology.wrong(topology, Code.INCORRECTLY_PARTITIONED_TOPICS, mismatch.get()));
+            return new Fit(ConfiguredTopology.notReady(topology, Code.INCORRECTLY_PARTITIONED_TOPICS, mismatch.get()));
         }
         if (topology.subtopologies().stream().anyMatch(subtopology -> subtopology.sourceCount() == 0)) {
-            return new Fit(ConfiguredTopology.unsound(topology));
+            return new Fit(ConfiguredTopology.invalid(topology));
         }
         counts.decideChangelogs();
         Topology counted = withCounts(topology, counts);
@@ -147,7 +147,7 @@ public final class TopologyConfiguration {
         for (InternalTopic topic : inKafkasOrder(counted, wanted)) {
             int existing = topics.partitions(topic.name());
             if (existing != 0 && existing != topic.partitions()) {
-                return ConfiguredTopology.wrong(
+                return ConfiguredTopology.notReady(
                         counted,
                         Code.INCORRECTLY_PARTITIONED_TOPICS,
                         "Existing topic " + topic.name() + " has different number of partitions: expected "
@@ -193,11 +193,11 @@ public final class TopologyConfiguration {
     private static SortedMap<String, Integer> taskCounts(Topology topology, KnownTopics topics) {
         TreeMap<String, Integer> tasks = new TreeMap<>();
         for (Subtopology subtopology : topology.subtopologies()) {
-            int most = subtopology.allSources().stream()
+            int max = subtopology.allSources().stream()
                     .mapToInt(topics::partitions)
                     .max()
                     .orElse(0);
-            tasks.put(subtopology.id(), most);
+            tasks.put(subtopology.id(), max);
         }
         return tasks;
     }

@@ -78,12 +78,12 @@ public final class TopologyValidation {
     }
 
     /** The refusal for a topology that can never be configured. */
-    public static Refused unsound(String flaw) {
+    public static Refused invalidTopology(String flaw) {
         return new Refused(GroupError.STREAMS_INVALID_TOPOLOGY, flaw);
     }
 
     /** Why a topology can never be configured, if all its external source topics exist and fit; empty if it can. */
-    static Optional<String> structureFlaw(Topology topology) {
+    static Optional<String> structuralError(Topology topology) {
         Set<String> counted = RepartitionFlow.counts(topology, source -> 1).keySet();
         boolean loopsEnd = topology.subtopologies().stream()
                 .allMatch(subtopology -> counted.containsAll(subtopology.repartitionSinkTopics()));

@@ -3,10 +3,10 @@ package io.muster.core.value;
 /**
  * Cluster-wide defaults and limits. Group configs override them where Kafka allows it. Times are in milliseconds.
  *
- * @param clusterName names the claims of this Muster cluster upstream
+ * @param clusterName names the claims of this Muster cluster at the brokers
  * @param onlyStreams what only Streams groups have
  * @param onlyConsumer what only consumer groups have
- * @param patienceMillis how long a command may wait for topics or a claim before it is answered without them
+ * @param maxWaitMillis how long a command may wait for topics or a claim before it is answered without them
  * @param largeTargetSize members times partitions (or tasks) of a group above which its target is computed on a thread of its own
  */
 public record CoordinatorConfig(
@@ -16,7 +16,7 @@ public record CoordinatorConfig(
         StreamsDefaults onlyStreams,
         Retention retention,
         ConsumerDefaults onlyConsumer,
-        long patienceMillis,
+        long maxWaitMillis,
         long largeTargetSize) {
     public static final int DEFAULT_LARGE_TARGET_SIZE = 5_000_000;
 
@@ -58,9 +58,9 @@ public record CoordinatorConfig(
     /**
      * How long claims, empty groups and histories are kept.
      *
-     * @param claimSessionTimeoutMillis session timeout of claims upstream
+     * @param claimSessionTimeoutMillis session timeout of claims at the brokers
      * @param emptyGroupReleaseMillis how long a group is empty before its claim leaves
-     * @param emptyGroupCheckIntervalMillis how often upstream is asked whether it has anything left of an empty group whose claim has left
+     * @param emptyGroupCheckIntervalMillis how often the brokers are asked whether an unclaimed empty group still has offsets
      * @param historyMillis how long the history of a deleted group is kept
      */
     public record Retention(
@@ -86,12 +86,12 @@ public record CoordinatorConfig(
 
     public CoordinatorConfig withRetention(Retention next) {
         return new CoordinatorConfig(
-                clusterName, consumer, streams, onlyStreams, next, onlyConsumer, patienceMillis, largeTargetSize);
+                clusterName, consumer, streams, onlyStreams, next, onlyConsumer, maxWaitMillis, largeTargetSize);
     }
 
     public CoordinatorConfig withLargeTargetSize(long next) {
         return new CoordinatorConfig(
-                clusterName, consumer, streams, onlyStreams, retention, onlyConsumer, patienceMillis, next);
+                clusterName, consumer, streams, onlyStreams, retention, onlyConsumer, maxWaitMillis, next);
     }
 
     public static CoordinatorConfig defaults(String clusterName) {

@@ -8,7 +8,7 @@ import java.util.Optional;
  *
  * @param terms empty unless the group is frozen
  * @param vacancies by the id of the member that left
- * @param newcomers the {@linkplain MemberOrigin#lastingId lasting ids} of members that joined and have not filled a vacancy yet
+ * @param newcomers the {@linkplain MemberOrigin#stableId lasting ids} of members that joined and have not filled a vacancy yet
  */
 public record FreezeState(
         Optional<Terms> terms, PersistentMap<String, Vacancy> vacancies, PersistentMap<String, Boolean> newcomers) {
@@ -35,7 +35,7 @@ public record FreezeState(
      * The target assignment of a member that left, kept for its successor.
      *
      * @param sinceMillis milliseconds since 1970
-     * @param share in the form of {@link MemberShares}
+     * @param share in the form of {@link MemberAssignments}
      */
     public record Vacancy(MemberOrigin origin, long sinceMillis, TaskAssignment share) {}
 

@@ -7,14 +7,14 @@ public enum GroupType {
     /** KIP-1071. */
     STREAMS("streams");
 
-    private final String word;
+    private final String kafkaName;
 
-    GroupType(String word) {
-        this.word = word;
+    GroupType(String kafkaName) {
+        this.kafkaName = kafkaName;
     }
 
     /** The type's name in Kafka's error messages. */
-    public String word() {
-        return word;
+    public String kafkaName() {
+        return kafkaName;
     }
 }

@@ -9,7 +9,7 @@ import java.util.Optional;
  * @param atMillis milliseconds since 1970, the deciding leader's clock
  * @param memberId the member that caused it, empty if none did
  * @param detail free text, for example the topics that changed; may be empty
- * @param ending whether the group came to rest after this entry and before the next
+ * @param ending whether the rebalance ended after this entry and before the next
  * @param start the first entry of the rebalance that was under way already, which the history may have dropped since
  */
 public record HistoryEntry(
@@ -50,7 +50,7 @@ public record HistoryEntry(
         }
     }
 
-    /** Whether the group came to rest after this entry. */
+    /** Whether the rebalance ended after this entry. */
     public boolean endsRebalance() {
         return ending.kind() == Ending.Kind.STABLE || ending.kind() == Ending.Kind.EMPTY;
     }

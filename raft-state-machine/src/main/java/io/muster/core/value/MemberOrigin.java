@@ -8,7 +8,7 @@ package io.muster.core.value;
  */
 public record MemberOrigin(String memberId, String instanceId, String processId, ClientInfo client) {
     /** The instance id of a static member, otherwise the member id. */
-    public String lastingId() {
+    public String stableId() {
         return instanceId.isEmpty() ? memberId : instanceId;
     }
 }

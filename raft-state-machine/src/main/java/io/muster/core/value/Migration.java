@@ -3,7 +3,7 @@ package io.muster.core.value;
 import java.util.List;
 
 /**
- * Where a consumer group stands on its way from or to the brokers' classic protocol (ADR 15).
+ * The progress of a consumer group's migration from or to the brokers' classic protocol (ADR 15).
  *
  * @param sinceMillis when the upgrade or downgrade began, or when the last upgrade ended; milliseconds since 1970
  * @param generation the last generation that the classic group can reach by itself, during an upgrade
@@ -30,7 +30,7 @@ public record Migration(Stage stage, long sinceMillis, int generation, List<Stri
         INTERCEPTING,
         /** The classic members are Muster's. They are being removed upstream, and the claim is being taken. */
         TAKING_OVER,
-        /** Each classic member is told to rejoin. Once all have asked to, the claim leaves. */
+        /** Each classic member is asked to rejoin. Once all have asked to, the claim leaves. */
         HANDING_BACK
     }
 

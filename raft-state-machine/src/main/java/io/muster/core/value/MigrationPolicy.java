@@ -21,12 +21,12 @@ public enum MigrationPolicy {
     }
 
     /** All names as configs spell them. */
-    public static List<String> words() {
-        return Stream.of(values()).map(MigrationPolicy::word).toList();
+    public static List<String> configValues() {
+        return Stream.of(values()).map(MigrationPolicy::configValue).toList();
     }
 
     /** The name as configs spell it. */
-    public String word() {
+    public String configValue() {
         return name().toLowerCase(Locale.ROOT);
     }
 

@@ -6,7 +6,7 @@ package io.muster.core.value;
  * @param subject a member id, or empty for a timer of the whole group
  */
 public record TimerKey(Kind kind, String subject) implements Comparable<TimerKey> {
-    /** Releases the claim of an empty group, and from then on looks whether upstream keeps its offsets. */
+    /** Releases the claim of an empty group, and from then on checks whether the brokers keep its offsets. */
     public static final TimerKey RELEASE = new TimerKey(Kind.CLAIM_RELEASE, "");
 
     /** What a timer is for. */
@@ -26,12 +26,12 @@ public record TimerKey(Kind kind, String subject) implements Comparable<TimerKey
         CLAIM_HEARTBEAT,
         CLAIM_RETRY,
         CLAIM_RELEASE,
-        /** Somebody waits for commits in flight. */
-        CLAIM_HASTEN,
-        /** Commits in flight may never be heard of. */
+        /** Fences early, because a request waits for commits in flight. */
+        CLAIM_EARLY_FENCE,
+        /** Fences commits in flight that no gateway has settled in time. */
         CLAIM_SETTLE,
         /** The deadline of waiting commands. Only the runtime arms it. */
-        PATIENCE
+        WAIT_DEADLINE
     }
 
     /** Keeps a hash map fast when a client chooses member ids that collide. */

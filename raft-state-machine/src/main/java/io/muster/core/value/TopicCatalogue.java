@@ -10,7 +10,7 @@ import java.util.TreeMap;
 import java.util.UUID;
 
 /**
- * What is known of the upstream cluster's topics. A legal name without an entry is unknown, which is never the same as absent. An
+ * What is known of the brokers' topics. A legal name without an entry is unknown, which is never the same as absent. An
  * illegal name is always absent.
  *
  * @param topics topics by name

@@ -3,7 +3,7 @@ package io.muster.core.value;
 import java.util.UUID;
 
 /**
- * What is known of one topic of the upstream cluster.
+ * What is known of one topic on the brokers.
  *
  * @param id Kafka's topic id
  * @param partitions number of partitions, 1 or more

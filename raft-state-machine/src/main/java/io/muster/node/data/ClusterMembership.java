@@ -30,10 +30,10 @@ import org.slf4j.LoggerFactory;
  */
 public final class ClusterMembership implements AutoCloseable {
     private static final Logger LOG = LoggerFactory.getLogger(ClusterMembership.class);
-    private static final Duration GREETING_PATIENCE = Duration.ofSeconds(1);
+    private static final Duration GREETING_TIMEOUT = Duration.ofSeconds(1);
 
     /** The first TLS handshake of a process is slow. */
-    private static final Duration TLS_GREETING_PATIENCE = Duration.ofSeconds(5);
+    private static final Duration TLS_GREETING_TIMEOUT = Duration.ofSeconds(5);
 
     private static final long SAVE_INTERVAL_SECONDS = 1;
 
@@ -104,37 +104,37 @@ public final class ClusterMembership implements AutoCloseable {
      * @param peers the rpc addresses of all nodes; this node's own is skipped
      * @throws StartException if this node has not joined a cluster yet and a peer belongs to a different one
      */
-    public void meetPeers(List<Peer> peers, @Nullable ClusterCredentials credentials) throws StartException {
+    public void greetPeers(List<Peer> peers, @Nullable ClusterCredentials credentials) throws StartException {
         List<Peer> others = peers.stream()
                 .filter(peer -> !peer.nodeId().equals(config.nodeId()))
                 .toList();
-        Duration patience = credentials instanceof ClusterTls ? TLS_GREETING_PATIENCE : GREETING_PATIENCE;
+        Duration timeout = credentials instanceof ClusterTls ? TLS_GREETING_TIMEOUT : GREETING_TIMEOUT;
         PeerGreetings greetings = new PeerGreetings(identity, others, credentials);
         if (!incarnation().isEmpty()) {
-            timer.execute(() -> strangers(greetings.greetAll(patience))
-                    .forEach(stranger -> LOG.atError()
-                            .addKeyValue("peerId", stranger.nodeId())
-                            .addKeyValue("reason", stranger.reason())
+            timer.execute(() -> ofOtherClusters(greetings.greetAll(timeout))
+                    .forEach(other -> LOG.atError()
+                            .addKeyValue("peerId", other.nodeId())
+                            .addKeyValue("reason", other.reason())
                             .log("a node is of another cluster")));
             return;
         }
-        List<PeerGreetings.Answer.Stranger> strangers = strangers(greetings.greetAll(patience));
-        if (!strangers.isEmpty()) {
+        List<PeerGreetings.Answer.Mismatch> foreign = ofOtherClusters(greetings.greetAll(timeout));
+        if (!foreign.isEmpty()) {
             throw new StartException(
-                    "node " + strangers.get(0).nodeId() + " is of another cluster: "
-                            + strangers.get(0).reason()
+                    "node " + foreign.get(0).nodeId() + " is of another cluster: "
+                            + foreign.get(0).reason()
                             + ". A new node of a running cluster needs 'muster nodes add' first",
                     null);
         }
     }
 
     /** Also logs the peers that were silent. */
-    private static List<PeerGreetings.Answer.Stranger> strangers(List<PeerGreetings.Answer> answers) {
-        List<PeerGreetings.Answer.Stranger> strangers = new ArrayList<>();
+    private static List<PeerGreetings.Answer.Mismatch> ofOtherClusters(List<PeerGreetings.Answer> answers) {
+        List<PeerGreetings.Answer.Mismatch> foreign = new ArrayList<>();
         for (PeerGreetings.Answer answer : answers) {
-            if (answer instanceof PeerGreetings.Answer.Stranger stranger) {
-                strangers.add(stranger);
-            } else if (answer instanceof PeerGreetings.Answer.Silent silent) {
+            if (answer instanceof PeerGreetings.Answer.Mismatch other) {
+                foreign.add(other);
+            } else if (answer instanceof PeerGreetings.Answer.NoAnswer silent) {
                 LOG.atInfo()
                         .addKeyValue("peerId", silent.nodeId())
                         .addKeyValue(
@@ -142,7 +142,7 @@ public final class ClusterMembership implements AutoCloseable {
                         .log("a node does not answer the greeting");
             }
         }
-        return strangers;
+        return foreign;
     }
 
     /**
@@ -185,7 +185,7 @@ public final class ClusterMembership implements AutoCloseable {
     /** Repeats itself until the incarnation is known and written. */
     private void saveIncarnation() {
         try {
-            file.note(incarnation());
+            file.saveIncarnation(incarnation());
         } catch (IOException e) {
             if (!saveFailed) {
                 LOG.warn("the identity of the data directory cannot be written", e);

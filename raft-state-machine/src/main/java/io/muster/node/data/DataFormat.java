@@ -171,7 +171,7 @@ public final class DataFormat {
         PeerGreetings greetings =
                 new PeerGreetings(self, others, credentials instanceof ClusterTls ? null : credentials);
         for (PeerGreetings.Answer answer : greetings.greetAll(GREETING_TIMEOUT)) {
-            if (answer instanceof PeerGreetings.Answer.Silent silent && silent.knowsNoGreeting()) {
+            if (answer instanceof PeerGreetings.Answer.NoAnswer silent && silent.isUnimplemented()) {
                 throw new StartException(
                         "node " + silent.nodeId() + " still runs a release of format 1, so " + config.dataDirectory()
                                 + " was not migrated: stop all nodes, then start this version",

@@ -133,8 +133,8 @@ final class IdentityFile {
         return content.cluster();
     }
 
-    /** Notes the cluster's incarnation, once the node knows it; nothing happens if it is noted already. */
-    void note(String incarnation) throws IOException {
+    /** Writes the cluster's incarnation once the node knows it, unless the file has one. */
+    void saveIncarnation(String incarnation) throws IOException {
         if (content.cluster().incarnation().isEmpty() && !incarnation.isEmpty()) {
             write(new Content(content.nodeId(), content.cluster().of(incarnation), content.raftAddresses()));
         }

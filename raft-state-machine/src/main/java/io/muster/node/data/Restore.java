@@ -28,7 +28,7 @@ public final class Restore {
     /** The index of the shard that is being filled. */
     private int shard = -1;
 
-    private @Nullable Filling filling;
+    private @Nullable ShardWriter writer;
 
     /** What was restored, and the incarnation of the new cluster. */
     public record Outcome(BackupSummary backup, String incarnation) {}
@@ -59,7 +59,7 @@ public final class Restore {
         }
         // Without this file the node would still learn the incarnation from its store, but only after it has greeted
         // the others.
-        IdentityFile.check(node).note(identity.incarnation());
+        IdentityFile.check(node).saveIncarnation(identity.incarnation());
         return new Outcome(backup, identity.incarnation());
     }
 
@@ -92,33 +92,33 @@ public final class Restore {
             }
             advanceTo(backup.shards().size() - 1).finish();
         } finally {
-            if (filling != null) {
-                filling.target.close();
+            if (writer != null) {
+                writer.target.close();
             }
         }
     }
 
     /** Finishes the shards before this one, including those without an entry. */
-    private Filling advanceTo(int next) throws IOException {
-        while (filling == null || shard < next) {
-            if (filling != null) {
-                filling.finish();
+    private ShardWriter advanceTo(int next) throws IOException {
+        while (writer == null || shard < next) {
+            if (writer != null) {
+                writer.finish();
             }
             shard++;
-            filling = new Filling(shards.begin(shard, backup.shards().get(shard)));
+            writer = new ShardWriter(shards.begin(shard, backup.shards().get(shard)));
         }
-        return filling;
+        return writer;
     }
 
     /** One shard, with the entries that are not written yet. */
-    private final class Filling {
+    private final class ShardWriter {
         private final RestoredShards.Shard target;
         private final RestoredRecords records =
                 new RestoredRecords(backup.origin().takenAt(), now);
         private StoreBatch batch = new StoreBatch();
         private int batchBytes;
 
-        Filling(RestoredShards.Shard target) {
+        ShardWriter(RestoredShards.Shard target) {
             this.target = target;
         }
 

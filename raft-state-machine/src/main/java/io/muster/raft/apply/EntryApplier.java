@@ -59,7 +59,7 @@ public final class EntryApplier {
         } else {
             requireSupported(entry.featureLevel());
             changeShard(entry.change(), changes);
-            judgeAll(entry, changes, verdicts);
+            applyBatches(entry, changes, verdicts);
             StoredRecords.setLastEntry(changes, entry.token());
         }
         changeNodes(entry, changes);
@@ -101,8 +101,8 @@ public final class EntryApplier {
         }
     }
 
-    /** Each batch is judged against what the entry's earlier ones did. */
-    private void judgeAll(WrittenEntry entry, StoreBatch changes, List<Verdict> verdicts) {
+    /** Each batch is checked against the result of the entry's earlier ones. */
+    private void applyBatches(WrittenEntry entry, StoreBatch changes, List<Verdict> verdicts) {
         Map<String, Token> tokens = new HashMap<>();
         for (WrittenBatch batch : entry.batches()) {
             Token current = tokens.computeIfAbsent(batch.groupId(), groupId -> StoredRecords.tokenOf(store, groupId));

@@ -2,7 +2,7 @@ package io.muster.raft.apply;
 
 import java.io.IOException;
 
-/** {@link EntryAdmission} has kept an entry out of the log. */
+/** {@link EntryFilter} has kept an entry out of the log. */
 final class EntryRefusedException extends IOException {
     private static final long serialVersionUID = 1L;
 

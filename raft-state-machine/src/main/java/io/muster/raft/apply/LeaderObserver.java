@@ -1,7 +1,7 @@
 package io.muster.raft.apply;
 
-/** Hears who leads a shard. Called under Ratis's lock: returns at once. */
+/** Is notified of each new leader of a shard. Called under Ratis's lock: returns at once. */
 @FunctionalInterface
 public interface LeaderObserver {
-    void leads(String leaderId, long term);
+    void onLeader(String leaderId, long term);
 }

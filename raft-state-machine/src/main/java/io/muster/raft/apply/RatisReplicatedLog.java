@@ -1,10 +1,10 @@
 package io.muster.raft.apply;
 
 import io.muster.codec.LogEntryCodec;
-import io.muster.core.limit.Limits;
+import io.muster.core.limit.MessageSizeLimits;
 import io.muster.runtime.log.LogEntry;
 import io.muster.runtime.log.ProposalOutcome;
-import io.muster.runtime.log.ProposalOutcome.Judged;
+import io.muster.runtime.log.ProposalOutcome.Applied;
 import io.muster.runtime.log.ProposalOutcome.TooLarge;
 import io.muster.runtime.log.ProposalOutcome.Unknown;
 import io.muster.runtime.log.ProposalOutcome.Unwritable;
@@ -34,7 +34,7 @@ public final class RatisReplicatedLog implements ReplicatedLog {
     private final LongConsumer commitNanos;
     private final long segmentBytes;
 
-    /** @param clientId from whom {@link EntryAdmission} takes entries */
+    /** @param clientId the one whose entries {@link EntryFilter} accepts */
     public RatisReplicatedLog(RaftServer.Division division, ClientId clientId, LongConsumer commitNanos) {
         this.commitNanos = commitNanos;
         this.clientId = clientId;
@@ -48,19 +48,20 @@ public final class RatisReplicatedLog implements ReplicatedLog {
     @Override
     public CompletableFuture<ProposalOutcome> propose(LogEntry entry) {
         byte[] bytes = encode(entry);
-        if (bytes.length > Limits.DEFAULT.entryBytes()) {
-            return CompletableFuture.completedFuture(new TooLarge(bytes.length, Limits.DEFAULT.entryBytes()));
+        if (bytes.length > MessageSizeLimits.DEFAULT.entryBytes()) {
+            return CompletableFuture.completedFuture(
+                    new TooLarge(bytes.length, MessageSizeLimits.DEFAULT.entryBytes()));
         }
         Message message = Message.valueOf(UnsafeByteOperations.unsafeWrap(bytes));
         long proposedNanos = System.nanoTime();
         CompletableFuture<RaftClientReply> replied = submit(message, RaftClientRequest.writeRequestType());
         if (bytes.length > segmentBytes) {
             // Every node caches its open segment. Another entry closes it, so that the large one can be evicted.
-            var unused = submit(Message.valueOf(EntryAdmission.NOTHING), RaftClientRequest.writeRequestType());
+            var unused = submit(Message.valueOf(EntryFilter.EMPTY_ENTRY), RaftClientRequest.writeRequestType());
         }
         return replied.handle((reply, failure) -> {
             ProposalOutcome outcome = outcome(entry, reply, failure);
-            if (outcome instanceof Judged) {
+            if (outcome instanceof Applied) {
                 commitNanos.accept(System.nanoTime() - proposedNanos);
             }
             return outcome;
@@ -85,7 +86,7 @@ public final class RatisReplicatedLog implements ReplicatedLog {
             return new Unknown(String.valueOf(reply.getException()));
         }
         List<Verdict> verdicts = VerdictCodec.decode(reply.getMessage().getContent());
-        return verdicts.size() == entry.batches().size() ? new Judged(verdicts) : new Unknown("not applied here");
+        return verdicts.size() == entry.batches().size() ? new Applied(verdicts) : new Unknown("not applied here");
     }
 
     @Override

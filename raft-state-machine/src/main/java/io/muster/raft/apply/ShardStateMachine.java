@@ -51,11 +51,11 @@ import org.slf4j.LoggerFactory;
  */
 public final class ShardStateMachine extends BaseStateMachine {
     private static final Logger LOG = LoggerFactory.getLogger(ShardStateMachine.class);
-    private static final int MINIMUM_KEPT = 3;
+    private static final int MIN_SNAPSHOTS = 3;
 
     private final StoreDirectory live;
     private final StoreFactory stores;
-    private final EntryAdmission admission;
+    private final EntryFilter filter;
     private final FatalHandler fatalHandler;
     /** Keeps the store from being closed while an entry is applied to it. */
     private final ReentrantLock applying = new ReentrantLock();
@@ -71,7 +71,7 @@ public final class ShardStateMachine extends BaseStateMachine {
 
     private volatile boolean failed;
     /** Counts the ends of leadership, so that one that races with a beginning is not lost. */
-    private final AtomicLong ends = new AtomicLong();
+    private final AtomicLong leadershipLosses = new AtomicLong();
 
     private final AtomicLong leaderChanges = new AtomicLong();
     private volatile LeaderObserver leaders = (leaderId, term) -> {};
@@ -80,9 +80,8 @@ public final class ShardStateMachine extends BaseStateMachine {
     private volatile Consumer<NodeDirectory> nodesObserver = directory -> {};
     private volatile BooleanSupplier leaving = () -> false;
 
-    public ShardStateMachine(
-            Path liveDirectory, StoreFactory stores, EntryAdmission admission, FatalHandler fatalHandler) {
-        this.admission = admission;
+    public ShardStateMachine(Path liveDirectory, StoreFactory stores, EntryFilter filter, FatalHandler fatalHandler) {
+        this.filter = filter;
         this.live = new StoreDirectory(liveDirectory);
         this.stores = stores;
         this.fatalHandler = fatalHandler;
@@ -105,7 +104,7 @@ public final class ShardStateMachine extends BaseStateMachine {
         return current;
     }
 
-    /** What the cluster was founded with; empty if this node does not know, or at the moment cannot say. */
+    /** What the cluster was founded with; empty if this node does not know, or the store is busy. */
     public Optional<ClusterIdentity> identity() {
         if (!applying.tryLock()) {
             return Optional.empty();
@@ -118,7 +117,7 @@ public final class ShardStateMachine extends BaseStateMachine {
         }
     }
 
-    /** Whether the store holds a restored backup and nothing else; false if that cannot be said at the moment. */
+    /** Whether the store holds a restored backup and nothing else; false while the store is being replaced. */
     public boolean isAsRestored() {
         try {
             return RestoredRecords.isUntouched(store());
@@ -168,7 +167,7 @@ public final class ShardStateMachine extends BaseStateMachine {
 
     /**
      * Opens the store as far as it got, or as the latest snapshot has it if that is further. A store that was flushed since the
-     * latest snapshot gets one now: replay then begins where the store stands.
+     * latest snapshot gets one now: replay then begins at the store's index.
      */
     private void open(SnapshotDirectory directory) throws IOException {
         live.recover();
@@ -284,7 +283,7 @@ public final class ShardStateMachine extends BaseStateMachine {
     @Override
     public TransactionContext startTransaction(RaftClientRequest request) throws IOException {
         TransactionContext transaction = super.startTransaction(request);
-        admission.refusal(request).ifPresent(reason -> {
+        filter.refusal(request).ifPresent(reason -> {
             LOG.atWarn()
                     .addKeyValue("shard", getGroupId())
                     .addKeyValue("clientId", request.getClientId())
@@ -307,7 +306,7 @@ public final class ShardStateMachine extends BaseStateMachine {
             if (current == null || at.index() <= store().appliedIndex().index()) {
                 return CompletableFuture.completedFuture(Message.EMPTY);
             }
-            if (admission.isSkipped(at.term(), at.index())) {
+            if (filter.isSkipped(at.term(), at.index())) {
                 return skipOnPurpose(current, at);
             }
             WrittenEntry written = LogEntryCodec.decode(
@@ -319,7 +318,7 @@ public final class ShardStateMachine extends BaseStateMachine {
             updateLastAppliedTermIndex(entry.getTerm(), entry.getIndex());
             return CompletableFuture.completedFuture(Message.valueOf(VerdictCodec.encode(verdicts)));
         } catch (RuntimeException | Error e) {
-            fatal(admission.cannotBeApplied(entry.getTerm(), entry.getIndex()), e);
+            fatal(filter.applyFailureMessage(entry.getTerm(), entry.getIndex()), e);
             throw e;
         } finally {
             applying.unlock();
@@ -342,7 +341,7 @@ public final class ShardStateMachine extends BaseStateMachine {
         applying.lock();
         try {
             EntryApplier current = applier;
-            // Replay starts at the last snapshot, and the store may have been flushed since: Ratis bears no lower
+            // Replay starts at the last snapshot, and the store may have been flushed since: Ratis accepts no lower
             // index.
             if (current != null && index > store().appliedIndex().index()) {
                 current.skip(new AppliedIndex(term, index));
@@ -375,13 +374,13 @@ public final class ShardStateMachine extends BaseStateMachine {
     private void notifyIfLeading(LeadershipListener current) {
         try {
             RaftServer.Division division = getServer().join().getDivision(getGroupId());
-            long endsBefore = ends.get();
+            long lossesBefore = leadershipLosses.get();
             long term = division.getInfo().getCurrentTerm();
             if (!division.getInfo().isLeaderReady() || division.getInfo().getCurrentTerm() != term) {
                 return;
             }
             current.leaderReady(term);
-            if (ends.get() != endsBefore) {
+            if (leadershipLosses.get() != lossesBefore) {
                 current.leaderLost();
             }
         } catch (IOException e) {
@@ -394,7 +393,7 @@ public final class ShardStateMachine extends BaseStateMachine {
         leaderLost();
     }
 
-    /** How often this node has heard of a new leader since it started. */
+    /** How often this node has seen a new leader since it started. */
     public long leaderChanges() {
         return leaderChanges.get();
     }
@@ -402,7 +401,7 @@ public final class ShardStateMachine extends BaseStateMachine {
     @Override
     public void notifyLeaderChanged(RaftGroupMemberId groupMemberId, RaftPeerId newLeaderId) {
         leaderChanges.incrementAndGet();
-        leaders.leads(newLeaderId.toString(), currentTerm());
+        leaders.onLeader(newLeaderId.toString(), currentTerm());
         if (!groupMemberId.getPeerId().equals(newLeaderId)) {
             leaderLost();
         }
@@ -417,7 +416,7 @@ public final class ShardStateMachine extends BaseStateMachine {
     }
 
     private void leaderLost() {
-        ends.incrementAndGet();
+        leadershipLosses.incrementAndGet();
         LeadershipListener current = listener;
         if (current != null) {
             current.leaderLost();
@@ -451,8 +450,8 @@ public final class ShardStateMachine extends BaseStateMachine {
 
     /**
      * Takes a snapshot, between two entries. What is only in memory is written beforehand, beside the entries that are applied
-     * meanwhile: until that is done this is asked in vain. A snapshot that fails costs nothing but a longer log, and only an
-     * IOException says so to Ratis: any other closes the division.
+     * meanwhile: until that is done this takes none. A snapshot that fails costs nothing but a longer log, and only an
+     * IOException reports that to Ratis: any other closes the division.
      */
     @Override
     public long takeSnapshot() throws IOException {
@@ -491,7 +490,7 @@ public final class ShardStateMachine extends BaseStateMachine {
 
             @Override
             public void cleanupOldSnapshots(SnapshotRetentionPolicy policy) throws IOException {
-                snapshots().deleteAllBut(Math.max(MINIMUM_KEPT, policy.getNumSnapshotsRetained()));
+                snapshots().deleteAllBut(Math.max(MIN_SNAPSHOTS, policy.getNumSnapshotsRetained()));
             }
 
             @Override

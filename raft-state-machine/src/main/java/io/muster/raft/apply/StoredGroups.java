@@ -12,7 +12,7 @@ import java.util.OptionalLong;
 import java.util.function.Consumer;
 import java.util.function.Supplier;
 
-/** The groups of a shard as they lie in its store. */
+/** The groups of a shard as its store has them. */
 public final class StoredGroups implements AppliedGroups {
     private final Supplier<ShardStore> store;
 

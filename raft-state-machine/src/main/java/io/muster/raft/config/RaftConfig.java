@@ -1,7 +1,7 @@
 package io.muster.raft.config;
 
 import io.muster.capacity.MemoryPlan;
-import io.muster.core.collection.Copies;
+import io.muster.core.collection.SafeCopies;
 import io.muster.security.ClusterCredentials;
 import java.nio.charset.StandardCharsets;
 import java.nio.file.Path;
@@ -14,15 +14,16 @@ import org.jspecify.annotations.Nullable;
 /**
  * How the Raft part of a node is set up.
  *
- * @param skippedEntries passed over, instead of being applied
+ * @param skippedEntries the entries that are not applied
  */
-public record RaftConfig(Cluster cluster, Self self, Pace pace, Set<SkippedEntry> skippedEntries, MemoryPlan memory) {
+public record RaftConfig(
+        Cluster cluster, Self self, Timing timing, Set<SkippedEntry> skippedEntries, MemoryPlan memory) {
     public RaftConfig {
-        skippedEntries = Copies.setOf(skippedEntries);
+        skippedEntries = SafeCopies.setOf(skippedEntries);
     }
 
     /** With the memory of this JVM. */
-    public RaftConfig(Cluster cluster, Self self, Pace pace, Set<SkippedEntry> skippedEntries) {
+    public RaftConfig(Cluster cluster, Self self, Timing pace, Set<SkippedEntry> skippedEntries) {
         this(cluster, self, pace, skippedEntries, MemoryPlan.ofThisJvm(cluster.shards()));
     }
 
@@ -34,7 +35,7 @@ public record RaftConfig(Cluster cluster, Self self, Pace pace, Set<SkippedEntry
 
     /** The log entries after which a shard takes a snapshot: as configured, unless the heap cannot index that many. */
     public long snapshotThreshold() {
-        return Math.min(pace.snapshotThreshold(), memory.logEntries());
+        return Math.min(timing.snapshotThreshold(), memory.logEntries());
     }
 
     /**
@@ -68,16 +69,16 @@ public record RaftConfig(Cluster cluster, Self self, Pace pace, Set<SkippedEntry
     public record Self(String id, Path directory, String listenHost) {}
 
     /**
-     * How often things happen.
+     * Timeouts, and what a node does to fail over faster.
      *
      * @param electionTimeoutMinMillis lower bound of the election timeout, milliseconds
      * @param electionTimeoutMaxMillis upper bound, milliseconds
      * @param fastFailover whether a leader whose process has died is replaced without waiting for the election timeout
      * @param spreadLeaders whether each of several shards returns to its preferred node
-     * @param warmUp whether the node rehearses a leader's work after its start
+     * @param warmUp whether the node runs a leader's code once after its start
      * @param snapshotThreshold log entries after which a snapshot is taken
      */
-    public record Pace(
+    public record Timing(
             int electionTimeoutMinMillis,
             int electionTimeoutMaxMillis,
             boolean fastFailover,

@@ -1,7 +1,7 @@
 package io.muster.raft.config;
 
 import io.muster.capacity.MemoryPlan;
-import io.muster.core.limit.Limits;
+import io.muster.core.limit.MessageSizeLimits;
 import io.muster.support.ByteSizes;
 import java.nio.file.Path;
 import java.util.List;
@@ -37,7 +37,7 @@ public final class RaftSettings {
         properties.set("raft.server.close.threshold", LONGEST_PAUSE);
         properties.set("raft.server.read.option", "LINEARIZABLE");
         properties.set("raft.server.read.leader.lease.enabled", "true");
-        // A read only confirms the leadership. It need not wait for entries that nobody has been told of yet.
+        // A read only confirms the leadership. It need not wait for entries that no client has seen yet.
         RaftServerConfigKeys.Read.ReadIndex.setType(properties, RaftServerConfigKeys.Read.ReadIndex.Type.APPLIED_INDEX);
         properties.set("raft.server.snapshot.auto.trigger.enabled", "true");
         properties.set("raft.server.snapshot.auto.trigger.threshold", Long.toString(config.snapshotThreshold()));
@@ -46,17 +46,17 @@ public final class RaftSettings {
     }
 
     /**
-     * Says where shards are opened from now on. A Ratis server opens by itself what lies there when it is built, without knowing
-     * the members: so it is built with a place where nothing lies, and every shard is added.
+     * Sets where shards are opened from now on. A new Ratis server opens all shards that it finds there, without knowing
+     * the members. So it is built with an empty directory, and every shard is added.
      */
     public static void setStorage(RaftProperties properties, Path directory) {
         RaftServerConfigKeys.setStorageDir(properties, List.of(directory.toFile()));
     }
 
     private static void setElections(RaftProperties properties, RaftConfig config) {
-        String min = config.pace().electionTimeoutMinMillis() + "ms";
-        String max = config.pace().electionTimeoutMaxMillis() + "ms";
-        int firstMillis = Math.min(FIRST_ELECTION_MILLIS, config.pace().electionTimeoutMinMillis());
+        String min = config.timing().electionTimeoutMinMillis() + "ms";
+        String max = config.timing().electionTimeoutMaxMillis() + "ms";
+        int firstMillis = Math.min(FIRST_ELECTION_MILLIS, config.timing().electionTimeoutMinMillis());
         properties.set("raft.server.rpc.timeout.min", min);
         properties.set("raft.server.rpc.timeout.max", max);
         properties.set("raft.server.rpc.first-election.timeout.min", firstMillis + "ms");
@@ -66,7 +66,7 @@ public final class RaftSettings {
         // A leader also steps down by itself after a pause of this length.
         properties.set(
                 "raft.server.leaderelection.leader.step-down.wait-time",
-                Math.max(1_000, config.pace().electionTimeoutMaxMillis()) + "ms");
+                Math.max(1_000, config.timing().electionTimeoutMaxMillis()) + "ms");
     }
 
     private static void setLog(RaftProperties properties, RaftConfig config) {
@@ -77,10 +77,10 @@ public final class RaftSettings {
         // A dead follower gets a heartbeat every quarter of the timeout. Ratis spins from the end of the wait until
         // then, so the wait is that quarter.
         String betweenErrors =
-                Math.max(1, Math.min(MAX_RETRY_MILLIS, config.pace().electionTimeoutMinMillis() / 4)) + "ms";
+                Math.max(1, Math.min(MAX_RETRY_MILLIS, config.timing().electionTimeoutMinMillis() / 4)) + "ms";
         properties.set("raft.server.log.appender.retry.policy", "1ms,3," + betweenErrors + ",100000000");
         // With it a follower of Ratis 3.3.0 acknowledges entries that it does not have: while it writes a batch, it
-        // takes a longer one that begins with the same entry for the same, and says it has the end of that one too.
+        // takes a longer one that begins with the same entry for the same, and acknowledges the end of that one too.
         properties.set("raft.server.log.append-entries.compose.enabled", "false");
         // Ratis purges what all members have. LogTrimmer purges the rest, and decides how much stays.
         properties.set("raft.server.log.purge.upto.snapshot.index", "false");
@@ -99,7 +99,7 @@ public final class RaftSettings {
         properties.setLong("raft.server.log.queue.byte-limit", plan.pendingEntryBytes());
         properties.setLong("raft.server.write.byte-limit", plan.pendingEntryBytes());
         // This is also the largest entry that Ratis reads from a segment.
-        properties.setInt("raft.server.log.appender.buffer.byte-limit", Limits.DEFAULT.appenderBytes());
+        properties.setInt("raft.server.log.appender.buffer.byte-limit", MessageSizeLimits.DEFAULT.appenderBytes());
         properties.setLong("raft.server.log.write.buffer.size", plan.logWriteBufferBytes());
         // A leader has eight chunks in flight per shard and follower.
         properties.set("raft.server.log.appender.snapshot.chunk.size.max", "1MB");

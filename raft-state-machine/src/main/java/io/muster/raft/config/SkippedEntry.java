@@ -3,7 +3,7 @@ package io.muster.raft.config;
 import java.util.regex.Matcher;
 import java.util.regex.Pattern;
 
-/** An entry of a shard's log that an operator has named to be passed over, because no node can apply it. */
+/** An entry of a shard's log that an operator has asked to skip, because no node can apply it. */
 public record SkippedEntry(int shard, long term, long index) {
     private static final Pattern FORM = Pattern.compile("(\\d{1,2}):(\\d{1,18}):(\\d{1,18})");
 

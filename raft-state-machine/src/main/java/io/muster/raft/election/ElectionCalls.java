@@ -20,7 +20,7 @@ record ElectionCalls(RaftServer.Division division) {
      *
      * @return whether the election has begun
      */
-    boolean stand(RaftPeerId leader, TermIndex lastEntry) throws IOException {
+    boolean startElection(RaftPeerId leader, TermIndex lastEntry) throws IOException {
         StartLeaderElectionRequestProto request = StartLeaderElectionRequestProto.newBuilder()
                 .setServerRequest(header(leader, division.getId()))
                 .setLeaderLastEntry(lastEntry.toProto())
@@ -35,7 +35,7 @@ record ElectionCalls(RaftServer.Division division) {
      * Opens the connection that a candidate would need to a live member, and runs the code of a vote on both sides. The request is a
      * pre-vote with an empty log: it changes no term and no vote.
      */
-    void rehearse(RaftPeerId member) throws IOException {
+    void warmUp(RaftPeerId member) throws IOException {
         RaftServerRpc rpc = division.getRaftServer().getServerRpc();
         try {
             rpc.requestVote(RequestVoteRequestProto.newBuilder()

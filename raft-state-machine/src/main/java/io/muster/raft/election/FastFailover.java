@@ -3,7 +3,7 @@ package io.muster.raft.election;
 import io.muster.cluster.KnownNodes;
 import io.muster.cluster.NodeDirectory;
 import io.muster.raft.config.RaftConfig;
-import io.muster.raft.join.Joining;
+import io.muster.raft.join.ShardJoiner;
 import io.muster.raft.join.ShardVoters;
 import io.muster.raft.peer.MemberView;
 import java.io.IOException;
@@ -27,14 +27,14 @@ import org.slf4j.Logger;
 import org.slf4j.LoggerFactory;
 
 /**
- * Replaces a shard's leader whose process has died, without waiting for the election timeout (ADR 14). In any doubt it
+ * Replaces a shard's leader whose process has died, without waiting for the election timeout (ADR 14). If that is not certain it
  * does nothing, and the timeout decides.
  */
 public final class FastFailover implements AutoCloseable {
     private static final Logger LOG = LoggerFactory.getLogger(FastFailover.class);
     private static final int CONNECT_MILLIS = 200;
     private static final long RECHECK_MILLIS = 10;
-    private static final long REHEARSAL_MILLIS = 2_000;
+    private static final long WARM_UP_MILLIS = 2_000;
 
     private final int shard;
     private final RaftServer.Division division;
@@ -47,7 +47,7 @@ public final class FastFailover implements AutoCloseable {
     private volatile boolean closed;
 
     /** What the shards of a node have in common. */
-    public record Shared(RaftConfig config, LeaderStreams streams, Joining others, KnownNodes nodes) {}
+    public record Shared(RaftConfig config, LeaderStreamWatch streams, ShardJoiner others, KnownNodes nodes) {}
 
     public FastFailover(int shard, RaftServer.Division division, Shared node) {
         this.shard = shard;
@@ -65,7 +65,7 @@ public final class FastFailover implements AutoCloseable {
     }
 
     /** Reports that a stream from a leader of this shard has ended; returns at once. */
-    public void streamDropped() {
+    public void onStreamDropped() {
         dropped.release();
     }
 
@@ -78,7 +78,10 @@ public final class FastFailover implements AutoCloseable {
         DivisionInfo info = division.getInfo();
         long term = info.getCurrentTerm();
         RaftPeerId leader = info.getLeaderId();
-        boolean dead = leader != null && suspects(term) && refusesConnections(leader) && suspects(term);
+        boolean dead = leader != null
+                && isLeaderStreamDropped(term)
+                && refusesConnections(leader)
+                && isLeaderStreamDropped(term);
         TermIndex last = division.getRaftLog().getLastEntryTermIndex();
         return new MemberView(
                 term,
@@ -87,8 +90,8 @@ public final class FastFailover implements AutoCloseable {
                 avoidsLeading.getAsBoolean());
     }
 
-    private boolean suspects(long term) {
-        return node.config().pace().fastFailover()
+    private boolean isLeaderStreamDropped(long term) {
+        return node.config().timing().fastFailover()
                 && division.getInfo().isFollower()
                 && division.getInfo().getCurrentTerm() == term
                 && node.streams().isDropped(group, term);
@@ -111,11 +114,11 @@ public final class FastFailover implements AutoCloseable {
     private void run() {
         while (!closed) {
             try {
-                if (dropped.tryAcquire(REHEARSAL_MILLIS, TimeUnit.MILLISECONDS)) {
+                if (dropped.tryAcquire(WARM_UP_MILLIS, TimeUnit.MILLISECONDS)) {
                     dropped.drainPermits();
-                    investigate(division.getInfo().getCurrentTerm());
+                    checkLeader(division.getInfo().getCurrentTerm());
                 } else {
-                    rehearse();
+                    warmUpElection();
                 }
             } catch (InterruptedException e) {
                 Thread.currentThread().interrupt();
@@ -127,19 +130,19 @@ public final class FastFailover implements AutoCloseable {
     }
 
     /** Checks repeatedly: a dying process closes its sockets in any order, and the members notice at different moments. */
-    private void investigate(long term) throws IOException, InterruptedException {
+    private void checkLeader(long term) throws IOException, InterruptedException {
         long endNanos = System.nanoTime()
-                + TimeUnit.MILLISECONDS.toNanos(node.config().pace().electionTimeoutMaxMillis());
-        for (int round = 1; !closed && suspects(term) && System.nanoTime() - endNanos < 0; round++) {
-            standIfChosen(term);
+                + TimeUnit.MILLISECONDS.toNanos(node.config().timing().electionTimeoutMaxMillis());
+        for (int round = 1; !closed && isLeaderStreamDropped(term) && System.nanoTime() - endNanos < 0; round++) {
+            startElectionIfChosen(term);
             Thread.sleep(RECHECK_MILLIS * round);
         }
     }
 
-    private void standIfChosen(long term) throws IOException {
+    private void startElectionIfChosen(long term) throws IOException {
         RaftPeerId leader = division.getInfo().getLeaderId();
         MemberView own = view();
-        if (leader == null || !own.leaderDead() || !hasPlainVote()) {
+        if (leader == null || !own.leaderDead() || !isVoterOfSingleMajority()) {
             return;
         }
         String selfId = division.getId().toString();
@@ -148,7 +151,7 @@ public final class FastFailover implements AutoCloseable {
         boolean chosen = Succession.of(shard, ShardVoters.of(division))
                 .candidate(term, views)
                 .equals(Optional.of(selfId));
-        if (chosen && suspects(term) && calls.stand(leader, own.lastEntry())) {
+        if (chosen && isLeaderStreamDropped(term) && calls.startElection(leader, own.lastEntry())) {
             LOG.atInfo()
                     .addKeyValue("shard", shard)
                     .addKeyValue("leaderId", leader)
@@ -159,16 +162,16 @@ public final class FastFailover implements AutoCloseable {
     }
 
     /** Whether this node votes, and one majority decides. */
-    private boolean hasPlainVote() {
+    private boolean isVoterOfSingleMajority() {
         return !ShardVoters.isJoint(division) && ShardVoters.includesSelf(division);
     }
 
     /** Followers do not talk to each other otherwise, so an election would begin by connecting and loading classes. */
-    private void rehearse() throws IOException {
+    private void warmUpElection() throws IOException {
         RaftPeerId leader = division.getInfo().getLeaderId();
-        if (leader != null && division.getInfo().isFollower() && hasPlainVote()) {
+        if (leader != null && division.getInfo().isFollower() && isVoterOfSingleMajority()) {
             for (String id : otherFollowers(leader).keySet()) {
-                calls.rehearse(RaftPeerId.valueOf(id));
+                calls.warmUp(RaftPeerId.valueOf(id));
             }
         }
     }

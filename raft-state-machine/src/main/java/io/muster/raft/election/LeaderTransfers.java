@@ -2,7 +2,7 @@ package io.muster.raft.election;
 
 import io.muster.cluster.KnownNodes;
 import io.muster.cluster.NodeDirectory;
-import io.muster.raft.join.Joining;
+import io.muster.raft.join.ShardJoiner;
 import io.muster.raft.join.ShardVoters;
 import io.muster.raft.peer.MemberView;
 import io.muster.raft.peer.RatisReplies;
@@ -31,9 +31,9 @@ public final class LeaderTransfers {
     private final int shard;
     private final RaftServer.Division division;
     private final KnownNodes nodes;
-    private final Joining joining;
+    private final ShardJoiner joining;
 
-    public LeaderTransfers(int shard, RaftServer.Division division, KnownNodes nodes, Joining joining) {
+    public LeaderTransfers(int shard, RaftServer.Division division, KnownNodes nodes, ShardJoiner joining) {
         this.shard = shard;
         this.division = division;
         this.nodes = nodes;
@@ -92,7 +92,7 @@ public final class LeaderTransfers {
                         CallId.getAndIncrement(),
                         RaftPeerId.valueOf(target),
                         TRANSFER_TIMEOUT_MILLIS));
-        // Ratis may complain about a leadership that moved while it was asked: what counts is who leads now.
+        // Ratis may report a failure although the leadership has moved: what counts is who leads now.
         if (!RaftPeerId.valueOf(target).equals(division.getInfo().getLeaderId())) {
             RatisReplies.require(reply, "leadership of shard " + shard + " cannot be moved to " + target);
         }

@@ -11,7 +11,7 @@ import java.util.Optional;
 import org.apache.ratis.server.RaftServerConfigKeys;
 
 /**
- * The first place where a shard's log cannot be read, and what the bytes from there on say about the cause (ADR 7).
+ * The first place where a shard's log cannot be read, and what the bytes from there on show about the cause (ADR 7).
  *
  * @param at the first entry that cannot be read
  */
@@ -24,7 +24,7 @@ public record LogDamage(Kind kind, Path segment, Position at) {
         /** A write did not finish, so nothing from here on was acknowledged. */
         TORN,
         /** The entry was written to its end, and no intact one follows. It may have been acknowledged. */
-        DOUBTFUL,
+        MAYBE_SYNCED,
         /** The entry had been synced. */
         SYNCED
     }
@@ -33,7 +33,7 @@ public record LogDamage(Kind kind, Path segment, Position at) {
     static LogDamage ofOpenSegment(Path path, SegmentFile segment, Position at) throws IOException {
         Optional<Position> later = segment.intactFrom(at);
         if (later.isEmpty()) {
-            return new LogDamage(segment.isWholeEntry(at.offset()) ? Kind.DOUBTFUL : Kind.TORN, path, at);
+            return new LogDamage(segment.isWholeEntry(at.offset()) ? Kind.MAYBE_SYNCED : Kind.TORN, path, at);
         }
         // The sectors of one sync reach the disk in any order. The header has a sync of its own.
         boolean torn = at.offset() > 0
@@ -43,7 +43,7 @@ public record LogDamage(Kind kind, Path segment, Position at) {
         return new LogDamage(torn ? Kind.TORN : Kind.SYNCED, path, at);
     }
 
-    /** Says where it is, in a clause. */
+    /** Its position, as a clause for a message. */
     String describe() {
         return "entry " + at.index() + " is damaged, at byte " + at.offset() + " of " + segment;
     }

@@ -19,7 +19,7 @@ public final class LogTrimmer {
     private static final long PRESERVED_ENTRIES = 10_000;
 
     private final RaftServer.Division division;
-    private final ShardPlace place;
+    private final ShardDirectories directories;
     private final long preservedEntries;
     private final Snapshots snapshots;
     private boolean failing;
@@ -31,9 +31,10 @@ public final class LogTrimmer {
     }
 
     /** @param snapshotThreshold the entries after which Ratis takes a snapshot */
-    public LogTrimmer(RaftServer.Division division, ShardPlace place, long snapshotThreshold, Snapshots snapshots) {
+    public LogTrimmer(
+            RaftServer.Division division, ShardDirectories directories, long snapshotThreshold, Snapshots snapshots) {
         this.division = division;
-        this.place = place;
+        this.directories = directories;
         this.preservedEntries = Math.min(PRESERVED_ENTRIES, snapshotThreshold / 10);
         this.snapshots = snapshots;
     }
@@ -46,14 +47,14 @@ public final class LogTrimmer {
         try {
             LogCache.evictExcess(division.getRaftLog());
             purge(
-                    FileTrees.bytesIn(place.log()) > limitBytes
+                    FileTrees.bytesIn(directories.log()) > limitBytes
                             ? snapshotOfOldest(limitBytes / 2)
                             : RaftLog.INVALID_LOG_INDEX);
             failing = false;
         } catch (IOException | RuntimeException e) {
             if (!failing) {
                 LOG.atWarn()
-                        .addKeyValue("shard", place.group())
+                        .addKeyValue("shard", directories.group())
                         .addKeyValue("reason", e.toString())
                         .log("the log cannot be shortened at the moment");
             }
@@ -63,7 +64,7 @@ public final class LogTrimmer {
 
     /** Returns the last entry that must go to leave this much, after asking for a snapshot that has it. */
     private long snapshotOfOldest(long keptBytes) throws IOException {
-        long last = new LogOnDisk(place.log()).lastIndexBeyond(keptBytes);
+        long last = new RaftLogFiles(directories.log()).lastIndexBeyond(keptBytes);
         if (snapshotIndex() < last && division.getInfo().getLastAppliedIndex() >= last) {
             snapshots.take();
         }

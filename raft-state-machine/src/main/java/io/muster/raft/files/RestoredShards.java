@@ -22,13 +22,13 @@ public final class RestoredShards implements AutoCloseable {
 
     /** Fills the store of one shard. */
     public static final class Shard implements AutoCloseable {
-        private final ShardPlace place;
+        private final ShardDirectories directories;
         private final ShardStore store;
         private final AppliedIndex position;
 
-        private Shard(ShardPlace place, AppliedIndex position) {
-            this.place = place;
-            this.store = RocksShardStore.open(place.store());
+        private Shard(ShardDirectories directories, AppliedIndex position) {
+            this.directories = directories;
+            this.store = RocksShardStore.open(directories.store());
             this.position = position;
         }
 
@@ -38,8 +38,8 @@ public final class RestoredShards implements AutoCloseable {
 
         /** Makes what was written the shard's first snapshot, durably. */
         public void finish() throws IOException {
-            place.join(position.term());
-            place.snapshots().take(store);
+            directories.join(position.term());
+            directories.snapshots().take(store);
         }
 
         @Override
@@ -59,15 +59,15 @@ public final class RestoredShards implements AutoCloseable {
     /** @param backedUp the shard's position in the backup. The new log begins in a later term, so no group's token recurs */
     public Shard begin(int shard, AppliedIndex backedUp) {
         return new Shard(
-                new ShardPlace(staging, RaftConfig.groupId(clusterName, shard)),
+                new ShardDirectories(staging, RaftConfig.groupId(clusterName, shard)),
                 new AppliedIndex(backedUp.term() + 1, Math.max(0, backedUp.index()) + 1));
     }
 
     /** Moves the finished shards into the node's directory. */
     public void publish() throws IOException {
-        Path target = ShardPlace.raftOf(nodeDirectory);
-        FileTrees.force(ShardPlace.raftOf(staging));
-        Files.move(ShardPlace.raftOf(staging), target, StandardCopyOption.ATOMIC_MOVE);
+        Path target = ShardDirectories.raftOf(nodeDirectory);
+        FileTrees.force(ShardDirectories.raftOf(staging));
+        Files.move(ShardDirectories.raftOf(staging), target, StandardCopyOption.ATOMIC_MOVE);
         FileTrees.force(target);
     }
 

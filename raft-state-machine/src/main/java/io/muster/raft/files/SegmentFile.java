@@ -18,7 +18,7 @@ import org.apache.ratis.thirdparty.com.google.protobuf.CodedOutputStream;
 
 /**
  * The bytes of a segment of Ratis's log: a header, then for each entry a varint length, the entry and a CRC32C of both, then zeros that
- * were allocated in advance. Ratis's own reader tells neither where damage begins nor what follows it.
+ * were allocated in advance. Ratis's own reader reports neither where damage begins nor what follows it.
  */
 public final class SegmentFile {
     private static final byte[] HEADER = "RaftLog1".getBytes(StandardCharsets.US_ASCII);

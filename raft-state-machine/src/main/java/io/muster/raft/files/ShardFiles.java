@@ -15,11 +15,11 @@ public final class ShardFiles {
     private ShardFiles() {}
 
     /** Lists the directories of the log, the store and each snapshot. */
-    public static ShardSizes sizes(ShardPlace place) {
+    public static ShardSizes sizes(ShardDirectories directories) {
         Set<Object> counted = new HashSet<>();
-        long storeBytes = uncountedBytes(place.store().toFile(), counted);
-        long snapshotBytes = uncountedBytes(place.snapshots().path().toFile(), counted);
-        return new ShardSizes(FileTrees.bytesIn(place.log()), snapshotBytes, storeBytes);
+        long storeBytes = uncountedBytes(directories.store().toFile(), counted);
+        long snapshotBytes = uncountedBytes(directories.snapshots().path().toFile(), counted);
+        return new ShardSizes(FileTrees.bytesIn(directories.log()), snapshotBytes, storeBytes);
     }
 
     /** Snapshots consist of hard links, so each file is counted under its first name only. */

@@ -28,11 +28,11 @@ public final class SnapshotDirectory {
     private static final String DIGEST = ".md5";
 
     /** A description can stay referenced until a rare collection of the heap. If a deleted snapshot was being sent, Ratis sends the latest. */
-    private static final int MOST_KEPT = 6;
+    private static final int MAX_SNAPSHOTS = 6;
 
     private final Path directory;
     private final Path unfinished;
-    /** Ratis keeps hold of a description for as long as it sends the files, and tells nobody when it has done so. */
+    /** Ratis keeps hold of a description for as long as it sends the files, and does not report when it has finished. */
     private final Map<TermIndex, WeakReference<SnapshotInfo>> described = new ConcurrentHashMap<>();
 
     public SnapshotDirectory(Path directory) {
@@ -92,7 +92,7 @@ public final class SnapshotDirectory {
     public void deleteAllBut(int kept) throws IOException {
         List<TermIndex> all = all();
         for (TermIndex old : all.subList(0, Math.max(0, all.size() - kept))) {
-            if (!isHeld(old) || all.indexOf(old) < all.size() - MOST_KEPT) {
+            if (!isHeld(old) || all.indexOf(old) < all.size() - MAX_SNAPSHOTS) {
                 described.remove(old);
                 FileTrees.delete(pathOf(old));
             }

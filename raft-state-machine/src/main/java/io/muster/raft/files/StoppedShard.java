@@ -32,7 +32,7 @@ public final class StoppedShard {
     private static final Logger LOG = LoggerFactory.getLogger(StoppedShard.class);
 
     private final RaftGroupId group;
-    private final ShardPlace place;
+    private final ShardDirectories directories;
 
     /** Changes what Muster has written; throws {@link UnknownRecordException} for what it cannot read. */
     public interface Translator {
@@ -51,7 +51,7 @@ public final class StoppedShard {
 
     private StoppedShard(Path directory, RaftGroupId group) {
         this.group = group;
-        this.place = new ShardPlace(directory, group);
+        this.directories = new ShardDirectories(directory, group);
     }
 
     /** The shards of a cluster in order, whether the data directory has them or not. */
@@ -63,7 +63,7 @@ public final class StoppedShard {
 
     /** The shards that have a Raft log in a data directory, of whichever cluster. */
     public static List<StoppedShard> allIn(Path directory) throws IOException {
-        return FileTrees.list(ShardPlace.raftOf(directory)).stream()
+        return FileTrees.list(ShardDirectories.raftOf(directory)).stream()
                 .map(path -> path.getFileName().toString())
                 .filter(name -> name.matches("\\p{XDigit}{8}(-\\p{XDigit}{4}){3}-\\p{XDigit}{12}"))
                 .map(name -> new StoppedShard(directory, RaftGroupId.valueOf(UUID.fromString(name))))
@@ -72,12 +72,12 @@ public final class StoppedShard {
 
     /** Whether the data directory has any of its files. */
     public boolean exists() {
-        return Files.exists(place.log()) || Files.exists(place.store());
+        return Files.exists(directories.log()) || Files.exists(directories.store());
     }
 
     /** The sorted member ids of the last configuration that was applied; none if that is unknown. */
     public List<String> voters() throws IOException {
-        return place.configuration().getConfigurationEntry().getPeersList().stream()
+        return directories.configuration().getConfigurationEntry().getPeersList().stream()
                 .map(peer -> peer.getId().toStringUtf8())
                 .sorted()
                 .toList();
@@ -86,7 +86,7 @@ public final class StoppedShard {
     /** Whether any of Muster's entries passes the test. Reads the whole log. */
     public boolean hasEntry(Predicate<byte[]> test) throws IOException {
         AtomicBoolean found = new AtomicBoolean();
-        new LogOnDisk(place.log()).forEachAfter(-1, entry -> {
+        new RaftLogFiles(directories.log()).forEachAfter(-1, entry -> {
             if (!found.get() && entry.hasStateMachineLogEntry()) {
                 found.set(test.test(dataOf(entry)));
             }
@@ -96,7 +96,7 @@ public final class StoppedShard {
 
     /** The last of Muster's entries in the log. */
     public Optional<byte[]> lastEntry() throws IOException {
-        return new LogOnDisk(place.log())
+        return new RaftLogFiles(directories.log())
                 .last(LogEntryProto::hasStateMachineLogEntry)
                 .map(StoppedShard::dataOf);
     }
@@ -107,8 +107,8 @@ public final class StoppedShard {
 
     /** Whether the store or the latest snapshot passes the test. One that cannot be read does not: the node's start reports it. */
     public boolean hasStore(Predicate<ShardStore> test) throws IOException {
-        Optional<Path> snapshot = place.snapshots().latest().map(place.snapshots()::pathOf);
-        return passes(place.store(), test)
+        Optional<Path> snapshot = directories.snapshots().latest().map(directories.snapshots()::pathOf);
+        return passes(directories.store(), test)
                 || snapshot.filter(path -> passes(path, test)).isPresent();
     }
 
@@ -131,18 +131,18 @@ public final class StoppedShard {
      * @throws StoreException if a store is damaged, or the disk fails
      */
     public Copied copyTo(Path directory, Translator translator) throws IOException {
-        ShardPlace target = new ShardPlace(directory, group);
-        place.copyMetadataTo(target);
-        Optional<TermIndex> snapshot = place.snapshots().latest();
+        ShardDirectories target = new ShardDirectories(directory, group);
+        directories.copyMetadataTo(target);
+        Optional<TermIndex> snapshot = directories.snapshots().latest();
         List<CopiedStore> stores = new ArrayList<>();
         if (snapshot.isPresent()) {
-            stores.add(copyStore(place.snapshots().pathOf(snapshot.get()), target.store(), translator));
+            stores.add(copyStore(directories.snapshots().pathOf(snapshot.get()), target.store(), translator));
             try (ShardStore translated = RocksShardStore.open(target.store())) {
                 var unused = target.snapshots().take(translated);
             }
         }
-        if (RocksShardStore.exists(place.store())) {
-            stores.add(copyStore(place.store(), target.store(), translator));
+        if (RocksShardStore.exists(directories.store())) {
+            stores.add(copyStore(directories.store(), target.store(), translator));
         } else if (snapshot.isEmpty()) {
             try (ShardStore empty = new InMemoryShardStore()) {
                 var unused = copyStore(empty, target.store(), translator);
@@ -181,11 +181,11 @@ public final class StoppedShard {
         return new CopiedStore(at.index(), translated);
     }
 
-    private long copyLog(ShardPlace target, Translator translator, CopiedStore store) throws IOException {
-        LogOnDisk log = new LogOnDisk(place.log());
+    private long copyLog(ShardDirectories target, Translator translator, CopiedStore store) throws IOException {
+        RaftLogFiles log = new RaftLogFiles(directories.log());
         Optional<LogDamage> damage = log.damageAfter(-1);
         if (damage.isPresent()) {
-            requireTorn(damage.get(), Math.max(store.index(), place.configurationIndex()));
+            requireTorn(damage.get(), Math.max(store.index(), directories.configurationIndex()));
         }
         return log.copyTo(target.log(), entry -> {
             if (!entry.hasStateMachineLogEntry()) {

@@ -29,12 +29,12 @@ public final class StoreCheck {
         }
     }
 
-    /** In which condition a shard lies on the disk. */
+    /** The condition of a shard's files. */
     public enum Condition {
         /** The shard was never here. */
         NOTHING,
         /** Store, snapshot and log belong together. */
-        WHOLE,
+        COMPLETE,
         /** Store, snapshot and log belong together; which term this node was in and for whom it voted is lost. */
         VOTE_LOST,
         /** The store is not the log's; snapshot and log are enough to build it again. */
@@ -46,13 +46,13 @@ public final class StoreCheck {
     }
 
     private static final Finding NOTHING = new Finding(Condition.NOTHING, "");
-    private static final Finding WHOLE = new Finding(Condition.WHOLE, "");
+    private static final Finding COMPLETE = new Finding(Condition.COMPLETE, "");
 
-    private final ShardPlace place;
+    private final ShardDirectories directories;
     private final StoreFactory stores;
 
-    public StoreCheck(ShardPlace place, StoreFactory stores) {
-        this.place = place;
+    public StoreCheck(ShardDirectories directories, StoreFactory stores) {
+        this.directories = directories;
         this.stores = stores;
     }
 
@@ -69,26 +69,27 @@ public final class StoreCheck {
 
     /** Like {@link #find}, but ignores segments that the snapshot covers: only Ratis reads them. */
     public Finding findForRecovery() throws IOException {
-        return findAfter(place.snapshots().latest().map(TermIndex::getIndex).orElse(-1L));
+        return findAfter(
+                directories.snapshots().latest().map(TermIndex::getIndex).orElse(-1L));
     }
 
     private Finding findAfter(long unreadIndex) throws IOException {
-        if (place.isContradicting()) {
+        if (directories.isDiverged()) {
             return lost("the leader had other entries in place of committed ones");
         }
-        LogOnDisk log = new LogOnDisk(place.log());
-        Optional<TermIndex> snapshot = place.snapshots().latest();
+        RaftLogFiles log = new RaftLogFiles(directories.log());
+        Optional<TermIndex> snapshot = directories.snapshots().latest();
         Optional<LogDamage> damage = log.damageAfter(unreadIndex);
         // The store comes last, because RocksDB rewrites some of its files when it is opened.
         refuseIfSynced(
                 damage,
                 Math.max(
-                        place.configurationIndex(),
+                        directories.configurationIndex(),
                         snapshot.map(TermIndex::getIndex).orElse(-1L)));
-        new StoreDirectory(place.store()).recover();
+        new StoreDirectory(directories.store()).recover();
         AppliedIndex stored = storedIndex();
         refuseIfSynced(damage, stored.index());
-        if (damage.isPresent() && damage.get().kind() == LogDamage.Kind.DOUBTFUL) {
+        if (damage.isPresent() && damage.get().kind() == LogDamage.Kind.MAYBE_SYNCED) {
             return lost(damage.get().describe() + ", and may have been acknowledged");
         }
         Finding found = findInReadable(stored, log, snapshot);
@@ -106,14 +107,14 @@ public final class StoreCheck {
         }
     }
 
-    private Finding findInReadable(AppliedIndex stored, LogOnDisk log, Optional<TermIndex> snapshot)
+    private Finding findInReadable(AppliedIndex stored, RaftLogFiles log, Optional<TermIndex> snapshot)
             throws IOException {
-        boolean hasVote = place.hasVote();
+        boolean hasVote = directories.hasVote();
         if (log.firstIndex().isEmpty() && snapshot.isEmpty() && !hasVote) {
             return stored.index() < 0 ? NOTHING : lost("there is a store and no Raft log");
         }
         Finding found = compare(stored, log, snapshot);
-        return found.equals(WHOLE) && !hasVote
+        return found.equals(COMPLETE) && !hasVote
                 ? new Finding(Condition.VOTE_LOST, "the file of the node's term and vote is empty or missing")
                 : found;
     }
@@ -122,38 +123,38 @@ public final class StoreCheck {
     public TermIndex lastKnown() throws IOException {
         AppliedIndex stored = storedIndex();
         return Stream.of(
-                        new LogOnDisk(place.log()).last(),
-                        place.snapshots().latest(),
+                        new RaftLogFiles(directories.log()).last(),
+                        directories.snapshots().latest(),
                         Optional.of(TermIndex.valueOf(stored.term(), stored.index())))
                 .flatMap(Optional::stream)
                 .max(Comparator.naturalOrder())
                 .orElseThrow();
     }
 
-    private static Finding compare(AppliedIndex stored, LogOnDisk log, Optional<TermIndex> snapshot)
+    private static Finding compare(AppliedIndex stored, RaftLogFiles log, Optional<TermIndex> snapshot)
             throws IOException {
         if (snapshot.isPresent() && contradicts(log, snapshot.get())) {
             return lost("the Raft log holds another entry than the snapshot at " + snapshot.get());
         }
         long base = snapshot.map(TermIndex::getIndex).orElse(-1L);
-        boolean goesOn = goesOnFrom(log, base);
+        boolean contiguous = isContiguousFrom(log, base);
         if (stored.index() <= base && log.openSegmentEndsBefore(base)) {
             return new Finding(Condition.SHORT_LOG, "the Raft log ends before the snapshot at " + base);
         }
         if (stored.index() <= base) {
-            return goesOn ? WHOLE : lost("the Raft log has a gap behind the snapshot at " + base);
+            return contiguous ? COMPLETE : lost("the Raft log has a gap behind the snapshot at " + base);
         }
         TermIndex position = TermIndex.valueOf(stored.term(), stored.index());
         if (log.termOf(stored.index()).isEmpty()) {
             return endsAt(log, stored.index())
-                    ? WHOLE
+                    ? COMPLETE
                     : lost("the store stands at " + position + ", where the Raft log does not reach");
         }
         if (!contradicts(log, position)) {
-            return WHOLE;
+            return COMPLETE;
         }
         String reason = "the Raft log holds another entry than the store at " + position;
-        return goesOn ? new Finding(Condition.FOREIGN_STORE, reason) : lost(reason);
+        return contiguous ? new Finding(Condition.FOREIGN_STORE, reason) : lost(reason);
     }
 
     private static Finding lost(String reason) {
@@ -161,10 +162,10 @@ public final class StoreCheck {
     }
 
     private AppliedIndex storedIndex() {
-        if (!Files.exists(place.store())) {
+        if (!Files.exists(directories.store())) {
             return AppliedIndex.NONE;
         }
-        try (ShardStore store = stores.open(place.store())) {
+        try (ShardStore store = stores.open(directories.store())) {
             int level = StoredRecords.featureLevel(store);
             if (level > FeatureLevel.SUPPORTED) {
                 throw new NewerLevelException(level, FeatureLevel.SUPPORTED);
@@ -174,19 +175,19 @@ public final class StoreCheck {
     }
 
     /** The log holds another entry at this index. */
-    private static boolean contradicts(LogOnDisk log, TermIndex position) throws IOException {
+    private static boolean contradicts(RaftLogFiles log, TermIndex position) throws IOException {
         OptionalLong term = log.termOf(position.getIndex());
         return term.isPresent() && term.getAsLong() != position.getTerm();
     }
 
     /** The log has no gap after this index. */
-    private static boolean goesOnFrom(LogOnDisk log, long index) {
+    private static boolean isContiguousFrom(RaftLogFiles log, long index) {
         OptionalLong first = log.firstIndex();
         return first.isEmpty() || first.getAsLong() <= index + 1;
     }
 
     /** The log was purged up to this index, and begins with the next. */
-    private static boolean endsAt(LogOnDisk log, long index) {
+    private static boolean endsAt(RaftLogFiles log, long index) {
         OptionalLong first = log.firstIndex();
         return first.isPresent() && first.getAsLong() == index + 1;
     }

@@ -6,8 +6,8 @@ import java.nio.file.Files;
 import java.nio.file.Path;
 
 /**
- * Where the live store of a shard lies. It is replaced as a whole: a crash at any moment leaves the old store or the new one, once
- * {@link #recover()} has put the names right.
+ * The directory of a shard's live store. It is replaced as a whole: a crash at any moment leaves the old store or the new one, once
+ * {@link #recover()} has finished the renames.
  */
 public final class StoreDirectory {
     private static final String TABLE = ".sst";

@@ -1,7 +1,7 @@
 package io.muster.raft.join;
 
-import io.muster.raft.peer.Standing;
-import io.muster.raft.peer.Standing.Kind;
+import io.muster.raft.peer.PeerState;
+import io.muster.raft.peer.PeerState.Kind;
 import java.util.Collection;
 import java.util.Collections;
 import java.util.Comparator;
@@ -16,13 +16,13 @@ import java.util.TreeSet;
  */
 public sealed interface JoinDecision {
     /** Begin with an empty log. No vote up to this term. */
-    record Found(long term) implements JoinDecision {}
+    record StartEmpty(long term) implements JoinDecision {}
 
     /** Begin with a copy of what this leader has applied up to at least this index. No vote up to this term. */
     record Copy(String leaderId, long atLeast, long term) implements JoinDecision {}
 
-    /** Go on with the log that is here. No vote up to this term. */
-    record GoOn(long term) implements JoinDecision {}
+    /** Resume with the local log. No vote up to this term. */
+    record Resume(long term) implements JoinDecision {}
 
     /** Ask again. */
     record Wait(String reason) implements JoinDecision {}
@@ -34,24 +34,24 @@ public sealed interface JoinDecision {
      * For a node that holds nothing.
      *
      * @param others ids of all other members
-     * @param answers what those that answered since this node's start said, by id
+     * @param answers the states that they have reported since this node's start, by id
      */
-    static JoinDecision of(Set<String> others, Map<String, Standing> answers) {
-        Optional<Wait> silence = silence(others, answers);
-        if (silence.isPresent()) {
-            return silence.get();
+    static JoinDecision of(Set<String> others, Map<String, PeerState> answers) {
+        Optional<Wait> wait = waitForUnreachable(others, answers);
+        if (wait.isPresent()) {
+            return wait.get();
         }
         if (answers.values().stream().anyMatch(answer -> answer.kind() == Kind.VOTE_LOST)) {
             return new Wait("another node has lost its term and vote, and finds out which term it can go on in");
         }
         long term = highestTerm(answers.values());
-        if (answers.values().stream().allMatch(Standing::isEmpty)) {
-            return new Found(term);
+        if (answers.values().stream().allMatch(PeerState::isEmpty)) {
+            return new StartEmpty(term);
         }
         if (answers.values().stream().allMatch(answer -> answer.isEmpty() || answer.kind() == Kind.RESTORED)) {
             // As at a founding, nobody has agreed on anything. The one restored node cannot lead before others have its
             // state.
-            Map.Entry<String, Standing> furthest = Collections.max(
+            Map.Entry<String, PeerState> furthest = Collections.max(
                     answers.entrySet(),
                     Comparator.comparingLong(answer -> answer.getValue().lastIndex()));
             return new Copy(furthest.getKey(), furthest.getValue().lastIndex(), term);
@@ -72,23 +72,25 @@ public sealed interface JoinDecision {
      *
      * @param lastTerm the highest term that its log and store know
      */
-    static JoinDecision ofLostVote(long lastTerm, Set<String> others, Map<String, Standing> answers) {
-        Optional<Wait> silence = silence(others, answers);
-        if (silence.isPresent()) {
-            return silence.get();
+    static JoinDecision ofLostVote(long lastTerm, Set<String> others, Map<String, PeerState> answers) {
+        Optional<Wait> wait = waitForUnreachable(others, answers);
+        if (wait.isPresent()) {
+            return wait.get();
         }
         long term = Math.max(lastTerm, highestTerm(answers.values()));
-        boolean allRemember = answers.values().stream().allMatch(Standing::remembersVotes);
-        return new GoOn(allRemember ? term : term + FORGOTTEN_TERMS);
+        boolean allRemember = answers.values().stream().allMatch(PeerState::remembersVotes);
+        return new Resume(allRemember ? term : term + FORGOTTEN_TERMS);
     }
 
-    private static Optional<Wait> silence(Set<String> others, Map<String, Standing> answers) {
-        Set<String> silent = new TreeSet<>(others);
-        silent.removeAll(answers.keySet());
-        return silent.isEmpty() ? Optional.empty() : Optional.of(new Wait("no answer of " + String.join(", ", silent)));
+    private static Optional<Wait> waitForUnreachable(Set<String> others, Map<String, PeerState> answers) {
+        Set<String> unreachable = new TreeSet<>(others);
+        unreachable.removeAll(answers.keySet());
+        return unreachable.isEmpty()
+                ? Optional.empty()
+                : Optional.of(new Wait("no answer of " + String.join(", ", unreachable)));
     }
 
-    private static long highestTerm(Collection<Standing> answers) {
-        return answers.stream().mapToLong(Standing::term).max().orElse(0);
+    private static long highestTerm(Collection<PeerState> answers) {
+        return answers.stream().mapToLong(PeerState::term).max().orElse(0);
     }
 }

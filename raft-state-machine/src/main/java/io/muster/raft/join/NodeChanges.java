@@ -4,8 +4,8 @@ import io.muster.cluster.KnownNodes;
 import io.muster.cluster.NodeDirectory;
 import io.muster.cluster.NodeDirectory.Node;
 import io.muster.raft.peer.NodesView;
+import io.muster.raft.peer.PeerState;
 import io.muster.raft.peer.RaftPeers;
-import io.muster.raft.peer.Standing;
 import java.io.IOException;
 import java.time.Duration;
 import java.util.Collection;
@@ -32,20 +32,20 @@ import org.slf4j.LoggerFactory;
 public final class NodeChanges implements AutoCloseable {
     private static final Logger LOG = LoggerFactory.getLogger(NodeChanges.class);
 
-    /** How often a change looks at the other nodes. */
+    /** How often the other nodes are polled during a change. */
     private static final long CHANGING_MILLIS = 200;
 
-    /** How often a node checks that it is still a member. No leader tells a node that was removed while it was away. */
+    /** How often a node checks that it is still a member. No leader notifies a node that was removed while it was away. */
     private static final long IDLE_MILLIS = 2_000;
 
-    private static final Duration PATIENCE = Duration.ofSeconds(1);
+    private static final Duration CALL_TIMEOUT = Duration.ofSeconds(1);
 
     private final String selfId;
     private final RaftPeers peers;
     private final List<ShardVoters> shards;
-    private final Semaphore news = new Semaphore(0);
+    private final Semaphore wakeUps = new Semaphore(0);
     private final Consumer<NodeDirectory> follower = this::wake;
-    private final Map<Integer, String> lastComplaints = new HashMap<>();
+    private final Map<Integer, String> lastFailures = new HashMap<>();
     private volatile boolean closed;
 
     /** What a change needs from the rest of the node. Called on the change's own thread. */
@@ -53,11 +53,11 @@ public final class NodeChanges implements AutoCloseable {
         /** Moves a shard's leadership to any other node. */
         void handOver(int shard) throws IOException;
 
-        /** The cluster has removed this node, which should stop in good order. */
-        void removed(String reason);
+        /** The cluster has removed this node, which should shut down cleanly. */
+        void onRemoved(String reason);
 
         /** The cluster was recovered without this node, which must stop at once. */
-        void superseded(String reason);
+        void onSuperseded(String reason);
     }
 
     public NodeChanges(String selfId, RaftPeers peers, List<ShardVoters> shards) {
@@ -92,7 +92,7 @@ public final class NodeChanges implements AutoCloseable {
     }
 
     private void wake(NodeDirectory unused) {
-        news.release();
+        wakeUps.release();
     }
 
     private void run(Host host) {
@@ -100,8 +100,8 @@ public final class NodeChanges implements AutoCloseable {
             while (!closed && !stopIfRemoved(host)) {
                 round(host);
                 long waitMillis = peers.nodes().current().isChanging() ? CHANGING_MILLIS : IDLE_MILLIS;
-                if (news.tryAcquire(waitMillis, TimeUnit.MILLISECONDS)) {
-                    news.drainPermits();
+                if (wakeUps.tryAcquire(waitMillis, TimeUnit.MILLISECONDS)) {
+                    wakeUps.drainPermits();
                 }
             }
         } catch (InterruptedException e) {
@@ -115,9 +115,9 @@ public final class NodeChanges implements AutoCloseable {
             return false;
         }
         if (nodes.incarnation().equals(nodes.current().incarnation())) {
-            host.removed(OwnMember.removal(selfId, nodes));
+            host.onRemoved(MemberIdResolver.removalMessage(selfId, nodes));
         } else {
-            host.superseded(OwnMember.removal(selfId, nodes));
+            host.onSuperseded(MemberIdResolver.removalMessage(selfId, nodes));
         }
         return true;
     }
@@ -127,13 +127,13 @@ public final class NodeChanges implements AutoCloseable {
             try {
                 follow(shard, host);
             } catch (IOException | RuntimeException e) {
-                complain(shard, e);
+                logFailure(shard, e);
             }
         }
         try {
-            advance(peers.compareDirectories(PATIENCE));
+            advance(peers.compareDirectories(CALL_TIMEOUT));
         } catch (RuntimeException e) {
-            complain(0, e);
+            logFailure(0, e);
         }
     }
 
@@ -168,10 +168,10 @@ public final class NodeChanges implements AutoCloseable {
 
     private void promote(int shard, Node node, NodeDirectory directory) throws IOException {
         ShardVoters voters = shards.get(shard);
-        Standing standing = peers.askAll(Set.of(node.memberId()), peer -> peer.standing(voters.group()))
-                .getOrDefault(node.memberId(), Standing.NOTHING);
+        PeerState state = peers.askAll(Set.of(node.memberId()), peer -> peer.state(voters.group()))
+                .getOrDefault(node.memberId(), PeerState.NOTHING);
         // Ratis counts a node as caught up only after an entry has reached it, so a quiet log gets one more.
-        if (standing.kind() == Standing.Kind.FOLLOWS && voters.store(directory).join()) {
+        if (state.kind() == PeerState.Kind.FOLLOWS && voters.store(directory).join()) {
             voters.add(node);
             log(shard, node.memberId(), "a node has caught up and votes");
         }
@@ -201,9 +201,9 @@ public final class NodeChanges implements AutoCloseable {
                 .log(message);
     }
 
-    private void complain(int shard, Exception failure) {
+    private void logFailure(int shard, Exception failure) {
         String reason = String.valueOf(failure.getMessage());
-        if (!closed && !reason.equals(lastComplaints.put(shard, reason))) {
+        if (!closed && !reason.equals(lastFailures.put(shard, reason))) {
             LOG.atWarn()
                     .addKeyValue("shard", shard)
                     .addKeyValue("reason", reason)
@@ -215,6 +215,6 @@ public final class NodeChanges implements AutoCloseable {
     public void close() {
         closed = true;
         peers.nodes().unfollow(follower);
-        news.release();
+        wakeUps.release();
     }
 }

@@ -1,12 +1,12 @@
 package io.muster.raft.join;
 
 import io.muster.raft.files.LogDamage;
-import io.muster.raft.files.LogOnDisk;
-import io.muster.raft.files.ShardPlace;
+import io.muster.raft.files.RaftLogFiles;
+import io.muster.raft.files.ShardDirectories;
 import io.muster.raft.files.StoreCheck;
 import io.muster.raft.files.StoreCheck.Finding;
 import io.muster.raft.files.StoreFactory;
-import io.muster.raft.peer.Standing;
+import io.muster.raft.peer.PeerState;
 import java.io.IOException;
 import java.util.Map;
 import java.util.Optional;
@@ -21,40 +21,40 @@ public final class ShardRecovery {
     private static final Logger LOG = LoggerFactory.getLogger(ShardRecovery.class);
 
     private final StoreFactory stores;
-    private final Joining joining;
+    private final ShardJoiner joiner;
     /** The last entries of the logs whose term and vote are lost, by shard; until they are found. */
     private final Map<UUID, TermIndex> lostVotes = new ConcurrentHashMap<>();
 
-    public ShardRecovery(StoreFactory stores, Joining joining) {
+    public ShardRecovery(StoreFactory stores, ShardJoiner joiner) {
         this.stores = stores;
-        this.joining = joining;
+        this.joiner = joiner;
     }
 
-    /** Whether a shard can be opened as it lies on the disk; what must not be is set aside. */
-    public boolean isWhole(int shard, ShardPlace place) throws IOException {
-        StoreCheck check = new StoreCheck(place, stores);
+    /** Whether a shard can be opened as it is on the disk. Unusable files are quarantined. */
+    public boolean isComplete(int shard, ShardDirectories directories) throws IOException {
+        StoreCheck check = new StoreCheck(directories, stores);
         Finding found = check.find();
         if (found.tornTail().isPresent() && found.condition() != StoreCheck.Condition.LOST) {
             cutOff(shard, found.tornTail().get());
         }
         return switch (found.condition()) {
             case NOTHING -> false;
-            case WHOLE -> true;
+            case COMPLETE -> true;
             case VOTE_LOST -> {
-                lostVotes.put(place.group(), check.lastKnown());
+                lostVotes.put(directories.group(), check.lastKnown());
                 yield false;
             }
             case FOREIGN_STORE -> {
                 LOG.atError()
                         .addKeyValue("shard", shard)
                         .addKeyValue("reason", found.reason())
-                        .addKeyValue("setAside", place.setAside(false))
+                        .addKeyValue("setAside", directories.quarantine(false))
                         .log("the store is not that of the Raft log; it was set aside and is built again");
-                yield isWhole(shard, place);
+                yield isComplete(shard, directories);
             }
-            case SHORT_LOG -> replaceShortLog(shard, place, found.reason());
+            case SHORT_LOG -> replaceShortLog(shard, directories, found.reason());
             case LOST -> {
-                setAsideAll(shard, place, found.reason());
+                quarantineAll(shard, directories, found.reason());
                 yield false;
             }
         };
@@ -72,21 +72,21 @@ public final class ShardRecovery {
     }
 
     /** A single node has nothing better than its snapshot. Returns whether the shard can be opened now. */
-    private boolean replaceShortLog(int shard, ShardPlace place, String reason) throws IOException {
-        if (!joining.isAlone()) {
-            setAsideAll(shard, place, reason);
+    private boolean replaceShortLog(int shard, ShardDirectories directories, String reason) throws IOException {
+        if (!joiner.isAlone()) {
+            quarantineAll(shard, directories, reason);
             return false;
         }
-        new LogOnDisk(place.log()).delete();
+        new RaftLogFiles(directories.log()).delete();
         LOG.atError()
                 .addKeyValue("shard", shard)
                 .addKeyValue("reason", reason)
                 .log("the shard goes on from its snapshot; any later entry is lost");
-        return isWhole(shard, place);
+        return isComplete(shard, directories);
     }
 
-    private void setAsideAll(int shard, ShardPlace place, String reason) throws IOException {
-        if (joining.isAlone()) {
+    private void quarantineAll(int shard, ShardDirectories directories, String reason) throws IOException {
+        if (joiner.isAlone()) {
             throw new IOException(
                     "shard " + shard + " cannot be opened, since " + reason
                             + ", and no other node has the shard: put back the files that were moved or deleted; for a damaged log or a backup, see docs/recovery.md");
@@ -94,28 +94,28 @@ public final class ShardRecovery {
         LOG.atError()
                 .addKeyValue("shard", shard)
                 .addKeyValue("reason", reason)
-                .addKeyValue("setAside", place.setAside(true))
+                .addKeyValue("setAside", directories.quarantine(true))
                 .log(
                         "the store and the Raft log cannot be trusted; both were set aside and are fetched from the leader");
     }
 
     /** Gets what a shard lacks to be opened; returns when that is done, however long it takes. */
-    public void complete(int shard, ShardPlace place) throws IOException {
-        TermIndex last = lostVotes.get(place.group());
+    public void complete(int shard, ShardDirectories directories) throws IOException {
+        TermIndex last = lostVotes.get(directories.group());
         if (last == null) {
-            joining.join(shard, place);
+            joiner.join(shard, directories);
         } else {
-            joining.findTerm(shard, place, last.getTerm());
+            joiner.findTerm(shard, directories, last.getTerm());
         }
     }
 
-    /** What this node says of a shard that is not open. */
-    public Standing standing(ShardPlace place) throws IOException {
-        Optional<TermIndex> last = Optional.ofNullable(lostVotes.get(place.group()));
+    /** The state that this node reports for a shard that is not open. */
+    public PeerState state(ShardDirectories directories) throws IOException {
+        Optional<TermIndex> last = Optional.ofNullable(lostVotes.get(directories.group()));
         if (last.isPresent()) {
-            return new Standing(
-                    Standing.Kind.VOTE_LOST, last.get().getTerm(), last.get().getIndex());
+            return new PeerState(
+                    PeerState.Kind.VOTE_LOST, last.get().getTerm(), last.get().getIndex());
         }
-        return place.isLost() ? Standing.LOST : Standing.NOTHING;
+        return directories.isLost() ? PeerState.LOST : PeerState.NOTHING;
     }
 }

@@ -34,7 +34,7 @@ public final class ShardVoters {
     private final ShardStateMachine machine;
     private final ClientId clientId;
 
-    /** @param clientId from whom {@code EntryAdmission} takes entries */
+    /** @param clientId the one whose entries {@code EntryFilter} accepts */
     public ShardVoters(RaftServer.Division division, ShardStateMachine machine, ClientId clientId) {
         this.division = division;
         this.machine = machine;

@@ -5,9 +5,9 @@ import io.muster.cluster.NodeDirectory;
 import io.muster.codec.LogEntryCodec;
 import io.muster.raft.apply.EntryApplier;
 import io.muster.raft.config.RaftConfig;
-import io.muster.raft.files.LogOnDisk;
 import io.muster.raft.files.NodesFile;
-import io.muster.raft.files.ShardPlace;
+import io.muster.raft.files.RaftLogFiles;
+import io.muster.raft.files.ShardDirectories;
 import io.muster.raft.files.StoreCheck;
 import io.muster.raft.files.StoreDirectory;
 import io.muster.storage.AppliedIndex;
@@ -87,8 +87,8 @@ public final class SurvivingShards implements AutoCloseable {
     }
 
     private void replay(int shard, RaftGroupId group) throws IOException {
-        ShardPlace place = new ShardPlace(isInterrupted(directory) ? recovering : directory, group);
-        StoreCheck.Finding found = new StoreCheck(place, RocksShardStore::open).findForRecovery();
+        ShardDirectories directories = new ShardDirectories(isInterrupted(directory) ? recovering : directory, group);
+        StoreCheck.Finding found = new StoreCheck(directories, RocksShardStore::open).findForRecovery();
         if (found.condition() == StoreCheck.Condition.NOTHING) {
             throw new IOException("this node holds nothing of shard " + shard);
         }
@@ -103,21 +103,21 @@ public final class SurvivingShards implements AutoCloseable {
                                 .log(
                                         "the log ends in an unfinished write, as after a power cut; it was never acknowledged and is left out"));
         Path copy = Files.createDirectories(scratch).resolve("shard-" + shard);
-        copyNewestState(place, found.condition() != StoreCheck.Condition.FOREIGN_STORE, copy);
+        copyNewestState(directories, found.condition() != StoreCheck.Condition.FOREIGN_STORE, copy);
         ShardStore store = RocksShardStore.open(copy);
         stores.add(store);
         EntryApplier applier = new EntryApplier(store);
-        new LogOnDisk(place.log()).forEachAfter(store.appliedIndex().index(), entry -> {
+        new RaftLogFiles(directories.log()).forEachAfter(store.appliedIndex().index(), entry -> {
             if (entry.getIndex() == store.appliedIndex().index() + 1) {
                 apply(applier, entry);
             }
         });
     }
 
-    private static void copyNewestState(ShardPlace place, boolean storeFits, Path copy) throws IOException {
-        Optional<TermIndex> snapshot = place.snapshots().latest();
-        if (storeFits && Files.exists(place.store())) {
-            try (ShardStore live = RocksShardStore.open(place.store())) {
+    private static void copyNewestState(ShardDirectories directories, boolean storeFits, Path copy) throws IOException {
+        Optional<TermIndex> snapshot = directories.snapshots().latest();
+        if (storeFits && Files.exists(directories.store())) {
+            try (ShardStore live = RocksShardStore.open(directories.store())) {
                 if (live.appliedIndex().index()
                         > snapshot.map(TermIndex::getIndex).orElse(-1L)) {
                     var unused = live.checkpoint(copy);
@@ -126,7 +126,7 @@ public final class SurvivingShards implements AutoCloseable {
             }
         }
         if (snapshot.isPresent()) {
-            new StoreDirectory(copy).install(place.snapshots().pathOf(snapshot.get()));
+            new StoreDirectory(copy).install(directories.snapshots().pathOf(snapshot.get()));
         }
     }
 
@@ -161,12 +161,12 @@ public final class SurvivingShards implements AutoCloseable {
     /** Ends the recovery by one rename, after which the node starts as the directory's only member. Returns where the old data is. */
     public Path finish(NodeDirectory nodes) throws IOException {
         new NodesFile(directory).write(nodes);
-        OwnMember.bind(directory, nodes.nodes().get(0).memberId());
-        Path aside = Files.createDirectories(directory.resolve("set-aside"))
+        MemberIdResolver.bind(directory, nodes.nodes().get(0).memberId());
+        Path kept = Files.createDirectories(directory.resolve("set-aside"))
                 .resolve("before-recovery-" + nodes.incarnation());
-        Files.move(recovering, aside, StandardCopyOption.ATOMIC_MOVE);
+        Files.move(recovering, kept, StandardCopyOption.ATOMIC_MOVE);
         FileTrees.force(directory);
-        return aside;
+        return kept;
     }
 
     @Override

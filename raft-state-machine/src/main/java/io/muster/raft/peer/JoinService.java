@@ -35,14 +35,14 @@ import org.apache.ratis.thirdparty.io.grpc.ServerServiceDefinition;
 import org.apache.ratis.thirdparty.io.grpc.Status;
 import org.apache.ratis.thirdparty.io.grpc.stub.ServerCalls;
 
-/** Tells other members where this one stands, gives copies of a shard to those that hold nothing, and compares entries. */
+/** Reports this member's state to the others, gives copies of a shard to those that lack it, and compares entries. */
 public final class JoinService {
     private static final int CHUNK_BYTES = 1 << 20;
 
-    /** What this node says of itself. */
+    /** The local shards, as the service needs them. */
     public interface Shards {
-        /** @throws IOException if it cannot say at the moment */
-        Standing standing(UUID group) throws IOException;
+        /** @throws IOException if that is unknown at the moment */
+        PeerState state(UUID group) throws IOException;
 
         /** Copies a shard into a directory that does not exist yet; empty if less than {@code atLeast} is applied. */
         Optional<AppliedIndex> copy(UUID group, long atLeast, Path target) throws IOException;
@@ -50,9 +50,9 @@ public final class JoinService {
         /**
          * Whether the entry that a member has applied is this node's, if this node leads in the member's term or a later one.
          *
-         * @throws IOException if it cannot say at the moment
+         * @throws IOException if that is unknown at the moment
          */
-        Agreement compare(UUID group, TermIndex applied, long currentTerm) throws IOException;
+        EntryMatch compare(UUID group, TermIndex applied, long currentTerm) throws IOException;
 
         /** @throws IOException if the shard is not open yet */
         MemberView view(UUID group) throws IOException;
@@ -67,8 +67,8 @@ public final class JoinService {
          */
         byte[] configuration(UUID group, AppliedIndex at) throws IOException;
 
-        /** A member asked, so it is up now. */
-        void asked(String id);
+        /** A member has called, so it is up. */
+        void onContact(String id);
     }
 
     private interface Handler {
@@ -88,14 +88,14 @@ public final class JoinService {
     }
 
     public ServerServiceDefinition definition() {
-        ServerServiceDefinition.Builder service = ServerServiceDefinition.builder(JoinCalls.SERVICE);
-        add(service, JoinCalls.STANDING, this::standing);
-        add(service, JoinCalls.COPY, this::copy);
-        add(service, JoinCalls.READ, this::read);
-        add(service, JoinCalls.END, this::end);
-        add(service, JoinCalls.COMPARE, this::compare);
-        add(service, JoinCalls.VIEW, this::view);
-        add(service, JoinCalls.NODES, this::nodes);
+        ServerServiceDefinition.Builder service = ServerServiceDefinition.builder(JoinMethods.SERVICE);
+        add(service, JoinMethods.STATE, this::state);
+        add(service, JoinMethods.COPY, this::copy);
+        add(service, JoinMethods.READ, this::read);
+        add(service, JoinMethods.END, this::end);
+        add(service, JoinMethods.COMPARE, this::compare);
+        add(service, JoinMethods.VIEW, this::view);
+        add(service, JoinMethods.NODES, this::nodes);
         return service.build();
     }
 
@@ -113,16 +113,16 @@ public final class JoinService {
         }));
     }
 
-    private StandingReply standing(byte[] bytes) throws IOException {
+    private StandingReply state(byte[] bytes) throws IOException {
         StandingRequest request = StandingRequest.parseFrom(bytes);
-        Standing standing = shards.standing(uuid(request.getGroup()));
-        shards.asked(request.getAsker());
+        PeerState state = shards.state(uuid(request.getGroup()));
+        shards.onContact(request.getAsker());
         StandingReply.Builder reply = StandingReply.newBuilder()
-                .setKind(kind(standing))
-                .setTerm(standing.term())
-                .setLastIndex(standing.lastIndex());
-        if (standing.nodes().isStored()) {
-            reply.setNodes(NodeDirectoryCodec.encode(standing.nodes()));
+                .setKind(kind(state))
+                .setTerm(state.term())
+                .setLastIndex(state.lastIndex());
+        if (state.nodes().isStored()) {
+            reply.setNodes(NodeDirectoryCodec.encode(state.nodes()));
         }
         return reply.build();
     }
@@ -138,8 +138,8 @@ public final class JoinService {
         return reply.build();
     }
 
-    private static StandingReply.Kind kind(Standing standing) {
-        return switch (standing.kind()) {
+    private static StandingReply.Kind kind(PeerState state) {
+        return switch (state.kind()) {
             case NOTHING -> StandingReply.Kind.NOTHING;
             case FOLLOWS -> StandingReply.Kind.FOLLOWS;
             case LEADS -> StandingReply.Kind.LEADS;
@@ -152,7 +152,7 @@ public final class JoinService {
     private CopyReply copy(byte[] bytes) throws IOException {
         CopyRequest request = CopyRequest.parseFrom(bytes);
         String id = UUID.randomUUID().toString();
-        endFormer(request.getAsker(), id);
+        deletePreviousCopy(request.getAsker(), id);
         Files.createDirectories(copies);
         Optional<AppliedIndex> at = shards.copy(uuid(request.getGroup()), request.getAtLeast(), copies.resolve(id));
         CopyReply.Builder reply = CopyReply.newBuilder();
@@ -169,7 +169,7 @@ public final class JoinService {
     }
 
     /** A member reads one copy at a time, so one of its former ones was abandoned: it died, or its last call did not come through. */
-    private void endFormer(String asker, String id) throws IOException {
+    private void deletePreviousCopy(String asker, String id) throws IOException {
         String former = copyOf.put(asker, id);
         if (former != null) {
             FileTrees.delete(copies.resolve(former));
@@ -199,13 +199,13 @@ public final class JoinService {
     private CompareReply compare(byte[] bytes) throws IOException {
         CompareRequest request = CompareRequest.parseFrom(bytes);
         TermIndex applied = TermIndex.valueOf(request.getTerm(), request.getIndex());
-        Agreement agreement = shards.compare(uuid(request.getGroup()), applied, request.getCurrentTerm());
+        EntryMatch match = shards.compare(uuid(request.getGroup()), applied, request.getCurrentTerm());
         return CompareReply.newBuilder()
                 .setAgreement(
-                        switch (agreement) {
+                        switch (match) {
                             case UNKNOWN -> CompareReply.Agreement.UNKNOWN;
-                            case AGREES -> CompareReply.Agreement.AGREES;
-                            case CONTRADICTS -> CompareReply.Agreement.CONTRADICTS;
+                            case SAME -> CompareReply.Agreement.AGREES;
+                            case DIVERGED -> CompareReply.Agreement.CONTRADICTS;
                         })
                 .build();
     }

@@ -34,7 +34,7 @@ final class RaftCallHeaders {
         InternalConfiguratorRegistry.setConfigurators(List.of(new InternalConfigurator() {
             @Override
             public void configureChannelBuilder(ManagedChannelBuilder<?> builder) {
-                builder.intercept(new Adding());
+                builder.intercept(new HeaderInterceptor());
             }
         }));
     }
@@ -49,7 +49,7 @@ final class RaftCallHeaders {
         this.incarnation = incarnation;
     }
 
-    /** Says what calls to these members carry from now on. */
+    /** Sets the headers of all later calls to these members. */
     static void register(
             List<RaftMember> members, @Nullable ClusterCredentials credentials, Supplier<String> incarnation) {
         String token = credentials instanceof ClusterSecret secret ? secret.token(ClusterSecret.Port.RAFT) : null;
@@ -69,7 +69,7 @@ final class RaftCallHeaders {
         headers.put(INCARNATION, incarnation.get());
     }
 
-    private static final class Adding implements ClientInterceptor {
+    private static final class HeaderInterceptor implements ClientInterceptor {
         @Override
         public <Q, A> ClientCall<Q, A> interceptCall(MethodDescriptor<Q, A> method, CallOptions options, Channel next) {
             RaftCallHeaders known = BY_ADDRESS.get(String.valueOf(next.authority()));

@@ -34,7 +34,7 @@ public final class RaftPeers implements AutoCloseable {
     private final RaftConfig config;
     private final KnownNodes nodes;
     private final RaftTransport transport;
-    private final Map<String, JoinPeer> byMemberId = new ConcurrentHashMap<>();
+    private final Map<String, JoinClient> byMemberId = new ConcurrentHashMap<>();
     private final ExecutorService threads = Executors.newCachedThreadPool(task -> {
         Thread thread = new Thread(task, "raft-join");
         thread.setDaemon(true);
@@ -44,8 +44,8 @@ public final class RaftPeers implements AutoCloseable {
     private volatile Supplier<String> incarnation;
 
     /** One blocking call. */
-    public interface Question<A> {
-        A ask(JoinPeer peer) throws IOException;
+    public interface PeerCall<A> {
+        A ask(JoinClient peer) throws IOException;
     }
 
     public RaftPeers(RaftConfig config, KnownNodes nodes) {
@@ -65,7 +65,7 @@ public final class RaftPeers implements AutoCloseable {
     }
 
     /** Sets the source of the incarnation that calls carry, Ratis's included. */
-    public void present(Supplier<String> source) {
+    public void setIncarnationSource(Supplier<String> source) {
         incarnation = source;
     }
 
@@ -76,16 +76,16 @@ public final class RaftPeers implements AutoCloseable {
         RaftCallHeaders.register(members, config.cluster().credentials(), () -> incarnation.get());
         for (String memberId : List.copyOf(byMemberId.keySet())) {
             if (directory.member(memberId).isEmpty()) {
-                Optional.ofNullable(byMemberId.remove(memberId)).ifPresent(JoinPeer::close);
+                Optional.ofNullable(byMemberId.remove(memberId)).ifPresent(JoinClient::close);
             }
         }
     }
 
     /** @throws IOException if the directory has no such member */
-    public JoinPeer peer(String memberId) throws IOException {
+    public JoinClient peer(String memberId) throws IOException {
         Node node = nodes.current().member(memberId).orElseThrow(() -> new IOException("no member " + memberId));
         return byMemberId.computeIfAbsent(
-                memberId, id -> new JoinPeer(config.self().id(), node.raftAddress(), transport));
+                memberId, id -> new JoinClient(config.self().id(), node.raftAddress(), transport));
     }
 
     /** The member ids of a directory's nodes, except those with this node's id. */
@@ -97,41 +97,41 @@ public final class RaftPeers implements AutoCloseable {
     }
 
     /** Asks these members at once, and waits for all. Those that do not answer are left out. */
-    public <A> Map<String, A> askAll(Set<String> memberIds, Question<A> question) {
+    public <A> Map<String, A> askAll(Set<String> memberIds, PeerCall<A> call) {
         Map<String, A> answers = new ConcurrentSkipListMap<>();
-        asking(memberIds, question, answers).join();
+        askAsync(memberIds, call, answers).join();
         return answers;
     }
 
-    private <A> CompletableFuture<Void> asking(Set<String> memberIds, Question<A> question, Map<String, A> answers) {
+    private <A> CompletableFuture<Void> askAsync(Set<String> memberIds, PeerCall<A> call, Map<String, A> answers) {
         return CompletableFuture.allOf(memberIds.stream()
-                .map(id -> CompletableFuture.runAsync(() -> ask(id, question, answers), threads))
+                .map(id -> CompletableFuture.runAsync(() -> ask(id, call, answers), threads))
                 .toArray(CompletableFuture<?>[]::new));
     }
 
-    private <A> void ask(String memberId, Question<A> question, Map<String, A> answers) {
+    private <A> void ask(String memberId, PeerCall<A> call, Map<String, A> answers) {
         try {
-            answers.put(memberId, question.ask(peer(memberId)));
+            answers.put(memberId, call.ask(peer(memberId)));
         } catch (IOException e) {
             LOG.debug("{} does not answer", memberId, e);
         }
     }
 
     /**
-     * Asks all other nodes for their directories, and adopts the newest. Blocks for up to {@code patience}, and for a second at most after
+     * Asks all other nodes for their directories, and adopts the newest. Blocks for up to {@code timeout}, and for a second at most after
      * the first answer, which shows that this process is no longer the slow one. A later answer is adopted, but not returned.
      */
-    public Collection<NodesView> compareDirectories(Duration patience) {
+    public Collection<NodesView> compareDirectories(Duration timeout) {
         UUID group = RaftConfig.groupId(config.cluster().name(), 0).getUuid();
         Map<String, NodesView> views = new ConcurrentSkipListMap<>();
         CompletableFuture<?> grace = new CompletableFuture<>();
-        Question<NodesView> question = peer -> {
-            NodesView view = peer.nodes(group, patience);
+        PeerCall<NodesView> call = peer -> {
+            NodesView view = peer.nodes(group, timeout);
             nodes.offer(view.directory());
             var unused = grace.completeOnTimeout(null, GRACE_MILLIS, TimeUnit.MILLISECONDS);
             return view;
         };
-        CompletableFuture.anyOf(asking(othersIn(nodes.current()), question, views), grace)
+        CompletableFuture.anyOf(askAsync(othersIn(nodes.current()), call, views), grace)
                 .join();
         return List.copyOf(views.values());
     }
@@ -140,6 +140,6 @@ public final class RaftPeers implements AutoCloseable {
     public void close() {
         nodes.unfollow(follower);
         threads.shutdown();
-        byMemberId.values().forEach(JoinPeer::close);
+        byMemberId.values().forEach(JoinClient::close);
     }
 }

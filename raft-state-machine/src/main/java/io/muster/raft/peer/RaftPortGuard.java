@@ -31,7 +31,7 @@ public final class RaftPortGuard implements ServerInterceptor {
     private final @Nullable ClusterCredentials credentials;
     private final String nodeId;
     private final Supplier<String> incarnation;
-    private final AtomicReference<String> lastComplaint = new AtomicReference<>("");
+    private final AtomicReference<String> lastReason = new AtomicReference<>("");
 
     /**
      * @param credentials null if everybody who reaches the port may speak
@@ -59,7 +59,7 @@ public final class RaftPortGuard implements ServerInterceptor {
         }
         // The directory of nodes is how a node finds out that it no longer belongs here.
         boolean asksForNodes =
-                call.getMethodDescriptor().getFullMethodName().equals(JoinCalls.NODES.getFullMethodName());
+                call.getMethodDescriptor().getFullMethodName().equals(JoinMethods.NODES.getFullMethodName());
         Optional<String> mismatch = asksForNodes ? Optional.empty() : mismatch(service, headers);
         return mismatch.isPresent()
                 ? refuse(call, Status.FAILED_PRECONDITION.withDescription(mismatch.get()), mismatch.get())
@@ -89,11 +89,11 @@ public final class RaftPortGuard implements ServerInterceptor {
                 : Optional.of("this node belongs to cluster incarnation " + ours + ", the caller to " + theirs);
     }
 
-    private <Q, A> ServerCall.Listener<Q> refuse(ServerCall<Q, A> call, Status status, String complaint) {
-        if (!complaint.equals(lastComplaint.getAndSet(complaint))) {
+    private <Q, A> ServerCall.Listener<Q> refuse(ServerCall<Q, A> call, Status status, String reason) {
+        if (!reason.equals(lastReason.getAndSet(reason))) {
             LOG.atWarn()
                     .addKeyValue("nodeId", nodeId)
-                    .addKeyValue("reason", complaint)
+                    .addKeyValue("reason", reason)
                     .log("a call is refused");
         }
         call.close(status, new Metadata());

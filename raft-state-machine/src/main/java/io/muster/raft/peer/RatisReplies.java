@@ -7,12 +7,12 @@ import org.apache.ratis.protocol.RaftClientReply;
 public final class RatisReplies {
     private RatisReplies() {}
 
-    /** @throws IOException with the complaint and the first line of the reason, unless the request succeeded */
-    public static void require(RaftClientReply reply, String complaint) throws IOException {
+    /** @throws IOException with the message and the first line of the reason, unless the request succeeded */
+    public static void require(RaftClientReply reply, String message) throws IOException {
         if (!reply.isSuccess()) {
             String reason =
                     String.valueOf(reply.getException()).lines().findFirst().orElse("no reason given");
-            throw new IOException(complaint + ": " + reason, reply.getException());
+            throw new IOException(message + ": " + reason, reply.getException());
         }
     }
 }

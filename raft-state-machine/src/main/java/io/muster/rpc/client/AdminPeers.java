@@ -12,7 +12,7 @@ import io.grpc.stub.ClientCalls;
 import io.grpc.stub.MetadataUtils;
 import io.grpc.stub.StreamObserver;
 import io.muster.cluster.NodeDirectory;
-import io.muster.core.limit.Limits;
+import io.muster.core.limit.MessageSizeLimits;
 import io.muster.rpc.transport.RpcCredentials;
 import io.muster.security.ClusterCredentials;
 import java.util.List;
@@ -34,7 +34,7 @@ public final class AdminPeers implements AutoCloseable {
     /** @param credentials what proves this node to the others; null if the cluster has none */
     public AdminPeers(List<Peer> peers, @Nullable ClusterCredentials credentials) {
         this.credentials = credentials;
-        follow(peers);
+        update(peers);
     }
 
     /** The nodes of a directory that can be called. */
@@ -45,7 +45,7 @@ public final class AdminPeers implements AutoCloseable {
     }
 
     /** Calls these nodes from now on. Calls to others that are under way may finish. */
-    public void follow(List<Peer> next) {
+    public void update(List<Peer> next) {
         SortedMap<String, Peer> byId = new TreeMap<>();
         next.forEach(peer -> byId.put(peer.nodeId(), peer));
         peers = byId;
@@ -79,7 +79,7 @@ public final class AdminPeers implements AutoCloseable {
 
     /** Asks a node with further headers. */
     public <Q, A> CompletableFuture<A> ask(Route route, MethodDescriptor<Q, A> method, Q request, long timeoutMillis) {
-        PeerAnswer<A> answer = new PeerAnswer<>();
+        UnaryObserver<A> answer = new UnaryObserver<>();
         CallOptions options = CallOptions.DEFAULT.withDeadlineAfter(timeoutMillis, TimeUnit.MILLISECONDS);
         try {
             ClientCalls.asyncUnaryCall(channel(route).newCall(method, options), request, answer);
@@ -103,8 +103,8 @@ public final class AdminPeers implements AutoCloseable {
                 peer,
                 unconnected -> Grpc.newChannelBuilderForAddress(
                                 peer.host(), peer.port(), RpcCredentials.ofClient(credentials))
-                        .intercept(new SecretProved(credentials))
-                        .maxInboundMessageSize(Limits.DEFAULT.answerBytes())
+                        .intercept(new SecretClientInterceptor(credentials))
+                        .maxInboundMessageSize(MessageSizeLimits.DEFAULT.responseBytes())
                         .build());
         // gRPC would wait up to two minutes before it tries a node again that was down.
         if (channel.getState(false) == ConnectivityState.TRANSIENT_FAILURE) {
@@ -118,7 +118,7 @@ public final class AdminPeers implements AutoCloseable {
         channels.values().forEach(ManagedChannel::shutdownNow);
     }
 
-    private static final class PeerAnswer<A> implements StreamObserver<A> {
+    private static final class UnaryObserver<A> implements StreamObserver<A> {
         private final CompletableFuture<A> future = new CompletableFuture<>();
 
         @Override

@@ -20,7 +20,7 @@ import java.util.Optional;
 import java.util.concurrent.TimeUnit;
 import org.jspecify.annotations.Nullable;
 
-/** Asks the other nodes who they are, before this node joins anything. */
+/** Exchanges identities with the other nodes, before this node joins the cluster. */
 public final class PeerGreetings {
     private final NodeIdentity self;
     private final List<Peer> peers;
@@ -41,7 +41,7 @@ public final class PeerGreetings {
          * @param cluster as it knows the cluster; its incarnation is empty if it knows of no founding
          * @param empty whether its data directory held nothing when it started
          */
-        record Met(String nodeId, ClusterIdentity cluster, boolean empty) implements Answer {
+        record SameCluster(String nodeId, ClusterIdentity cluster, boolean empty) implements Answer {
             /** Whether the peer belongs to a cluster that was founded. */
             public boolean founded() {
                 return !cluster.incarnation().isEmpty();
@@ -49,57 +49,57 @@ public final class PeerGreetings {
         }
 
         /** Nobody answered there, or nobody with the cluster's credentials. */
-        record Silent(String nodeId, String reason) implements Answer {
+        record NoAnswer(String nodeId, String reason) implements Answer {
             /** Whether a server runs there that does not have the call. */
-            public boolean knowsNoGreeting() {
+            public boolean isUnimplemented() {
                 return reason.startsWith(Status.Code.UNIMPLEMENTED.name());
             }
         }
 
         /** The peer is not the expected node of this cluster, or it rejects our identity. */
-        record Stranger(String nodeId, String reason) implements Answer {}
+        record Mismatch(String nodeId, String reason) implements Answer {}
     }
 
     /** Asks all peers, one after the other; blocks for this long for each at most. */
-    public List<Answer> greetAll(Duration patience) {
+    public List<Answer> greetAll(Duration timeout) {
         List<Answer> answers = new ArrayList<>();
-        peers.forEach(peer -> answers.add(greet(peer, patience)));
+        peers.forEach(peer -> answers.add(greet(peer, timeout)));
         return answers;
     }
 
-    private Answer greet(Peer peer, Duration patience) {
+    private Answer greet(Peer peer, Duration timeout) {
         ManagedChannel channel = Grpc.newChannelBuilderForAddress(
                         peer.host(), peer.port(), RpcCredentials.ofClient(credentials))
-                .intercept(new SecretProved(credentials))
+                .intercept(new SecretClientInterceptor(credentials))
                 .build();
         try {
             Wire.Greeting theirs = PeerServiceGrpc.newBlockingStub(channel)
-                    .withDeadlineAfter(patience.toMillis(), TimeUnit.MILLISECONDS)
+                    .withDeadlineAfter(timeout.toMillis(), TimeUnit.MILLISECONDS)
                     .greet(NodeFrames.greeting(self));
-            return judge(peer, theirs);
+            return validate(peer, theirs);
         } catch (StatusRuntimeException e) {
             String reason = e.getStatus().getCode() + ": " + e.getStatus().getDescription();
             return switch (e.getStatus().getCode()) {
                 case FAILED_PRECONDITION ->
-                    new Answer.Stranger(
+                    new Answer.Mismatch(
                             peer.nodeId(), String.valueOf(e.getStatus().getDescription()));
-                default -> new Answer.Silent(peer.nodeId(), reason);
+                default -> new Answer.NoAnswer(peer.nodeId(), reason);
             };
         } finally {
             channel.shutdownNow();
         }
     }
 
-    private Answer judge(Peer peer, Wire.Greeting theirs) {
+    private Answer validate(Peer peer, Wire.Greeting theirs) {
         if (!theirs.getNodeId().equals(peer.nodeId())) {
-            return new Answer.Stranger(
+            return new Answer.Mismatch(
                     peer.nodeId(),
                     "at " + peer.address() + ", node.id is " + theirs.getNodeId() + " and not " + peer.nodeId());
         }
         ClusterIdentity cluster = ValueCodec.decode(theirs.getCluster());
         Optional<String> difference = cluster.differenceTo(self.cluster());
         return difference.isPresent()
-                ? new Answer.Stranger(peer.nodeId(), "at node " + peer.nodeId() + ", " + difference.get())
-                : new Answer.Met(peer.nodeId(), cluster, theirs.getEmpty());
+                ? new Answer.Mismatch(peer.nodeId(), "at node " + peer.nodeId() + ", " + difference.get())
+                : new Answer.SameCluster(peer.nodeId(), cluster, theirs.getEmpty());
     }
 }

@@ -32,7 +32,7 @@ public final class ErrorDetails {
             .build();
 
     /** Errors travel in trailers, of which clients accept 8 kB. The description is in there twice, and escaped. */
-    private static final int MOST_TEXT_BYTES = 1_000;
+    private static final int MAX_TEXT_BYTES = 1_000;
 
     private ErrorDetails() {}
 
@@ -84,8 +84,8 @@ public final class ErrorDetails {
 
     private static String shortened(String text) {
         byte[] bytes = text.getBytes(StandardCharsets.UTF_8);
-        return bytes.length <= MOST_TEXT_BYTES
+        return bytes.length <= MAX_TEXT_BYTES
                 ? text
-                : new String(bytes, 0, MOST_TEXT_BYTES, StandardCharsets.UTF_8) + "...";
+                : new String(bytes, 0, MAX_TEXT_BYTES, StandardCharsets.UTF_8) + "...";
     }
 }

@@ -39,7 +39,7 @@ public final class StateAccounts {
     private long lastTotal;
 
     /** What this node has granted since then, over all its leaderships, without knowing the total. */
-    private long grantedBlindly;
+    private long grantedWhileLoading;
 
     /** Why a group may not grow, if it may not. */
     enum Verdict {
@@ -79,22 +79,23 @@ public final class StateAccounts {
     StateAccounts next() {
         StateAccounts next = new StateAccounts(limits);
         next.lastTotal = isComplete() ? used : lastTotal;
-        next.grantedBlindly = isComplete() ? 0 : grantedBlindly;
+        next.grantedWhileLoading = isComplete() ? 0 : grantedWhileLoading;
         return next;
     }
 
     /** Whether new state may have to wait for all groups to load, unless the store is weighed. */
     boolean needsWeighing() {
         return !isComplete()
-                && (grantedBlindly > blindAllowance() / 2 || lastTotal + blindAllowance() > limits.shardBytes());
+                && (grantedWhileLoading > allowanceWhileLoading() / 2
+                        || lastTotal + allowanceWhileLoading() > limits.shardBytes());
     }
 
     /** A weighing of the store begins; returns what takes its result. */
     LongConsumer beginWeighing() {
-        long grantedBefore = grantedBlindly;
+        long grantedBefore = grantedWhileLoading;
         return total -> {
             lastTotal = total;
-            grantedBlindly -= grantedBefore;
+            grantedWhileLoading -= grantedBefore;
         };
     }
 
@@ -125,34 +126,34 @@ public final class StateAccounts {
     }
 
     /** @param exists whether the group exists already, which lets it draw on the reserve */
-    Verdict judge(String groupId, long weight, boolean exists) {
+    Verdict check(String groupId, long weight, boolean exists) {
         Account account = accounts.get(groupId);
         long growth = weight - (account == null ? 0 : account.charge);
         if (growth <= 0) {
             return Verdict.FITS;
         }
         if (exists && account != null && mayDraw(account, growth)) {
-            Verdict verdict = judgeShard(growth, limits.shardBytes() + reserve());
-            return verdict.fits() && !judge(weight, growth).fits() ? Verdict.FITS_RESERVE : verdict;
+            Verdict verdict = checkShard(growth, limits.shardBytes() + reserve());
+            return verdict.fits() && !check(weight, growth).fits() ? Verdict.FITS_RESERVE : verdict;
         }
-        return judge(weight, growth);
+        return check(weight, growth);
     }
 
-    private Verdict judge(long weight, long growth) {
-        return weight > limits.groupBytes() ? Verdict.GROUP_FULL : judgeShard(growth, limits.shardBytes());
+    private Verdict check(long weight, long growth) {
+        return weight > limits.groupBytes() ? Verdict.GROUP_FULL : checkShard(growth, limits.shardBytes());
     }
 
-    private Verdict judgeShard(long growth, long mostTotal) {
-        if (used + growth > mostTotal) {
+    private Verdict checkShard(long growth, long maxTotal) {
+        if (used + growth > maxTotal) {
             return Verdict.SHARD_FULL;
         }
-        long blindly = grantedBlindly + growth;
-        return isComplete() || (blindly <= blindAllowance() && lastTotal + blindly <= mostTotal)
+        long granted = grantedWhileLoading + growth;
+        return isComplete() || (granted <= allowanceWhileLoading() && lastTotal + granted <= maxTotal)
                 ? Verdict.FITS
                 : Verdict.LOADING;
     }
 
-    private long blindAllowance() {
+    private long allowanceWhileLoading() {
         return limits.shardBytes() / 16;
     }
 
@@ -171,7 +172,7 @@ public final class StateAccounts {
         if (growth <= 0) {
             return;
         }
-        grantedBlindly += isComplete() ? 0 : growth;
+        grantedWhileLoading += isComplete() ? 0 : growth;
         if (account != null && verdict.fits()) {
             account.drawn = verdict == Verdict.FITS ? 0 : account.drawn + growth;
         }

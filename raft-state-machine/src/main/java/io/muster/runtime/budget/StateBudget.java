@@ -78,9 +78,9 @@ public final class StateBudget {
     }
 
     /** Has the store weighed, unless this node knows that the shard has room. A leadership that ends meanwhile voids the result. */
-    public void weigh(StoreScale scale) {
+    public void weigh(StoreWeigher weigher) {
         if (accounts.needsWeighing()) {
-            scale.weigh(accounts.beginWeighing());
+            weigher.weigh(accounts.beginWeighing());
         }
     }
 
@@ -98,7 +98,7 @@ public final class StateBudget {
             return false;
         }
         long weight = GroupWeight.MIN_BYTES + HeapBytes.of(heartbeat);
-        Verdict verdict = accounts.judge(heartbeat.groupId(), weight, false);
+        Verdict verdict = accounts.check(heartbeat.groupId(), weight, false);
         if (!verdict.fits()) {
             refuse(pending, verdict, weight, true);
         }
@@ -114,7 +114,7 @@ public final class StateBudget {
 
     /**
      * Decides on the commands. If the result has no room, refuses the heavier half of those that added state, and decides on the others
-     * again. Returns the decision that stands, with its commands.
+     * again. Returns the final decision, with its commands.
      */
     public PendingReplies decide(
             GroupMailbox mailbox,
@@ -126,7 +126,7 @@ public final class StateBudget {
             long weight = mailbox.weigh(decision);
             Verdict verdict = weight <= mailbox.weight()
                     ? Verdict.FITS
-                    : accounts.judge(mailbox.groupId(), weight, mailbox.group().exists());
+                    : accounts.check(mailbox.groupId(), weight, mailbox.group().exists());
             if (!verdict.fits()) {
                 GrowthRequests growth = new GrowthRequests(decision);
                 List<PendingCommand> causes = growth.among(commands);

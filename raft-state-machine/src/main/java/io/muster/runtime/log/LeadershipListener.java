@@ -1,6 +1,6 @@
 package io.muster.runtime.log;
 
-/** Told of leadership by the log. The calls may come under the log's locks: they only enqueue and return. */
+/** Receives the log's changes of leadership. The calls may come under the log's locks: they only enqueue and return. */
 public interface LeadershipListener {
     /** This node leads the shard from now on, and everything of earlier terms is in the store. */
     void leaderReady(long term);

@@ -11,13 +11,13 @@ import java.util.List;
  *     entry a no-op
  * @param change the change to the shard's own metadata
  */
-public record LogEntry(long evalTerm, long sequence, List<RecordBatch> batches, ShardChange change) {
+public record LogEntry(long evalTerm, long sequence, List<GroupBatch> batches, ShardChange change) {
     public LogEntry {
         batches = List.copyOf(batches);
     }
 
     /** An entry about groups only. */
-    public LogEntry(long evalTerm, long sequence, List<RecordBatch> batches) {
+    public LogEntry(long evalTerm, long sequence, List<GroupBatch> batches) {
         this(evalTerm, sequence, batches, ShardChange.NONE);
     }
 

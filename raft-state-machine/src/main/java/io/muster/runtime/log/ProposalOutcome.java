@@ -5,20 +5,20 @@ import java.util.List;
 /** The outcome of a proposal. For an appended entry it is known only after this node has applied it. */
 public sealed interface ProposalOutcome {
     /** The entry was applied, with one verdict per batch, in order. */
-    record Judged(List<Verdict> verdicts) implements ProposalOutcome {
-        public Judged {
+    record Applied(List<Verdict> verdicts) implements ProposalOutcome {
+        public Applied {
             verdicts = List.copyOf(verdicts);
         }
     }
 
-    /** Nobody knows: it may have been applied, or may be later. */
+    /** The outcome is unknown: the entry may have been applied, or may be later. */
     record Unknown(String reason) implements ProposalOutcome {}
 
     /**
      * The entry was not proposed: the log cannot hold it.
      *
      * @param bytes its size
-     * @param limitBytes the most that the log takes
+     * @param limitBytes the log's maximum entry size
      */
     record TooLarge(int bytes, int limitBytes) implements ProposalOutcome {}
 

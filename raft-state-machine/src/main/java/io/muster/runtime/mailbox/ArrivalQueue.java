@@ -29,7 +29,7 @@ final class ArrivalQueue {
     /** How many of the first commands are to be taken in parts, since they were too large together; 0 if none. */
     private int toSplit;
 
-    private int mostInPart;
+    private int maxPartSize;
 
     boolean isEmpty() {
         return commands.isEmpty();
@@ -55,7 +55,7 @@ final class ArrivalQueue {
         boolean wasSplit = isSplit();
         putBack(tooLarge);
         toSplit = wasSplit ? toSplit : tooLarge.size();
-        mostInPart = Math.max(1, tooLarge.size() / 2);
+        maxPartSize = Math.max(1, tooLarge.size() / 2);
     }
 
     /** Whether the first commands are to be taken in parts. */
@@ -76,10 +76,10 @@ final class ArrivalQueue {
      * at most about two decisions per command ahead of it.
      */
     List<PendingCommand> takePart() {
-        int most = Math.min(mostInPart, toSplit);
-        toSplit -= most;
-        mostInPart = 2 * most;
-        return take(most);
+        int max = Math.min(maxPartSize, toSplit);
+        toSplit -= max;
+        maxPartSize = 2 * max;
+        return take(max);
     }
 
     /** Takes commands until they have reached {@link #MAX_BATCH_BYTES}. */
@@ -97,9 +97,9 @@ final class ArrivalQueue {
         return take(commands.size());
     }
 
-    private List<PendingCommand> take(int most) {
+    private List<PendingCommand> take(int max) {
         List<PendingCommand> taken = new ArrayList<>();
-        for (int i = 0; i < most; i++) {
+        for (int i = 0; i < max; i++) {
             PendingCommand command = commands.removeFirst();
             Optional<TimerKey> timer = timerOf(command);
             if (timer.isEmpty() || fired.remove(timer.get(), command)) {

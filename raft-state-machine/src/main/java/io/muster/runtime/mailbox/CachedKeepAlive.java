@@ -3,15 +3,15 @@ package io.muster.runtime.mailbox;
 import io.muster.core.message.MemberHeartbeat;
 import io.muster.core.message.MemberRequest.Connection;
 import io.muster.core.state.Decision;
-import io.muster.runtime.timer.ShardTimers;
+import io.muster.runtime.timer.TimerQueue;
 
 /** A member's last keep-alive, and the reply that the core allowed to be reused. */
 public record CachedKeepAlive(
-        MemberHeartbeat heartbeat, Decision.Reply reply, ShardTimers.Armed session, long shardVersion) {
+        MemberHeartbeat heartbeat, Decision.Reply reply, TimerQueue.Armed session, long shardVersion) {
 
     /** The first keep-alive on another connection needs a decision, because it supersedes the member's older connections. */
     public boolean isRepeatedBy(MemberHeartbeat next) {
         Connection connection = heartbeat.connection();
-        return connection.id().equals(next.connection().id()) && heartbeat.equals(next.on(connection));
+        return connection.id().equals(next.connection().id()) && heartbeat.equals(next.withConnection(connection));
     }
 }

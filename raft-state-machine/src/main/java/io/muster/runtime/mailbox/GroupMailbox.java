@@ -25,11 +25,11 @@ import org.jspecify.annotations.Nullable;
  * is decided. Confined to the shard's thread.
  */
 public final class GroupMailbox {
-    /** How long a join may wait for the look at its group, milliseconds: a little less than a gateway waits for an answer. */
-    private static final long LOOK_PATIENCE_MILLIS = 8_000;
+    /** How long a join may wait for the existence check of its group: just under a gateway's request timeout. */
+    private static final long EXISTENCE_CHECK_TIMEOUT_MILLIS = 8_000;
 
     private final String groupId;
-    private final ClaimTally claims;
+    private final ClaimCounter claims;
     private final ArrivalQueue arrived = new ArrivalQueue();
     private final List<PendingCommand> waiting = new ArrayList<>();
 
@@ -57,14 +57,14 @@ public final class GroupMailbox {
     private List<?> failedBatch = List.of();
 
     private boolean inFlight;
-    private boolean doubted;
+    private boolean stale;
     private boolean forgotten;
     private long neededUntilMillis = LeaderMemory.NEVER;
     private boolean toBeVisited;
     private ClaimStatus countedClaim = ClaimStatus.NONE;
     private boolean retired;
 
-    public GroupMailbox(String groupId, ClaimTally claims) {
+    public GroupMailbox(String groupId, ClaimCounter claims) {
         this.groupId = groupId;
         this.claims = claims;
     }
@@ -116,7 +116,7 @@ public final class GroupMailbox {
         groupTopics = Collections.emptySortedSet();
         token = Token.NONE;
         memory = LeaderMemory.UNKNOWN;
-        doubted = false;
+        stale = false;
         forgotten = true;
         countClaim();
     }
@@ -214,12 +214,12 @@ public final class GroupMailbox {
     }
 
     /** Notes that the leader memory records an effect that never started. */
-    public void doubt() {
-        doubted = true;
+    public void markStale() {
+        stale = true;
     }
 
-    public boolean isDoubted() {
-        return doubted;
+    public boolean isStale() {
+        return stale;
     }
 
     public void add(PendingCommand command) {
@@ -309,26 +309,26 @@ public final class GroupMailbox {
     }
 
     /** The earliest deadline of the waiting commands, in monotonic milliseconds. */
-    public long firstPatienceEnd() {
-        return waiting.stream().mapToLong(this::patienceEnd).min().orElse(Long.MAX_VALUE);
+    public long firstDeadline() {
+        return waiting.stream().mapToLong(this::deadlineOf).min().orElse(Long.MAX_VALUE);
     }
 
     /**
-     * When the command may wait no longer, monotonic milliseconds. A look that is slow and has not failed means load, and a refused join
+     * When the command may wait no longer, monotonic milliseconds. An existence check that is slow and has not failed means load, and a refused join
      * would add to it: its client searches for the coordinator and joins again.
      */
-    public long patienceEnd(PendingCommand command) {
-        return awaitsLook()
-                ? Math.max(command.patienceEndsMillis(), command.arrivedAtMillis() + LOOK_PATIENCE_MILLIS)
-                : command.patienceEndsMillis();
+    public long deadlineOf(PendingCommand command) {
+        return awaitsExistenceCheck()
+                ? Math.max(command.deadlineMillis(), command.arrivedAtMillis() + EXISTENCE_CHECK_TIMEOUT_MILLIS)
+                : command.deadlineMillis();
     }
 
-    private boolean awaitsLook() {
+    private boolean awaitsExistenceCheck() {
         return group != null
                 && group.claim() instanceof Claim.None
                 && group.typed().isEmpty()
                 && memory.claim().firstJoin().equals(LeaderMemory.FirstJoin.NONE)
-                && memory.claim().trouble().failures() == 0;
+                && memory.claim().failures().count() == 0;
     }
 
     /** The topics that the group and its waiting commands need to know about. */

@@ -17,7 +17,7 @@ import java.util.Set;
 public final class GroupMailboxes {
     private final Map<String, GroupMailbox> byGroup = new LinkedHashMap<>();
     private final Set<GroupMailbox> touched = new LinkedHashSet<>();
-    private final ClaimTally claims = new ClaimTally();
+    private final ClaimCounter claims = new ClaimCounter();
     private final GroupWatchers watchers = new GroupWatchers();
 
     /** The group's mailbox, a new one if it has none. */
@@ -47,7 +47,7 @@ public final class GroupMailboxes {
         Optional.ofNullable(byGroup.remove(mailbox.groupId())).ifPresent(GroupMailbox::retire);
     }
 
-    /** How the claims of the loaded groups stand. Any thread. */
+    /** Counts the claims of the loaded groups by status. Any thread. */
     public ClaimCounts claims() {
         return claims.counts();
     }
@@ -67,9 +67,9 @@ public final class GroupMailboxes {
     }
 
     /** Takes at most this many touched mailboxes, in the order in which they were touched. */
-    public List<GroupMailbox> takeTouched(int most) {
+    public List<GroupMailbox> takeTouched(int max) {
         List<GroupMailbox> taken = new ArrayList<>();
-        for (Iterator<GroupMailbox> each = touched.iterator(); each.hasNext() && taken.size() < most; each.remove()) {
+        for (Iterator<GroupMailbox> each = touched.iterator(); each.hasNext() && taken.size() < max; each.remove()) {
             taken.add(each.next());
         }
         return taken;

@@ -12,18 +12,18 @@ import java.util.concurrent.CompletableFuture;
  * A command that is not answered yet.
  *
  * @param arrivedAtMillis monotonic time of its arrival
- * @param patienceEndsMillis monotonic time from which it may wait no longer
+ * @param deadlineMillis monotonic time from which it may wait no longer
  */
 public record PendingCommand(
         Command command,
         long arrivedAtMillis,
-        long patienceEndsMillis,
+        long deadlineMillis,
         String freshId,
         CompletableFuture<Response> answer) {
 
     /** Another command that gets the same answer. */
     public PendingCommand with(Command next) {
-        return new PendingCommand(next, arrivedAtMillis, patienceEndsMillis, freshId, answer);
+        return new PendingCommand(next, arrivedAtMillis, deadlineMillis, freshId, answer);
     }
 
     public Arrival arrival(boolean mayWait) {

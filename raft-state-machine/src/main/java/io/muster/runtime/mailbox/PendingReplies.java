@@ -32,7 +32,7 @@ public record PendingReplies(Decision decision, List<PendingCommand> commands) {
         decision.effects().forEach(start);
     }
 
-    /** Tells the senders to retry, because the decision's outcome is unknown. */
+    /** Answers with a retriable error, because the decision's outcome is unknown. */
     public void refuse() {
         open().forEach(command -> command.answer(OUTCOME_UNKNOWN));
     }

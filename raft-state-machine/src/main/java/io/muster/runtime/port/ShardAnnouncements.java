@@ -3,7 +3,7 @@ package io.muster.runtime.port;
 import io.muster.core.value.ShardTime;
 import java.util.SortedSet;
 
-/** What the leader of a shard tells all gateways. Calls come on the shard's thread and must return at once. */
+/** What the leader of a shard announces to all gateways. Calls come on the shard's thread and must return at once. */
 public interface ShardAnnouncements {
     /** All groups of the shard, when this node begins to lead it. */
     void ownedAtStart(int shard, long term, SortedSet<String> groupIds);

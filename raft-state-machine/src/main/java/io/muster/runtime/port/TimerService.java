@@ -11,8 +11,8 @@ public interface TimerService {
     void schedule(Runnable task, long delayMillis);
 
     /** Runs {@code task} in {@code delayMillis} milliseconds on a thread that is never busy; it has to be short. */
-    void scheduleAside(Runnable task, long delayMillis);
+    void scheduleOnTicker(Runnable task, long delayMillis);
 
     /** Runs {@code task} on some other thread: for scans that would hold up the decisions. */
-    void executeAside(Runnable task);
+    void executeInBackground(Runnable task);
 }

@@ -1,6 +1,6 @@
 package io.muster.runtime.port;
 
-import io.muster.core.collection.Copies;
+import io.muster.core.collection.SafeCopies;
 import io.muster.core.value.TopicInfo;
 import java.util.List;
 import java.util.Set;
@@ -14,7 +14,7 @@ import java.util.Set;
 public record TopicReport(List<TopicInfo> present, Set<String> absent, Set<String> deleted) {
     public TopicReport {
         present = List.copyOf(present);
-        absent = Copies.setOf(absent);
-        deleted = Copies.setOf(deleted);
+        absent = SafeCopies.setOf(absent);
+        deleted = SafeCopies.setOf(deleted);
     }
 }

@@ -8,7 +8,7 @@ import java.util.Map;
 /**
  * A group, and what only its leader's memory holds. Times are milliseconds since 1970.
  *
- * @param lastHeartbeatMillis by member id, for the members that this leader has heard
+ * @param lastHeartbeatMillis by member id, for the members that have sent this leader one
  * @param dueMillis when each armed timer fires
  */
 public record LeaderSnapshot(

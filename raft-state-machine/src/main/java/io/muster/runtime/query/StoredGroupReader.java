@@ -70,7 +70,7 @@ public final class StoredGroupReader {
     /** Gives the ids of all groups that exist to {@code then}, or calls {@code failed}, on some other thread. */
     public void readIds(Consumer<SortedSet<String>> then, Runnable failed) {
         GroupDirectory current = directory;
-        service.executeAside(() -> {
+        service.executeInBackground(() -> {
             SortedSet<String> ids;
             try {
                 ids = current.scan();
@@ -95,16 +95,16 @@ public final class StoredGroupReader {
      * Gives what is left of groups that do not exist to {@code then}, or calls {@code failed}, on some other thread.
      *
      * @param outlivedAtMillis histories that end at or before this time have expired; milliseconds since 1970
-     * @param most the maximum number of expired histories to return
+     * @param max the maximum number of expired histories to return
      */
-    public void readRemnants(long outlivedAtMillis, int most, Consumer<Remnants> then, Runnable failed) {
-        service.executeAside(() -> {
+    public void readRemnants(long outlivedAtMillis, int max, Consumer<Remnants> then, Runnable failed) {
+        service.executeInBackground(() -> {
             Remnants found = new Remnants(new ArrayList<>(), new ArrayList<>());
             try {
                 groups.forEachRemnant(remnant -> {
                     if (remnant.claimed()) {
                         found.claimed().add(remnant.groupId());
-                    } else if (found.outlived().size() < most
+                    } else if (found.outlived().size() < max
                             && remnant.historyEndsAtMillis().orElse(Long.MAX_VALUE) <= outlivedAtMillis) {
                         found.outlived().add(remnant.groupId());
                     }
@@ -121,7 +121,7 @@ public final class StoredGroupReader {
     /** Gives a summary of every selected group to {@code then}, or calls {@code failed}, on some other thread. */
     public void summarize(GroupSelection selection, Consumer<List<GroupSummary>> then, Consumer<Throwable> failed) {
         GroupDirectory current = directory;
-        service.executeAside(() -> {
+        service.executeInBackground(() -> {
             List<GroupSummary> summaries;
             try {
                 summaries = current.list(selection);

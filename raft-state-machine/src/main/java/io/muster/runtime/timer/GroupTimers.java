@@ -13,42 +13,42 @@ import java.util.function.Predicate;
  * no heartbeat could arrive. Confined to the shard's thread.
  */
 public final class GroupTimers {
-    private final ShardTimers timers = new ShardTimers();
+    private final TimerQueue timers = new TimerQueue();
     private final Clock clock;
     private final TimerService service;
-    private final StandstillWatch watch;
-    private int standstillsSeen;
+    private final PauseDetector pauseDetector;
+    private int pausesSeen;
     private long wakeUpMillis = Long.MAX_VALUE;
 
-    /** @param look makes the shard check its timers; called on any thread */
-    public GroupTimers(Clock clock, TimerService service, Runnable look) {
+    /** @param wakeUp makes the shard check its timers; called on any thread */
+    public GroupTimers(Clock clock, TimerService service, Runnable wakeUp) {
         this.clock = clock;
         this.service = service;
-        this.watch = new StandstillWatch(clock, service, look);
+        this.pauseDetector = new PauseDetector(clock, service, wakeUp);
     }
 
     /** Starts watching for pauses. */
     public void begin() {
-        standstillsSeen = watch.standstills();
-        watch.start();
+        pausesSeen = pauseDetector.pauses();
+        pauseDetector.start();
     }
 
     /** Forgets all timers. */
     public void end() {
-        watch.stop();
+        pauseDetector.stop();
         timers.clear();
     }
 
-    /** See {@link ShardTimers#takeDue}. Must be called whenever a group is no longer busy. */
-    public List<ShardTimers.Due> takeDue(Predicate<String> busy) {
+    /** See {@link TimerQueue#takeDue}. Must be called whenever a group is no longer busy. */
+    public List<TimerQueue.Due> takeDue(Predicate<String> busy) {
         timers.resume(busy);
         long now = clock.monotonicMillis();
-        if (watch.isDoubtful(now)) {
+        if (pauseDetector.isTickOverdue(now)) {
             return List.of();
         }
-        int standstills = watch.standstills();
-        if (standstills != standstillsSeen) {
-            standstillsSeen = standstills;
+        int pauses = pauseDetector.pauses();
+        if (pauses != pausesSeen) {
+            pausesSeen = pauses;
             restartAll();
         }
         return timers.takeDue(now, busy);
@@ -76,8 +76,8 @@ public final class GroupTimers {
     }
 
     /** Arms a timer for the earliest deadline of the group's waiting commands; {@link Long#MAX_VALUE} if none waits. */
-    public void followPatience(String groupId, long deadlineMillis) {
-        TimerId id = TimerId.patience(groupId);
+    public void setWaitDeadline(String groupId, long deadlineMillis) {
+        TimerId id = TimerId.waitDeadline(groupId);
         timers.cancel(id);
         if (deadlineMillis != Long.MAX_VALUE) {
             long now = clock.monotonicMillis();
@@ -86,7 +86,7 @@ public final class GroupTimers {
     }
 
     /** The session timer of a member whose heartbeat was just accepted. */
-    public ShardTimers.Armed sessionOf(String groupId, String memberId) {
+    public TimerQueue.Armed sessionOf(String groupId, String memberId) {
         return timers.find(new TimerId(groupId, new TimerKey(TimerKey.Kind.SESSION, memberId)))
                 .orElseThrow();
     }
@@ -94,7 +94,7 @@ public final class GroupTimers {
     /** Records an accepted heartbeat, if its member has a session. */
     public void recordHeartbeat(String groupId, String memberId, long atMillis) {
         timers.find(new TimerId(groupId, new TimerKey(TimerKey.Kind.SESSION, memberId)))
-                .ifPresent(session -> session.heard(atMillis));
+                .ifPresent(session -> session.recordHeartbeat(atMillis));
     }
 
     /** By member id, in milliseconds since 1970. */
@@ -115,10 +115,10 @@ public final class GroupTimers {
         timers.cancelAll(groupId);
     }
 
-    /** Schedules {@code look} for when the next timer is due. */
-    public void scheduleLook(Runnable look) {
+    /** Schedules {@code wakeUp} for when the next timer is due. */
+    public void scheduleWakeUp(Runnable wakeUp) {
         long now = clock.monotonicMillis();
-        long soonest = watch.isDoubtful(now) ? now + StandstillWatch.TICK_MILLIS : now + 1;
+        long soonest = pauseDetector.isTickOverdue(now) ? now + PauseDetector.TICK_MILLIS : now + 1;
         long wanted = Math.max(timers.nextMillis(), soonest);
         if (wanted == Long.MAX_VALUE) {
             return;
@@ -132,7 +132,7 @@ public final class GroupTimers {
                     if (wakeUpMillis == wanted) {
                         wakeUpMillis = Long.MAX_VALUE;
                     }
-                    look.run();
+                    wakeUp.run();
                 },
                 wanted - now);
     }

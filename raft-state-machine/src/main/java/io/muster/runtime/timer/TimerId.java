@@ -4,14 +4,14 @@ import io.muster.core.value.TimerKey;
 
 /** Identifies a timer of a group. */
 public record TimerId(String groupId, TimerKey key) {
-    private static final TimerKey PATIENCE = new TimerKey(TimerKey.Kind.PATIENCE, "");
+    private static final TimerKey WAIT_DEADLINE = new TimerKey(TimerKey.Kind.WAIT_DEADLINE, "");
 
     /** The timer for the earliest deadline of the group's waiting commands. */
-    static TimerId patience(String groupId) {
-        return new TimerId(groupId, PATIENCE);
+    static TimerId waitDeadline(String groupId) {
+        return new TimerId(groupId, WAIT_DEADLINE);
     }
 
-    public boolean isPatience() {
-        return key.equals(PATIENCE);
+    public boolean isWaitDeadline() {
+        return key.equals(WAIT_DEADLINE);
     }
 }

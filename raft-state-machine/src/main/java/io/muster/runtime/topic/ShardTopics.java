@@ -78,7 +78,7 @@ public final class ShardTopics {
         registry.setWatchFull(interest.topics().size() > ClientLimit.WATCHED_TOPICS.max());
     }
 
-    /** Tells the watch which topics matter, if that changed, and checks that it reports on them. */
+    /** Sends the needed topics to the watch if they changed, and checks that it reports on them. */
     public void publish(long nowMillis) {
         if (interestChanged) {
             interestChanged = false;

@@ -46,7 +46,7 @@ public final class TopicDeadlines {
         report.absent().forEach(name -> dueMillis.replace(name, nextDue));
     }
 
-    /** Looks for overdue topics, unless it has just done so. */
+    /** Checks for overdue topics, unless it has just done so. */
     void check(long nowMillis, TopicInterest interest) {
         if (nowMillis < nextCheckMillis) {
             return;

@@ -55,7 +55,7 @@ final class TopicRegistry {
     SortedSet<String> apply(TopicReport report, long nowMillis) {
         Map<String, Knowledge> changes = new TreeMap<>();
         for (TopicInfo topic : report.present()) {
-            if (!isBelievable(topic, nowMillis)) {
+            if (!isPlausible(topic, nowMillis)) {
                 continue;
             }
             absentSinceMillis.remove(topic.name());
@@ -95,7 +95,7 @@ final class TopicRegistry {
         catalogue = catalogue.withWatchFull(full);
     }
 
-    private boolean isBelievable(TopicInfo topic, long nowMillis) {
+    private boolean isPlausible(TopicInfo topic, long nowMillis) {
         if (!pastIds.contains(topic.id())) {
             return true;
         }

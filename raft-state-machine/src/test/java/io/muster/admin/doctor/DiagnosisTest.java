@@ -2,7 +2,7 @@ package io.muster.admin.doctor;
 
 import static org.assertj.core.api.Assertions.assertThat;
 
-import io.muster.admin.doctor.Examination.Sample;
+import io.muster.admin.doctor.ClusterReport.Sample;
 import io.muster.rpc.proto.AdminWire.CheckResult;
 import io.muster.rpc.proto.AdminWire.CheckResult.Severity;
 import io.muster.rpc.proto.AdminWire.ClaimCounts;
@@ -126,7 +126,7 @@ class DiagnosisTest {
 
     @Test
     void upstreamAway_isNamedOncePerGateway() {
-        nodes.values().forEach(node -> node.addGatewayTroubles("b-1: " + ConnectedGateways.UPSTREAM_AWAY));
+        nodes.values().forEach(node -> node.addGatewayTroubles("b-1: " + ConnectedGateways.UPSTREAM_UNREACHABLE));
         shard("a").getClaimsBuilder().setInTrouble(2);
 
         assertThat(remarks())
@@ -252,7 +252,7 @@ class DiagnosisTest {
         nodes.values().forEach(status::addNodes);
         Map<String, Sample> samples = new TreeMap<>();
         facts.forEach((id, each) -> samples.put(id, new Sample(each.build(), 0, roundTripMillis)));
-        return Diagnosis.of(new Examination(status.build(), samples)).getResultsList();
+        return Diagnosis.of(new ClusterReport(status.build(), samples)).getResultsList();
     }
 
     private List<String> remarks() {

@@ -87,7 +87,7 @@ class ClaimFenceTest {
     }
 
     @Test
-    void newLeader_ofAnEmptyGroup_asksWhetherTheClaimStands() {
+    void newLeader_ofAnEmptyGroup_asksWhetherTheClaimIsHeld() {
         // Given
         story.heldAs(FIRST);
 

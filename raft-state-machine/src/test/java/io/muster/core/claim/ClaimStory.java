@@ -123,7 +123,7 @@ final class ClaimStory {
         });
     }
 
-    Decision acceptImpatiently(Command command) {
+    Decision acceptAtDeadline(Command command) {
         return step(draft -> dispatch(draft, arrival(command, false)));
     }
 
@@ -162,7 +162,7 @@ final class ClaimStory {
     boolean join(boolean mayWait) {
         AtomicBoolean admitted = new AtomicBoolean();
         Command any = new InternalCommand.Loaded("g", 0);
-        step(draft -> admitted.set(claims.admitsJoin(draft, 0, arrival(any, mayWait))));
+        step(draft -> admitted.set(claims.allowsJoin(draft, 0, arrival(any, mayWait))));
         return admitted.get();
     }
 
@@ -170,7 +170,7 @@ final class ClaimStory {
     boolean joinFrom(long agoMillis) {
         AtomicBoolean admitted = new AtomicBoolean();
         Arrival arrival = new Arrival(new InternalCommand.Loaded("g", 0), nowMillis - agoMillis, "fresh", true);
-        step(draft -> admitted.set(claims.admitsJoin(draft, 0, arrival)));
+        step(draft -> admitted.set(claims.allowsJoin(draft, 0, arrival)));
         return admitted.get();
     }
 
@@ -189,7 +189,7 @@ final class ClaimStory {
     boolean admitsDelete(String admissionId, boolean mayWait) {
         AtomicBoolean may = new AtomicBoolean();
         CommitCommand.AdmitDelete delete = new CommitCommand.AdmitDelete("g", admissionId, Set.of("t"));
-        step(draft -> may.set(claims.admitsDelete(draft, 0, arrival(delete, mayWait), delete)));
+        step(draft -> may.set(claims.allowsOffsetDelete(draft, 0, arrival(delete, mayWait), delete)));
         return may.get();
     }
 
@@ -233,17 +233,17 @@ final class ClaimStory {
         Command command = arrival.command();
         openedUp = false;
         if (command instanceof InternalCommand.ClaimReported report) {
-            openedUp = claims.reported(draft, report, arrival.arrivedAtMillis());
+            openedUp = claims.onReport(draft, report, arrival.arrivedAtMillis());
         } else if (command instanceof InternalCommand.TimerFired fired) {
-            claims.timerFired(draft, fired.timer().kind());
+            claims.onTimer(draft, fired.timer().kind());
         } else if (command instanceof InternalCommand.Loaded) {
-            claims.loaded(draft, new InternalCommand.Loaded("g", 0));
+            claims.onLoaded(draft, new InternalCommand.Loaded("g", 0));
         } else if (command instanceof CommitCommand.Admit admit) {
             claims.admitCommit(draft, 0, arrival, admit);
         } else if (command instanceof CommitCommand.AdmitFetch) {
             claims.admitFetch(draft, 0);
         } else if (command instanceof CommitCommand.Settled settled) {
-            claims.settled(draft, 0, settled);
+            claims.onSettled(draft, 0, settled);
         } else if (command instanceof GroupCommand.Delete) {
             claims.delete(draft, 0, arrival);
         } else if (command instanceof GroupCommand.Release) {

@@ -81,7 +81,7 @@ class ClaimTakingTest {
     }
 
     @Test
-    void join_withoutPatience_isToldToTryAgain() {
+    void join_atItsDeadline_getsARetriableError() {
         // When
         story.join(false);
 

@@ -62,14 +62,14 @@ class EmptyGroupClaimTest {
     }
 
     @Test
-    void delete_withACommitThatNobodySettles_fencesItWhenPatienceEnds() {
+    void delete_withACommitThatNobodySettles_fencesItAtTheDeadline() {
         // Given
         story.heldAs(FIRST);
         story.accept(commit("c1", "", P0));
         story.accept(new GroupCommand.Delete("g"));
 
         // When
-        story.acceptImpatiently(new GroupCommand.Delete("g"));
+        story.acceptAtDeadline(new GroupCommand.Delete("g"));
 
         // Then
         assertThat(refusal()).isEqualTo(GroupError.COORDINATOR_NOT_AVAILABLE);
@@ -80,16 +80,17 @@ class EmptyGroupClaimTest {
     }
 
     @Test
-    void delete_withACommitThatNobodySettles_fencesLeavesAndDeletes_withinItsPatience() {
+    void delete_withACommitThatNobodySettles_fencesLeavesAndDeletes_beforeItsDeadline() {
         // Given
         story.heldAs(FIRST);
         story.accept(commit("c1", "", P0));
         Decision waits = story.accept(new GroupCommand.Delete("g"));
-        assertThat(waits.timers()).contains(new TimerChange.Arm(new TimerKey(TimerKey.Kind.CLAIM_HASTEN, ""), 499, 0));
+        assertThat(waits.timers())
+                .contains(new TimerChange.Arm(new TimerKey(TimerKey.Kind.CLAIM_EARLY_FENCE, ""), 499, 0));
 
         // When
         story.pass(500);
-        story.fires(TimerKey.Kind.CLAIM_HASTEN);
+        story.fires(TimerKey.Kind.CLAIM_EARLY_FENCE);
 
         // Then
         assertThat(story.asked()).containsExactly(new ClaimOperation.Fence(FIRST, SESSION_MILLIS));
@@ -158,7 +159,7 @@ class EmptyGroupClaimTest {
 
         // When
         story.fires(TimerKey.Kind.CLAIM_RELEASE);
-        assertThat(story.asked()).hasSize(1).first().isInstanceOf(ClaimOperation.Look.class);
+        assertThat(story.asked()).hasSize(1).first().isInstanceOf(ClaimOperation.CheckExistence.class);
         Decision decision = story.report(new ClaimOutcome.Absent());
 
         // Then
@@ -167,7 +168,7 @@ class EmptyGroupClaimTest {
     }
 
     @Test
-    void emptyGroup_ofWhichUpstreamHasOffsets_staysAndIsLookedAtAgain() {
+    void emptyGroup_ofWhichUpstreamHasOffsets_staysAndIsCheckedAgain() {
         // Given
         leftAlone();
         story.fires(TimerKey.Kind.CLAIM_RELEASE);
@@ -185,7 +186,7 @@ class EmptyGroupClaimTest {
     }
 
     @Test
-    void emptyGroup_thatIsJoinedDuringTheLook_isClaimedInstead() {
+    void emptyGroup_thatIsJoinedDuringTheCheck_isClaimedInstead() {
         // Given
         leftAlone();
         story.fires(TimerKey.Kind.CLAIM_RELEASE);
@@ -200,7 +201,7 @@ class EmptyGroupClaimTest {
     }
 
     @Test
-    void emptyGroup_thatIsLookedAt_leavesCommitsToUpstream() {
+    void emptyGroup_thatIsBeingChecked_leavesCommitsToUpstream() {
         // Given
         leftAlone();
         story.fires(TimerKey.Kind.CLAIM_RELEASE);
@@ -214,7 +215,7 @@ class EmptyGroupClaimTest {
     }
 
     @Test
-    void emptyGroup_ofANewLeader_isLookedAt() {
+    void emptyGroup_ofANewLeader_isChecked() {
         // Given
         leftAlone();
 

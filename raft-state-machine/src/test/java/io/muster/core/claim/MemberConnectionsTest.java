@@ -50,12 +50,12 @@ class MemberConnectionsTest {
         assertThat(waits.waiting()).containsExactly(0);
         assertThat(waits.effects()).isEmpty();
         assertThat(waits.timers())
-                .containsExactly(new TimerChange.Arm(new TimerKey(TimerKey.Kind.CLAIM_HASTEN, ""), 499, 0));
+                .containsExactly(new TimerChange.Arm(new TimerKey(TimerKey.Kind.CLAIM_EARLY_FENCE, ""), 499, 0));
         assertThat(admitted.replies().get(0).response()).isEqualTo(new Response.CommitAdmitted(FIRST));
     }
 
     @Test
-    void commit_byAnotherConnection_fencesTheFirst_ofWhichNothingIsHeard() {
+    void commit_byAnotherConnection_fencesTheFirst_whichIsNeverSettled() {
         // Given
         story.heldAs(FIRST, "a");
         story.accept(commit("c1", "a", P0));
@@ -169,7 +169,7 @@ class MemberConnectionsTest {
     }
 
     @Test
-    void newLeader_takesAConnectionOfAGatewayThatHadHeardOfTheRecordedOne_thoughItWasOpenedBeforeItBegan() {
+    void newLeader_takesAConnectionOfAGatewayThatKnewOfTheRecordedOne_thoughItWasOpenedBeforeItBegan() {
         // Given
         story.heldAs(FIRST, "a");
         story.time(new ShardTime(0, 1, 7));
@@ -179,17 +179,17 @@ class MemberConnectionsTest {
         fenceOfNewLeader();
 
         // Then
-        assertThat(answer(commitBy(heardOf("before", new ShardTime(0, 1, 6)), "c2")))
+        assertThat(answer(commitBy(stamped("before", new ShardTime(0, 1, 6)), "c2")))
                 .isEqualTo(SUPERSEDED);
-        assertThat(answer(commitBy(heardOf("of another shard", new ShardTime(1, 1, 7)), "c3")))
+        assertThat(answer(commitBy(stamped("of another shard", new ShardTime(1, 1, 7)), "c3")))
                 .isEqualTo(SUPERSEDED);
-        assertThat(answer(commitBy(heardOf("after", new ShardTime(0, 1, 7)), "c4")))
+        assertThat(answer(commitBy(stamped("after", new ShardTime(0, 1, 7)), "c4")))
                 .isInstanceOf(Response.CommitAdmitted.class);
         assertThat(answer(commitBy("one", 60_000, "c5"))).isEqualTo(SUPERSEDED);
     }
 
     /** A connection that is older than the new leadership. */
-    private static MemberRequest.Connection heardOf(String connectionId, ShardTime time) {
+    private static MemberRequest.Connection stamped(String connectionId, ShardTime time) {
         return new MemberRequest.Connection(connectionId, 1_000, List.of(time));
     }
 

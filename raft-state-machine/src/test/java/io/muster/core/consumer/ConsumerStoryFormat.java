@@ -42,7 +42,7 @@ final class ConsumerStoryFormat implements StoryText.TypeFormat {
 
     @Override
     public Optional<String> response(Response response, Command command) {
-        if (response instanceof Response.ConsumerHeartbeatAnswer answer) {
+        if (response instanceof Response.ConsumerHeartbeatResponse answer) {
             Partitions<UUID> assignment = answer.assignment();
             String toResolve = answer.patternsToResolve().isEmpty() ? "" : ", resolve " + answer.patternsToResolve();
             return Optional.of("epoch " + answer.memberEpoch()

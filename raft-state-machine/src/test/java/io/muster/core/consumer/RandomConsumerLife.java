@@ -35,8 +35,8 @@ final class RandomConsumerLife extends RandomLife<RandomConsumerLife.Consumer> {
         }
 
         @Override
-        protected void hear(Response response) {
-            if (response instanceof Response.ConsumerHeartbeatAnswer answer && answer.memberEpoch() >= 0) {
+        protected void receive(Response response) {
+            if (response instanceof Response.ConsumerHeartbeatResponse answer && answer.memberEpoch() >= 0) {
                 joined = true;
                 epoch = answer.memberEpoch();
                 if (answer.assignment() != null) {

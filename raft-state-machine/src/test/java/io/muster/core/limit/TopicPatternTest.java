@@ -34,7 +34,7 @@ class TopicPatternTest {
                     .split(" "));
 
     @Test
-    void anyShortPattern_isJudgedAndMatchesAsInRe2j_andIsNoLargerThanMeasured() throws Exception {
+    void anyShortPattern_isValidatedAndMatchesAsInRe2j_andIsNoLargerThanMeasured() throws Exception {
         Random random = new Random(SEED);
         int valid = 0;
         for (int round = 0; round < Integer.getInteger("fuzz.patterns", 20_000); round++) {

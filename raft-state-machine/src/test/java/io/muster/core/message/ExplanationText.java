@@ -49,7 +49,7 @@ final class ExplanationText {
                                             + each.getLoses()),
                             answer.getNotesList().stream())
                     .toList();
-        } catch (WhatIf.UnfitRequestException e) {
+        } catch (WhatIf.InvalidWhatIfException e) {
             return List.of("refused, " + e.field() + ": " + e.getMessage());
         }
     }

@@ -51,7 +51,7 @@ public final class GroupStory {
 
     private record Armed(long atMillis, int epoch) {}
 
-    private record Opened(long atMillis, ShardTime heard) {}
+    private record Opened(long atMillis, ShardTime knownTime) {}
 
     public static final String GROUP = "g";
 
@@ -175,7 +175,7 @@ public final class GroupStory {
             }
             default -> throw new IllegalArgumentException("upstream does not do this: " + what);
         }
-        return hearUpstream();
+        return deliverClaimOutcomes();
     }
 
     /** Classic consumers live in the group upstream until they are taken over. */
@@ -188,12 +188,12 @@ public final class GroupStory {
     public List<Scene> decide(List<? extends Command> commands) {
         List<Scene> scenes = new ArrayList<>();
         scenes.add(once(commands));
-        scenes.addAll(hearUpstream());
+        scenes.addAll(deliverClaimOutcomes());
         return scenes;
     }
 
     /** Reports to the claim what was asked of upstream. */
-    public List<Scene> hearUpstream() {
+    public List<Scene> deliverClaimOutcomes() {
         List<Scene> scenes = new ArrayList<>();
         if (upstream == Upstream.LOCKING && asked.peekFirst() instanceof ClaimOperation.Join join) {
             upstream = Upstream.AWAY;
@@ -258,8 +258,8 @@ public final class GroupStory {
         return decide(List.of(new Loaded(GROUP, 0)));
     }
 
-    /** Ends the patience of all that waits. */
-    public List<Scene> losePatience() {
+    /** Lets the deadline of all waiting commands pass. */
+    public List<Scene> expireWaits() {
         waiting.replaceAll(
                 arrival -> new Arrival(arrival.command(), arrival.arrivedAtMillis(), arrival.freshId(), false));
         return decide(List.of());
@@ -313,7 +313,7 @@ public final class GroupStory {
                 time);
     }
 
-    /** Opens a client's connection to a gateway that has heard all announcements. */
+    /** Opens a client's connection to a gateway that has received all announcements. */
     public void connect(String name) {
         connections.put(name, new Opened(nowMillis, announced));
     }
@@ -328,7 +328,7 @@ public final class GroupStory {
         return opened == null
                 ? MemberRequest.Connection.justOpened(name)
                 : new MemberRequest.Connection(
-                        name, nowMillis - delayMillis - opened.atMillis(), List.of(opened.heard()));
+                        name, nowMillis - delayMillis - opened.atMillis(), List.of(opened.knownTime()));
     }
 
     /** What the leader would hand to an operator's call. */
@@ -356,15 +356,15 @@ public final class GroupStory {
     }
 
     private void start(Effect effect) {
-        if (effect instanceof Effect.ClaimUpstream claim && !(claim.operation() instanceof ClaimOperation.Hurry)) {
+        if (effect instanceof Effect.ClaimUpstream claim && !(claim.operation() instanceof ClaimOperation.Prioritize)) {
             asked.add(claim.operation());
         } else if (effect instanceof Effect.ComputeTarget compute) {
             computations.add(compute.computation());
         }
     }
 
-    /** Targets are computed aside from now on, whatever their size. */
-    public void computeAside() {
+    /** Targets are computed in the background from now on, whatever their size. */
+    public void computeInBackground() {
         config = config.withLargeTargetSize(0);
     }
 
@@ -406,7 +406,7 @@ public final class GroupStory {
     private ClaimOutcome outcome(ClaimOperation operation) {
         if (operation instanceof ClaimOperation.Heartbeat) {
             return new ClaimOutcome.HeartbeatOk();
-        } else if (operation instanceof ClaimOperation.Look) {
+        } else if (operation instanceof ClaimOperation.CheckExistence) {
             return new ClaimOutcome.Absent();
         } else if (operation instanceof ClaimOperation.AskGateways) {
             return new ClaimOutcome.Observed(ObservedGroup.NOTHING);

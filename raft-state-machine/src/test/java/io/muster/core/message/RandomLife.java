@@ -34,7 +34,7 @@ public abstract class RandomLife<C extends RandomLife.Client> {
         protected abstract void obey();
 
         /** Takes in an answer that is not a refusal; one of a heartbeat that leaves does not count. */
-        protected abstract void hear(Response response);
+        protected abstract void receive(Response response);
 
         /** The client gives up all that it has. */
         protected abstract void loseAll();
@@ -46,7 +46,7 @@ public abstract class RandomLife<C extends RandomLife.Client> {
     private final Set<String> topics;
     private final int partitions;
     private int names;
-    /** Whether clients do at once what they are told, and tell so in their next heartbeat. */
+    /** Whether clients do at once what they are told, and report it in their next heartbeat. */
     protected boolean diligent;
 
     protected RandomLife(Random random, Set<String> topics, int partitions) {
@@ -72,20 +72,20 @@ public abstract class RandomLife<C extends RandomLife.Client> {
             case 0, 1, 2 -> join();
             case 3 -> leave();
             case 4 -> awayAndBack();
-            case 5 -> hear(story.pass(random.nextInt(20_000)));
-            case 6 -> hear(story.newLeader());
+            case 5 -> receive(story.pass(random.nextInt(20_000)));
+            case 6 -> receive(story.newLeader());
             case 7 -> upstream(random.nextBoolean());
             case 8 -> {
                 topics(random.nextInt(3) > 0);
-                hear(story.decide(List.of(new InternalCommand.TopicsChanged(GroupStory.GROUP))));
+                receive(story.decide(List.of(new InternalCommand.TopicsChanged(GroupStory.GROUP))));
             }
             case 9 -> commit();
-            case 10 -> hear(story.losePatience());
+            case 10 -> receive(story.expireWaits());
             case 11 -> change();
             case 16 -> freezeOrThaw();
             case 12 ->
-                hear(story.decide(clients.values().stream().map(this::beat).toList()));
-            default -> some().ifPresent(client -> hear(story.decide(List.of(beat(client)))));
+                receive(story.decide(clients.values().stream().map(this::beat).toList()));
+            default -> some().ifPresent(client -> receive(story.decide(List.of(beat(client)))));
         }
     }
 
@@ -97,10 +97,10 @@ public abstract class RandomLife<C extends RandomLife.Client> {
     }
 
     protected final void rounds() {
-        hear(story.decide(List.of(new GroupCommand.Thaw(GroupStory.GROUP))));
+        receive(story.decide(List.of(new GroupCommand.Thaw(GroupStory.GROUP))));
         for (int round = 0; round < 20; round++) {
-            hear(story.pass(3_000));
-            clients.values().stream().toList().forEach(client -> hear(story.decide(List.of(beat(client)))));
+            receive(story.pass(3_000));
+            clients.values().stream().toList().forEach(client -> receive(story.decide(List.of(beat(client)))));
         }
     }
 
@@ -117,27 +117,27 @@ public abstract class RandomLife<C extends RandomLife.Client> {
 
     private void join(C client) {
         clients.put(client.id, client);
-        hear(story.decide(List.of(heartbeat(client, MemberHeartbeat.JOIN_EPOCH))));
+        receive(story.decide(List.of(heartbeat(client, MemberHeartbeat.JOIN_EPOCH))));
     }
 
     private void freezeOrThaw() {
         Command command = random.nextInt(5) == 0
                 ? new GroupCommand.Thaw(GroupStory.GROUP)
                 : new GroupCommand.Freeze(GroupStory.GROUP, 1 + random.nextInt(120_000), random.nextBoolean(), "");
-        hear(story.decide(List.of(command)));
+        receive(story.decide(List.of(command)));
     }
 
     private void leave() {
         some().ifPresent(client -> {
             clients.remove(client.id);
-            hear(story.decide(List.of(heartbeat(client, MemberHeartbeat.LEAVE_EPOCH))));
+            receive(story.decide(List.of(heartbeat(client, MemberHeartbeat.LEAVE_EPOCH))));
         });
     }
 
     /** A static member leaves for a while and comes back, now and then as another. */
     private void awayAndBack() {
         some().filter(client -> client.instanceId != null && client.joined).ifPresent(client -> {
-            hear(story.decide(List.of(heartbeat(client, MemberHeartbeat.TEMPORARY_LEAVE_EPOCH))));
+            receive(story.decide(List.of(heartbeat(client, MemberHeartbeat.TEMPORARY_LEAVE_EPOCH))));
             clients.remove(client.id);
             names++;
             join(client(random.nextBoolean() ? client.id : "m" + names, client.instanceId));
@@ -147,7 +147,7 @@ public abstract class RandomLife<C extends RandomLife.Client> {
     private void commit() {
         some().filter(client -> client.joined).ifPresent(client -> {
             names++;
-            hear(story.decide(List.of(new CommitCommand.Admit(
+            receive(story.decide(List.of(new CommitCommand.Admit(
                     GroupStory.GROUP,
                     "c" + names,
                     MemberRequest.Connection.justOpened(client.id),
@@ -156,14 +156,14 @@ public abstract class RandomLife<C extends RandomLife.Client> {
                     9,
                     Set.of(new TopicPartition("foo", random.nextInt(partitions)))))));
             if (random.nextBoolean()) {
-                hear(story.decide(List.of(new CommitCommand.Settled(GroupStory.GROUP, "c" + names, false))));
+                receive(story.decide(List.of(new CommitCommand.Settled(GroupStory.GROUP, "c" + names, false))));
             }
         });
     }
 
     protected final void upstream(boolean there) {
         story.upstreamAway(!there);
-        hear(story.hearUpstream());
+        receive(story.deliverClaimOutcomes());
     }
 
     protected final void topics(boolean there) {
@@ -180,7 +180,7 @@ public abstract class RandomLife<C extends RandomLife.Client> {
 
     protected final void config(String name, String value) {
         TreeMap<String, Optional<String>> changes = new TreeMap<>(Map.of(name, Optional.of(value)));
-        hear(story.decide(List.of(new GroupCommand.AlterConfigs(GroupStory.GROUP, changes, false))));
+        receive(story.decide(List.of(new GroupCommand.AlterConfigs(GroupStory.GROUP, changes, false))));
     }
 
     protected final Optional<C> some() {
@@ -199,24 +199,24 @@ public abstract class RandomLife<C extends RandomLife.Client> {
         return heartbeat(client, client.epoch);
     }
 
-    /** Lets the clients hear what they were answered. */
-    protected final void hear(List<Scene> scenes) {
+    /** Delivers the responses to the clients. */
+    protected final void receive(List<Scene> scenes) {
         for (Scene scene : scenes) {
             for (Decision.Reply reply : scene.decision().replies()) {
                 if (scene.arrivals().get(reply.arrival()).command() instanceof MemberHeartbeat heartbeat) {
                     Optional.ofNullable(clients.get(heartbeat.memberId()))
-                            .ifPresent(client -> hear(client, reply.response()));
+                            .ifPresent(client -> receive(client, reply.response()));
                 }
             }
         }
     }
 
-    private void hear(C client, Response response) {
+    private void receive(C client, Response response) {
         if (response instanceof Response.Refused) {
             client.joined = false;
             client.loseAll();
         } else {
-            client.hear(response);
+            client.receive(response);
         }
     }
 }

@@ -29,7 +29,7 @@ final class ReusableReplies {
         this.engine = engine;
     }
 
-    /** Checks the standing promise against the state after a decision, or else asks for a new one for one of its senders. */
+    /** Checks the current promise against the state after a decision, or else asks for a new one for one of its senders. */
     void check(Group group, DecisionContext context, List<Arrival> arrivals) {
         promise = promise.filter(made -> made.stands(group, context)).or(() -> ask(group, context, arrivals));
         promise.ifPresent(made -> checkAtItsEnd(made, context.memory()));

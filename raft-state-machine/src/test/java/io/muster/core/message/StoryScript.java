@@ -76,8 +76,8 @@ public abstract class StoryScript {
             case "new-leader" -> story.newLeader();
             case "topics-created" -> done(story::topicsAreCreated);
             case "wall-clock" -> done(() -> story.wallClockJumps(Long.parseLong(words.get(1))));
-            case "impatience" -> story.losePatience();
-            case "compute-aside" -> done(story::computeAside);
+            case "impatience" -> story.expireWaits();
+            case "compute-aside" -> done(story::computeInBackground);
             case "computed" -> story.compute();
             case "upstream" -> story.upstream(words.get(1));
             case "topics" -> topics(words);
@@ -121,7 +121,8 @@ public abstract class StoryScript {
         Command command = command(words);
         return options.containsKey("via")
                 ? ((MemberRequest) command)
-                        .on(story.connection(options.get("via"), Long.parseLong(options.getOrDefault("delayed", "0"))))
+                        .withConnection(story.connection(
+                                options.get("via"), Long.parseLong(options.getOrDefault("delayed", "0"))))
                 : command;
     }
 

@@ -95,7 +95,7 @@ public final class StoryText {
                             .map(key -> key.memberId() + key.instanceId())
                             .toList();
         }
-        if (effect instanceof Effect.ClaimUpstream claim && claim.operation() instanceof ClaimOperation.Hurry) {
+        if (effect instanceof Effect.ClaimUpstream claim && claim.operation() instanceof ClaimOperation.Prioritize) {
             return "Hurry";
         }
         return effect instanceof Effect.ClaimUpstream claim
@@ -168,11 +168,11 @@ public final class StoryText {
                     .toString();
         } else if (response instanceof Response.TopicsAllowed topics) {
             return "may delete the offsets of " + topics.allowed();
-        } else if (response instanceof Response.ConsumerHeartbeatAnswer answer) {
+        } else if (response instanceof Response.ConsumerHeartbeatResponse answer) {
             epochs.put(answer.memberId(), answer.memberEpoch());
         } else if (response instanceof Response.ClassicJoined joined) {
             epochs.put(sender(command), joined.generation());
-        } else if (response instanceof Response.StreamsHeartbeatAnswer answer) {
+        } else if (response instanceof Response.StreamsHeartbeatResponse answer) {
             epochs.put(answer.memberId(), answer.memberEpoch());
         }
         return format.response(response, command).orElse("done");

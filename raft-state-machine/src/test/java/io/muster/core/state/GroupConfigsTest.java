@@ -32,9 +32,9 @@ class GroupConfigsTest {
                     streams.nope | 3 | Unknown group config name: streams.nope
                     streams.assignor.offload.enable | maybe | Invalid value maybe for configuration streams.assignor.offload.enable: Expected value to be either true or false
                     """)
-    void complaint_aboutBadValue_isKafkas(String name, String value, String complaint) {
-        assertThat(GroupConfigs.complaint(Map.of(name, Optional.of(value)), CONFIG))
-                .contains(complaint);
+    void validate_withBadValue_givesKafkasMessage(String name, String value, String error) {
+        assertThat(GroupConfigs.validate(Map.of(name, Optional.of(value)), CONFIG))
+                .contains(error);
     }
 
     @ParameterizedTest
@@ -47,8 +47,8 @@ class GroupConfigsTest {
                     streams.assignor.offload.enable | true
                     streams.num.standby.replicas | 2
                     """)
-    void complaint_aboutGoodValue_isEmpty(String name, String value) {
-        assertThat(GroupConfigs.complaint(Map.of(name, Optional.of(value)), CONFIG))
+    void validate_withGoodValue_isEmpty(String name, String value) {
+        assertThat(GroupConfigs.validate(Map.of(name, Optional.of(value)), CONFIG))
                 .isEmpty();
     }
 

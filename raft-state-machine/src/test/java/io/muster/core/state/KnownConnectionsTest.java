@@ -32,7 +32,7 @@ class KnownConnectionsTest {
         story.connect("old");
         story.pass(1_000);
         story.connect("new");
-        answer(heartbeat("m", MemberHeartbeat.JOIN_EPOCH).on(story.connection("new", 0)));
+        answer(heartbeat("m", MemberHeartbeat.JOIN_EPOCH).withConnection(story.connection("new", 0)));
     }
 
     @Test
@@ -40,13 +40,14 @@ class KnownConnectionsTest {
         // When
         for (int i = 0; i < MANY; i++) {
             story.pass(1);
-            answer(heartbeat("gone" + i, MemberHeartbeat.LEAVE_EPOCH).on(story.connection("new", 0)));
+            answer(heartbeat("gone" + i, MemberHeartbeat.LEAVE_EPOCH).withConnection(story.connection("new", 0)));
             assertThat(story.memory().connections().newest().size()).isLessThanOrEqualTo(MAX_ENTRIES);
         }
 
         // Then
         for (String memberId : List.of("m", "gone" + (MANY - KnownConnections.MIN_SPARE))) {
-            assertThat(answer(heartbeat(memberId, MemberHeartbeat.JOIN_EPOCH).on(story.connection("old", 0))))
+            assertThat(answer(
+                            heartbeat(memberId, MemberHeartbeat.JOIN_EPOCH).withConnection(story.connection("old", 0))))
                     .isInstanceOfSatisfying(
                             Response.Refused.class,
                             refused -> assertThat(refused.error()).isEqualTo(GroupError.CONNECTION_SUPERSEDED));

@@ -187,7 +187,7 @@ final class LargeStreamsLife {
     private static Optional<?> whatIf(LeaderSnapshot snapshot) {
         try {
             return WhatIf.of(snapshot, WhatIfRequest.newBuilder().setAdd(2).build());
-        } catch (WhatIf.UnfitRequestException e) {
+        } catch (WhatIf.InvalidWhatIfException e) {
             throw new AssertionError(e);
         }
     }

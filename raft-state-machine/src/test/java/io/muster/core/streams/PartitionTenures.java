@@ -80,6 +80,6 @@ final class PartitionTenures {
                 CommitCommand.Kind.PLAIN,
                 9,
                 Set.of(reading.partition()));
-        return StreamsCommitJudgement.judge(group, commit).isEmpty();
+        return StreamsCommitValidation.validate(group, commit).isEmpty();
     }
 }

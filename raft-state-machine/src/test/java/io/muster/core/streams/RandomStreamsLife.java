@@ -53,8 +53,8 @@ final class RandomStreamsLife extends RandomLife<RandomStreamsLife.StreamsClient
         }
 
         @Override
-        protected void hear(Response response) {
-            if (response instanceof Response.StreamsHeartbeatAnswer answer && answer.memberEpoch() >= 0) {
+        protected void receive(Response response) {
+            if (response instanceof Response.StreamsHeartbeatResponse answer && answer.memberEpoch() >= 0) {
                 joined = true;
                 epoch = answer.memberEpoch();
                 if (answer.assignment() != null) {
@@ -92,13 +92,13 @@ final class RandomStreamsLife extends RandomLife<RandomStreamsLife.StreamsClient
         upstream(true);
         topics(true);
         diligent = true;
-        hear(story().losePatience());
+        receive(story().expireWaits());
         Topology newest = topology(false);
         clients.replaceAll((id, client) -> {
             if (client.topology.equals(newest)) {
                 return client;
             }
-            hear(story().decide(List.of(heartbeat(client, -1))));
+            receive(story().decide(List.of(heartbeat(client, -1))));
             return new StreamsClient(id, client.instanceId, client.process, newest);
         });
         rounds();

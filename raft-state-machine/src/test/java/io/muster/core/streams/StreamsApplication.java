@@ -4,7 +4,7 @@ import io.muster.core.collection.Partitions;
 import io.muster.core.message.MemberHeartbeat;
 import io.muster.core.message.MeteredGroup;
 import io.muster.core.message.Response;
-import io.muster.core.message.Response.StreamsHeartbeatAnswer;
+import io.muster.core.message.Response.StreamsHeartbeatResponse;
 import io.muster.core.message.StreamsHeartbeat;
 import io.muster.core.message.StreamsHeartbeat.OffsetReport;
 import io.muster.core.message.StreamsHeartbeat.OwnedTasks;
@@ -85,16 +85,16 @@ public final class StreamsApplication {
     }
 
     /** Sends heartbeats in one batch, and fails if one is refused. */
-    public List<StreamsHeartbeatAnswer> send(List<StreamsHeartbeat> heartbeats) {
+    public List<StreamsHeartbeatResponse> send(List<StreamsHeartbeat> heartbeats) {
         return group.decide(heartbeats).stream().map(this::onResponse).toList();
     }
 
-    StreamsHeartbeatAnswer send(StreamsHeartbeat heartbeat) {
+    StreamsHeartbeatResponse send(StreamsHeartbeat heartbeat) {
         return send(List.of(heartbeat)).get(0);
     }
 
     /** One heartbeat of each member. */
-    List<StreamsHeartbeatAnswer> round() {
+    List<StreamsHeartbeatResponse> round() {
         return send(memberIds().stream()
                 .map(id -> heartbeat(id, OffsetReport.UNCHANGED))
                 .toList());
@@ -115,8 +115,8 @@ public final class StreamsApplication {
         return Objects.requireNonNull(members.get(id));
     }
 
-    private StreamsHeartbeatAnswer onResponse(Response response) {
-        if (!(response instanceof StreamsHeartbeatAnswer answer)) {
+    private StreamsHeartbeatResponse onResponse(Response response) {
+        if (!(response instanceof StreamsHeartbeatResponse answer)) {
             throw new AssertionError(response);
         }
         if (answer.memberEpoch() < 0) {

@@ -13,7 +13,7 @@ import io.muster.core.message.GroupStory;
 import io.muster.core.message.MeteredGroup;
 import io.muster.core.message.Response;
 import io.muster.core.message.Response.Refused;
-import io.muster.core.message.Response.StreamsHeartbeatAnswer;
+import io.muster.core.message.Response.StreamsHeartbeatResponse;
 import io.muster.core.message.Response.StreamsStatus;
 import io.muster.core.message.StreamsCommand;
 import io.muster.core.message.StreamsHeartbeat;
@@ -73,7 +73,7 @@ class StreamsLimitsTest {
     void join_withTheLargestPartitionCount_createsNoTopic() {
         group.topics(Map.of("in", 1, "r", 0));
 
-        StreamsHeartbeatAnswer answer = application.send(join(
+        StreamsHeartbeatResponse answer = application.send(join(
                 "m", topology(0, subtopology("0", "in", ">r"), subtopology("1", "*r=" + Integer.MAX_VALUE))));
 
         assertThat(answer.status()).containsExactly(tooLarge(ClientLimit.TASKS, Integer.MAX_VALUE + 1L));
@@ -172,11 +172,11 @@ class StreamsLimitsTest {
         application.send(join("last", SMALL));
 
         assertThat(group.decide(application.heartbeat("last", new OffsetReport(offsets(1), null))))
-                .isInstanceOf(StreamsHeartbeatAnswer.class);
+                .isInstanceOf(StreamsHeartbeatResponse.class);
         assertThat(StreamsGroup.of(group.group()).members().reported().size())
                 .isEqualTo(ClientLimit.GROUP_TASK_OFFSETS.max());
         assertThat(group.decide(application.heartbeat("m0", new OffsetReport(null, offsets(each)))))
-                .isInstanceOf(StreamsHeartbeatAnswer.class);
+                .isInstanceOf(StreamsHeartbeatResponse.class);
         assertThat(StreamsGroup.of(group.group()).members().offsetsOf("m0").endOffsets())
                 .hasSize(each);
     }

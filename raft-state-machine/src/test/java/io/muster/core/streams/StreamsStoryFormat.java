@@ -45,7 +45,7 @@ final class StreamsStoryFormat implements StoryText.TypeFormat {
 
     @Override
     public Optional<String> response(Response response, Command command) {
-        if (response instanceof Response.StreamsHeartbeatAnswer answer) {
+        if (response instanceof Response.StreamsHeartbeatResponse answer) {
             return Optional.of(answer(answer, (StreamsHeartbeat) command));
         } else if (response instanceof GroupDescription.Streams description) {
             return Optional.of(description(description));
@@ -56,7 +56,7 @@ final class StreamsStoryFormat implements StoryText.TypeFormat {
         return Optional.empty();
     }
 
-    private static String answer(Response.StreamsHeartbeatAnswer answer, StreamsHeartbeat heartbeat) {
+    private static String answer(Response.StreamsHeartbeatResponse answer, StreamsHeartbeat heartbeat) {
         StringBuilder line = new StringBuilder("epoch " + answer.memberEpoch());
         if (answer.assignment() != null) {
             line.append(", ").append(tasks(answer.assignment()));

@@ -49,7 +49,7 @@ class RepartitionFlowProperties {
         for (int pass = 0; pass < byId.size(); pass++) {
             for (Subtopology subtopology : byId.values()) {
                 for (String sink : subtopology.repartitionSinkTopics()) {
-                    RepartitionFlow.mostRead(subtopology, EXTERNAL, counts)
+                    RepartitionFlow.maxSourcePartitions(subtopology, EXTERNAL, counts)
                             .ifPresent(count -> counts.putIfAbsent(sink, count));
                 }
             }

@@ -211,7 +211,7 @@ class TopologyConfigurationTest {
     }
 
     @Test
-    void configure_withSeveralTopicsOfOtherCounts_complainsAboutTheOneThatKafkaFindsFirst() {
+    void configure_withSeveralTopicsOfOtherCounts_reportsTheOneThatKafkaFindsFirst() {
         // Given
         exists("foo", 3);
         exists("wordcount-count-changelog", 2);

@@ -12,25 +12,26 @@ final class ClaimLineageTest {
     void restoredCluster_takesClaimsThatAreYoungerThanItsBackup_andKeepsThem() {
         ClaimLineage restored = founded.restoredAt(500);
 
-        assertThat(marks(restored).forbid(founded.mark("later"))).isFalse();
-        assertThat(marks(founded).forbid(restored.mark("later"))).isTrue();
+        assertThat(marks(restored).isForeign(founded.mark("later"))).isFalse();
+        assertThat(marks(founded).isForeign(restored.mark("later"))).isTrue();
     }
 
     @Test
     void secondRestore_ofOneBackup_supersedesTheFirst() {
-        assertThat(marks(founded.restoredAt(600)).forbid(founded.restoredAt(500).mark("x")))
+        assertThat(marks(founded.restoredAt(600))
+                        .isForeign(founded.restoredAt(500).mark("x")))
                 .isFalse();
         assertThat(marks(founded.restoredAt(500).restoredAt(7))
-                        .forbid(founded.restoredAt(500).mark("x")))
+                        .isForeign(founded.restoredAt(500).mark("x")))
                 .isFalse();
     }
 
     @Test
     void claimsOfAClone_andOfAnUnrelatedCluster_stayForbidden() {
-        assertThat(marks(founded).forbid(founded.mark("clone"))).isTrue();
-        assertThat(marks(founded.restoredAt(500)).forbid(new ClaimLineage("other", 0).mark("x")))
+        assertThat(marks(founded).isForeign(founded.mark("clone"))).isTrue();
+        assertThat(marks(founded.restoredAt(500)).isForeign(new ClaimLineage("other", 0).mark("x")))
                 .isTrue();
-        assertThat(marks(founded.restoredAt(500)).forbid("plain")).isTrue();
+        assertThat(marks(founded.restoredAt(500)).isForeign("plain")).isTrue();
     }
 
     @Test

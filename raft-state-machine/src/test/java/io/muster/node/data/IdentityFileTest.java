@@ -33,7 +33,7 @@ class IdentityFileTest {
         assertThat(IdentityFile.isEmpty(data)).isTrue();
 
         IdentityFile first = IdentityFile.check(original());
-        first.note("incarnation-1");
+        first.saveIncarnation("incarnation-1");
 
         assertThat(IdentityFile.isEmpty(data)).isFalse();
         assertThat(IdentityFile.check(original()).cluster().incarnation()).isEqualTo("incarnation-1");
@@ -52,12 +52,12 @@ class IdentityFileTest {
                 "a | test  | 1 | a:1 b:9 c:3 | nodes[b].raft is localhost:2 and not localhost:9",
             })
     void check_ofAnEditedConfiguration_refusesTheStart(
-            String nodeId, String name, int shards, String nodes, String complaint) throws Exception {
+            String nodeId, String name, int shards, String nodes, String message) throws Exception {
         IdentityFile.check(original());
 
         assertThatThrownBy(() -> IdentityFile.check(config(nodeId, name, shards, nodes)))
                 .isInstanceOf(StartException.class)
-                .hasMessageContaining(complaint)
+                .hasMessageContaining(message)
                 .message()
                 .doesNotContain("\n");
     }

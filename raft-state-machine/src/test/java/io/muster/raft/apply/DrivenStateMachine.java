@@ -42,7 +42,7 @@ import org.apache.ratis.util.LifeCycle;
  */
 public final class DrivenStateMachine {
     /** What the division knows of itself. */
-    public interface Standing {
+    public interface RaftRole {
         boolean isLeaderReady();
 
         long currentTerm();
@@ -53,7 +53,7 @@ public final class DrivenStateMachine {
     private final Path root;
     private final RaftPeerId self;
     private final ShardStateMachine machine;
-    private final Standing standing;
+    private final RaftRole role;
     /** The updater's own counter: replay begins at the snapshot, wherever the store stands. */
     private long applied = -1;
 
@@ -61,22 +61,15 @@ public final class DrivenStateMachine {
 
     /**
      * @param root the node's directory: Ratis's part and the live store
-     * @param fatal told when the node must not go on
+     * @param fatal called when the node must stop
      */
     public DrivenStateMachine(
-            Path root,
-            int id,
-            Function<Path, ShardStore> stores,
-            Standing standing,
-            BiConsumer<String, Throwable> fatal) {
+            Path root, int id, Function<Path, ShardStore> stores, RaftRole role, BiConsumer<String, Throwable> fatal) {
         this.root = root;
         this.self = RaftPeerId.valueOf("n" + id);
-        this.standing = standing;
+        this.role = role;
         this.machine = new ShardStateMachine(
-                root.resolve("store"),
-                stores::apply,
-                new EntryAdmission(0, ClientId.randomId(), Set.of()),
-                fatal::accept);
+                root.resolve("store"), stores::apply, new EntryFilter(0, ClientId.randomId(), Set.of()), fatal::accept);
     }
 
     /** Opens the store and finds the latest snapshot. */
@@ -284,8 +277,7 @@ public final class DrivenStateMachine {
 
     private RaftServer server() {
         DivisionInfo info = answering(
-                DivisionInfo.class,
-                Map.of("isLeaderReady", standing::isLeaderReady, "getCurrentTerm", standing::currentTerm));
+                DivisionInfo.class, Map.of("isLeaderReady", role::isLeaderReady, "getCurrentTerm", role::currentTerm));
         RaftServer.Division division =
                 answering(RaftServer.Division.class, Map.of("getInfo", () -> info, "getId", () -> self));
         return answering(RaftServer.class, Map.of("getDivision", () -> division, "getId", () -> self));

@@ -11,9 +11,9 @@ import io.muster.core.message.CommonRecord;
 import io.muster.core.message.ConsumerGroupRecord;
 import io.muster.core.message.FeatureLevel;
 import io.muster.core.message.GroupRecord;
+import io.muster.runtime.log.GroupBatch;
 import io.muster.runtime.log.LogEntry;
 import io.muster.runtime.log.ProposalOutcome.Verdict;
-import io.muster.runtime.log.RecordBatch;
 import io.muster.runtime.log.ShardChange;
 import io.muster.runtime.log.Token;
 import io.muster.storage.AppliedIndex;
@@ -69,7 +69,7 @@ final class EntryApplierTest {
     }
 
     @Test
-    void apply_ofSeveralBatchesOfOneGroup_judgesEachAfterTheEarlierOnes() {
+    void apply_ofSeveralBatchesOfOneGroup_checksEachAfterTheEarlierOnes() {
         // When
         List<Verdict> verdicts = apply(
                 4,
@@ -141,12 +141,12 @@ final class EntryApplierTest {
         return LogEntryCodec.decode(LogEntryCodec.encode(entry));
     }
 
-    private static LogEntry entry(long term, long sequence, RecordBatch... batches) {
+    private static LogEntry entry(long term, long sequence, GroupBatch... batches) {
         return new LogEntry(term, sequence, List.of(batches));
     }
 
-    private static RecordBatch batch(String groupId, Token base, GroupRecord... records) {
-        return new RecordBatch(groupId, base, List.of(records));
+    private static GroupBatch batch(String groupId, Token base, GroupRecord... records) {
+        return new GroupBatch(groupId, base, List.of(records));
     }
 
     private static GroupRecord epoch(int groupEpoch) {

@@ -9,8 +9,8 @@ import io.muster.codec.StoredRecords;
 import io.muster.core.message.ConsumerGroupRecord;
 import io.muster.core.message.GroupRecord;
 import io.muster.raft.files.StoreThatIsKilled;
+import io.muster.runtime.log.GroupBatch;
 import io.muster.runtime.log.LogEntry;
-import io.muster.runtime.log.RecordBatch;
 import io.muster.runtime.log.Token;
 import io.muster.storage.AppliedIndex;
 import io.muster.support.FileTrees;
@@ -89,7 +89,7 @@ final class ShardStateMachineTest {
     }
 
     @Test
-    void snapshotThatFails_isSaidToRatisInItsWords_andCostsNothingElse() throws IOException {
+    void snapshotThatFails_isReportedAsAnIoException_andCostsNothingElse() throws IOException {
         // Given
         ShardStateMachine machine = start();
         apply(machine, 1, 0);
@@ -244,7 +244,7 @@ final class ShardStateMachineTest {
         ShardStateMachine machine = new ShardStateMachine(
                 dir.resolve("store"),
                 StoreThatIsKilled.factory(() -> killed),
-                new EntryAdmission(0, ClientId.randomId(), Set.of()),
+                new EntryFilter(0, ClientId.randomId(), Set.of()),
                 (reason, cause) -> fatal.add(reason + ": " + cause));
         machine.initialize(server(), GROUP, storage);
         running = machine;
@@ -282,7 +282,7 @@ final class ShardStateMachineTest {
 
     /** Applies an entry that sets the group's epoch to its index, unless the store has it. */
     private void apply(ShardStateMachine machine, long term, int index) {
-        LogEntry entry = new LogEntry(term, index + 1L, List.of(new RecordBatch("g", token, List.of(epoch(index)))));
+        LogEntry entry = new LogEntry(term, index + 1L, List.of(new GroupBatch("g", token, List.of(epoch(index)))));
         boolean isNew = index > machine.store().appliedIndex().index();
         LogEntryProto proto = LogEntryProto.newBuilder()
                 .setTerm(term)

@@ -48,7 +48,7 @@ final class FollowerAcknowledgementTest {
         RaftConfig config = new RaftConfig(
                 new RaftConfig.Cluster("test", 1, null, List.of()),
                 new RaftConfig.Self(FOLLOWER, dir, ""),
-                new RaftConfig.Pace(10_000, 20_000, true, false, false, 1_000),
+                new RaftConfig.Timing(10_000, 20_000, true, false, false, 1_000),
                 Set.of());
         try (RaftServer follower = RaftServer.newBuilder()
                 .setServerId(RaftPeerId.valueOf(FOLLOWER))

@@ -6,11 +6,11 @@ import static org.awaitility.Awaitility.await;
 
 import io.muster.capacity.LiveHeap;
 import io.muster.capacity.MemoryPlan;
-import io.muster.core.limit.Limits;
+import io.muster.core.limit.MessageSizeLimits;
 import io.muster.raft.RatisNode;
+import io.muster.runtime.log.GroupBatch;
 import io.muster.runtime.log.LogEntry;
 import io.muster.runtime.log.ProposalOutcome;
-import io.muster.runtime.log.RecordBatch;
 import io.muster.runtime.log.Token;
 import io.muster.testing.TestPorts;
 import java.io.IOException;
@@ -47,7 +47,7 @@ final class LogMemoryTest {
             for (int entry = 0; entry < 200; entry++) {
                 write(node, 100_000);
             }
-            write(node, Limits.DEFAULT.entryBytes() - 100);
+            write(node, MessageSizeLimits.DEFAULT.entryBytes() - 100);
 
             // Then
             await().atMost(TIMEOUT)
@@ -64,7 +64,7 @@ final class LogMemoryTest {
         RaftConfig config = new RaftConfig(
                 new RaftConfig.Cluster("test", 1, null, List.of(new RaftMember("n1", "127.0.0.1:" + port))),
                 new RaftConfig.Self("n1", dir, ""),
-                new RaftConfig.Pace(1_000, 2_000, false, false, false, 100_000),
+                new RaftConfig.Timing(1_000, 2_000, false, false, false, 100_000),
                 Set.of(),
                 PLAN);
         RatisNode node = RatisNode.start(config, (reason, cause) -> fatal.add(reason + ": " + cause));
@@ -73,8 +73,8 @@ final class LogMemoryTest {
     }
 
     private void write(RatisNode node, int bytes) {
-        RecordBatch batch = new RecordBatch("x".repeat(bytes), Token.NONE, List.of());
+        GroupBatch batch = new GroupBatch("x".repeat(bytes), Token.NONE, List.of());
         LogEntry entry = new LogEntry(node.status(0).term(), ++sequence, List.of(batch));
-        assertThat(node.log(0).propose(entry).join()).isInstanceOf(ProposalOutcome.Judged.class);
+        assertThat(node.log(0).propose(entry).join()).isInstanceOf(ProposalOutcome.Applied.class);
     }
 }

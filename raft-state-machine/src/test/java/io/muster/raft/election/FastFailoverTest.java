@@ -5,9 +5,9 @@ import static org.awaitility.Awaitility.await;
 
 import io.muster.raft.NodesInProcess;
 import io.muster.raft.config.RaftConfig;
+import io.muster.runtime.log.GroupBatch;
 import io.muster.runtime.log.LogEntry;
 import io.muster.runtime.log.ProposalOutcome;
-import io.muster.runtime.log.RecordBatch;
 import java.io.IOException;
 import java.nio.file.Path;
 import java.time.Duration;
@@ -26,9 +26,9 @@ import org.junit.jupiter.api.io.TempDir;
 @SuppressWarnings("NullAway.Init")
 @Tag("full")
 final class FastFailoverTest {
-    private static final Duration PATIENCE = Duration.ofSeconds(30);
-    private static final RaftConfig.Pace NO_TIMEOUT =
-            new RaftConfig.Pace(600_000, 1_200_000, true, false, false, 1_000);
+    private static final Duration TIMEOUT = Duration.ofSeconds(30);
+    private static final RaftConfig.Timing NO_TIMEOUT =
+            new RaftConfig.Timing(600_000, 1_200_000, true, false, false, 1_000);
 
     @TempDir
     Path dir;
@@ -67,18 +67,18 @@ final class FastFailoverTest {
     }
 
     @Test
-    void liveLeader_staysWhileAFollowerHearsIt_andStoresNothingOnceReplaced() throws IOException {
+    void liveLeader_staysWhileItReachesAFollower_andStoresNothingOnceReplaced() throws IOException {
         // Given a port that refuses both followers, and one follower that has lost the leader's stream as well
         found(NO_TIMEOUT);
         nodes.refuse(first, leader);
         nodes.refuse(second, leader);
         nodes.refuse(leader, first);
         assertNoElection();
-        RecordBatch late = new RecordBatch("g", nodes.token(), List.of(NodesInProcess.epoch(99)));
+        GroupBatch late = new GroupBatch("g", nodes.token(), List.of(NodesInProcess.epoch(99)));
 
         // When
         nodes.refuse(leader, second);
-        await().atMost(PATIENCE).until(() -> nodes.term(first) == term + 1);
+        await().atMost(TIMEOUT).until(() -> nodes.term(first) == term + 1);
 
         // Then the old leader still believes that it leads, and its decisions count nowhere
         assertThat(nodes.term(leader)).isEqualTo(term);
@@ -88,7 +88,7 @@ final class FastFailoverTest {
         assertThat(nodes.records(leader)).containsExactly(NodesInProcess.epoch(1));
         assertThat(nodes.records(first)).containsExactly(NodesInProcess.epoch(2));
         nodes.stop(leader);
-        assertThat(outcome).succeedsWithin(PATIENCE).isInstanceOf(ProposalOutcome.Unknown.class);
+        assertThat(outcome).succeedsWithin(TIMEOUT).isInstanceOf(ProposalOutcome.Unknown.class);
     }
 
     @Test
@@ -107,11 +107,11 @@ final class FastFailoverTest {
     @Test
     void twoCandidates_splitTheVote_andALaterElectionLosesNothing() throws IOException {
         // Given
-        found(new RaftConfig.Pace(500, 1_000, false, false, false, 1_000));
+        found(new RaftConfig.Timing(500, 1_000, false, false, false, 1_000));
         RaftServer.Division one = nodes.node(first).division(0);
         RaftServer.Division other = nodes.node(second).division(0);
 
-        // When both stand before either hears of the other: Ratis votes under the division's lock
+        // When both stand before either gets the other's request: Ratis votes under the division's lock
         synchronized (one) {
             synchronized (other) {
                 nodes.refuse(leader, first);
@@ -134,13 +134,13 @@ final class FastFailoverTest {
 
     private boolean stand(RaftServer.Division division) throws IOException {
         return new ElectionCalls(division)
-                .stand(RaftPeerId.valueOf(leader), division.getRaftLog().getLastEntryTermIndex());
+                .startElection(RaftPeerId.valueOf(leader), division.getRaftLog().getLastEntryTermIndex());
     }
 
-    private void found(RaftConfig.Pace pace) throws IOException {
+    private void found(RaftConfig.Timing pace) throws IOException {
         nodes = NodesInProcess.foundWithLinks(dir, pace);
         nodes.write(1);
-        await().atMost(PATIENCE).until(this::levelLogs);
+        await().atMost(TIMEOUT).until(this::levelLogs);
         leader = nodes.leader();
         term = nodes.term(leader);
         List<String> followers =
@@ -163,7 +163,7 @@ final class FastFailoverTest {
 
     private void assertNoElection() {
         await().during(Duration.ofMillis(500))
-                .atMost(PATIENCE)
+                .atMost(TIMEOUT)
                 .until(() -> nodes.ids().stream()
                         .allMatch(id -> nodes.node(id).status(0).term() == term));
     }

@@ -32,7 +32,7 @@ final class LeaderTransfersTest {
     private static final Duration LIMIT = Duration.ofSeconds(30);
 
     /** No election timeout ends while a test holds the leader's messages back. */
-    private static final RaftConfig.Pace SLOW = new RaftConfig.Pace(4_000, 8_000, true, false, false, 20);
+    private static final RaftConfig.Timing SLOW = new RaftConfig.Timing(4_000, 8_000, true, false, false, 20);
 
     @TempDir
     private Path dir;

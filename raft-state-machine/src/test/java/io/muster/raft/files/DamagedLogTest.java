@@ -80,7 +80,7 @@ final class DamagedLogTest {
             assertThat(contents()).isEqualTo(before);
 
             // When an operator who has no other node gives the entry up
-            int offset = new LogOnDisk(segment.getParent())
+            int offset = new RaftLogFiles(segment.getParent())
                     .damageAfter(-1)
                     .orElseThrow()
                     .at()
@@ -118,7 +118,7 @@ final class DamagedLogTest {
     }
 
     private static Path openSegment(NodesInProcess nodes, String id) throws IOException {
-        return FileTrees.list(new ShardPlace(nodes.directory(id), RaftConfig.groupId("test", 0)).log()).stream()
+        return FileTrees.list(new ShardDirectories(nodes.directory(id), RaftConfig.groupId("test", 0)).log()).stream()
                 .filter(file -> file.getFileName().toString().startsWith("log_inprogress_"))
                 .findFirst()
                 .orElseThrow();

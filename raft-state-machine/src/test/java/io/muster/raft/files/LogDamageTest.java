@@ -91,7 +91,7 @@ final class LogDamageTest {
                 damaged[offset] ^= (byte) bit;
                 assertThat(found(OPEN, damaged))
                         .as("byte %s", offset)
-                        .isEqualTo((entry == 2 ? Kind.DOUBTFUL : Kind.SYNCED) + " " + (FIRST + entry));
+                        .isEqualTo((entry == 2 ? Kind.MAYBE_SYNCED : Kind.SYNCED) + " " + (FIRST + entry));
             }
         }
     }
@@ -131,13 +131,13 @@ final class LogDamageTest {
         assertThat(found(closed, Arrays.copyOf(whole, offsets.get(1)))).isEqualTo(NONE);
         Files.write(dir.resolve("log_inprogress_12"), Arrays.copyOf(whole, HEADER));
         assertThat(found(closed, Arrays.copyOf(whole, offsets.get(1)))).isEqualTo("SYNCED 11");
-        assertThat(new LogOnDisk(dir).damageAfter(11)).isEmpty();
+        assertThat(new RaftLogFiles(dir).damageAfter(11)).isEmpty();
     }
 
     private void assertIsCutAfter(int entries, byte[] torn) throws IOException {
         Path file = dir.resolve(OPEN);
         assertThat(found(OPEN, torn)).isIn(NONE, "TORN " + (FIRST + entries));
-        for (LogDamage tail : new LogOnDisk(dir).damageAfter(-1).stream().toList()) {
+        for (LogDamage tail : new RaftLogFiles(dir).damageAfter(-1).stream().toList()) {
             tail.cutOff();
         }
         assertThat(file.toFile().length() > 0 ? entriesByRatis(file) : 0).isEqualTo(entries);
@@ -155,7 +155,7 @@ final class LogDamageTest {
 
     private String found(String name, byte[] content) throws IOException {
         Files.write(dir.resolve(name), content);
-        return new LogOnDisk(dir)
+        return new RaftLogFiles(dir)
                 .damageAfter(-1)
                 .map(damage -> damage.kind() + " " + damage.at().index())
                 .orElse(NONE);

@@ -31,7 +31,7 @@ import java.util.stream.Stream;
 /** Nodes with two shards in this process, on real Ratis, whose directory is changed without the admin service's rules. */
 final class ChangingNodes implements AutoCloseable {
     static final int SHARDS = 2;
-    static final Duration PATIENCE = Duration.ofSeconds(60);
+    static final Duration TIMEOUT = Duration.ofSeconds(60);
 
     private final Path dir;
     private final Map<String, RaftMember> addresses = new ConcurrentSkipListMap<>();
@@ -69,7 +69,7 @@ final class ChangingNodes implements AutoCloseable {
     }
 
     CompletableFuture<Void> starting(String id) {
-        return CompletableFuture.runAsync(() -> startOne(id), starts).orTimeout(PATIENCE.toSeconds(), TimeUnit.SECONDS);
+        return CompletableFuture.runAsync(() -> startOne(id), starts).orTimeout(TIMEOUT.toSeconds(), TimeUnit.SECONDS);
     }
 
     private void startOne(String id) {
@@ -92,7 +92,7 @@ final class ChangingNodes implements AutoCloseable {
         return new RaftConfig(
                 new RaftConfig.Cluster("test", SHARDS, null, listed),
                 new RaftConfig.Self(id, Files.createDirectories(dir.resolve(id)), ""),
-                new RaftConfig.Pace(500, 1_000, true, false, false, 5),
+                new RaftConfig.Timing(500, 1_000, true, false, false, 5),
                 Set.of());
     }
 
@@ -111,12 +111,12 @@ final class ChangingNodes implements AutoCloseable {
         }
 
         @Override
-        public void removed(String reason) {
+        public void onRemoved(String reason) {
             removals.put(id, reason);
         }
 
         @Override
-        public void superseded(String reason) {
+        public void onSuperseded(String reason) {
             fatal.add(id + ": " + reason);
         }
     }
@@ -137,7 +137,7 @@ final class ChangingNodes implements AutoCloseable {
 
     String leader(int shard) {
         return await("a leader")
-                .atMost(PATIENCE)
+                .atMost(TIMEOUT)
                 .pollInterval(Duration.ofMillis(20))
                 .until(
                         () -> running.keySet().stream()
@@ -155,21 +155,21 @@ final class ChangingNodes implements AutoCloseable {
     void change(UnaryOperator<NodeDirectory> change) {
         NodeDirectory next = change.apply(directory().of("incarnation"));
         await("the change is stored")
-                .atMost(PATIENCE)
+                .atMost(TIMEOUT)
                 .pollDelay(Duration.ZERO)
                 .until(() -> node(leader(0)).changes().propose(next).join()
                         || directory().version() > next.version());
     }
 
-    /** Waits until a live node has heard of its removal, and stops it. */
+    /** Waits until a live node knows of its removal, and stops it. */
     void awaitRemoval(String id) throws IOException {
-        await(id + " knows of its removal").atMost(PATIENCE).until(() -> removals.containsKey(id));
+        await(id + " knows of its removal").atMost(TIMEOUT).until(() -> removals.containsKey(id));
         stop(id);
     }
 
     /** Waits until the change is finished, and every running node has these voters in every shard and the same stores. */
     void awaitVoters(String... memberIds) {
-        await().atMost(PATIENCE).ignoreException(IllegalStateException.class).untilAsserted(() -> {
+        await().atMost(TIMEOUT).ignoreException(IllegalStateException.class).untilAsserted(() -> {
             assertThat(directory().isChanging()).isFalse();
             assertThat(directory().wantedVoters()).containsExactly(memberIds);
             for (RatisNode node : running.values()) {

@@ -3,11 +3,11 @@ package io.muster.raft.join;
 import static org.assertj.core.api.Assertions.assertThat;
 
 import io.muster.raft.join.JoinDecision.Copy;
-import io.muster.raft.join.JoinDecision.Found;
-import io.muster.raft.join.JoinDecision.GoOn;
+import io.muster.raft.join.JoinDecision.Resume;
+import io.muster.raft.join.JoinDecision.StartEmpty;
 import io.muster.raft.join.JoinDecision.Wait;
-import io.muster.raft.peer.Standing;
-import io.muster.raft.peer.Standing.Kind;
+import io.muster.raft.peer.PeerState;
+import io.muster.raft.peer.PeerState.Kind;
 import java.util.List;
 import java.util.Map;
 import java.util.Set;
@@ -18,20 +18,20 @@ final class JoinDecisionTest {
 
     @Test
     void aNodeWithoutOthers_founds() {
-        assertThat(JoinDecision.of(Set.of(), Map.of())).isEqualTo(new Found(0));
+        assertThat(JoinDecision.of(Set.of(), Map.of())).isEqualTo(new StartEmpty(0));
     }
 
     @Test
     void allEmpty_found_withoutAVoteInATermThatOneOfThemHasSeen() {
-        assertThat(JoinDecision.of(OTHERS, Map.of("a", new Standing(Kind.FOLLOWS, 3, -1), "b", Standing.NOTHING)))
-                .isEqualTo(new Found(3));
+        assertThat(JoinDecision.of(OTHERS, Map.of("a", new PeerState(Kind.FOLLOWS, 3, -1), "b", PeerState.NOTHING)))
+                .isEqualTo(new StartEmpty(3));
     }
 
     @Test
     void aRestoredMember_isCopiedWithoutALeader_unlessAnotherHasEntries() {
-        Standing restored = new Standing(Kind.RESTORED, 5, 80);
+        PeerState restored = new PeerState(Kind.RESTORED, 5, 80);
 
-        assertThat(JoinDecision.of(OTHERS, Map.of("a", Standing.NOTHING, "b", restored)))
+        assertThat(JoinDecision.of(OTHERS, Map.of("a", PeerState.NOTHING, "b", restored)))
                 .isEqualTo(new Copy("b", 80, 5));
         assertThat(JoinDecision.of(OTHERS, Map.of("a", follower(6, 90), "b", restored)))
                 .isInstanceOf(Wait.class);
@@ -39,7 +39,7 @@ final class JoinDecisionTest {
 
     @Test
     void aSilentMember_isWaitedFor_whateverTheOthersSay() {
-        assertThat(JoinDecision.of(OTHERS, Map.of("a", Standing.NOTHING))).isEqualTo(new Wait("no answer of b"));
+        assertThat(JoinDecision.of(OTHERS, Map.of("a", PeerState.NOTHING))).isEqualTo(new Wait("no answer of b"));
         assertThat(JoinDecision.of(OTHERS, Map.of("a", leader(4, 9)))).isEqualTo(new Wait("no answer of b"));
     }
 
@@ -57,13 +57,13 @@ final class JoinDecisionTest {
 
     @Test
     void entriesWithoutALeader_areWaitedFor_andNothingIsFoundedBeside() {
-        assertThat(JoinDecision.of(OTHERS, Map.of("a", follower(4, 0), "b", Standing.NOTHING)))
+        assertThat(JoinDecision.of(OTHERS, Map.of("a", follower(4, 0), "b", PeerState.NOTHING)))
                 .isInstanceOf(Wait.class);
     }
 
     @Test
     void aMemberThatPutItsDataAside_isNotEmpty() {
-        assertThat(JoinDecision.of(OTHERS, Map.of("a", Standing.NOTHING, "b", Standing.LOST)))
+        assertThat(JoinDecision.of(OTHERS, Map.of("a", PeerState.NOTHING, "b", PeerState.LOST)))
                 .isInstanceOf(Wait.class);
     }
 
@@ -76,31 +76,31 @@ final class JoinDecisionTest {
     @Test
     void aLostVote_isGoneInTheHighestTermThatAnybodyNames() {
         assertThat(JoinDecision.ofLostVote(4, OTHERS, Map.of("a", leader(3, 9), "b", follower(6, 7))))
-                .isEqualTo(new GoOn(6));
+                .isEqualTo(new Resume(6));
         assertThat(JoinDecision.ofLostVote(7, OTHERS, Map.of("a", leader(3, 9), "b", follower(6, 7))))
-                .isEqualTo(new GoOn(7));
+                .isEqualTo(new Resume(7));
         assertThat(JoinDecision.ofLostVote(4, OTHERS, Map.of("a", leader(4, 9))))
                 .isEqualTo(new Wait("no answer of b"));
-        assertThat(JoinDecision.ofLostVote(4, Set.of(), Map.of())).isEqualTo(new GoOn(4));
+        assertThat(JoinDecision.ofLostVote(4, Set.of(), Map.of())).isEqualTo(new Resume(4));
     }
 
     @Test
     void aLostVote_whileAnotherHasForgottenItsOwn_isGoneInEveryTermThatCanHaveBeen() {
-        for (Standing other : List.of(voteLost(3, 7), Standing.NOTHING, Standing.LOST)) {
+        for (PeerState other : List.of(voteLost(3, 7), PeerState.NOTHING, PeerState.LOST)) {
             assertThat(JoinDecision.ofLostVote(4, OTHERS, Map.of("a", other, "b", follower(6, 7))))
-                    .isEqualTo(new GoOn(6 + JoinDecision.FORGOTTEN_TERMS));
+                    .isEqualTo(new Resume(6 + JoinDecision.FORGOTTEN_TERMS));
         }
     }
 
-    private static Standing voteLost(long term, long lastIndex) {
-        return new Standing(Kind.VOTE_LOST, term, lastIndex);
+    private static PeerState voteLost(long term, long lastIndex) {
+        return new PeerState(Kind.VOTE_LOST, term, lastIndex);
     }
 
-    private static Standing leader(long term, long lastIndex) {
-        return new Standing(Kind.LEADS, term, lastIndex);
+    private static PeerState leader(long term, long lastIndex) {
+        return new PeerState(Kind.LEADS, term, lastIndex);
     }
 
-    private static Standing follower(long term, long lastIndex) {
-        return new Standing(Kind.FOLLOWS, term, lastIndex);
+    private static PeerState follower(long term, long lastIndex) {
+        return new PeerState(Kind.FOLLOWS, term, lastIndex);
     }
 }

@@ -43,7 +43,7 @@ final class NodeChangesTest {
             String leader = nodes.leader(0);
             nodes.stop(leader);
             nodes.start(leader);
-            await().atMost(ChangingNodes.PATIENCE).until(() -> nodes.directory().hasRemoved("n3"));
+            await().atMost(ChangingNodes.TIMEOUT).until(() -> nodes.directory().hasRemoved("n3"));
 
             // Then
             assertThatThrownBy(() -> nodes.start("n3"))
@@ -83,7 +83,7 @@ final class NodeChangesTest {
             CompletableFuture<Void> wiped = nodes.starting("n1");
             await("n1 waits for n5, which its file does not name")
                     .during(Duration.ofSeconds(4))
-                    .atMost(ChangingNodes.PATIENCE)
+                    .atMost(ChangingNodes.TIMEOUT)
                     .until(() -> !wiped.isDone());
             nodes.start("n5");
             wiped.join();
@@ -104,7 +104,7 @@ final class NodeChangesTest {
             String stalled = nodes.leader(1);
             nodes.node(stalled).changes().close();
             nodes.start("n4");
-            await().atMost(ChangingNodes.PATIENCE)
+            await().atMost(ChangingNodes.TIMEOUT)
                     .until(() -> ShardVoters.of(nodes.node(stalled).division(0)).contains("n4~1"));
             assertThat(nodes.node("n4").status(1).role()).isEqualTo("LISTENER");
             assertThat(nodes.directory().isChanging()).isTrue();
@@ -163,7 +163,7 @@ final class NodeChangesTest {
                 toNew.heartbeat(0, nodes.node("n2").status(0).term(), false);
                 toNew.heartbeat(1, nodes.node("n2").status(1).term(), true);
                 await("the election timeout")
-                        .atMost(ChangingNodes.PATIENCE)
+                        .atMost(ChangingNodes.TIMEOUT)
                         .until(() -> nodes.node("n2").division(0).getInfo().isCandidate());
 
                 // Then

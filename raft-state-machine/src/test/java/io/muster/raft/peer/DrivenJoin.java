@@ -19,7 +19,7 @@ import org.apache.ratis.server.protocol.TermIndex;
 /** One round of questions of a node that holds nothing of a shard, and what the product decides on the answers. */
 public final class DrivenJoin {
     private final Set<String> others;
-    private final Map<String, Standing> answers = new HashMap<>();
+    private final Map<String, PeerState> answers = new HashMap<>();
 
     /**
      * What to begin with.
@@ -39,12 +39,12 @@ public final class DrivenJoin {
     public void holds(int member, boolean leads, long term, long lastIndex) {
         answers.put(
                 String.valueOf(member),
-                new Standing(leads ? Standing.Kind.LEADS : Standing.Kind.FOLLOWS, term, lastIndex));
+                new PeerState(leads ? PeerState.Kind.LEADS : PeerState.Kind.FOLLOWS, term, lastIndex));
     }
 
     /** A member that holds nothing either has answered. */
     public void holdsNothing(int member) {
-        answers.put(String.valueOf(member), Standing.NOTHING);
+        answers.put(String.valueOf(member), PeerState.NOTHING);
     }
 
     public boolean isComplete() {
@@ -54,7 +54,7 @@ public final class DrivenJoin {
     /** What to begin with; empty if the node has to ask again. */
     public Optional<Copy> decide() {
         JoinDecision decision = JoinDecision.of(others, answers);
-        if (decision instanceof JoinDecision.Found) {
+        if (decision instanceof JoinDecision.StartEmpty) {
             throw new IllegalStateException("a shard that others hold would be founded again: " + answers);
         }
         return decision instanceof JoinDecision.Copy copy

@@ -3,7 +3,7 @@ package io.muster.raft.peer;
 import static org.assertj.core.api.Assertions.assertThat;
 
 import io.muster.cluster.NodeDirectory;
-import io.muster.raft.files.ShardPlace;
+import io.muster.raft.files.ShardDirectories;
 import io.muster.storage.AppliedIndex;
 import io.muster.support.FileTrees;
 import java.io.IOException;
@@ -50,8 +50,8 @@ final class JoinServiceTest {
         JoinService service = new JoinService(
                 new JoinService.Shards() {
                     @Override
-                    public Standing standing(UUID group) {
-                        return Standing.NOTHING;
+                    public PeerState state(UUID group) {
+                        return PeerState.NOTHING;
                     }
 
                     @Override
@@ -62,8 +62,8 @@ final class JoinServiceTest {
                     }
 
                     @Override
-                    public Agreement compare(UUID group, TermIndex applied, long currentTerm) {
-                        return Agreement.UNKNOWN;
+                    public EntryMatch compare(UUID group, TermIndex applied, long currentTerm) {
+                        return EntryMatch.UNKNOWN;
                     }
 
                     @Override
@@ -82,7 +82,7 @@ final class JoinServiceTest {
                     }
 
                     @Override
-                    public void asked(String id) {}
+                    public void onContact(String id) {}
                 },
                 dir.resolve("copies"));
         server = NettyServerBuilder.forAddress(new InetSocketAddress(InetAddress.getLoopbackAddress(), 0))
@@ -116,7 +116,7 @@ final class JoinServiceTest {
     }
 
     @Test
-    void copyWhoseEndIsNotHeardOf_isACopyAllTheSame_andGoesWithTheNext() throws IOException {
+    void copyWhoseEndCallIsLost_isComplete_andIsDeletedWithTheNext() throws IOException {
         disturb("End", () -> {
             throw Status.UNAVAILABLE.asRuntimeException();
         });
@@ -155,8 +155,8 @@ final class JoinServiceTest {
     }
 
     private Optional<TermIndex> copyTo(String id) throws IOException {
-        try (JoinPeer peer = new JoinPeer(id, "127.0.0.1:" + server.getPort(), new RaftTransport(null))) {
-            return peer.copy(0, new ShardPlace(dir.resolve(id), GROUP));
+        try (JoinClient peer = new JoinClient(id, "127.0.0.1:" + server.getPort(), new RaftTransport(null))) {
+            return peer.copy(0, new ShardDirectories(dir.resolve(id), GROUP));
         }
     }
 

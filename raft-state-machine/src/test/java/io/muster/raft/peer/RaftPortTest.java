@@ -7,20 +7,20 @@ import static org.awaitility.Awaitility.await;
 
 import io.muster.cluster.ClusterIdentity;
 import io.muster.codec.LogEntryCodec;
-import io.muster.core.limit.Limits;
+import io.muster.core.limit.MessageSizeLimits;
 import io.muster.core.message.ConsumerGroupRecord;
 import io.muster.raft.RatisNode;
 import io.muster.raft.config.RaftConfig;
 import io.muster.raft.config.RaftMember;
 import io.muster.raft.config.SkippedEntry;
 import io.muster.raft.files.StoreFactory;
+import io.muster.runtime.log.GroupBatch;
 import io.muster.runtime.log.LeadershipListener;
 import io.muster.runtime.log.LogEntry;
 import io.muster.runtime.log.ProposalOutcome;
-import io.muster.runtime.log.ProposalOutcome.Judged;
+import io.muster.runtime.log.ProposalOutcome.Applied;
 import io.muster.runtime.log.ProposalOutcome.TooLarge;
 import io.muster.runtime.log.ProposalOutcome.Verdict;
-import io.muster.runtime.log.RecordBatch;
 import io.muster.runtime.log.ShardChange;
 import io.muster.runtime.log.Token;
 import io.muster.security.ClusterSecret;
@@ -62,10 +62,10 @@ import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
 
-/** One node, and what strangers try on its Raft port. The node knows itself as 127.0.0.1; strangers call it localhost. */
+/** One node, and what outside clients send to its Raft port. The node knows itself as 127.0.0.1; they call it localhost. */
 @Tag("full")
 final class RaftPortTest {
-    private static final Duration PATIENCE = Duration.ofSeconds(30);
+    private static final Duration TIMEOUT = Duration.ofSeconds(30);
     private static final RaftGroupId SHARD =
             RaftGroupId.valueOf(UUID.nameUUIDFromBytes("muster/test/0".getBytes(UTF_8)));
     private static final ClusterSecret SECRET = new ClusterSecret("known to this cluster only");
@@ -95,7 +95,7 @@ final class RaftPortTest {
         awaitLeader();
 
         // When
-        try (RaftClient client = stranger()) {
+        try (RaftClient client = outsideClient()) {
             assertNotAppended(client, Message.valueOf("no entry of ours"));
         }
 
@@ -111,8 +111,8 @@ final class RaftPortTest {
         byte[] forged = LogEntryCodec.encode(new LogEntry(
                 term.get(),
                 1_000,
-                List.of(new RecordBatch("g", Token.NONE, List.of(new ConsumerGroupRecord.GroupSet(1, 1, 0))))));
-        try (RaftClient client = stranger()) {
+                List.of(new GroupBatch("g", Token.NONE, List.of(new ConsumerGroupRecord.GroupSet(1, 1, 0))))));
+        try (RaftClient client = outsideClient()) {
             assertNotAppended(client, Message.valueOf(ByteString.copyFrom(forged)));
         }
         assertThat(node().appliedGroups(0).load("g").records()).isEmpty();
@@ -121,7 +121,7 @@ final class RaftPortTest {
     @Test
     void adminRequestsOfAPlainClient_areRefused() throws IOException {
         awaitLeader();
-        try (RaftClient client = stranger()) {
+        try (RaftClient client = outsideClient()) {
             assertThatThrownBy(() -> client.getSnapshotManagementApi(RaftPeerId.valueOf("n1"))
                             .create(5_000))
                     .isInstanceOf(IOException.class)
@@ -140,7 +140,7 @@ final class RaftPortTest {
         assertThat(write(1)).isEqualTo(applied());
 
         // Then
-        try (RaftClient client = stranger()) {
+        try (RaftClient client = outsideClient()) {
             assertThatThrownBy(() -> client.io().send(Message.valueOf("anything")))
                     .isInstanceOf(IOException.class)
                     .hasStackTraceContaining("UNAUTHENTICATED");
@@ -162,7 +162,7 @@ final class RaftPortTest {
         assertThat(node().log(0)
                         .propose(new LogEntry(term.get(), ++sequence, List.of(), founding))
                         .join())
-                .isInstanceOf(Judged.class);
+                .isInstanceOf(Applied.class);
         assertThat(node().incarnation()).isEqualTo("incarnation-1");
         String token = SECRET.token(ClusterSecret.Port.RAFT);
 
@@ -183,9 +183,9 @@ final class RaftPortTest {
         long before = term.get();
 
         // When
-        String large = "x".repeat(Limits.DEFAULT.entryBytes());
+        String large = "x".repeat(MessageSizeLimits.DEFAULT.entryBytes());
         ProposalOutcome outcome = node().log(0)
-                .propose(new LogEntry(before, ++sequence, List.of(new RecordBatch(large, Token.NONE, List.of()))))
+                .propose(new LogEntry(before, ++sequence, List.of(new GroupBatch(large, Token.NONE, List.of()))))
                 .join();
 
         // Then
@@ -197,10 +197,10 @@ final class RaftPortTest {
     @Test
     void entryOfTheLargestSize_isApplied() {
         awaitLeader();
-        String large = "x".repeat(Limits.DEFAULT.entryBytes() - 100);
+        String large = "x".repeat(MessageSizeLimits.DEFAULT.entryBytes() - 100);
 
         ProposalOutcome outcome = node().log(0)
-                .propose(new LogEntry(term.get(), ++sequence, List.of(new RecordBatch(large, Token.NONE, List.of()))))
+                .propose(new LogEntry(term.get(), ++sequence, List.of(new GroupBatch(large, Token.NONE, List.of()))))
                 .join();
 
         assertThat(outcome).isEqualTo(applied());
@@ -217,14 +217,14 @@ final class RaftPortTest {
         var unused = node().log(0).propose(new LogEntry(badTerm, ++sequence, List.of(batch("bad"))));
 
         // Then the node says what to start it with
-        await().atMost(PATIENCE).until(() -> !fatal.isEmpty());
+        await().atMost(TIMEOUT).until(() -> !fatal.isEmpty());
         Matcher named = Pattern.compile("--skip-entry (0:" + badTerm + ":\\d+)").matcher(fatal.element());
         assertThat(named.find()).as(fatal.element()).isTrue();
 
         // And again at the next start
         fatal.clear();
         restart(null, StoreThatRefuses.group("bad"), Set.of());
-        await().atMost(PATIENCE).until(() -> !fatal.isEmpty());
+        await().atMost(TIMEOUT).until(() -> !fatal.isEmpty());
         fatal.clear();
 
         // And with that it goes on without the entry
@@ -235,8 +235,8 @@ final class RaftPortTest {
         assertThat(fatal).isEmpty();
     }
 
-    private static Judged applied() {
-        return new Judged(List.of(Verdict.APPLIED));
+    private static Applied applied() {
+        return new Applied(List.of(Verdict.APPLIED));
     }
 
     private ProposalOutcome write(int number) {
@@ -250,12 +250,12 @@ final class RaftPortTest {
                 .join();
     }
 
-    private static RecordBatch batch(String groupId) {
-        return new RecordBatch(groupId, Token.NONE, List.of(new ConsumerGroupRecord.GroupSet(1, 1, 0)));
+    private static GroupBatch batch(String groupId) {
+        return new GroupBatch(groupId, Token.NONE, List.of(new ConsumerGroupRecord.GroupSet(1, 1, 0)));
     }
 
     private void awaitLeader() {
-        await().atMost(PATIENCE).until(() -> term.get() > 0);
+        await().atMost(TIMEOUT).until(() -> term.get() > 0);
     }
 
     private static void assertNotAppended(RaftClient client, Message message) {
@@ -271,7 +271,7 @@ final class RaftPortTest {
         try {
             var answer = RaftServerProtocolServiceGrpc.newBlockingStub(channel)
                     .withInterceptors(MetadataUtils.newAttachHeadersInterceptor(headers))
-                    .withDeadlineAfter(PATIENCE.toSeconds(), TimeUnit.SECONDS)
+                    .withDeadlineAfter(TIMEOUT.toSeconds(), TimeUnit.SECONDS)
                     .requestVote(RequestVoteRequestProto.getDefaultInstance());
             return answer == null ? Status.Code.UNKNOWN : Status.Code.OK;
         } catch (StatusRuntimeException e) {
@@ -289,7 +289,7 @@ final class RaftPortTest {
         return headers;
     }
 
-    private RaftClient stranger() {
+    private RaftClient outsideClient() {
         RaftPeer peer = RaftPeer.newBuilder()
                 .setId("n1")
                 .setAddress("localhost:" + port)
@@ -318,7 +318,7 @@ final class RaftPortTest {
         RaftConfig config = new RaftConfig(
                 new RaftConfig.Cluster("test", 1, secret, List.of(new RaftMember("n1", "127.0.0.1:" + port))),
                 new RaftConfig.Self("n1", dir, ""),
-                new RaftConfig.Pace(300, 600, true, false, false, 1_000),
+                new RaftConfig.Timing(300, 600, true, false, false, 1_000),
                 skipped);
         started = RatisNode.start(config, stores, (reason, cause) -> fatal.add(reason + ": " + cause));
         started.listen(0, new LeadershipListener() {

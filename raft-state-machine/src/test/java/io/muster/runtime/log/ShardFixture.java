@@ -14,7 +14,7 @@ import io.muster.core.message.Command;
 import io.muster.core.message.ConsumerGroupRecord;
 import io.muster.core.message.GroupRecord;
 import io.muster.core.message.Response;
-import io.muster.core.message.Response.ConsumerHeartbeatAnswer;
+import io.muster.core.message.Response.ConsumerHeartbeatResponse;
 import io.muster.core.value.ClaimIdentity;
 import io.muster.core.value.CoordinatorConfig;
 import io.muster.core.value.HistoryEntry;
@@ -26,7 +26,7 @@ import io.muster.runtime.Defects;
 import io.muster.runtime.SampleHeartbeats;
 import io.muster.runtime.ShardLeader;
 import io.muster.runtime.budget.ShardMemory;
-import io.muster.runtime.log.ProposalOutcome.Judged;
+import io.muster.runtime.log.ProposalOutcome.Applied;
 import io.muster.runtime.log.ProposalOutcome.Unknown;
 import io.muster.runtime.port.Clock;
 import io.muster.runtime.port.ShardAnnouncements;
@@ -198,12 +198,12 @@ public final class ShardFixture implements ReplicatedLog, TimerService, AppliedG
     }
 
     @Override
-    public void scheduleAside(Runnable task, long delayMillis) {
+    public void scheduleOnTicker(Runnable task, long delayMillis) {
         events.add(new Event(now + delayMillis, order++, true, task));
     }
 
     @Override
-    public void executeAside(Runnable task) {
+    public void executeInBackground(Runnable task) {
         schedule(task, 0);
     }
 
@@ -229,7 +229,7 @@ public final class ShardFixture implements ReplicatedLog, TimerService, AppliedG
         ProposalOutcome forced = nextOutcome;
         nextOutcome = null;
         Runnable apply = () -> {
-            ProposalOutcome judged = new Judged(applier.apply(new AppliedIndex(term, index++), written));
+            ProposalOutcome judged = new Applied(applier.apply(new AppliedIndex(term, index++), written));
             outcome.complete(forced == null ? judged : forced);
         };
         if (holding) {
@@ -273,7 +273,7 @@ public final class ShardFixture implements ReplicatedLog, TimerService, AppliedG
         nextIsLate = true;
     }
 
-    /** The proposal that nobody heard of is appended and applied after all; what the guard said to it. */
+    /** Applies the proposal whose outcome was unknown, and returns the guard's verdict. */
     public List<ProposalOutcome.Verdict> appendLate() {
         return applier.apply(new AppliedIndex(term, index++), late.orElseThrow());
     }
@@ -288,7 +288,7 @@ public final class ShardFixture implements ReplicatedLog, TimerService, AppliedG
         held.clear();
     }
 
-    /** The group's token is another one than the leader knows, as after a change that it did not hear of. */
+    /** The group's token is another one than the leader knows, as after a change that it missed. */
     public void changeBehindItsBack(String groupId) {
         StoreBatch change = new StoreBatch();
         StoredRecords.setToken(change, groupId, new Token(term, 1_000_000));
@@ -432,7 +432,7 @@ public final class ShardFixture implements ReplicatedLog, TimerService, AppliedG
         assertThat(fenced).containsOnlyOnce(groupId);
     }
 
-    /** Looks find nothing of any group from now on. */
+    /** Existence checks find no group from now on. */
     public void expireOffsets() {
         offsetsExpired = true;
     }
@@ -446,7 +446,7 @@ public final class ShardFixture implements ReplicatedLog, TimerService, AppliedG
             report.accept(new ClaimOutcome.Fenced(identity));
         } else if (operation instanceof ClaimOperation.Leave) {
             report.accept(new ClaimOutcome.Left());
-        } else if (operation instanceof ClaimOperation.Look) {
+        } else if (operation instanceof ClaimOperation.CheckExistence) {
             report.accept(offsetsExpired ? new ClaimOutcome.Absent() : new ClaimOutcome.Present());
         } else {
             report.accept(new ClaimOutcome.HeartbeatOk());
@@ -535,9 +535,9 @@ public final class ShardFixture implements ReplicatedLog, TimerService, AppliedG
         return answer.join();
     }
 
-    public ConsumerHeartbeatAnswer joined(String groupId, String memberId) {
+    public ConsumerHeartbeatResponse joined(String groupId, String memberId) {
         Response answer = ask(SampleHeartbeats.join(groupId, memberId));
-        assertThat(answer).isInstanceOf(ConsumerHeartbeatAnswer.class);
-        return (ConsumerHeartbeatAnswer) answer;
+        assertThat(answer).isInstanceOf(ConsumerHeartbeatResponse.class);
+        return (ConsumerHeartbeatResponse) answer;
     }
 }

@@ -11,7 +11,7 @@ import java.util.concurrent.CompletableFuture;
 import org.junit.jupiter.api.Test;
 
 class GroupMailboxTest {
-    private final GroupMailbox mailbox = new GroupMailbox("g", new ClaimTally());
+    private final GroupMailbox mailbox = new GroupMailbox("g", new ClaimCounter());
     private final PendingCommand waits = pending("waits");
     private final PendingCommand large = pending("large");
     private final PendingCommand later = pending("later");

@@ -44,7 +44,7 @@ final class LongDecisionsTest {
 
         // Then
         assertThat(shard.entries() - entries).isGreaterThanOrEqualTo(groupIds.size());
-        assertThat(answers).allMatch(answer -> answer.getNow(null) instanceof Response.ConsumerHeartbeatAnswer);
+        assertThat(answers).allMatch(answer -> answer.getNow(null) instanceof Response.ConsumerHeartbeatResponse);
     }
 
     @Test

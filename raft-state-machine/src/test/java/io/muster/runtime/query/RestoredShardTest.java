@@ -51,7 +51,7 @@ final class RestoredShardTest {
     }
 
     @Test
-    void memberOfAGroupThatTheBackupLacks_isToldToRejoin_forAWeek() {
+    void memberOfAGroupThatTheBackupLacks_mustRejoin_forAWeek() {
         assertUnknown(restored.ask(SampleHeartbeats.beat("younger", "m", 4)));
 
         restored.standStill(Duration.ofDays(8).toMillis());

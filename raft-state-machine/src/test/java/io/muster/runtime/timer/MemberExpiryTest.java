@@ -7,7 +7,7 @@ import static org.assertj.core.api.Assertions.assertThat;
 import io.muster.core.message.CommonRecord.SessionRemainderSet;
 import io.muster.core.message.MemberHeartbeat;
 import io.muster.core.message.Response;
-import io.muster.core.message.Response.ConsumerHeartbeatAnswer;
+import io.muster.core.message.Response.ConsumerHeartbeatResponse;
 import io.muster.core.value.CoordinatorConfig;
 import io.muster.core.value.HistoryEntry;
 import io.muster.runtime.SampleHeartbeats;
@@ -36,20 +36,20 @@ final class MemberExpiryTest {
     }
 
     @Test
-    void standstillOfTheLeader_expiresNobody() {
+    void pauseOfTheLeader_expiresNobody() {
         shard.lead();
         int epoch = shard.joined("g", "m").memberEpoch();
 
         shard.standStill(2 * SESSION_MILLIS);
         shard.run(1_000);
 
-        assertThat(shard.ask(beat("g", "m", epoch))).isInstanceOf(ConsumerHeartbeatAnswer.class);
+        assertThat(shard.ask(beat("g", "m", epoch))).isInstanceOf(ConsumerHeartbeatResponse.class);
         shard.run(SESSION_MILLIS + 1_000);
         assertThat(shard.members("g")).isEmpty();
     }
 
     @Test
-    void standstill_thatTheShardSeesFirst_expiresNobody() {
+    void pause_thatTheShardSeesFirst_expiresNobody() {
         shard.lead();
         int epoch = shard.joined("g", "m").memberEpoch();
 
@@ -57,7 +57,7 @@ final class MemberExpiryTest {
         shard.runShardFirst(1_000);
         shard.run(1_000);
 
-        assertThat(shard.ask(beat("g", "m", epoch))).isInstanceOf(ConsumerHeartbeatAnswer.class);
+        assertThat(shard.ask(beat("g", "m", epoch))).isInstanceOf(ConsumerHeartbeatResponse.class);
     }
 
     @Test
@@ -128,7 +128,7 @@ final class MemberExpiryTest {
     }
 
     @Test
-    void silentMemberThatIsHeardAgain_hasItsFullSessionAtTheNextLeader() {
+    void silentMemberThatHeartbeatsAgain_hasItsFullSessionAtTheNextLeader() {
         shard.lead();
         int epoch = shard.joined("g", "m").memberEpoch();
         shard.ask(beat("g", "m", epoch));
@@ -197,7 +197,7 @@ final class MemberExpiryTest {
         shard.run(100);
 
         assertThat(other).isDone();
-        assertThat(beat).isCompletedWithValueMatching(answer -> answer instanceof ConsumerHeartbeatAnswer);
+        assertThat(beat).isCompletedWithValueMatching(answer -> answer instanceof ConsumerHeartbeatResponse);
         assertThat(shard.members("g")).contains("m");
     }
 
@@ -215,7 +215,7 @@ final class MemberExpiryTest {
         assertThat(shard.members("g")).isEmpty();
         assertThat(shard.history("g"))
                 .filteredOn(entry -> entry.reason() == HistoryEntry.Reason.SESSION_EXPIRED)
-                .hasSize(1_000 / ShardTimers.MOST_AT_ONCE)
+                .hasSize(1_000 / TimerQueue.MAX_AT_ONCE)
                 .allMatch(entry -> entry.detail().endsWith("with 49 more"));
     }
 

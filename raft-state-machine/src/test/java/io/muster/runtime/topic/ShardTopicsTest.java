@@ -4,7 +4,7 @@ import static org.assertj.core.api.Assertions.assertThat;
 
 import io.muster.core.Cost;
 import io.muster.core.limit.ClientLimit;
-import io.muster.runtime.mailbox.ClaimTally;
+import io.muster.runtime.mailbox.ClaimCounter;
 import io.muster.runtime.mailbox.GroupMailbox;
 import io.muster.runtime.port.TopicReport;
 import java.util.List;
@@ -42,7 +42,7 @@ class ShardTopicsTest {
     }
 
     private void need(String groupId, List<String> names) {
-        GroupMailbox mailbox = new GroupMailbox(groupId, new ClaimTally());
+        GroupMailbox mailbox = new GroupMailbox(groupId, new ClaimCounter());
         mailbox.leaveWaiting(List.of(), new TreeSet<>(names));
         topics.noteInterest(mailbox);
         topics.publish(0);

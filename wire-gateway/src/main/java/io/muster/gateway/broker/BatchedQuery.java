@@ -23,14 +23,14 @@ public final class BatchedQuery<T> {
     private final Function<List<String>, CompletableFuture<Map<String, T>>> request;
     private final Map<String, CompletableFuture<T>> waiting = new LinkedHashMap<>();
     private final Deque<Map<String, CompletableFuture<T>>> halves = new ArrayDeque<>();
-    private int mostGroups;
-    private boolean busy;
+    private int maxGroups;
+    private boolean inFlight;
 
     /** @param request asks about these group ids, and gives the answers by group id */
     public BatchedQuery(
-            Executor thread, int mostGroups, Function<List<String>, CompletableFuture<Map<String, T>>> request) {
+            Executor thread, int maxGroups, Function<List<String>, CompletableFuture<Map<String, T>>> request) {
         this.thread = thread;
-        this.mostGroups = mostGroups;
+        this.maxGroups = maxGroups;
         this.request = request;
     }
 
@@ -41,30 +41,30 @@ public final class BatchedQuery<T> {
     }
 
     private void sendSoon() {
-        if (!busy && !(waiting.isEmpty() && halves.isEmpty())) {
-            busy = true;
+        if (!inFlight && !(waiting.isEmpty() && halves.isEmpty())) {
+            inFlight = true;
             thread.execute(this::send);
         }
     }
 
     private void send() {
-        Map<String, CompletableFuture<T>> batch = halves.isEmpty() ? take(waiting, mostGroups) : halves.pop();
+        Map<String, CompletableFuture<T>> batch = halves.isEmpty() ? take(waiting, maxGroups) : halves.pop();
         var unused = CompletableFuture.completedFuture(List.copyOf(batch.keySet()))
                 .thenCompose(request)
                 .whenComplete((answers, failure) -> {
                     if (failure == null) {
                         batch.forEach((groupId, answer) -> complete(answer, groupId, answers.get(groupId)));
                     } else {
-                        failed(batch, UpstreamException.unwrap(failure));
+                        onFailure(batch, UpstreamException.unwrap(failure));
                     }
-                    busy = false;
+                    inFlight = false;
                     sendSoon();
                 });
     }
 
-    private Map<String, CompletableFuture<T>> take(Map<String, CompletableFuture<T>> from, int most) {
+    private Map<String, CompletableFuture<T>> take(Map<String, CompletableFuture<T>> from, int max) {
         Map<String, CompletableFuture<T>> batch = new LinkedHashMap<>();
-        from.entrySet().stream().limit(most).forEach(entry -> batch.put(entry.getKey(), entry.getValue()));
+        from.entrySet().stream().limit(max).forEach(entry -> batch.put(entry.getKey(), entry.getValue()));
         batch.keySet().forEach(from::remove);
         return batch;
     }
@@ -77,10 +77,10 @@ public final class BatchedQuery<T> {
         }
     }
 
-    private void failed(Map<String, CompletableFuture<T>> batch, Throwable failure) {
+    private void onFailure(Map<String, CompletableFuture<T>> batch, Throwable failure) {
         if (failure instanceof UnsupportedVersionException && batch.size() > 1) {
             // The broker has no version of the request for several groups.
-            mostGroups = 1;
+            maxGroups = 1;
             batch.forEach(this::askAgain);
         } else if (failure instanceof UpstreamException) {
             // Each further batch would wait out a silent broker's timeout again.

@@ -26,7 +26,7 @@ public final class ConnectionPool {
     private static final Duration IDLE = Duration.ofSeconds(30);
 
     /** A broker's listen backlog is 50 by default, and clients need it too. */
-    private static final int MOST_OPENING = 8;
+    private static final int MAX_OPENING = 8;
 
     private final BrokerNetwork network;
     private final Node broker;
@@ -71,15 +71,16 @@ public final class ConnectionPool {
     }
 
     /**
-     * As {@link #use}, but behind all other users until {@code hurried} completes. Deferred users leave half of the connections free, so that
+     * As {@link #use}, but behind all other users until {@code prioritized} completes. Deferred users leave half of the connections free, so that
      * others need not wait for one.
      */
-    public <T> CompletableFuture<T> useLater(CompletableFuture<?> hurried, Function<Node, CompletableFuture<T>> user) {
+    public <T> CompletableFuture<T> useLater(
+            CompletableFuture<?> prioritized, Function<Node, CompletableFuture<T>> user) {
         CompletableFuture<Node> turn = new CompletableFuture<>();
         long ticket = ++lastTicket;
         deferred.put(ticket, turn);
         CompletableFuture<T> result = lend(turn, user);
-        var unused = hurried.thenRun(() -> {
+        var unused = prioritized.thenRun(() -> {
             if (deferred.remove(ticket) != null) {
                 waiting.add(turn);
                 dispatch();
@@ -107,7 +108,7 @@ public final class ConnectionPool {
                 closed.add(connection);
             }
         }
-        while (!openingPaused && opening < Math.min(MOST_OPENING, usersDue()) && opening + inUse < limit) {
+        while (!openingPaused && opening < Math.min(MAX_OPENING, usersDue()) && opening + inUse < limit) {
             open(closed.isEmpty() ? network.newConnection(broker) : closed.removeLast());
         }
     }
@@ -130,13 +131,13 @@ public final class ConnectionPool {
                 offer(connection);
             } else {
                 closed.add(connection);
-                notOpened(failure);
+                onOpenFailed(failure);
             }
         });
     }
 
     /** A broker may limit connections: users go on waiting while others are open or opening. */
-    private void notOpened(Throwable failure) {
+    private void onOpenFailed(Throwable failure) {
         if (inUse == 0 && opening == 0) {
             List<CompletableFuture<Node>> failed = new ArrayList<>(waiting);
             failed.addAll(deferred.values());

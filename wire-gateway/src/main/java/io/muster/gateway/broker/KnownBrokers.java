@@ -16,7 +16,7 @@ import org.apache.kafka.common.utils.Utils;
 import org.jspecify.annotations.Nullable;
 
 /**
- * Whom Muster's own calls ask when any broker will do (ADR 11). A process has one, which a {@code BrokerWatch} or a {@code BrokerRefresh}
+ * The addresses for Muster's own calls when any broker will do (ADR 11). A process has one, which a {@code BrokerWatch} or a {@code BrokerRefresh}
  * keeps current. Thread-safe.
  */
 public final class KnownBrokers {

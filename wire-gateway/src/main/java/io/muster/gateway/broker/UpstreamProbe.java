@@ -30,11 +30,11 @@ public final class UpstreamProbe {
      * @param address {@code host:port}
      * @param clusterId empty if it did not answer, or has none
      * @param brokers {@code host:port} by id, as it names them; empty if it did not answer
-     * @param trouble why it did not answer; empty if it did
+     * @param failure why it did not answer; empty if it did
      */
-    public record BrokerAnswer(String address, String clusterId, Map<Integer, String> brokers, String trouble) {
+    public record BrokerAnswer(String address, String clusterId, Map<Integer, String> brokers, String failure) {
         public boolean answered() {
-            return trouble.isEmpty();
+            return failure.isEmpty();
         }
     }
 
@@ -70,7 +70,7 @@ public final class UpstreamProbe {
             view.brokers().forEach((id, each) -> brokers.put(id, addressOf(each)));
             return new BrokerAnswer(address, Objects.requireNonNullElse(view.clusterId(), ""), brokers, "");
         } catch (UpstreamException e) {
-            return new BrokerAnswer(address, "", Map.of(), troubleOf(e.getCause(), address));
+            return new BrokerAnswer(address, "", Map.of(), failureOf(e.getCause(), address));
         }
     }
 
@@ -78,28 +78,28 @@ public final class UpstreamProbe {
         return Utils.formatAddress(broker.host(), broker.port());
     }
 
-    /** Kafka's client reports most failures in the same words, so a plain connection tells them apart. */
-    private static String troubleOf(@Nullable Throwable cause, String address) {
+    /** Kafka's client reports most failures with one message, so a plain connection distinguishes them. */
+    private static String failureOf(@Nullable Throwable cause, String address) {
         if (cause instanceof AuthenticationException) {
             return String.valueOf(cause.getMessage());
         }
         try {
-            return troubleOf(InetAddress.getAllByName(Utils.getHost(address)), Utils.getPort(address));
+            return failureOf(InetAddress.getAllByName(Utils.getHost(address)), Utils.getPort(address));
         } catch (UnknownHostException e) {
             return "the host name is unknown";
         }
     }
 
-    private static String troubleOf(InetAddress[] addresses, int port) {
-        String trouble = "";
+    private static String failureOf(InetAddress[] addresses, int port) {
+        String failure = "";
         for (InetAddress address : addresses) {
             try (Socket socket = new Socket()) {
                 socket.connect(new InetSocketAddress(address, port), ClusterView.TIMEOUT_MILLIS);
                 return "it accepts connections, but does not answer as a broker; check security.protocol in upstream.properties";
             } catch (IOException e) {
-                trouble = String.valueOf(e.getMessage());
+                failure = String.valueOf(e.getMessage());
             }
         }
-        return trouble;
+        return failure;
     }
 }

@@ -21,7 +21,7 @@ public final class HostNames implements AutoCloseable {
     private static final int THREADS = 4;
 
     private final ExecutorService threads = Executors.newFixedThreadPool(THREADS, DaemonThreads.named("host-names"));
-    private final ConcurrentMap<String, CompletableFuture<List<InetAddress>>> asked = new ConcurrentHashMap<>();
+    private final ConcurrentMap<String, CompletableFuture<List<InetAddress>>> lookups = new ConcurrentHashMap<>();
     private final FailureOrder<InetSocketAddress> failures = new FailureOrder<>();
     private final Lookup lookup;
 
@@ -64,8 +64,8 @@ public final class HostNames implements AutoCloseable {
             return addressOf(host);
         }
         CompletableFuture<List<InetAddress>> found =
-                asked.computeIfAbsent(host, name -> CompletableFuture.supplyAsync(() -> look(name), threads));
-        return found.whenComplete((addresses, failure) -> asked.remove(host, found));
+                lookups.computeIfAbsent(host, name -> CompletableFuture.supplyAsync(() -> lookUp(name), threads));
+        return found.whenComplete((addresses, failure) -> lookups.remove(host, found));
     }
 
     private static CompletableFuture<List<InetAddress>> addressOf(String literal) {
@@ -76,7 +76,7 @@ public final class HostNames implements AutoCloseable {
         }
     }
 
-    private List<InetAddress> look(String host) {
+    private List<InetAddress> lookUp(String host) {
         try {
             return List.of(lookup.all(host));
         } catch (UnknownHostException e) {

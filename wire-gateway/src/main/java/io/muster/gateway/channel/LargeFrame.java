@@ -40,8 +40,8 @@ public final class LargeFrame {
     }
 
     /** Takes the frame piece by piece; allowed only during the event. */
-    public void take(Receiver taker) {
-        receiver = taker;
+    public void take(Receiver pieces) {
+        receiver = pieces;
     }
 
     /** Whether it was taken, and more of it is to come. */
@@ -59,10 +59,10 @@ public final class LargeFrame {
         }
         ChannelFuture sent = Objects.requireNonNull(receiver).next(piece);
         if (!sent.isDone()) {
-            gate.close(ReadGate.PauseReason.PIECE_UNSENT, true);
+            gate.setPaused(ReadGate.PauseReason.PIECE_UNSENT, true);
             // The listener runs within a flush, in which Netty ignores further flushes.
             var unused = sent.addListener(done ->
-                    sent.channel().eventLoop().execute(() -> gate.close(ReadGate.PauseReason.PIECE_UNSENT, false)));
+                    sent.channel().eventLoop().execute(() -> gate.setPaused(ReadGate.PauseReason.PIECE_UNSENT, false)));
         }
     }
 }

@@ -33,7 +33,7 @@ public final class ReadGate {
         DECODED_MEMORY,
         /** The gateway is stopping. */
         DRAINING,
-        /** It had its share of the event loop for now. */
+        /** The connection has had its share of the event loop for now. */
         OTHERS_TURN
     }
 
@@ -52,15 +52,15 @@ public final class ReadGate {
     }
 
     /** Sets or clears a reason to pause. */
-    public void close(PauseReason reason, boolean closed) {
+    public void setPaused(PauseReason reason, boolean paused) {
         boolean before = isOpen();
-        if (closed) {
+        if (paused) {
             reasons.add(reason);
         } else {
             reasons.remove(reason);
         }
         if (isOpen() != before) {
-            turn();
+            onChange();
         }
     }
 
@@ -78,7 +78,7 @@ public final class ReadGate {
         return isOpen() ? closedNanos : closedNanos + System.nanoTime() - closedSinceNanos;
     }
 
-    private void turn() {
+    private void onChange() {
         if (isOpen()) {
             closedNanos += System.nanoTime() - closedSinceNanos;
             whenOpened.run();

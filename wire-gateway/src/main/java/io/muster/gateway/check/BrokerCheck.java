@@ -74,7 +74,7 @@ public final class BrokerCheck {
                 if (answer.answered()) {
                     return answer;
                 }
-                failures.add(address + ": " + answer.trouble());
+                failures.add(address + ": " + answer.failure());
             }
         } catch (IllegalArgumentException unusable) {
             throw new CannotCheckException(String.valueOf(unusable.getMessage()));

@@ -8,7 +8,7 @@ import java.util.function.Supplier;
 import org.apache.kafka.common.KafkaException;
 import org.apache.kafka.common.errors.InterruptException;
 
-/** Waits for brokers, which may first have to create their internal topics or to hear of a new topic. */
+/** Waits for brokers, which may first have to create their internal topics or to learn of a new topic. */
 final class Retries {
     /** How long one step of a check may take. */
     static final Duration TIMEOUT = Duration.ofSeconds(30);

@@ -5,7 +5,7 @@ import io.muster.core.message.ClaimOutcome;
 import io.muster.core.value.ClaimIdentity;
 import io.muster.core.value.ClaimMarks;
 import io.muster.core.value.CoordinatorConfig;
-import io.muster.gateway.broker.claim.UpstreamClaimExecutor;
+import io.muster.gateway.broker.claim.BrokerClaimExecutor;
 import io.muster.gateway.config.UpstreamConfig;
 import io.muster.gateway.coordinator.ClaimExecutor;
 import java.util.List;
@@ -20,12 +20,12 @@ final class ScratchClaims implements AutoCloseable {
     /** The claim's own and the placeholder's. */
     private static final int JOIN_CONNECTIONS = 2;
 
-    private final UpstreamClaimExecutor executor;
+    private final BrokerClaimExecutor executor;
     private final String groupId;
     private int sessionTimeoutMillis;
 
     ScratchClaims(UpstreamConfig config, String groupId) {
-        this.executor = new UpstreamClaimExecutor(config, JOIN_CONNECTIONS);
+        this.executor = new BrokerClaimExecutor(config, JOIN_CONNECTIONS);
         this.groupId = groupId;
         this.sessionTimeoutMillis =
                 CoordinatorConfig.defaults(config.clusterName()).retention().claimSessionTimeoutMillis();

@@ -44,7 +44,7 @@ final class ScratchGroup implements AutoCloseable {
     static final ClaimIdentity NO_MEMBER = new ClaimIdentity("", -1);
 
     private static final int TIMEOUT_MILLIS = (int) Retries.TIMEOUT.toMillis();
-    private static final Set<Errors> COORDINATOR_IS_AWAY =
+    private static final Set<Errors> COORDINATOR_ERRORS =
             EnumSet.of(Errors.NOT_COORDINATOR, Errors.COORDINATOR_NOT_AVAILABLE, Errors.COORDINATOR_LOAD_IN_PROGRESS);
 
     private final String name;
@@ -71,7 +71,7 @@ final class ScratchGroup implements AutoCloseable {
         return admin;
     }
 
-    /** Commits an offset of partition 0, as soon as the coordinator has heard of the topic. */
+    /** Commits an offset of partition 0, as soon as the coordinator knows the topic. */
     Errors commit(ClaimIdentity identity, long offset) {
         return Retries.repeat(() -> tryCommit(identity, offset), Errors.UNKNOWN_TOPIC_OR_PARTITION::equals);
     }
@@ -170,7 +170,7 @@ final class ScratchGroup implements AutoCloseable {
     }
 
     private Errors call(AbstractRequest.Builder<?> request) {
-        return Retries.repeat(() -> coordinator.call(name, request), COORDINATOR_IS_AWAY::contains);
+        return Retries.repeat(() -> coordinator.call(name, request), COORDINATOR_ERRORS::contains);
     }
 
     @Override

@@ -7,7 +7,7 @@ import java.util.Optional;
 /**
  * How a gateway follows upstream's brokers.
  *
- * @param period the time between two looks
+ * @param period the time between two refreshes of the brokers
  * @param retention how long a broker keeps its port while upstream does not list it
  * @param file where the brokers are kept through restarts, if anywhere
  */

@@ -13,7 +13,7 @@ import org.apache.kafka.common.config.ConfigDef;
  */
 public final class ConfigProviders {
     static final String KEY = AbstractConfig.CONFIG_PROVIDERS_CONFIG;
-    private static final String QUESTION = "variable";
+    private static final String VARIABLE_KEY = "variable";
 
     private final Map<String, String> settings = new HashMap<>();
 
@@ -44,11 +44,11 @@ public final class ConfigProviders {
     public Optional<String> valueOf(String name, String variable) {
         Map<String, String> question = new HashMap<>(settings);
         question.put(KEY, name);
-        question.put(QUESTION, variable);
+        question.put(VARIABLE_KEY, variable);
         try {
             Object value = new AbstractConfig(new ConfigDef(), question, false)
                     .originals()
-                    .get(QUESTION);
+                    .get(VARIABLE_KEY);
             return Optional.ofNullable(value).map(Object::toString).filter(text -> !text.equals(variable));
         } catch (RuntimeException | LinkageError e) {
             throw new IllegalArgumentException(e.getMessage() == null ? e.toString() : e.getMessage(), e);

@@ -1,6 +1,6 @@
 package io.muster.gateway.config;
 
-import io.muster.core.limit.Limits;
+import io.muster.core.limit.MessageSizeLimits;
 import java.time.Duration;
 import java.util.stream.Stream;
 
@@ -22,7 +22,7 @@ public record ConnectionLimits(
         long replyMemoryBytes,
         OpenConnections connections,
         Timeouts timeouts) {
-    private static final int LEAST_BYTES = 1024;
+    private static final int MIN_BYTES = 1024;
     private static final int MB = 1024 * 1024;
 
     /** Kafka's default {@code socket.request.max.bytes}. */
@@ -32,11 +32,12 @@ public record ConnectionLimits(
     private static final int MEMORY_SHARE = 8;
 
     public ConnectionLimits {
-        require(requestBytes >= LEAST_BYTES, "the largest request must be 1024 bytes or more");
-        require(groupRequestBytes >= LEAST_BYTES, "the largest group request must be 1024 bytes or more");
+        require(requestBytes >= MIN_BYTES, "the largest request must be 1024 bytes or more");
+        require(groupRequestBytes >= MIN_BYTES, "the largest group request must be 1024 bytes or more");
         require(
-                groupRequestBytes <= Limits.DEFAULT.clientRequestBytes(),
-                "the largest group request must be " + Limits.DEFAULT.clientRequestBytes() + " bytes or less");
+                groupRequestBytes <= MessageSizeLimits.DEFAULT.clientRequestBytes(),
+                "the largest group request must be " + MessageSizeLimits.DEFAULT.clientRequestBytes()
+                        + " bytes or less");
         require(inFlight >= 1, "at least one request must be allowed in flight");
         require(requestMemoryBytes >= requestBytes, "the memory for requests must hold the largest request");
         require(replyMemoryBytes >= MB, "the memory for replies must be 1 MB or more");
@@ -80,7 +81,7 @@ public record ConnectionLimits(
         long share = Runtime.getRuntime().maxMemory() / MEMORY_SHARE;
         return new ConnectionLimits(
                 KAFKA_REQUEST_BYTES,
-                Limits.DEFAULT.clientRequestBytes(),
+                MessageSizeLimits.DEFAULT.clientRequestBytes(),
                 200,
                 Math.max(share, KAFKA_REQUEST_BYTES),
                 Math.max(share, 16 * MB),

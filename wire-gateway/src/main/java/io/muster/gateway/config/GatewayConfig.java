@@ -18,10 +18,10 @@ public record GatewayConfig(
         GatewayLocation location,
         Advertise advertise,
         ConnectionLimits limits,
-        Patience patience,
+        RequestTimeouts timeouts,
         Duration permissionRefresh,
         Optional<TlsConfig> tls) {
-    /** Which gateways stand for the brokers in the answers to clients (ADR 11). */
+    /** Which gateways are advertised to clients as the brokers (ADR 11). */
     public enum Advertise {
         /** The brokers are spread over all live gateways that have this setting. */
         ALL,
@@ -38,62 +38,64 @@ public record GatewayConfig(
      * @param finishWithin how long a disconnected client keeps its connection to the broker, beyond {@link ConnectionLimits.Timeouts#staleAfter}
      * @param silence how long a reply waits for a silent broker; if empty, a third of the shortest session timeout, 3 s at least
      */
-    public record Patience(Duration lateAfter, Duration request, Duration finishWithin, Optional<Duration> silence) {}
+    public record RequestTimeouts(
+            Duration lateAfter, Duration request, Duration finishWithin, Optional<Duration> silence) {}
 
     /** The default limits, and 25 seconds for requests and for late heartbeats; 10 seconds to finish; permissions count a minute. */
     public static GatewayConfig of(String bindHost, String advertisedHost, int basePort) {
-        Duration asClientsWait = Duration.ofSeconds(25);
+        Duration clientTimeout = Duration.ofSeconds(25);
         return new GatewayConfig(
                 bindHost,
                 GatewayLocation.of(advertisedHost, basePort),
                 Advertise.ALL,
                 ConnectionLimits.defaults(),
-                new Patience(asClientsWait, asClientsWait, Duration.ofSeconds(10), Optional.empty()),
+                new RequestTimeouts(clientTimeout, clientTimeout, Duration.ofSeconds(10), Optional.empty()),
                 Duration.ofMinutes(1),
                 Optional.empty());
     }
 
-    public GatewayConfig withSilencePatience(Duration next) {
-        return with(new Patience(patience.lateAfter, patience.request, patience.finishWithin, Optional.of(next)));
+    public GatewayConfig withSilenceTimeout(Duration next) {
+        return with(
+                new RequestTimeouts(timeouts.lateAfter, timeouts.request, timeouts.finishWithin, Optional.of(next)));
     }
 
     /** A copy that names other gateways. */
     public GatewayConfig with(Advertise other) {
-        return new GatewayConfig(bindHost, location, other, limits, patience, permissionRefresh, tls);
+        return new GatewayConfig(bindHost, location, other, limits, timeouts, permissionRefresh, tls);
     }
 
     /** A copy with different limits. */
     public GatewayConfig with(ConnectionLimits others) {
-        return new GatewayConfig(bindHost, location, advertise, others, patience, permissionRefresh, tls);
+        return new GatewayConfig(bindHost, location, advertise, others, timeouts, permissionRefresh, tls);
     }
 
     /** A copy with different timeouts. */
-    public GatewayConfig with(Patience other) {
+    public GatewayConfig with(RequestTimeouts other) {
         return new GatewayConfig(bindHost, location, advertise, limits, other, permissionRefresh, tls);
     }
 
     /** A copy with a different timeout for queueing and retrying requests. */
-    public GatewayConfig withRequestPatience(Duration next) {
-        return with(new Patience(patience.lateAfter, next, patience.finishWithin, patience.silence));
+    public GatewayConfig withRequestTimeout(Duration next) {
+        return with(new RequestTimeouts(timeouts.lateAfter, next, timeouts.finishWithin, timeouts.silence));
     }
 
     /** A copy with a different timeout for the requests of disconnected clients. */
     public GatewayConfig withFinishWithin(Duration next) {
-        return with(new Patience(patience.lateAfter, patience.request, next, patience.silence));
+        return with(new RequestTimeouts(timeouts.lateAfter, timeouts.request, next, timeouts.silence));
     }
 
     /** A copy with a different refresh interval for permissions. */
     public GatewayConfig withPermissionRefresh(Duration next) {
-        return new GatewayConfig(bindHost, location, advertise, limits, patience, next, tls);
+        return new GatewayConfig(bindHost, location, advertise, limits, timeouts, next, tls);
     }
 
     /** A copy with other TLS settings, or with none. */
     public GatewayConfig withTls(Optional<TlsConfig> next) {
-        return new GatewayConfig(bindHost, location, advertise, limits, patience, permissionRefresh, next);
+        return new GatewayConfig(bindHost, location, advertise, limits, timeouts, permissionRefresh, next);
     }
 
     /** A copy with another host, other ports or another rack. */
     public GatewayConfig with(GatewayLocation other) {
-        return new GatewayConfig(bindHost, other, advertise, limits, patience, permissionRefresh, tls);
+        return new GatewayConfig(bindHost, other, advertise, limits, timeouts, permissionRefresh, tls);
     }
 }

@@ -12,10 +12,11 @@ public final class IdentityRules {
 
     /** @throws IllegalArgumentException with one line that names the keys of the configuration file */
     public static void check(Optional<TlsConfig> tls, UpstreamConfig upstream) {
-        if (upstream.asksForNames()) {
+        if (upstream.usesSasl()) {
             return;
         }
-        if (upstream.isNamedByCertificate() && !upstream.shared().contains(UpstreamConfig.SharedRight.CERTIFICATE)) {
+        if (upstream.authenticatesByCertificate()
+                && !upstream.shared().contains(UpstreamConfig.SharedRight.CERTIFICATE)) {
             throw new IllegalArgumentException(
                     "upstream.properties: with security.protocol SSL, every client would have the rights of Muster's"
                             + " certificate; use a SASL_SSL listener, or accept that with upstream.shareCertificate: true");
@@ -24,7 +25,7 @@ public final class IdentityRules {
         if (clients.flatMap(TlsConfig.ClientCertificates::credentialsDirectory).isPresent()) {
             throw new IllegalArgumentException("gateway.tls.credentialsDirectory needs a SASL listener upstream");
         }
-        if (clients.isPresent() && !upstream.isNamedByCertificate()) {
+        if (clients.isPresent() && !upstream.authenticatesByCertificate()) {
             throw new IllegalArgumentException("gateway.tls.clientCaFile needs a SASL listener upstream:"
                     + " the brokers would take every client for ANONYMOUS");
         }
@@ -32,7 +33,7 @@ public final class IdentityRules {
 
     /** Logs what is allowed but risky. */
     public static void warn(Optional<TlsConfig> tls, UpstreamConfig upstream) {
-        if (upstream.isNamedByCertificate()) {
+        if (upstream.authenticatesByCertificate()) {
             LOG.warn("every client of this gateway has the rights of Muster's certificate");
         }
         if (upstream.usesTls() && tls.isEmpty()) {

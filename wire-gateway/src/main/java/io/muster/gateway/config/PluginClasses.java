@@ -18,12 +18,12 @@ public final class PluginClasses {
                 load(key, value.strip());
             }
         });
-        if (config.asksForNames()) {
+        if (config.usesSasl()) {
             JaasSyntax.loginModule(config.clientProperties()).ifPresent(name -> load(JaasSyntax.KEY, name));
         }
     }
 
-    /** What to tell an operator of a class that was not found. */
+    /** The message for a class that was not found. */
     public static String missing(String name) {
         return "there is no class " + name.replace('/', '.') + "; put its jar in "
                 + System.getProperty("muster.plugins", "the directory plugins");

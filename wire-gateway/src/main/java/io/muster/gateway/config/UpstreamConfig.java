@@ -1,6 +1,6 @@
 package io.muster.gateway.config;
 
-import io.muster.core.collection.Copies;
+import io.muster.core.collection.SafeCopies;
 import io.muster.gateway.kafka.MusterMembers;
 import java.util.List;
 import java.util.Locale;
@@ -48,8 +48,8 @@ public record UpstreamConfig(
 
     public UpstreamConfig {
         bootstrapServers = List.copyOf(bootstrapServers);
-        clientProperties = Copies.mapOf(clientProperties);
-        shared = Copies.setOf(shared);
+        clientProperties = SafeCopies.mapOf(clientProperties);
+        shared = SafeCopies.setOf(shared);
         if (bootstrapServers.isEmpty()) {
             throw new IllegalArgumentException("no bootstrap server of the upstream cluster is given");
         }
@@ -64,7 +64,7 @@ public record UpstreamConfig(
     }
 
     /** Whether the brokers require SASL authentication. */
-    public boolean asksForNames() {
+    public boolean usesSasl() {
         return protocol().startsWith("SASL");
     }
 
@@ -74,9 +74,9 @@ public record UpstreamConfig(
     }
 
     /** Whether the brokers may know Muster by a certificate. With SASL they take the principal from there instead. */
-    public boolean isNamedByCertificate() {
+    public boolean authenticatesByCertificate() {
         return usesTls()
-                && !asksForNames()
+                && !usesSasl()
                 && Stream.of(
                                 SslConfigs.SSL_KEYSTORE_LOCATION_CONFIG,
                                 SslConfigs.SSL_KEYSTORE_KEY_CONFIG,

@@ -1,13 +1,13 @@
 package io.muster.gateway.connection;
 
-import io.muster.gateway.channel.LoopThread;
+import io.muster.gateway.channel.EventLoopThread;
 import io.muster.gateway.connection.ConnectionMetrics.Outcome;
 import io.muster.gateway.frame.ResponseOrderer;
 import io.muster.gateway.kafka.ClientSoftware;
 import io.muster.gateway.kafka.Route;
 import io.muster.gateway.kafka.message.ErrorResponses;
 import io.muster.gateway.kafka.message.KafkaRequest;
-import io.muster.gateway.kafka.order.Concern;
+import io.muster.gateway.kafka.order.OrderingKey;
 import io.muster.gateway.proxy.BrokerSilentException;
 import io.netty.buffer.ByteBuf;
 import java.time.Duration;
@@ -27,31 +27,31 @@ final class AnsweredRequests {
 
     private static final Duration MIN_HEARTBEAT_DELAY = Duration.ofSeconds(1);
 
-    private final LoopThread thread;
-    private final ConnectionEnd end;
+    private final EventLoopThread thread;
+    private final ConnectionCloser closer;
     private final ConnectionMetrics metrics;
-    private final ConnectionRefusals refusals;
+    private final GroupErrorReporter refusals;
     private final Supplier<ClientSoftware> software;
-    private final Runnable whenAnswered;
+    private final Runnable onAnswered;
     private int unanswered;
 
-    /** @param whenAnswered runs whenever a request is answered or abandoned */
+    /** @param onAnswered runs whenever a request is answered or abandoned */
     AnsweredRequests(
-            LoopThread thread,
-            ConnectionEnd end,
-            ConnectionRefusals refusals,
+            EventLoopThread thread,
+            ConnectionCloser closer,
+            GroupErrorReporter refusals,
             Supplier<ClientSoftware> software,
-            Runnable whenAnswered) {
+            Runnable onAnswered) {
         this.refusals = refusals;
         this.software = software;
         this.thread = thread;
-        this.end = end;
-        this.metrics = ConnectionMetrics.of(end.channel());
-        this.whenAnswered = whenAnswered;
+        this.closer = closer;
+        this.metrics = ConnectionMetrics.of(closer.channel());
+        this.onAnswered = onAnswered;
     }
 
     /** Whether some have no answer yet. */
-    boolean any() {
+    boolean hasUnanswered() {
         return unanswered > 0;
     }
 
@@ -59,9 +59,10 @@ final class AnsweredRequests {
      * Lets a commit or an offset fetch be answered with a retriable error if it holds up a heartbeat. A commit of the brokers' own groups
      * is not, because no fence would keep it from overwriting its repetition.
      */
-    void allowEarlyRefusal(KafkaRequest request, Concern concern, ResponseOrderer.Slot slot) {
-        if (request.api() == ApiKeys.OFFSET_FETCH || (request.api() == ApiKeys.OFFSET_COMMIT && !concern.passes())) {
-            request.readBody()
+    void allowEarlyRefusal(KafkaRequest request, OrderingKey orderingKey, ResponseOrderer.Slot slot) {
+        if (request.api() == ApiKeys.OFFSET_FETCH
+                || (request.api() == ApiKeys.OFFSET_COMMIT && !orderingKey.forwarded())) {
+            request.decodedBody()
                     .ifPresent(body -> slot.earlyRefusal(() -> {
                         request.markRefusedEarly();
                         return frame(request, ErrorResponses.of(request, body, Errors.COORDINATOR_NOT_AVAILABLE));
@@ -70,19 +71,19 @@ final class AnsweredRequests {
     }
 
     /** Completes when the request has taken effect, or never will; the response goes to the slot. */
-    CompletableFuture<?> answer(KafkaRequest request, Route.Answer answer, Receipt receipt) {
-        ResponseOrderer.Slot slot = receipt.slot();
+    CompletableFuture<?> answer(KafkaRequest request, Route.Answer answer, PendingResponse pending) {
+        ResponseOrderer.Slot slot = pending.slot();
         Optional<Supplier<ByteBuf>> late = answer.late().map(body -> () -> frame(request, body.get()));
         unanswered++;
         return answer.message()
                 .whenComplete((body, failure) -> thread.execute(() -> {
                     unanswered--;
-                    receipt.entry().finish();
-                    whenAnswered.run();
-                    end.guard(request.api(), () -> {
+                    pending.entry().finish();
+                    onAnswered.run();
+                    closer.guard(request.api(), () -> {
                         if (failure == null) {
                             slot.complete(frame(request, body), late);
-                            metrics.answered(request, body);
+                            metrics.onAnswered(request, body);
                             if (slot.isWaiting() && body instanceof ConsumerGroupHeartbeatResponseData heartbeat) {
                                 sendWhenDue(heartbeat, slot);
                             }
@@ -101,7 +102,7 @@ final class AnsweredRequests {
         long dueNanos = maxDelay(heartbeat.heartbeatIntervalMs()).toNanos();
         // When the heartbeat was slow itself, the requests before it are usually about to finish too.
         Duration rest = Duration.ofNanos(Math.max(dueNanos / 8, dueNanos - slot.ageNanos()));
-        var unused = thread.schedule(rest, () -> end.guard(ApiKeys.CONSUMER_GROUP_HEARTBEAT, slot::refuseEarlier));
+        var unused = thread.schedule(rest, () -> closer.guard(ApiKeys.CONSUMER_GROUP_HEARTBEAT, slot::refuseEarlier));
     }
 
     /** Other clients wait longer than their interval, so a short one need not cost them a commit. */
@@ -115,11 +116,11 @@ final class AnsweredRequests {
 
     private void refuse(KafkaRequest request, Throwable failure, ResponseOrderer.Slot slot) {
         Optional<ApiMessage> refusal = refusal(request, failure);
-        metrics.finished(request, refusal.isPresent() ? Outcome.FALLBACK : Outcome.FAILED);
+        metrics.onFinished(request, refusal.isPresent() ? Outcome.FALLBACK : Outcome.FAILED);
         if (refusal.isPresent()) {
             slot.complete(frame(request, refusal.get()), Optional.empty());
         } else {
-            end.unanswered(request.api(), failure);
+            closer.onUnanswered(request.api(), failure);
         }
     }
 
@@ -127,13 +128,13 @@ final class AnsweredRequests {
     private static Optional<ApiMessage> refusal(KafkaRequest request, Throwable failure) {
         Throwable cause = failure instanceof CompletionException ? failure.getCause() : failure;
         return cause instanceof BrokerSilentException
-                ? request.readBody()
+                ? request.decodedBody()
                         .flatMap(body -> ErrorResponses.ifAffordable(request, body, Errors.COORDINATOR_NOT_AVAILABLE))
                 : Optional.empty();
     }
 
     private ByteBuf frame(KafkaRequest request, ApiMessage body) {
-        refusals.sent(request, body);
-        return ResponseFrames.frame(request, body, end.channel().alloc());
+        refusals.onResponse(request, body);
+        return ResponseFrames.frame(request, body, closer.channel().alloc());
     }
 }

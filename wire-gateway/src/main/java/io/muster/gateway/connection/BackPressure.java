@@ -14,13 +14,13 @@ final class BackPressure {
         this.maxInFlight = maxInFlight;
     }
 
-    void upstreamWritable(boolean writable) {
-        gate.close(PauseReason.UPSTREAM_FULL, !writable);
+    void onUpstreamWritable(boolean writable) {
+        gate.setPaused(PauseReason.UPSTREAM_FULL, !writable);
     }
 
     /** Pauses at the limit and resumes at half of it. */
-    void inFlight(int requests) {
+    void onInFlight(int requests) {
         full = full ? requests > maxInFlight / 2 : requests >= maxInFlight;
-        gate.close(PauseReason.TOO_MANY_REQUESTS, full);
+        gate.setPaused(PauseReason.TOO_MANY_REQUESTS, full);
     }
 }

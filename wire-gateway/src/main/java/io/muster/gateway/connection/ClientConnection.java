@@ -2,13 +2,13 @@ package io.muster.gateway.connection;
 
 import io.muster.core.value.ClientInfo;
 import io.muster.gateway.channel.CloseReason;
+import io.muster.gateway.channel.EventLoopThread;
 import io.muster.gateway.channel.LargeFrame;
-import io.muster.gateway.channel.LoopThread;
 import io.muster.gateway.channel.ReadGate;
-import io.muster.gateway.frame.DecodedMemory;
+import io.muster.gateway.frame.DecodedRequestMemory;
 import io.muster.gateway.frame.RequestMemory;
 import io.muster.gateway.frame.ResponseOrderer;
-import io.muster.gateway.frame.UntakenReplies;
+import io.muster.gateway.frame.UnreadReplies;
 import io.muster.gateway.kafka.ApiDispatcher;
 import io.muster.gateway.kafka.CachedCoordinators;
 import io.muster.gateway.kafka.ClientSession;
@@ -18,14 +18,14 @@ import io.muster.gateway.kafka.message.KafkaRequest;
 import io.muster.gateway.kafka.message.MalformedRequestException;
 import io.muster.gateway.kafka.offsets.ClientUpstream;
 import io.muster.gateway.kafka.offsets.OffsetRequests;
-import io.muster.gateway.kafka.order.Concern;
 import io.muster.gateway.kafka.order.ConnectionThread;
+import io.muster.gateway.kafka.order.OrderingKey;
 import io.muster.gateway.kafka.order.RequestOrder;
 import io.muster.gateway.kafka.permissions.Permissions;
 import io.muster.gateway.proxy.ClientCalls;
-import io.muster.gateway.proxy.ClientUpstreamConnection;
+import io.muster.gateway.proxy.ProxyConnection;
+import io.muster.gateway.proxy.ProxyListener;
 import io.muster.gateway.proxy.ScramLogin;
-import io.muster.gateway.proxy.UpstreamListener;
 import io.netty.buffer.ByteBuf;
 import io.netty.buffer.Unpooled;
 import io.netty.channel.Channel;
@@ -53,93 +53,93 @@ public final class ClientConnection extends ChannelInboundHandlerAdapter impleme
 
     private final Channel channel;
     private final int brokerId;
-    private final Services services;
+    private final GatewayServices services;
     private final ApiDispatcher dispatcher;
     private final ResponseOrderer orderer;
-    private final ClientUpstreamConnection upstream;
+    private final ProxyConnection upstream;
     private final ClientCalls calls;
     private final OffsetRequests offsets;
     private final CachedCoordinators cachedCoordinators = new CachedCoordinators(System.nanoTime());
     private final Permissions permissions;
     private final BackPressure pressure;
     private final RequestOrder order;
-    private final Authentication authentication;
-    private final HandshakeQueue handshakes = new HandshakeQueue();
-    private final SilenceWatch silence;
-    private final UntakenReplies pending;
-    private final LoopThread thread;
-    private final ConnectionEnd end;
-    private final Freshness freshness;
-    private final PassedRequests passed;
+    private final SaslState sasl;
+    private final SaslHandshakeQueue handshakes = new SaslHandshakeQueue();
+    private final SilentBrokerWatch silence;
+    private final UnreadReplies unreadReplies;
+    private final EventLoopThread thread;
+    private final ConnectionCloser closer;
+    private final FreshnessGuard freshness;
+    private final ForwardedRequests forwarded;
     private final AnsweredRequests answered;
-    private final ConnectionRefusals refusals;
-    private final DecodedMemory.Account decoded;
+    private final GroupErrorReporter refusals;
+    private final DecodedRequestMemory.Account decoded;
     private final CompletableFuture<Void> finished = new CompletableFuture<>();
     private ClientSoftware software = ClientSoftware.OTHER;
-    private boolean gone;
+    private boolean disconnected;
     private boolean draining;
     private long arrivals;
     /** No request that arrived after this one is carried out. */
     private long lastArrival = Long.MAX_VALUE;
 
-    public ClientConnection(Channel channel, int brokerId, Services services, Freshness freshness) {
+    public ClientConnection(Channel channel, int brokerId, GatewayServices services, FreshnessGuard freshness) {
         this.freshness = freshness;
         this.channel = channel;
         this.services = services;
-        this.thread = new LoopThread(channel.eventLoop());
-        this.end = new ConnectionEnd(
+        this.thread = new EventLoopThread(channel.eventLoop());
+        this.closer = new ConnectionCloser(
                 channel,
                 "/" + ((InetSocketAddress) channel.remoteAddress()).getAddress().getHostAddress());
         this.brokerId = brokerId;
         this.dispatcher = services.dispatcher();
-        this.pending = services.frames().repliesTo(channel);
+        this.unreadReplies = services.memory().repliesTo(channel);
         this.orderer = new ResponseOrderer(
-                this::write, System::nanoTime, services.patience().lateAfter().toNanos(), pending);
-        this.upstream = new ClientUpstreamConnection(
-                services.upstream().wiring().on(channel.eventLoop()),
+                this::write, System::nanoTime, services.timeouts().lateAfter().toNanos(), unreadReplies);
+        this.upstream = new ProxyConnection(
+                services.upstream().connectors().on(channel.eventLoop()),
                 () -> services.upstream().addresses().upstreamOf(brokerId),
                 new UpstreamEvents());
         this.calls = new ClientCalls(
                 upstream, channel.eventLoop(), services.upstream().versions(), brokerId);
         this.offsets = services.offsets().of(calls, thread, freshness::isFresh);
         this.permissions =
-                new Permissions(calls, services.permissions(), services.frames().permissions());
+                new Permissions(calls, services.permissions(), services.memory().permissions());
         this.pressure = new BackPressure(
-                ReadGate.of(channel), services.frames().limits().inFlight());
-        this.order = new RequestOrder(thread, services.patience().heartbeat(), this::finishIfDone);
-        this.authentication = new Authentication(!services.upstream().anonymous(), upstream, permissions);
-        this.silence = new SilenceWatch(
+                ReadGate.of(channel), services.memory().limits().inFlight());
+        this.order = new RequestOrder(thread, services.timeouts().heartbeat(), this::finishIfDone);
+        this.sasl = new SaslState(!services.upstream().anonymous(), upstream, permissions);
+        this.silence = new SilentBrokerWatch(
                 channel.eventLoop(),
                 brokerId,
-                services.upstream().pulse(),
-                services.patience().silence(),
+                services.upstream().health(),
+                services.timeouts().silence(),
                 upstream,
-                () -> end.close(CloseReason.UPSTREAM_SILENT));
-        this.refusals = new ConnectionRefusals(services.offsets().coordinator(), end.host());
-        this.passed = new PassedRequests(upstream, authentication, silence, end, refusals);
-        this.answered = new AnsweredRequests(thread, end, refusals, this::software, this::finishIfDone);
-        this.decoded = services.frames().decoded().of(new MemoryEvents());
+                () -> closer.close(CloseReason.UPSTREAM_SILENT));
+        this.refusals = new GroupErrorReporter(services.offsets().coordinator(), closer.host());
+        this.forwarded = new ForwardedRequests(upstream, sasl, silence, closer, refusals);
+        this.answered = new AnsweredRequests(thread, closer, refusals, this::software, this::finishIfDone);
+        this.decoded = services.memory().decoded().of(new MemoryEvents());
         freshness.watch(new HeldRequests());
     }
 
-    /** See {@link ClientUpstreamConnection#logInBy}. */
+    /** See {@link ProxyConnection#logInBy}. */
     public void logInBy(ScramLogin login) {
         upstream.logInBy(login);
     }
 
     /** Whether the client has logged in, or need not. */
     public boolean isLoggedIn() {
-        return authentication.isLoggedIn();
+        return sasl.isLoggedIn();
     }
 
     /** Must precede this handler in the pipeline. */
-    public UntakenReplies untakenReplies() {
-        return pending;
+    public UnreadReplies unreadReplies() {
+        return unreadReplies;
     }
 
     /** Whether the client waits for replies that are not there yet. */
-    public boolean owesReplies() {
-        return orderer.inFlight() > 0 && !pending.clientCouldTake();
+    public boolean awaitsResponses() {
+        return orderer.inFlight() > 0 && !unreadReplies.hasReadableReply();
     }
 
     @Override
@@ -150,7 +150,7 @@ public final class ClientConnection extends ChannelInboundHandlerAdapter impleme
     @Override
     public ClientInfo client(KafkaRequest request) {
         String clientId = request.clientId();
-        return new ClientInfo(clientId == null ? "" : clientId, end.host());
+        return new ClientInfo(clientId == null ? "" : clientId, closer.host());
     }
 
     @Override
@@ -159,7 +159,7 @@ public final class ClientConnection extends ChannelInboundHandlerAdapter impleme
     }
 
     @Override
-    public void introduced(ClientSoftware named) {
+    public void onSoftware(ClientSoftware named) {
         software = named;
     }
 
@@ -179,8 +179,8 @@ public final class ClientConnection extends ChannelInboundHandlerAdapter impleme
     }
 
     @Override
-    public void authenticated(SaslAuthenticateResponseData answer) {
-        authentication.answered(answer);
+    public void onSaslResponse(SaslAuthenticateResponseData answer) {
+        sasl.onBrokerResponse(answer);
     }
 
     @Override
@@ -215,25 +215,25 @@ public final class ClientConnection extends ChannelInboundHandlerAdapter impleme
         if (!handshakes.park(frame, orderer.inFlight(), arrivedNanos)) {
             handle(frame, arrivedNanos);
         }
-        pressure.inFlight(orderer.inFlight() + handshakes.parked());
+        pressure.onInFlight(orderer.inFlight() + handshakes.parked());
     }
 
     private void handle(ByteBuf frame, long arrivedNanos) {
-        if (end.isClosed()) {
+        if (closer.isClosed()) {
             frame.release();
-        } else if (authentication.takes(frame)) {
-            passed.passToken(frame);
+        } else if (sasl.isToken(frame)) {
+            forwarded.forwardToken(frame);
         } else {
-            request(frame, arrivedNanos);
+            parseAndHandle(frame, arrivedNanos);
         }
     }
 
-    private void request(ByteBuf frame, long arrivedNanos) {
+    private void parseAndHandle(ByteBuf frame, long arrivedNanos) {
         try {
             KafkaRequest request = parse(frame, arrivedNanos);
-            end.guard(request.api(), () -> arrived(frame, request));
+            closer.guard(request.api(), () -> onRequest(frame, request));
         } catch (MalformedRequestException e) {
-            end.malformed(e);
+            closer.onMalformed(e);
         } finally {
             frame.release();
         }
@@ -241,13 +241,13 @@ public final class ClientConnection extends ChannelInboundHandlerAdapter impleme
 
     private KafkaRequest parse(ByteBuf frame, long arrivedNanos) throws MalformedRequestException {
         return KafkaRequest.parse(
-                services.frames().toParse(frame),
-                arrivedNanos + services.patience().request().toNanos(),
+                services.memory().toParse(frame),
+                arrivedNanos + services.timeouts().request().toNanos(),
                 decoded);
     }
 
-    private Receipt receiptOf(KafkaRequest request) {
-        return new Receipt(orderer.next(decoded.awaitsAnswer(request)), freshness.arrived(request.api()));
+    private PendingResponse reserveResponse(KafkaRequest request) {
+        return new PendingResponse(orderer.next(decoded.awaitsAnswer(request)), freshness.onRequest(request.api()));
     }
 
     @Override
@@ -256,7 +256,7 @@ public final class ClientConnection extends ChannelInboundHandlerAdapter impleme
             try {
                 stream(frame, parse(frame.head(), thread.nanoTime()));
             } catch (MalformedRequestException e) {
-                LOG.trace("a large request is collected and judged as a whole", e);
+                LOG.trace("a large request is buffered and checked as a whole", e);
             }
         }
     }
@@ -264,48 +264,51 @@ public final class ClientConnection extends ChannelInboundHandlerAdapter impleme
     /** Half a request would hold up whatever an earlier one still has to send upstream. */
     private boolean mayStream() {
         return upstream.takesPieces()
-                && authentication.isSettled()
+                && sasl.isIdle()
                 && handshakes.parked() == 0
                 && order.isEmpty()
-                && !answered.any();
+                && !answered.hasUnanswered();
     }
 
     private void stream(LargeFrame frame, KafkaRequest request) throws MalformedRequestException {
-        if (request.api() != ApiKeys.PRODUCE || !(dispatcher.route(request, this) instanceof Route.Pass pass)) {
+        if (request.api() != ApiKeys.PRODUCE || !(dispatcher.route(request, this) instanceof Route.Forward forward)) {
             return;
         }
-        authentication.arrived(request.api());
-        RequestMemory memory = services.frames().requests();
+        sasl.onRequest(request.api());
+        RequestMemory memory = services.memory().requests();
         int bytes = frame.bytesLeft();
         if (memory.beginStream(bytes)) {
             Consumer<ByteBuf> finish = piece -> {
-                passed.passLastPiece(piece, request, pass, () -> receiptOf(request));
-                pressure.inFlight(orderer.inFlight());
+                forwarded.forwardLastPiece(piece, request, forward, () -> reserveResponse(request));
+                pressure.onInFlight(orderer.inFlight());
             };
-            frame.take(new StreamedRequest(channel, passed::passPiece, finish, () -> memory.endStream(bytes)));
+            frame.take(new StreamedRequest(channel, forwarded::forwardPiece, finish, () -> memory.endStream(bytes)));
         }
     }
 
-    private void arrived(ByteBuf frame, KafkaRequest request) {
+    private void onRequest(ByteBuf frame, KafkaRequest request) {
         try {
             calls.clientId(request.clientId());
-            authentication.arrived(request.api());
-            Concern concern = dispatcher.concern(request);
-            if (concern.kind() == Concern.Kind.NONE) {
-                route(frame.retain(), request, () -> receiptOf(request));
+            sasl.onRequest(request.api());
+            OrderingKey orderingKey = dispatcher.orderingKey(request);
+            if (orderingKey.kind() == OrderingKey.Kind.NONE) {
+                route(frame.retain(), request, () -> reserveResponse(request));
             } else {
-                Receipt receipt = receiptOf(request);
-                answered.allowEarlyRefusal(request, concern, receipt.slot());
-                order.enter(concern, request.deadlineNanos(), new Ordered(frame.retain(), request, concern, receipt));
+                PendingResponse pending = reserveResponse(request);
+                answered.allowEarlyRefusal(request, orderingKey, pending.slot());
+                order.enter(
+                        orderingKey,
+                        request.deadlineNanos(),
+                        new OrderedRequest(frame.retain(), request, orderingKey, pending));
             }
         } catch (MalformedRequestException e) {
-            end.malformed(e);
+            closer.onMalformed(e);
         }
     }
 
     @Override
     public void channelWritabilityChanged(ChannelHandlerContext from) {
-        upstream.read(channel.isWritable());
+        upstream.setReading(channel.isWritable());
     }
 
     @Override
@@ -314,14 +317,14 @@ public final class ClientConnection extends ChannelInboundHandlerAdapter impleme
         silence.close();
         handshakes.close();
         upstream.endExchange();
-        upstream.read(true);
+        upstream.setReading(true);
         offsets.endAdmissions();
-        gone = true;
+        disconnected = true;
         finishIfDone();
         if (!finished.isDone()) {
-            Duration staleAfter = services.frames().limits().timeouts().staleAfter();
+            Duration staleAfter = services.memory().limits().timeouts().staleAfter();
             Runnable cancel =
-                    thread.schedule(staleAfter.plus(services.patience().finishWithin()), this::abandon);
+                    thread.schedule(staleAfter.plus(services.timeouts().finishWithin()), this::abandon);
             var unused = finished.thenRun(cancel);
         }
     }
@@ -333,7 +336,7 @@ public final class ClientConnection extends ChannelInboundHandlerAdapter impleme
 
     /** Like a broker, finishes fresh requests even after the client disconnects, then closes the upstream connection. */
     private void finishIfDone() {
-        if (gone && !answered.any() && order.isEmpty()) {
+        if (disconnected && !answered.hasUnanswered() && order.isEmpty()) {
             upstream.closeOnceIdle();
             var unused = finished.thenRun(this::freeMemory);
         }
@@ -341,27 +344,27 @@ public final class ClientConnection extends ChannelInboundHandlerAdapter impleme
 
     private void abandon() {
         services.abandoned().increment();
-        LOG.atDebug().addKeyValue("client", end.host()).log("requests of a closed connection were given up");
+        LOG.atDebug().addKeyValue("client", closer.host()).log("requests of a closed connection were given up");
         upstream.close();
         freeMemory();
     }
 
     private void freeMemory() {
         decoded.close();
-        permissions.forget();
+        permissions.clearCache();
     }
 
     /** After the delay, reads no more requests and closes the connection once those that were read are answered. Any thread. */
     public void drainAfter(Duration delay) {
         var unused = thread.schedule(delay, () -> {
             draining = true;
-            ReadGate.of(channel).close(ReadGate.PauseReason.DRAINING, true);
+            ReadGate.of(channel).setPaused(ReadGate.PauseReason.DRAINING, true);
             closeIfAnswered();
         });
     }
 
     /** Drains the connection because its port was closed. Any thread. */
-    public void brokerGone() {
+    public void onBrokerRemoved() {
         CloseReason.BROKER_GONE.note(channel, null);
         drainAfter(Duration.ZERO);
     }
@@ -375,22 +378,22 @@ public final class ClientConnection extends ChannelInboundHandlerAdapter impleme
 
     @Override
     public void exceptionCaught(ChannelHandlerContext from, Throwable cause) {
-        end.broken(cause);
+        closer.onNetworkError(cause);
     }
 
     /**
      * Lets a request take effect.
      *
      * @param frame released by the callee
-     * @param receipt called if there is a response
+     * @param pending called if there is a response
      */
-    private RequestOrder.Begun route(ByteBuf frame, KafkaRequest request, Supplier<Receipt> receipt)
+    private RequestOrder.Begun route(ByteBuf frame, KafkaRequest request, Supplier<PendingResponse> pending)
             throws MalformedRequestException {
         try {
             Route route = dispatcher.route(request, this);
-            return route instanceof Route.Pass pass
-                    ? new RequestOrder.Begun(true, passed.pass(frame.retain(), request, pass, receipt))
-                    : new RequestOrder.Begun(false, answered.answer(request, (Route.Answer) route, receipt.get()));
+            return route instanceof Route.Forward forward
+                    ? new RequestOrder.Begun(true, forwarded.forward(frame.retain(), request, forward, pending))
+                    : new RequestOrder.Begun(false, answered.answer(request, (Route.Answer) route, pending.get()));
         } finally {
             frame.release();
         }
@@ -402,20 +405,20 @@ public final class ClientConnection extends ChannelInboundHandlerAdapter impleme
             channel.eventLoop().execute(this::closeIfAnswered);
         }
         if (handshakes.parked() > 0 && orderer.inFlight() == 0) {
-            channel.eventLoop().execute(() -> handshakes.go(orderer::inFlight, this::handle));
+            channel.eventLoop().execute(() -> handshakes.release(orderer::inFlight, this::handle));
         }
-        pressure.inFlight(orderer.inFlight() + handshakes.parked());
+        pressure.onInFlight(orderer.inFlight() + handshakes.parked());
     }
 
-    private final class UpstreamEvents implements UpstreamListener {
+    private final class UpstreamEvents implements ProxyListener {
         @Override
-        public void waiting() {
-            silence.waiting();
+        public void onWaiting() {
+            silence.onWaiting();
         }
 
         @Override
-        public void connected(ChannelFuture attempt) {
-            ConnectionMetrics.of(channel).upstreamConnected(attempt);
+        public void onConnectAttempt(ChannelFuture attempt) {
+            ConnectionMetrics.of(channel).onUpstreamConnected(attempt);
         }
 
         @Override
@@ -424,35 +427,35 @@ public final class ClientConnection extends ChannelInboundHandlerAdapter impleme
         }
 
         @Override
-        public void heard() {
-            services.upstream().pulse().heard(brokerId);
+        public void onReceived() {
+            services.upstream().health().onReceived(brokerId);
         }
 
         @Override
-        public void token(ByteBuf frame) {
-            authentication.answered(frame);
+        public void onSaslToken(ByteBuf frame) {
+            sasl.onBrokerResponse(frame);
             write(frame);
         }
 
         @Override
-        public void writable(boolean writable) {
-            pressure.upstreamWritable(writable);
+        public void onWritabilityChanged(boolean writable) {
+            pressure.onUpstreamWritable(writable);
         }
 
         @Override
-        public void closed() {
+        public void onClosed() {
             finished.complete(null);
-            passed.upstreamClosed();
+            forwarded.onUpstreamClosed();
         }
 
         @Override
-        public void ended() {
-            pressure.upstreamWritable(true);
-            passed.upstreamEnded();
+        public void onDisconnected() {
+            pressure.onUpstreamWritable(true);
+            forwarded.onUpstreamEnded();
         }
     }
 
-    private final class HeldRequests implements Freshness.Holder {
+    private final class HeldRequests implements FreshnessGuard.Holder {
         @Override
         public boolean holdsBytes() {
             return handshakes.parked() > 0 || upstream.hasUnsent();
@@ -464,35 +467,35 @@ public final class ClientConnection extends ChannelInboundHandlerAdapter impleme
         }
     }
 
-    private final class MemoryEvents implements DecodedMemory.Holder {
+    private final class MemoryEvents implements DecodedRequestMemory.Holder {
         @Override
         public void pause(boolean paused) {
-            ReadGate.of(channel).close(ReadGate.PauseReason.DECODED_MEMORY, paused);
+            ReadGate.of(channel).setPaused(ReadGate.PauseReason.DECODED_MEMORY, paused);
         }
 
         @Override
         public void evict() {
             CloseReason.REQUEST_MEMORY_FULL.note(channel, null);
             channel.eventLoop().execute(() -> {
-                end.close(CloseReason.REQUEST_MEMORY_FULL);
+                closer.close(CloseReason.REQUEST_MEMORY_FULL);
                 upstream.close();
             });
         }
     }
 
     /** A request that may have to wait for earlier ones. */
-    private final class Ordered implements RequestOrder.Request {
+    private final class OrderedRequest implements RequestOrder.Request {
         private final long arrival = arrivals++;
         private final ByteBuf frame;
         private final KafkaRequest request;
-        private final Concern concern;
-        private final Receipt receipt;
+        private final OrderingKey orderingKey;
+        private final PendingResponse pending;
 
-        Ordered(ByteBuf frame, KafkaRequest request, Concern concern, Receipt receipt) {
+        OrderedRequest(ByteBuf frame, KafkaRequest request, OrderingKey orderingKey, PendingResponse pending) {
             this.frame = frame;
             this.request = request;
-            this.concern = concern;
-            this.receipt = receipt;
+            this.orderingKey = orderingKey;
+            this.pending = pending;
         }
 
         @Override
@@ -508,19 +511,19 @@ public final class ClientConnection extends ChannelInboundHandlerAdapter impleme
         /** A request that cannot be handled ends its connection: those that arrived after it are dropped. */
         private RequestOrder.Begun begin(boolean late) {
             try {
-                if (arrival > lastArrival || !freshness.checkBacklog() || (late && refused())) {
+                if (arrival > lastArrival || !freshness.checkBacklog() || (late && refuseIfLate())) {
                     return dropped();
                 }
-                if (concern.mayChangeGroups()) {
-                    offsets.endAdmissions(concern.groups());
+                if (orderingKey.mayChangeGroups()) {
+                    offsets.endAdmissions(orderingKey.groups());
                 }
-                return route(frame.retain(), request, () -> receipt);
+                return route(frame.retain(), request, () -> pending);
             } catch (MalformedRequestException e) {
                 lastArrival = Math.min(lastArrival, arrival);
-                end.malformed(e);
+                closer.onMalformed(e);
             } catch (RuntimeException e) {
                 lastArrival = Math.min(lastArrival, arrival);
-                end.failed(request.api(), e);
+                closer.onDefect(request.api(), e);
             } finally {
                 frame.release();
             }
@@ -528,16 +531,16 @@ public final class ClientConnection extends ChannelInboundHandlerAdapter impleme
         }
 
         private RequestOrder.Begun dropped() {
-            receipt.entry().finish();
+            pending.entry().finish();
             return NOTHING;
         }
 
-        private boolean refused() throws MalformedRequestException {
-            Optional<ApiMessage> refusal = dispatcher.late(request);
+        private boolean refuseIfLate() throws MalformedRequestException {
+            Optional<ApiMessage> refusal = dispatcher.responseIfLate(request);
             refusal.ifPresent(body -> {
-                refusals.sent(request, body);
-                receipt.slot().complete(ResponseFrames.frame(request, body, channel.alloc()), Optional.empty());
-                ConnectionMetrics.of(channel).finished(request, ConnectionMetrics.Outcome.FALLBACK);
+                refusals.onResponse(request, body);
+                pending.slot().complete(ResponseFrames.frame(request, body, channel.alloc()), Optional.empty());
+                ConnectionMetrics.of(channel).onFinished(request, ConnectionMetrics.Outcome.FALLBACK);
             });
             return refusal.isPresent();
         }

@@ -18,7 +18,7 @@ interface ConnectionMetrics {
         ANSWERED,
         /** The broker responded, or the request has no response. */
         PASSED,
-        /** The gateway sent a substitute, because the broker was away or the request had waited too long. */
+        /** The gateway sent a substitute, because the broker was unreachable or the request had waited too long. */
         FALLBACK,
         /** The request got no response, and its connection was closed. */
         FAILED
@@ -29,11 +29,11 @@ interface ConnectionMetrics {
     }
 
     /** Counts a request and the time since its arrival. */
-    default void finished(KafkaRequest request, Outcome outcome) {}
+    default void onFinished(KafkaRequest request, Outcome outcome) {}
 
     /** Counts a request as {@link Outcome#ANSWERED}, and the error of a heartbeat. */
-    default void answered(KafkaRequest request, ApiMessage response) {}
+    default void onAnswered(KafkaRequest request, ApiMessage response) {}
 
     /** Counts a finished attempt to open the client's upstream connection. */
-    default void upstreamConnected(ChannelFuture attempt) {}
+    default void onUpstreamConnected(ChannelFuture attempt) {}
 }

@@ -3,7 +3,7 @@ package io.muster.gateway.connection;
 import io.micrometer.core.instrument.Counter;
 import io.micrometer.core.instrument.Timer;
 import io.muster.gateway.channel.CloseReason;
-import io.muster.gateway.channel.LoopThread;
+import io.muster.gateway.channel.EventLoopThread;
 import io.muster.gateway.connection.ConnectionMetrics.Outcome;
 import io.muster.gateway.kafka.api.common.HeartbeatErrors;
 import io.muster.gateway.kafka.message.KafkaRequest;
@@ -31,7 +31,7 @@ import org.apache.kafka.common.protocol.Errors;
 /** The meters of a gateway's connections and requests. Only the first request of an API and outcome allocates. Thread-safe. */
 public final class GatewayMeters {
     private final Meters meters;
-    private final long patienceNanos;
+    private final long timeoutNanos;
     private final Map<Outcome, LazyMeters<ApiKeys, Timer>> requests = new EnumMap<>(Outcome.class);
     private final LazyMeters<Errors, Counter> heartbeatErrors;
     private final LazyMeters<CloseReason, Counter> closed;
@@ -39,10 +39,10 @@ public final class GatewayMeters {
     private final Side upstream;
     private final Counter upstreamFailures;
 
-    /** @param requestPatience the time from a request's arrival to its deadline */
-    public GatewayMeters(Meters meters, Duration requestPatience) {
+    /** @param requestTimeout the time from a request's arrival to its deadline */
+    public GatewayMeters(Meters meters, Duration requestTimeout) {
         this.meters = meters;
-        this.patienceNanos = requestPatience.toNanos();
+        this.timeoutNanos = requestTimeout.toNanos();
         this.clients = new Side(meters, "client", "client");
         this.upstream = new Side(meters, "upstream", "broker");
         this.upstreamFailures = meters.counter(
@@ -63,7 +63,7 @@ public final class GatewayMeters {
     /** Measures a newly accepted connection, before anything asks for its {@link ConnectionMetrics}. */
     public void watch(Channel client) {
         clients.watch(client);
-        client.attr(ConnectionMetrics.KEY).set(new Measured(new LoopThread(client.eventLoop())));
+        client.attr(ConnectionMetrics.KEY).set(new Measured(new EventLoopThread(client.eventLoop())));
         var unused = client.closeFuture()
                 .addListener(done -> closed.of(CloseReason.of(client).reason()).increment());
     }
@@ -89,23 +89,23 @@ public final class GatewayMeters {
     }
 
     private final class Measured implements ConnectionMetrics {
-        private final LoopThread thread;
+        private final EventLoopThread thread;
 
-        Measured(LoopThread thread) {
+        Measured(EventLoopThread thread) {
             this.thread = thread;
         }
 
         @Override
-        public void finished(KafkaRequest request, Outcome outcome) {
-            long arrivedNanos = request.deadlineNanos() - patienceNanos;
+        public void onFinished(KafkaRequest request, Outcome outcome) {
+            long arrivedNanos = request.deadlineNanos() - timeoutNanos;
             Objects.requireNonNull(requests.get(outcome))
                     .of(request.api())
                     .record(thread.nanoTime() - arrivedNanos, TimeUnit.NANOSECONDS);
         }
 
         @Override
-        public void answered(KafkaRequest request, ApiMessage response) {
-            finished(request, Outcome.ANSWERED);
+        public void onAnswered(KafkaRequest request, ApiMessage response) {
+            onFinished(request, Outcome.ANSWERED);
             Errors error = HeartbeatErrors.of(response);
             if (error != Errors.NONE) {
                 heartbeatErrors.of(error).increment();
@@ -113,7 +113,7 @@ public final class GatewayMeters {
         }
 
         @Override
-        public void upstreamConnected(ChannelFuture attempt) {
+        public void onUpstreamConnected(ChannelFuture attempt) {
             if (attempt.isSuccess()) {
                 upstream.watch(attempt.channel());
             } else {

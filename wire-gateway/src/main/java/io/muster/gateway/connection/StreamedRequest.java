@@ -15,21 +15,21 @@ final class StreamedRequest implements LargeFrame.Receiver {
     private final Channel client;
     private final Consumer<ByteBuf> send;
     private final Consumer<ByteBuf> finish;
-    private final Runnable ended;
-    private final ChannelFutureListener brokenOff;
+    private final Runnable onEnd;
+    private final ChannelFutureListener onClientClosed;
 
     /**
      * @param send sends any piece but the last
      * @param finish sends the last piece, with which the request counts as arrived
-     * @param ended runs once: at the last piece, or when the client is gone before it
+     * @param onEnd runs once: at the last piece, or when the client is gone before it
      */
-    StreamedRequest(Channel client, Consumer<ByteBuf> send, Consumer<ByteBuf> finish, Runnable ended) {
+    StreamedRequest(Channel client, Consumer<ByteBuf> send, Consumer<ByteBuf> finish, Runnable onEnd) {
         this.client = client;
         this.send = send;
         this.finish = finish;
-        this.ended = ended;
-        this.brokenOff = closed -> ended.run();
-        var unused = client.closeFuture().addListener(brokenOff);
+        this.onEnd = onEnd;
+        this.onClientClosed = closed -> onEnd.run();
+        var unused = client.closeFuture().addListener(onClientClosed);
     }
 
     /** Does not wait for the piece to be sent, because {@link BackPressure} stops the client while upstream is full. */
@@ -41,8 +41,8 @@ final class StreamedRequest implements LargeFrame.Receiver {
 
     @Override
     public void last(ByteBuf piece) {
-        var unused = client.closeFuture().removeListener(brokenOff);
-        ended.run();
+        var unused = client.closeFuture().removeListener(onClientClosed);
+        onEnd.run();
         finish.accept(piece);
     }
 }

@@ -11,16 +11,16 @@ public interface ClaimExecutor {
     /**
      * Starts an operation and returns at once.
      *
-     * @param givenUp whether nobody wants the operation any more: what was not sent upstream until then never is
+     * @param givenUp whether the operation was abandoned; nothing more is sent upstream after that
      * @param report called, on any thread, once with the end of the operation, and before it with outcomes that are not final;
-     *     never for {@link ClaimOperation.Hurry}
+     *     never for {@link ClaimOperation.Prioritize}
      */
     void start(Task task, BooleanSupplier givenUp, Consumer<ClaimOutcome> report);
 
     /**
      * One operation on one group.
      *
-     * @param marks by which claims of another cluster of the same name are told apart
+     * @param marks distinguish the claims of another cluster with the same name
      */
     record Task(String groupId, ClaimOperation operation, ClaimMarks marks) {}
 }

@@ -17,7 +17,7 @@ import io.muster.runtime.query.GroupSummary;
 import io.muster.session.ConnectedGateway.LeasedWatch;
 import io.muster.session.ConnectedGateway.OwnedChange;
 import io.muster.session.ConnectedGateway.RequestedClaim;
-import io.muster.session.ConnectedGateway.TopicLook;
+import io.muster.session.ConnectedGateway.TopicRefresh;
 import io.muster.session.CoordinatorAnswer;
 import io.muster.session.GatewayPresence;
 import io.muster.session.LocalCoordinator;
@@ -43,7 +43,7 @@ public final class ClusterCoordinator implements Coordinator, AutoCloseable {
     private final ShardRouting routing = new ShardRouting();
     private final OwnedGroupIds owned = new OwnedGroupIds();
     private final ObservedGroups observed;
-    private final HeardTimes times = new HeardTimes();
+    private final KnownShardTimes times = new KnownShardTimes();
     private final PresenceExchange presences;
     private final AtomicLong lastNumber = new AtomicLong();
     private final NodeTransport transport;
@@ -73,7 +73,7 @@ public final class ClusterCoordinator implements Coordinator, AutoCloseable {
         this.observed = new ObservedGroups(timer::nanoTime);
         this.presences = new PresenceExchange(routing::hasAllLeaders, timer::nanoTime);
         this.refusals = new RefusalReports(config.gatewayId(), (step, delayMillis) -> timer.after(delayMillis, step));
-        transport.connect(new Heard());
+        transport.connect(new NodeEventListener());
         timer.every(TICK_MILLIS, () -> routing.expire(timer.nanoTime()));
         timer.every(GatewayPresence.INTERVAL.toMillis(), presences::announce);
     }
@@ -86,7 +86,7 @@ public final class ClusterCoordinator implements Coordinator, AutoCloseable {
     @Override
     public CompletableFuture<Response> submit(Command command, BooleanSupplier wanted) {
         CompletableFuture<Response> decided = new CompletableFuture<>();
-        long deadlineNanos = timer.nanoTime() + config.answerPatience().toNanos();
+        long deadlineNanos = timer.nanoTime() + config.requestTimeout().toNanos();
         Question.Decide question = new Question.Decide(forItsShard(command), wanted, timer::nanoTime);
         ask(question, deadlineNanos, answer -> {
             Response response = responseOf(answer);
@@ -105,9 +105,9 @@ public final class ClusterCoordinator implements Coordinator, AutoCloseable {
     /** A connection knows a logical time of every shard, and a leader needs only its own. */
     private Command forItsShard(Command command) {
         return command instanceof MemberRequest request
-                        && request.connection().heardBefore().size() > 1
+                        && request.connection().timesAtOpen().size() > 1
                         && routing.shards() > 0
-                ? request.on(request.connection().forShard(routing.shardOf(command.groupId())))
+                ? request.withConnection(request.connection().forShard(routing.shardOf(command.groupId())))
                 : command;
     }
 
@@ -180,7 +180,7 @@ public final class ClusterCoordinator implements Coordinator, AutoCloseable {
     }
 
     @Override
-    public List<ShardTime> heardTimes() {
+    public List<ShardTime> shardTimes() {
         return times.latest();
     }
 
@@ -193,7 +193,7 @@ public final class ClusterCoordinator implements Coordinator, AutoCloseable {
             CompletableFuture<CoordinatorAnswer> answer = new CompletableFuture<>();
             ask(
                     new Question.ListGroups(shard),
-                    timer.nanoTime() + config.answerPatience().toNanos(),
+                    timer.nanoTime() + config.requestTimeout().toNanos(),
                     answer::complete);
             all = all.thenCombine(answer, ClusterCoordinator::merge);
         }
@@ -201,18 +201,18 @@ public final class ClusterCoordinator implements Coordinator, AutoCloseable {
     }
 
     @Override
-    public void topicsTouched(Set<String> names, Set<String> deleted) {
-        transport.sessions().forEach(session -> session.topicsTouched(names, deleted));
+    public void topicsChanged(Set<String> names, Set<String> deleted) {
+        transport.sessions().forEach(session -> session.topicsChanged(names, deleted));
     }
 
     @Override
-    public void troubles(List<String> lines) {
+    public void setWarnings(List<String> lines) {
         warnings = List.copyOf(lines);
-        transport.sessions().forEach(session -> session.troubles(lines));
+        transport.sessions().forEach(session -> session.setWarnings(lines));
     }
 
     @Override
-    public void refused(ClientRefusal refusal) {
+    public void recordRefusal(ClientRefusal refusal) {
         refusals.add(refusal, owns(refusal.groupId()));
     }
 
@@ -227,7 +227,7 @@ public final class ClusterCoordinator implements Coordinator, AutoCloseable {
         transport.close();
     }
 
-    /** The newest directory of nodes that any node has told this gateway. */
+    /** The newest directory of nodes that any node has sent to this gateway. */
     public KnownNodes nodes() {
         return transport.nodes();
     }
@@ -241,7 +241,7 @@ public final class ClusterCoordinator implements Coordinator, AutoCloseable {
         routing.submit(new PendingRequest(
                 lastNumber.incrementAndGet(),
                 question,
-                timer.nanoTime() + config.failoverPatience().toNanos(),
+                timer.nanoTime() + config.failoverTimeout().toNanos(),
                 deadlineNanos,
                 answer));
     }
@@ -253,10 +253,10 @@ public final class ClusterCoordinator implements Coordinator, AutoCloseable {
     }
 
     private static boolean isLive(Response response) {
-        if (response instanceof Response.ConsumerHeartbeatAnswer consumer) {
+        if (response instanceof Response.ConsumerHeartbeatResponse consumer) {
             return consumer.memberEpoch() > 0;
         }
-        return response instanceof Response.StreamsHeartbeatAnswer streams && streams.memberEpoch() > 0;
+        return response instanceof Response.StreamsHeartbeatResponse streams && streams.memberEpoch() > 0;
     }
 
     private static GroupListings merge(GroupListings sum, CoordinatorAnswer answer) {
@@ -268,81 +268,81 @@ public final class ClusterCoordinator implements Coordinator, AutoCloseable {
         return new GroupListings(groups, sum.complete());
     }
 
-    /** What the nodes say. */
-    private final class Heard implements NodeSession.Events {
+    /** Handles what the nodes send. */
+    private final class NodeEventListener implements NodeSession.Events {
         @Override
-        public void opened(NodeSession session, int shards, int maxInFlight) {
-            routing.opened(session, shards, maxInFlight);
-            session.troubles(warnings);
-            presences.opened(session);
-            refusals.opened(session, System.currentTimeMillis());
+        public void onOpened(NodeSession session, int shards, int maxInFlight) {
+            routing.onOpened(session, shards, maxInFlight);
+            session.setWarnings(warnings);
+            presences.onOpened(session);
+            refusals.onOpened(session, System.currentTimeMillis());
         }
 
         @Override
-        public void answered(NodeSession session, long number, CoordinatorAnswer answer) {
-            routing.answered(session, number, answer);
+        public void onAnswer(NodeSession session, long number, CoordinatorAnswer answer) {
+            routing.onAnswer(session, number, answer);
         }
 
         @Override
-        public void leadership(NodeSession session, ShardLeadership leadership) {
-            leadership.time().ifPresent(times::heard);
-            routing.leadership(session, leadership);
+        public void onLeadership(NodeSession session, ShardLeadership leadership) {
+            leadership.time().ifPresent(times::advance);
+            routing.onLeadership(session, leadership);
         }
 
         @Override
-        public void ownedGroups(NodeSession session, OwnedChange change) {
+        public void onOwnedGroups(NodeSession session, OwnedChange change) {
             change.removed().forEach(observed::released);
             owned.accept(session, change);
         }
 
         @Override
-        public void claim(NodeSession session, RequestedClaim task) {
+        public void onClaimRequest(NodeSession session, RequestedClaim task) {
             if (task.operation() instanceof ClaimOperation.AskGateways asked) {
                 session.claimReported(task.operationId(), new ClaimOutcome.Observed(observe(task.groupId(), asked)));
                 return;
             }
             long startedNanos = timer.nanoTime();
-            long patienceNanos = TimeUnit.MILLISECONDS.toNanos(task.patienceMillis());
+            long timeoutNanos = TimeUnit.MILLISECONDS.toNanos(task.timeoutMillis());
             // A later leader knows nothing of this operation: a deferred join would leave a claim without an owner.
             claims.start(
                     new ClaimExecutor.Task(task.groupId(), task.operation(), task.marks()),
                     () -> session.hasEnded()
-                            || timer.nanoTime() - startedNanos > patienceNanos
+                            || timer.nanoTime() - startedNanos > timeoutNanos
                             || leaderTermOf(task.groupId()) > task.term(),
                     outcome -> session.claimReported(task.operationId(), outcome));
         }
 
         @Override
-        public void topics(NodeSession session, LeasedWatch watch) {
-            topics.leased(session, watch);
+        public void onTopicLease(NodeSession session, LeasedWatch watch) {
+            topics.onLease(session, watch);
         }
 
         @Override
-        public void look(NodeSession session, TopicLook look) {
-            topics.look(session, look);
+        public void onTopicRefresh(NodeSession session, TopicRefresh refresh) {
+            topics.refresh(session, refresh);
         }
 
         @Override
-        public void liveGateways(NodeSession session, List<GatewayPresence> gateways) {
-            presences.answered(session, gateways);
+        public void onLiveGateways(NodeSession session, List<GatewayPresence> gateways) {
+            presences.onLiveGateways(session, gateways);
         }
 
         @Override
-        public void nodes(NodeDirectory directory) {
+        public void onNodes(NodeDirectory directory) {
             transport.nodes().offer(directory);
         }
 
         @Override
-        public void ready(NodeSession session) {
-            routing.readyAgain(session);
+        public void onReady(NodeSession session) {
+            routing.onReady(session);
         }
 
         @Override
-        public void ended(NodeSession session) {
+        public void onClosed(NodeSession session) {
             routing.closed(session);
-            owned.closed(session);
-            topics.closed(session);
-            presences.closed(session);
+            owned.onClosed(session);
+            topics.onClosed(session);
+            presences.onClosed(session);
         }
     }
 }

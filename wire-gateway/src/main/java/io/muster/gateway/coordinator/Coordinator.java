@@ -31,11 +31,11 @@ public interface Coordinator {
                         new Response.Refused(GroupError.COORDINATOR_NOT_AVAILABLE, PendingRequest.STALE));
     }
 
-    /** Whether Muster owns the group, as last heard from its shard. No network. */
+    /** Whether Muster owns the group, as its shard last announced. No network. */
     boolean owns(String groupId);
 
     /**
-     * Whether the leader of the group's shard, as far as one is known, has told which groups it owns; until then {@link #owns} may miss
+     * Whether the leader of the group's shard, as far as one is known, has announced which groups it owns; until then {@link #owns} may miss
      * some. No network.
      */
     boolean ownershipKnown(String groupId);
@@ -50,28 +50,28 @@ public interface Coordinator {
         return new ObservedGroups(System::nanoTime);
     }
 
-    /** The latest logical times that leaders have told this gateway, one of each shard that was heard of. No network. */
-    default List<ShardTime> heardTimes() {
+    /** The latest logical times that leaders have sent to this gateway, at most one per shard. No network. */
+    default List<ShardTime> shardTimes() {
         return List.of();
     }
 
-    /** Muster's groups as they stand now, over all shards; those of shards without a leader are missing. */
+    /** Muster's current groups over all shards; those of shards without a leader are missing. */
     CompletableFuture<GroupListings> listGroups();
 
     /**
-     * Tells the nodes that a CreateTopics, DeleteTopics or CreatePartitions went through: they have the topics looked up at once.
+     * Notifies the nodes that a CreateTopics, DeleteTopics or CreatePartitions went through: they have the topics looked up at once.
      *
      * @param deleted those of the names that were deleted successfully
      */
-    void topicsTouched(Set<String> names, Set<String> deleted);
+    void topicsChanged(Set<String> names, Set<String> deleted);
 
-    /** Replaces this gateway's list of problems for operators on all nodes, one line per problem. */
-    default void troubles(List<String> lines) {}
+    /** Replaces this gateway's warnings for operators on all nodes, one line each. */
+    default void setWarnings(List<String> lines) {}
 
     /** Lets operators find a refusal that a client got. Returns at once. */
-    default void refused(ClientRefusal refusal) {}
+    default void recordRefusal(ClientRefusal refusal) {}
 
-    /** Announces this gateway to the others, now and periodically, and tells it of them. Call it again to announce a change at once. */
+    /** Announces this gateway to the others, now and periodically, and passes it their presences. Call it again to announce a change at once. */
     default void advertise(AdvertisedGateway gateway) {}
 
     /**

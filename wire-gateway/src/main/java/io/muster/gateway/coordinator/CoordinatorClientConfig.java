@@ -13,16 +13,16 @@ import org.jspecify.annotations.Nullable;
  * @param cluster as this gateway is configured; without an incarnation
  * @param gatewayId unique over the life of this process
  * @param nodes where to find the cluster; its own directory of nodes takes over once it has one
- * @param failoverPatience how long a command waits for its shard to have a leader, before it is answered without
- * @param answerPatience how long a sent command waits for its answer
+ * @param failoverTimeout how long a command waits for its shard to have a leader, before it is answered without
+ * @param requestTimeout how long a sent command waits for its answer
  * @param credentials what proves the gateway to the nodes; null if the cluster has none
  */
 public record CoordinatorClientConfig(
         ClusterIdentity cluster,
         String gatewayId,
         List<NodeAddress> nodes,
-        Duration failoverPatience,
-        Duration answerPatience,
+        Duration failoverTimeout,
+        Duration requestTimeout,
         @Nullable ClusterCredentials credentials) {
     public CoordinatorClientConfig {
         nodes = List.copyOf(nodes);

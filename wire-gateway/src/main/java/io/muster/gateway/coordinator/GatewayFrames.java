@@ -1,7 +1,7 @@
 package io.muster.gateway.coordinator;
 
 import io.muster.codec.ValueCodec;
-import io.muster.core.limit.Limits;
+import io.muster.core.limit.MessageSizeLimits;
 import io.muster.core.message.Response;
 import io.muster.core.value.GroupError;
 import io.muster.core.value.TopicInfo;
@@ -24,15 +24,15 @@ final class GatewayFrames {
     /** Of the frame around a request; ample. */
     private static final int FRAMING_BYTES = 64;
 
-    static final int MAX_REQUEST_BYTES = Limits.DEFAULT.messageBytes() - FRAMING_BYTES;
+    static final int MAX_REQUEST_BYTES = MessageSizeLimits.DEFAULT.messageBytes() - FRAMING_BYTES;
 
     private GatewayFrames() {}
 
     static Wire.Request encode(PendingRequest request) {
         Wire.Request.Builder message = Wire.Request.newBuilder().setCorrelationId(request.number());
-        return request.asked() instanceof Question.Decide decide
+        return request.question() instanceof Question.Decide decide
                 ? message.setCommand(CommandCodec.encode(decide.toSend())).build()
-                : message.setListShard(((Question.ListGroups) request.asked()).shard())
+                : message.setListShard(((Question.ListGroups) request.question()).shard())
                         .build();
     }
 
@@ -56,7 +56,7 @@ final class GatewayFrames {
     /** One frame, or several if the report is too large for one. */
     static List<Wire.GatewayFrame> of(TopicLease lease, TopicReport report) {
         Wire.GatewayFrame frame = frameOf(lease, report);
-        if (frame.getSerializedSize() <= Limits.DEFAULT.messageBytes()
+        if (frame.getSerializedSize() <= MessageSizeLimits.DEFAULT.messageBytes()
                 || report.present().size() < 2) {
             return List.of(frame);
         }

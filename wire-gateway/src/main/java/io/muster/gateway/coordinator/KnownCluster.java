@@ -9,7 +9,7 @@ import java.util.function.Supplier;
 
 /**
  * What this gateway knows of the cluster: what is configured, and the incarnation that the node of its own process knows, else that of
- * the first node that told one.
+ * the first node that sent one.
  */
 final class KnownCluster {
     private final Supplier<String> ownIncarnation;
@@ -25,7 +25,7 @@ final class KnownCluster {
         return ValueCodec.encode(known());
     }
 
-    /** Empty until a node has told one. */
+    /** Empty until a node has sent one. */
     synchronized String incarnation() {
         return known().incarnation();
     }
@@ -42,7 +42,7 @@ final class KnownCluster {
      *
      * @return why the node does not belong to this cluster; empty if it does
      */
-    synchronized Optional<String> meet(String nodeId, Wire.Welcome welcome) {
+    synchronized Optional<String> validate(String nodeId, Wire.Welcome welcome) {
         if (!welcome.getNodeId().equals(nodeId)) {
             return Optional.of("at the address of " + nodeId + ", node.id is " + welcome.getNodeId());
         }

@@ -2,7 +2,7 @@ package io.muster.gateway.coordinator;
 
 import io.muster.core.collection.NameSet;
 import io.muster.session.ConnectedGateway.LeasedWatch;
-import io.muster.session.ConnectedGateway.TopicLook;
+import io.muster.session.ConnectedGateway.TopicRefresh;
 import java.util.HashMap;
 import java.util.Map;
 
@@ -19,7 +19,7 @@ final class LeasedTopics {
         this.watcher = watcher;
     }
 
-    synchronized void leased(NodeSession session, LeasedWatch watch) {
+    synchronized void onLease(NodeSession session, LeasedWatch watch) {
         Source source = new Source(session, watch.shard());
         TopicLease lease = new TopicLease(session.nodeId(), watch.shard(), watch.lease());
         Watched before = leases.remove(source);
@@ -36,14 +36,14 @@ final class LeasedTopics {
         }
     }
 
-    synchronized void look(NodeSession session, TopicLook look) {
-        Watched watched = leases.get(new Source(session, look.shard()));
-        if (watched != null && watched.lease().number() == look.lease()) {
-            watcher.look(watched.lease(), look.names(), look.deleted());
+    synchronized void refresh(NodeSession session, TopicRefresh refresh) {
+        Watched watched = leases.get(new Source(session, refresh.shard()));
+        if (watched != null && watched.lease().number() == refresh.lease()) {
+            watcher.refresh(watched.lease(), refresh.names(), refresh.deleted());
         }
     }
 
-    synchronized void closed(NodeSession session) {
+    synchronized void onClosed(NodeSession session) {
         leases.entrySet().removeIf(entry -> {
             boolean itsOwn = entry.getKey().session() == session;
             if (itsOwn) {

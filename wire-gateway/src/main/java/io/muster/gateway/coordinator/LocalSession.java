@@ -33,7 +33,8 @@ final class LocalSession implements NodeSession, AutoCloseable {
     private final String gatewayId;
     private final LocalCoordinator node;
     private final Events events;
-    private final ExecutorService news = Executors.newSingleThreadExecutor(DaemonThreads.named("coordinator-news"));
+    private final ExecutorService eventThread =
+            Executors.newSingleThreadExecutor(DaemonThreads.named("coordinator-events"));
     /** What the node has not answered, those included that this gateway waits for no longer. */
     private final AtomicInteger unanswered = new AtomicInteger();
 
@@ -46,11 +47,11 @@ final class LocalSession implements NodeSession, AutoCloseable {
         this.events = events;
     }
 
-    /** Connects; what the node tells meanwhile comes after {@link Events#opened}. */
+    /** Connects; what the node sends meanwhile comes after {@link Events#onOpened}. */
     void open() {
         later(() -> {
             session = node.connect(new OwnGateway());
-            events.opened(this, node.shards().count(), CoordinatorSession.MAX_IN_FLIGHT);
+            events.onOpened(this, node.shards().count(), CoordinatorSession.MAX_IN_FLIGHT);
             LOG.atInfo().addKeyValue("nodeId", nodeId()).log("connected to the node of this process");
         });
     }
@@ -77,11 +78,11 @@ final class LocalSession implements NodeSession, AutoCloseable {
             return;
         }
         unanswered.incrementAndGet();
-        if (request.asked() instanceof Question.Decide decide) {
+        if (request.question() instanceof Question.Decide decide) {
             opened.submit(decide.toSend(), answer -> answered(request.number(), answer));
         } else {
             opened.listGroups(
-                    ((Question.ListGroups) request.asked()).shard(), answer -> answered(request.number(), answer));
+                    ((Question.ListGroups) request.question()).shard(), answer -> answered(request.number(), answer));
         }
     }
 
@@ -89,12 +90,12 @@ final class LocalSession implements NodeSession, AutoCloseable {
     private void answered(long number, CoordinatorAnswer answer) {
         boolean wasFull = unanswered.getAndDecrement() >= CoordinatorSession.MAX_IN_FLIGHT;
         if (answer.isCheapToDeliver()) {
-            events.answered(this, number, answer);
+            events.onAnswer(this, number, answer);
         } else {
-            later(() -> events.answered(this, number, answer));
+            later(() -> events.onAnswer(this, number, answer));
         }
         if (wasFull) {
-            later(() -> events.ready(this));
+            later(() -> events.onReady(this));
         }
     }
 
@@ -109,13 +110,13 @@ final class LocalSession implements NodeSession, AutoCloseable {
     }
 
     @Override
-    public void topicsTouched(Set<String> names, Set<String> deleted) {
-        ifOpen(opened -> opened.topicsTouched(names, deleted));
+    public void topicsChanged(Set<String> names, Set<String> deleted) {
+        ifOpen(opened -> opened.topicsChanged(names, deleted));
     }
 
     @Override
-    public void troubles(List<String> lines) {
-        ifOpen(opened -> opened.troubles(lines));
+    public void setWarnings(List<String> lines) {
+        ifOpen(opened -> opened.setWarnings(lines));
     }
 
     @Override
@@ -143,14 +144,14 @@ final class LocalSession implements NodeSession, AutoCloseable {
             if (opened != null) {
                 opened.close();
             }
-            events.ended(this);
+            events.onClosed(this);
         });
-        news.shutdown();
+        eventThread.shutdown();
     }
 
     private void later(Runnable task) {
         try {
-            news.execute(task);
+            eventThread.execute(task);
         } catch (RejectedExecutionException e) {
             LOG.debug("the gateway is closed", e);
         }
@@ -171,32 +172,32 @@ final class LocalSession implements NodeSession, AutoCloseable {
 
         @Override
         public void leadership(ShardLeadership leadership) {
-            later(() -> events.leadership(LocalSession.this, leadership));
+            later(() -> events.onLeadership(LocalSession.this, leadership));
         }
 
         @Override
         public void ownedGroups(OwnedChange change) {
-            events.ownedGroups(LocalSession.this, change);
+            events.onOwnedGroups(LocalSession.this, change);
         }
 
         @Override
         public void claim(RequestedClaim task) {
-            later(() -> events.claim(LocalSession.this, task));
+            later(() -> events.onClaimRequest(LocalSession.this, task));
         }
 
         @Override
         public void topics(LeasedWatch watch) {
-            later(() -> events.topics(LocalSession.this, watch));
+            later(() -> events.onTopicLease(LocalSession.this, watch));
         }
 
         @Override
-        public void look(TopicLook look) {
-            later(() -> events.look(LocalSession.this, look));
+        public void refreshTopics(TopicRefresh refresh) {
+            later(() -> events.onTopicRefresh(LocalSession.this, refresh));
         }
 
         @Override
         public void liveGateways(List<GatewayPresence> gateways) {
-            later(() -> events.liveGateways(LocalSession.this, gateways));
+            later(() -> events.onLiveGateways(LocalSession.this, gateways));
         }
     }
 }

@@ -3,10 +3,10 @@ package io.muster.gateway.coordinator;
 import io.grpc.ConnectivityState;
 import io.grpc.ManagedChannel;
 import io.grpc.Status;
-import io.muster.core.limit.Limits;
+import io.muster.core.limit.MessageSizeLimits;
 import io.muster.core.message.FeatureLevel;
 import io.muster.gateway.coordinator.CoordinatorClientConfig.NodeAddress;
-import io.muster.rpc.client.SecretProved;
+import io.muster.rpc.client.SecretClientInterceptor;
 import io.muster.rpc.proto.CoordinatorServiceGrpc;
 import io.muster.rpc.proto.Wire;
 import io.muster.rpc.transport.RpcLoop;
@@ -23,7 +23,7 @@ import org.slf4j.Logger;
 import org.slf4j.LoggerFactory;
 
 /** Keeps one stream open to a node; when it breaks, opens the next one as soon as the node can be reached. */
-final class NodeLink implements NodeStream.Life, AutoCloseable {
+final class NodeLink implements NodeStream.Lifecycle, AutoCloseable {
     private static final Logger LOG = LoggerFactory.getLogger(NodeLink.class);
     private static final long REOPEN_MILLIS = 100;
     private static final long CLOSE_TIMEOUT_MILLIS = 1_000;
@@ -34,10 +34,11 @@ final class NodeLink implements NodeStream.Life, AutoCloseable {
     private final NodeSession.Events events;
     private final ScheduledExecutorService timer;
     private final RpcLoop loop;
-    private final ExecutorService news = Executors.newSingleThreadExecutor(DaemonThreads.named("coordinator-news"));
+    private final ExecutorService eventThread =
+            Executors.newSingleThreadExecutor(DaemonThreads.named("coordinator-events"));
     private final ManagedChannel channel;
     private @Nullable NodeStream stream;
-    private String lastComplaint = "";
+    private String lastReason = "";
     private boolean closed;
 
     /** What all links share. */
@@ -56,8 +57,8 @@ final class NodeLink implements NodeStream.Life, AutoCloseable {
         this.timer = threads.timer();
         this.loop = threads.loop();
         this.channel = loop.channelTo(address.host(), address.port(), config.credentials())
-                .intercept(new SecretProved(config.credentials()))
-                .maxInboundMessageSize(Limits.DEFAULT.answerBytes())
+                .intercept(new SecretClientInterceptor(config.credentials()))
+                .maxInboundMessageSize(MessageSizeLimits.DEFAULT.responseBytes())
                 .keepAliveTime(10, TimeUnit.SECONDS)
                 .keepAliveTimeout(3, TimeUnit.SECONDS)
                 .build();
@@ -81,7 +82,7 @@ final class NodeLink implements NodeStream.Life, AutoCloseable {
     }
 
     /** Shortens gRPC's own back-off, which soon is longer than a node's restart. */
-    void nudge() {
+    void resetBackoff() {
         if (channel.getState(false) == ConnectivityState.TRANSIENT_FAILURE) {
             channel.resetConnectBackoff();
         }
@@ -108,50 +109,50 @@ final class NodeLink implements NodeStream.Life, AutoCloseable {
         } catch (InterruptedException e) {
             Thread.currentThread().interrupt();
         }
-        news.shutdown();
+        eventThread.shutdown();
     }
 
     private void later(Runnable task) {
         try {
-            news.execute(task);
+            eventThread.execute(task);
         } catch (RejectedExecutionException e) {
             LOG.debug("the gateway is closed", e);
         }
     }
 
     @Override
-    public boolean welcomed(NodeStream from, Wire.Welcome welcome) {
-        Optional<String> stranger = cluster.meet(address.nodeId(), welcome);
-        if (stranger.isPresent()) {
-            from.refuse(Status.FAILED_PRECONDITION.withDescription(stranger.get()));
+    public boolean onWelcome(NodeStream from, Wire.Welcome welcome) {
+        Optional<String> mismatch = cluster.validate(address.nodeId(), welcome);
+        if (mismatch.isPresent()) {
+            from.refuse(Status.FAILED_PRECONDITION.withDescription(mismatch.get()));
             return false;
         }
         LOG.atInfo().addKeyValue("nodeId", address.nodeId()).log("connected to a node");
-        lastComplaint = "";
+        lastReason = "";
         return true;
     }
 
     @Override
-    public void ended(NodeStream from, Status status) {
+    public void onEnd(NodeStream from, Status status) {
         synchronized (this) {
             if (closed) {
                 return;
             }
         }
-        complain(status);
+        logEnd(status);
         var unused = timer.schedule(this::open, REOPEN_MILLIS, TimeUnit.MILLISECONDS);
     }
 
-    private void complain(Status status) {
-        String complaint = status.getCode() + ": "
+    private void logEnd(Status status) {
+        String reason = status.getCode() + ": "
                 + (status.getCode() == Status.Code.UNAUTHENTICATED && status.getDescription() == null
                         ? "the node does not take this gateway's secret, see cluster.secretFile"
                         : status.getDescription());
-        if (!complaint.equals(lastComplaint)) {
-            lastComplaint = complaint;
+        if (!reason.equals(lastReason)) {
+            lastReason = reason;
             LOG.atWarn()
                     .addKeyValue("nodeId", address.nodeId())
-                    .addKeyValue("reason", complaint)
+                    .addKeyValue("reason", reason)
                     .log("the stream to a node ended");
         }
     }

@@ -15,7 +15,7 @@ import java.util.concurrent.ConcurrentHashMap;
 
 /** A session with the node of this process, and one link to each other node. Thread-safe. */
 final class NodeLinks implements NodeTransport {
-    private static final long NUDGE_MILLIS = 250;
+    private static final long RECONNECT_MILLIS = 250;
 
     private final CoordinatorClientConfig config;
     private final Optional<LocalCoordinator> own;
@@ -52,7 +52,7 @@ final class NodeLinks implements NodeTransport {
             }
         });
         own.ifPresent(node -> node.node().nodes().follow(nodes::offer));
-        timer.every(NUDGE_MILLIS, () -> links.values().forEach(NodeLink::nudge));
+        timer.every(RECONNECT_MILLIS, () -> links.values().forEach(NodeLink::resetBackoff));
     }
 
     /** Opens the links that are missing, and closes those to other addresses. Blocks for up to a second per closed link. */

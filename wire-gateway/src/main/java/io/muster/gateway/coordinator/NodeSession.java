@@ -6,7 +6,7 @@ import io.muster.runtime.port.TopicReport;
 import io.muster.session.ConnectedGateway.LeasedWatch;
 import io.muster.session.ConnectedGateway.OwnedChange;
 import io.muster.session.ConnectedGateway.RequestedClaim;
-import io.muster.session.ConnectedGateway.TopicLook;
+import io.muster.session.ConnectedGateway.TopicRefresh;
 import io.muster.session.CoordinatorAnswer;
 import io.muster.session.GatewayPresence;
 import io.muster.session.RefusalTally;
@@ -23,7 +23,7 @@ interface NodeSession {
 
     boolean hasEnded();
 
-    /** Sends a request; nothing happens if the session has ended. Its answer is told to the {@link Events}, maybe before this returns. */
+    /** Sends a request; nothing happens if the session has ended. Its answer goes to the {@link Events}, maybe before this returns. */
     void send(PendingRequest request);
 
     /** Reports the outcome of a claim operation that the node asked for. */
@@ -32,22 +32,22 @@ interface NodeSession {
     /** Reports what was found out of the topics of a lease. */
     void topicsReported(TopicLease lease, TopicReport report);
 
-    /** Tells that a CreateTopics, DeleteTopics or CreatePartitions went through this gateway. */
-    void topicsTouched(Set<String> names, Set<String> deleted);
+    /** Reports that a CreateTopics, DeleteTopics or CreatePartitions went through this gateway. */
+    void topicsChanged(Set<String> names, Set<String> deleted);
 
-    /** Tells what operators should know of this gateway, instead of what was told before. */
-    void troubles(List<String> lines);
+    /** Replaces this gateway's warnings for operators. */
+    void setWarnings(List<String> lines);
 
     /** Sends the latest counts of some refusals. */
     void refusals(List<RefusalTally> tallies);
 
-    /** Announces where this gateway takes clients. The node answers with {@link Events#liveGateways}. */
+    /** Announces where this gateway takes clients. The node answers with {@link Events#onLiveGateways}. */
     void presence(GatewayPresence presence);
 
     /** Shows the node that this process runs. A gateway that announces its presence need not. */
-    default void pulse() {}
+    default void ping() {}
 
-    /** Told of what happens on the sessions: of one session one call after the other, except for answers and owned groups. */
+    /** Receives the events of all sessions. Those of one session come one at a time, except for answers and owned groups. */
     interface Events {
         /**
          * The node may be asked from now on.
@@ -55,28 +55,28 @@ interface NodeSession {
          * @param shards of the cluster
          * @param maxInFlight how many requests of this session may be unanswered
          */
-        void opened(NodeSession session, int shards, int maxInFlight);
+        void onOpened(NodeSession session, int shards, int maxInFlight);
 
-        void answered(NodeSession session, long number, CoordinatorAnswer answer);
+        void onAnswer(NodeSession session, long number, CoordinatorAnswer answer);
 
-        void leadership(NodeSession session, ShardLeadership leadership);
+        void onLeadership(NodeSession session, ShardLeadership leadership);
 
-        void ownedGroups(NodeSession session, OwnedChange change);
+        void onOwnedGroups(NodeSession session, OwnedChange change);
 
-        void claim(NodeSession session, RequestedClaim task);
+        void onClaimRequest(NodeSession session, RequestedClaim task);
 
-        void topics(NodeSession session, LeasedWatch watch);
+        void onTopicLease(NodeSession session, LeasedWatch watch);
 
-        void look(NodeSession session, TopicLook look);
+        void onTopicRefresh(NodeSession session, TopicRefresh refresh);
 
-        void liveGateways(NodeSession session, List<GatewayPresence> gateways);
+        void onLiveGateways(NodeSession session, List<GatewayPresence> gateways);
 
         /** The node knows this directory of nodes. */
-        void nodes(NodeDirectory directory);
+        void onNodes(NodeDirectory directory);
 
         /** The session is ready again, see {@link #isReady}. */
-        void ready(NodeSession session);
+        void onReady(NodeSession session);
 
-        void ended(NodeSession session);
+        void onClosed(NodeSession session);
     }
 }

@@ -4,17 +4,17 @@ import io.grpc.Status;
 import io.grpc.stub.ClientCallStreamObserver;
 import io.grpc.stub.ClientResponseObserver;
 import io.muster.cluster.NodeDirectory;
-import io.muster.core.limit.Limits;
+import io.muster.core.limit.MessageSizeLimits;
 import io.muster.core.message.ClaimOutcome;
 import io.muster.core.message.Response;
 import io.muster.core.value.GroupError;
 import io.muster.rpc.proto.Wire;
 import io.muster.rpc.transport.SendQueue;
 import io.muster.runtime.port.TopicReport;
-import io.muster.security.RefusalLog;
+import io.muster.security.RefusedPeerLog;
 import io.muster.session.ConnectedGateway.LeasedWatch;
 import io.muster.session.ConnectedGateway.RequestedClaim;
-import io.muster.session.ConnectedGateway.TopicLook;
+import io.muster.session.ConnectedGateway.TopicRefresh;
 import io.muster.session.CoordinatorAnswer;
 import io.muster.session.GatewayPresence;
 import io.muster.session.RefusalTally;
@@ -46,31 +46,32 @@ final class NodeStream implements NodeSession, ClientResponseObserver<Wire.Gatew
 
     private final String nodeId;
     private final Events events;
-    private final Life life;
-    private final Executor news;
+    private final Lifecycle lifecycle;
+    private final Executor eventThread;
     private final SendQueue<Wire.Request> requests;
-    private final RefusalLog unknown = new RefusalLog("a message of a newer node is refused; finish the upgrade");
+    private final RefusedPeerLog unknown =
+            new RefusedPeerLog("a message of a newer node is refused; finish the upgrade");
     private final AtomicInteger unsentBytes = new AtomicInteger();
     private volatile @Nullable ClientCallStreamObserver<Wire.GatewayFrame> out;
     private volatile boolean ended;
 
-    /** Told of the stream's beginning and end. */
-    interface Life {
+    /** Receives the stream's beginning and end. */
+    interface Lifecycle {
         /** The node says who it is; returns whether it may be asked. */
-        boolean welcomed(NodeStream stream, Wire.Welcome welcome);
+        boolean onWelcome(NodeStream stream, Wire.Welcome welcome);
 
-        void ended(NodeStream stream, Status status);
+        void onEnd(NodeStream stream, Status status);
     }
 
     /**
      * @param sender the connection's thread: sends the requests
-     * @param news takes what is not to hold up the connection's thread, and runs it in order
+     * @param eventThread takes what is not to hold up the connection's thread, and runs it in order
      */
-    NodeStream(String nodeId, Events events, Life life, Executor sender, Executor news) {
+    NodeStream(String nodeId, Events events, Lifecycle lifecycle, Executor sender, Executor eventThread) {
         this.nodeId = nodeId;
         this.events = events;
-        this.life = life;
-        this.news = news;
+        this.lifecycle = lifecycle;
+        this.eventThread = eventThread;
         this.requests = new SendQueue<>(sender, this::sendRequests);
     }
 
@@ -95,7 +96,7 @@ final class NodeStream implements NodeSession, ClientResponseObserver<Wire.Gatew
         Wire.Request message = GatewayFrames.encode(request);
         int bytes = message.getSerializedSize();
         if (bytes > GatewayFrames.MAX_REQUEST_BYTES) {
-            events.answered(this, request.number(), tooLarge(message));
+            events.onAnswer(this, request.number(), tooLarge(message));
         } else {
             unsentBytes.addAndGet(bytes);
             requests.add(message);
@@ -112,7 +113,7 @@ final class NodeStream implements NodeSession, ClientResponseObserver<Wire.Gatew
 
     private void haveSent(int bytes) {
         if (unsentBytes.getAndAdd(-bytes) >= FULL_FRAME_BYTES) {
-            news.execute(() -> events.ready(this));
+            eventThread.execute(() -> events.onReady(this));
         }
     }
 
@@ -140,7 +141,7 @@ final class NodeStream implements NodeSession, ClientResponseObserver<Wire.Gatew
     /** All clients share the stream, so a request that the node would reject as too large is never sent. */
     private static CoordinatorAnswer tooLarge(Wire.Request message) {
         String reason = "The request has " + message.getSerializedSize() + " bytes, and the most is "
-                + Limits.DEFAULT.messageBytes() + ".";
+                + MessageSizeLimits.DEFAULT.messageBytes() + ".";
         return new CoordinatorAnswer.Decided(new Response.Refused(GroupError.INVALID_REQUEST, reason));
     }
 
@@ -159,7 +160,7 @@ final class NodeStream implements NodeSession, ClientResponseObserver<Wire.Gatew
     }
 
     @Override
-    public void topicsTouched(Set<String> names, Set<String> deleted) {
+    public void topicsChanged(Set<String> names, Set<String> deleted) {
         send(Wire.GatewayFrame.newBuilder()
                 .setTopicsTouched(Wire.TopicsTouched.newBuilder()
                         .addAllNames(new TreeSet<>(names))
@@ -168,7 +169,7 @@ final class NodeStream implements NodeSession, ClientResponseObserver<Wire.Gatew
     }
 
     @Override
-    public void troubles(List<String> lines) {
+    public void setWarnings(List<String> lines) {
         send(Wire.GatewayFrame.newBuilder()
                 .setTroubles(Wire.Troubles.newBuilder().addAllTroubles(lines))
                 .build());
@@ -191,14 +192,14 @@ final class NodeStream implements NodeSession, ClientResponseObserver<Wire.Gatew
 
     /** The empty batch makes it a kind of frame that older nodes accept. */
     @Override
-    public void pulse() {
+    public void ping() {
         send(Wire.GatewayFrame.newBuilder()
                 .setRequests(Wire.Requests.getDefaultInstance())
                 .setPulse(true)
                 .build());
     }
 
-    /** Begins the conversation. */
+    /** Sends the stream's first frame. */
     void hello(Wire.Hello hello) {
         send(Wire.GatewayFrame.newBuilder().setHello(hello).build());
     }
@@ -214,7 +215,7 @@ final class NodeStream implements NodeSession, ClientResponseObserver<Wire.Gatew
     }
 
     private void write(Wire.GatewayFrame frame) {
-        if (frame.getSerializedSize() > Limits.DEFAULT.messageBytes()) {
+        if (frame.getSerializedSize() > MessageSizeLimits.DEFAULT.messageBytes()) {
             LOG.atError()
                     .addKeyValue("nodeId", nodeId)
                     .addKeyValue("kind", frame.getFrameCase())
@@ -231,45 +232,45 @@ final class NodeStream implements NodeSession, ClientResponseObserver<Wire.Gatew
     @Override
     public void beforeStart(ClientCallStreamObserver<Wire.GatewayFrame> call) {
         out = call;
-        call.setOnReadyHandler(() -> news.execute(() -> events.ready(this)));
+        call.setOnReadyHandler(() -> eventThread.execute(() -> events.onReady(this)));
     }
 
     @Override
     public void onNext(Wire.NodeFrame frame) {
         switch (frame.getFrameCase()) {
-            case WELCOME -> welcomed(frame.getWelcome());
-            case REPLIES -> frame.getReplies().getRepliesList().forEach(this::replied);
+            case WELCOME -> onWelcome(frame.getWelcome());
+            case REPLIES -> frame.getReplies().getRepliesList().forEach(this::onReply);
             case LEADERSHIP -> {
                 ShardLeadership leadership = NodeFrames.decode(frame.getLeadership());
-                news.execute(() -> events.leadership(this, leadership));
+                eventThread.execute(() -> events.onLeadership(this, leadership));
             }
-            case OWNED_GROUPS -> events.ownedGroups(this, NodeFrames.decode(frame.getOwnedGroups()));
-            case CLAIM_REQUEST -> claimRequested(frame.getClaimRequest());
+            case OWNED_GROUPS -> events.onOwnedGroups(this, NodeFrames.decode(frame.getOwnedGroups()));
+            case CLAIM_REQUEST -> onClaimRequest(frame.getClaimRequest());
             case TOPIC_LEASE -> {
                 LeasedWatch watch = NodeFrames.decode(frame.getTopicLease());
-                news.execute(() -> events.topics(this, watch));
+                eventThread.execute(() -> events.onTopicLease(this, watch));
             }
             case TOPIC_LOOK -> {
-                TopicLook look = NodeFrames.decode(frame.getTopicLook());
-                news.execute(() -> events.look(this, look));
+                TopicRefresh refresh = NodeFrames.decode(frame.getTopicLook());
+                eventThread.execute(() -> events.onTopicRefresh(this, refresh));
             }
             case NODES -> {
                 NodeDirectory directory = NodeFrames.decode(frame.getNodes());
-                news.execute(() -> events.nodes(directory));
+                eventThread.execute(() -> events.onNodes(directory));
             }
             case LIVE_GATEWAYS -> {
                 List<GatewayPresence> live = PresenceCodec.decode(frame.getLiveGateways());
-                news.execute(() -> events.liveGateways(this, live));
+                eventThread.execute(() -> events.onLiveGateways(this, live));
             }
             case FRAME_NOT_SET -> unknown.add(nodeId, "unknown kind of frame");
         }
     }
 
     /** An unknown operation is reported as failed at once, so that the leader tries again without waiting for its timeout. */
-    private void claimRequested(Wire.ClaimRequest request) {
+    private void onClaimRequest(Wire.ClaimRequest request) {
         try {
             RequestedClaim task = NodeFrames.decode(request);
-            news.execute(() -> events.claim(this, task));
+            eventThread.execute(() -> events.onClaimRequest(this, task));
         } catch (InvalidFrameException e) {
             unknown.add(nodeId, String.valueOf(e.getMessage()));
             claimReported(
@@ -278,19 +279,19 @@ final class NodeStream implements NodeSession, ClientResponseObserver<Wire.Gatew
         }
     }
 
-    private void welcomed(Wire.Welcome welcome) {
-        if (life.welcomed(this, welcome)) {
+    private void onWelcome(Wire.Welcome welcome) {
+        if (lifecycle.onWelcome(this, welcome)) {
             int shards = welcome.getCluster().getShards();
-            news.execute(() -> events.opened(this, shards, welcome.getMaxInFlight()));
+            eventThread.execute(() -> events.onOpened(this, shards, welcome.getMaxInFlight()));
         }
     }
 
-    private void replied(Wire.Reply reply) {
+    private void onReply(Wire.Reply reply) {
         CoordinatorAnswer answer = GatewayFrames.decode(reply);
         if (answer.isCheapToDeliver()) {
-            events.answered(this, reply.getCorrelationId(), answer);
+            events.onAnswer(this, reply.getCorrelationId(), answer);
         } else {
-            news.execute(() -> events.answered(this, reply.getCorrelationId(), answer));
+            eventThread.execute(() -> events.onAnswer(this, reply.getCorrelationId(), answer));
         }
     }
 
@@ -325,7 +326,7 @@ final class NodeStream implements NodeSession, ClientResponseObserver<Wire.Gatew
             }
             ended = true;
         }
-        news.execute(() -> events.ended(this));
-        life.ended(this, status);
+        eventThread.execute(() -> events.onClosed(this));
+        lifecycle.onEnd(this, status);
     }
 }

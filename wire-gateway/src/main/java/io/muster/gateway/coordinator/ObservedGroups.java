@@ -18,7 +18,7 @@ import org.jspecify.annotations.Nullable;
 
 /**
  * What this gateway has seen of the members of classic groups, for their upgrade (ADR 15). A member is remembered for
- * its session timeout after the broker last answered it. Memory is bounded: the members that were heard longest ago go
+ * its session timeout after the broker last answered it. Memory is bounded: the members that were seen longest ago go
  * first. Their groups then count as not completely seen, so an upgrade neither rests on another gateway's older view nor takes them for
  * members that bypass Muster. Thread-safe.
  */
@@ -31,7 +31,7 @@ public final class ObservedGroups {
     private static final int TOPIC_BYTES = 48;
     private static final int PARTITION_BYTES = Integer.BYTES;
 
-    private static final int MOST_JOINING_GROUPS = 10_000;
+    private static final int MAX_JOINING_GROUPS = 10_000;
 
     /** Groups share these by the hash of their ids. Sharing one can only delay an upgrade. */
     private static final int GAP_SLOTS = 4_096;
@@ -39,9 +39,9 @@ public final class ObservedGroups {
     /** For a member whose session timeout is not known, and the least for a JoinGroup whose answer may never come. */
     private static final long DEFAULT_NANOS = TimeUnit.MINUTES.toNanos(1);
 
-    private static final int MOST_RELEASED_GROUPS = 10_000;
+    private static final int MAX_RELEASED_GROUPS = 10_000;
     private static final long RELEASE_NANOS = TimeUnit.SECONDS.toNanos(30);
-    private static final long LONGEST_JOIN_NANOS = TimeUnit.MINUTES.toNanos(30);
+    private static final long MAX_JOIN_NANOS = TimeUnit.MINUTES.toNanos(30);
 
     private final LongSupplier nanoClock;
     private final Map<String, Map<String, Seen>> byGroup = new HashMap<>();
@@ -87,12 +87,12 @@ public final class ObservedGroups {
 
     /** A JoinGroup goes to the broker, which may list its member for a whole rebalance timeout before it answers. */
     public synchronized void joinPassed(String groupId, int rebalanceTimeoutMillis) {
-        long waitNanos = Math.min(TimeUnit.MILLISECONDS.toNanos(rebalanceTimeoutMillis), LONGEST_JOIN_NANOS);
+        long waitNanos = Math.min(TimeUnit.MILLISECONDS.toNanos(rebalanceTimeoutMillis), MAX_JOIN_NANOS);
         Joins before = joining.remove(groupId.hashCode());
         int earlier = before == null || isLost(before) ? 0 : before.unanswered();
         joining.put(
                 groupId.hashCode(), new Joins(earlier + 1, nanoClock.getAsLong() + Math.max(DEFAULT_NANOS, waitNanos)));
-        if (joining.size() > MOST_JOINING_GROUPS) {
+        if (joining.size() > MAX_JOINING_GROUPS) {
             Map.Entry<Integer, Joins> oldest = joining.entrySet().iterator().next();
             noteGap(oldest.getKey(), oldest.getValue().untilNanos());
             joining.remove(oldest.getKey());
@@ -107,7 +107,7 @@ public final class ObservedGroups {
     }
 
     /**
-     * Notes what the broker's answer shows of a member. The test of {@code intercepted} is atomic with {@link #of}, so a client hears
+     * Notes what the broker's answer shows of a member. The test of {@code intercepted} is atomic with {@link #of}, so a client learns
      * of a generation or an assignment only if Muster does too.
      *
      * @return false, with nothing noted, if the group's requests are intercepted by now
@@ -145,14 +145,14 @@ public final class ObservedGroups {
     public synchronized void released(String groupId) {
         releasedAtNanos.remove(groupId.hashCode());
         releasedAtNanos.put(groupId.hashCode(), nanoClock.getAsLong());
-        if (releasedAtNanos.size() > MOST_RELEASED_GROUPS) {
+        if (releasedAtNanos.size() > MAX_RELEASED_GROUPS) {
             releasedAtNanos.remove(releasedAtNanos.keySet().iterator().next());
         }
     }
 
     /**
      * Whether Muster gave the group up within the last 30 seconds. A member of the consumer protocol that was refused during the
-     * downgrade may claim it again, just while the classic members rejoin, and before this gateway hears of it. And a broker that
+     * downgrade may claim it again, just while the classic members rejoin, and before this gateway learns of it. And a broker that
      * loads the group just then refuses them until the session of the placeholder has ended (ADR 15).
      */
     public synchronized boolean wasJustReleased(String groupId) {
@@ -175,8 +175,7 @@ public final class ObservedGroups {
     private void noteGap(int groupHash, long untilNanos) {
         long now = nanoClock.getAsLong();
         int slot = slotOf(groupHash);
-        gapsUntilNanos[slot] =
-                now + Math.max(gapsUntilNanos[slot] - now, Math.min(untilNanos - now, LONGEST_JOIN_NANOS));
+        gapsUntilNanos[slot] = now + Math.max(gapsUntilNanos[slot] - now, Math.min(untilNanos - now, MAX_JOIN_NANOS));
     }
 
     private static int slotOf(int groupHash) {
@@ -227,7 +226,7 @@ public final class ObservedGroups {
                 : member;
     }
 
-    /** Whether it tells no more than a heartbeat does. */
+    /** Whether it holds no more than a heartbeat does. */
     private static boolean isBare(ObservedGroup.Member member) {
         return member.subscription() == null && member.assigned() == null;
     }

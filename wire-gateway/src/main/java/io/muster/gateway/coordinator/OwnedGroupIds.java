@@ -23,7 +23,7 @@ final class OwnedGroupIds {
                 && (known.groupIds().contains(groupId) || known.presumed().contains(groupId));
     }
 
-    /** Whether the leader of this term, or a later one, has told which groups the shard owns. */
+    /** Whether the leader of this term, or a later one, has announced which groups the shard owns. */
     boolean hasSnapshotSince(int shard, long term) {
         Shard known = shards.get(shard);
         return known != null && known.term() >= term;
@@ -45,38 +45,38 @@ final class OwnedGroupIds {
         }
     }
 
-    synchronized void accept(NodeSession session, OwnedChange news) {
-        Shard known = shards.get(news.shard());
-        if (known != null && news.term() < known.term()) {
+    synchronized void accept(NodeSession session, OwnedChange change) {
+        Shard known = shards.get(change.shard());
+        if (known != null && change.term() < known.term()) {
             return;
         }
-        if (!news.snapshot()) {
-            if (known != null && news.term() == known.term()) {
-                known.groupIds().addAll(news.added());
-                news.added().forEach(known.presumed()::remove);
-                news.removed().forEach(known.groupIds()::remove);
-                news.removed().forEach(known.presumed()::remove);
+        if (!change.snapshot()) {
+            if (known != null && change.term() == known.term()) {
+                known.groupIds().addAll(change.added());
+                change.added().forEach(known.presumed()::remove);
+                change.removed().forEach(known.groupIds()::remove);
+                change.removed().forEach(known.presumed()::remove);
             }
             return;
         }
-        Source source = new Source(session, news.shard());
-        if (news.first()) {
+        Source source = new Source(session, change.shard());
+        if (change.first()) {
             incomplete.put(source, new HashSet<>());
         }
         Set<String> groupIds = incomplete.get(source);
         if (groupIds == null) {
             return;
         }
-        groupIds.addAll(news.added());
-        if (news.last()) {
+        groupIds.addAll(change.added());
+        if (change.last()) {
             incomplete.remove(source);
             Set<String> complete = ConcurrentHashMap.newKeySet();
             complete.addAll(groupIds);
-            shards.put(news.shard(), new Shard(news.term(), complete, ConcurrentHashMap.newKeySet()));
+            shards.put(change.shard(), new Shard(change.term(), complete, ConcurrentHashMap.newKeySet()));
         }
     }
 
-    synchronized void closed(NodeSession session) {
+    synchronized void onClosed(NodeSession session) {
         incomplete.keySet().removeIf(source -> source.session() == session);
     }
 }

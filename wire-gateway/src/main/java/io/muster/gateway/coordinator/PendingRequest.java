@@ -12,17 +12,21 @@ import java.util.function.LongSupplier;
  * A request on its way to a shard's leader.
  *
  * @param number rises with each request; also its correlation id
- * @param waitUntilNanos until when it may wait for a leader
- * @param answerUntilNanos until when its answer may take
+ * @param failoverDeadlineNanos until when it may wait for a leader
+ * @param deadlineNanos until when its answer may take
  * @param answer called once, on any thread; never with {@link CoordinatorAnswer.NotLeader}
  */
 record PendingRequest(
-        long number, Question asked, long waitUntilNanos, long answerUntilNanos, Consumer<CoordinatorAnswer> answer) {
+        long number,
+        Question question,
+        long failoverDeadlineNanos,
+        long deadlineNanos,
+        Consumer<CoordinatorAnswer> answer) {
     static final String STALE = "The request has waited too long in the gateway.";
 
     /** Whether it may still be sent. */
     boolean isWanted() {
-        return !(asked instanceof Question.Decide decide) || decide.wanted().getAsBoolean();
+        return !(question instanceof Question.Decide decide) || decide.wanted().getAsBoolean();
     }
 
     /** What is asked. */
@@ -44,7 +48,7 @@ record PendingRequest(
                 return waitedMillis > 0
                                 && command instanceof MemberRequest request
                                 && request.connection().isKnown()
-                        ? request.on(request.connection().after(waitedMillis))
+                        ? request.withConnection(request.connection().after(waitedMillis))
                         : command;
             }
         }

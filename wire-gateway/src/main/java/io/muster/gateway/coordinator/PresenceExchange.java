@@ -38,10 +38,10 @@ final class PresenceExchange {
         announce();
     }
 
-    /** Must be called every {@link GatewayPresence#INTERVAL}. Also drops the answers of silent nodes. Without a presence, sends a pulse. */
+    /** Must be called every {@link GatewayPresence#INTERVAL}. Also drops the answers of silent nodes. Without a presence, sends a ping. */
     synchronized void announce() {
         if (own == null) {
-            answers.keySet().forEach(NodeSession::pulse);
+            answers.keySet().forEach(NodeSession::ping);
             return;
         }
         long nowNanos = nanoClock.getAsLong();
@@ -53,16 +53,16 @@ final class PresenceExchange {
         publish();
     }
 
-    synchronized void opened(NodeSession session) {
+    synchronized void onOpened(NodeSession session) {
         answers.put(session, new NodeAnswer(List.of(), nanoClock.getAsLong()));
     }
 
-    synchronized void answered(NodeSession session, List<GatewayPresence> gateways) {
+    synchronized void onLiveGateways(NodeSession session, List<GatewayPresence> gateways) {
         answers.replace(session, new NodeAnswer(gateways, nanoClock.getAsLong()));
         publish();
     }
 
-    synchronized void closed(NodeSession session) {
+    synchronized void onClosed(NodeSession session) {
         answers.remove(session);
         publish();
     }

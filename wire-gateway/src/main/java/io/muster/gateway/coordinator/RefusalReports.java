@@ -1,6 +1,6 @@
 package io.muster.gateway.coordinator;
 
-import io.muster.core.collection.Copies;
+import io.muster.core.collection.SafeCopies;
 import io.muster.session.RefusalTable;
 import io.muster.session.RefusalTally;
 import java.util.HashMap;
@@ -12,7 +12,7 @@ import java.util.function.ObjLongConsumer;
  * gets all of them, so it learns of those that happened while it was away. Thread-safe.
  */
 final class RefusalReports {
-    static final int MOST_PER_FRAME = 100;
+    static final int MAX_PER_FRAME = 100;
     static final long PAUSE_MILLIS = 100;
 
     private final String gatewayId;
@@ -43,7 +43,7 @@ final class RefusalReports {
     }
 
     /** @param nowMillis milliseconds since 1970 */
-    synchronized void opened(NodeSession session, long nowMillis) {
+    synchronized void onOpened(NodeSession session, long nowMillis) {
         unsent.keySet().removeIf(NodeSession::hasEnded);
         RefusalTable table = new RefusalTable();
         all.all(nowMillis).forEach(table::put);
@@ -66,14 +66,14 @@ final class RefusalReports {
         timer.accept(this::pauseEnded, PAUSE_MILLIS);
         sessions().forEach((session, table) -> {
             if (!table.isEmpty() && session.isReady()) {
-                session.refusals(table.take(MOST_PER_FRAME));
+                session.refusals(table.take(MAX_PER_FRAME));
             }
         });
     }
 
     private synchronized Map<NodeSession, RefusalTable> sessions() {
         unsent.keySet().removeIf(NodeSession::hasEnded);
-        return Copies.mapOf(unsent);
+        return SafeCopies.mapOf(unsent);
     }
 
     private synchronized void pauseEnded() {

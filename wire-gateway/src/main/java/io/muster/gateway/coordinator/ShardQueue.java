@@ -12,7 +12,7 @@ import org.jspecify.annotations.Nullable;
  * before it; else it waits in the order of its number.
  */
 final class ShardQueue {
-    private static final int MOST_WAITING = 100_000;
+    private static final int MAX_WAITING = 100_000;
 
     private final SortedMap<Long, PendingRequest> waiting = new TreeMap<>();
     /** Whether a request waits or is just taken from those that wait, so that later ones must not go before it. */
@@ -22,9 +22,9 @@ final class ShardQueue {
     private boolean sending;
     private boolean closed;
 
-    private record LeaderRoute(long term, SessionTraffic leader) {}
+    private record LeaderRoute(long term, SessionRequests leader) {}
 
-    private record Outgoing(PendingRequest request, SessionTraffic leader) {}
+    private record Outgoing(PendingRequest request, SessionRequests leader) {}
 
     boolean hasLeader() {
         return route != null;
@@ -36,7 +36,7 @@ final class ShardQueue {
         return known == null ? 0 : known.term();
     }
 
-    boolean goesTo(SessionTraffic traffic) {
+    boolean goesTo(SessionRequests traffic) {
         LeaderRoute known = route;
         return known != null && known.leader() == traffic;
     }
@@ -55,7 +55,7 @@ final class ShardQueue {
                 return true;
             }
         }
-        return await(request, MOST_WAITING);
+        return await(request, MAX_WAITING);
     }
 
     /** Takes a request once more that its leader has refused; it was counted already. Returns whether it was taken. */
@@ -63,9 +63,9 @@ final class ShardQueue {
         return await(request, Integer.MAX_VALUE);
     }
 
-    private boolean await(PendingRequest request, int mostWaiting) {
+    private boolean await(PendingRequest request, int maxWaiting) {
         synchronized (this) {
-            if (closed || waiting.size() >= mostWaiting) {
+            if (closed || waiting.size() >= maxWaiting) {
                 return false;
             }
             waiting.put(request.number(), request);
@@ -100,13 +100,13 @@ final class ShardQueue {
     }
 
     /** Sends a request that has its place at the leader, unless its client may have repeated it elsewhere (ADR 20). */
-    private static void send(PendingRequest request, SessionTraffic leader) {
+    private static void send(PendingRequest request, SessionRequests leader) {
         if (request.isWanted()) {
             leader.session().send(request);
         } else if (leader.remove(request.number()) != null) {
-            LateAnswers answers = new LateAnswers();
+            DeferredRefusals answers = new DeferredRefusals();
             answers.refuse(request, GroupError.COORDINATOR_NOT_AVAILABLE, PendingRequest.STALE);
-            answers.give();
+            answers.deliver();
         }
     }
 
@@ -128,43 +128,43 @@ final class ShardQueue {
     }
 
     /**
-     * Takes a node's word for who leads.
+     * Applies a leader announcement.
      *
-     * @return the leader that is none any more although it did not say so; null if there is none
+     * @return the previous leader, if it was replaced without stepping down; otherwise null
      */
-    synchronized @Nullable SessionTraffic learn(SessionTraffic from, ShardLeadership news) {
+    synchronized @Nullable SessionRequests onLeadership(SessionRequests from, ShardLeadership leadership) {
         LeaderRoute known = route;
-        if (news.here()) {
-            if (known != null && news.term() < known.term()) {
+        if (leadership.here()) {
+            if (known != null && leadership.term() < known.term()) {
                 return null;
             }
-            route = new LeaderRoute(news.term(), from);
+            route = new LeaderRoute(leadership.term(), from);
             return known == null || known.leader() == from ? null : known.leader();
         }
         if (known == null) {
             return null;
         }
-        boolean steppedDown = known.leader() == from && news.term() >= known.term();
-        boolean succeeded = news.term() > known.term()
-                && !news.leaderId().isEmpty()
-                && !news.leaderId().equals(known.leader().session().nodeId());
+        boolean steppedDown = known.leader() == from && leadership.term() >= known.term();
+        boolean succeeded = leadership.term() > known.term()
+                && !leadership.leaderId().isEmpty()
+                && !leadership.leaderId().equals(known.leader().session().nodeId());
         if (steppedDown || succeeded) {
             route = null;
         }
         return null;
     }
 
-    synchronized void closed(SessionTraffic traffic) {
+    synchronized void closed(SessionRequests traffic) {
         if (goesTo(traffic)) {
             route = null;
         }
     }
 
     /** Refuses what has waited too long: for a leader, or for room at the leader. */
-    synchronized void expire(long nowNanos, LateAnswers answers) {
+    synchronized void expire(long nowNanos, DeferredRefusals answers) {
         boolean led = route != null;
         waiting.values().removeIf(request -> {
-            long until = led ? request.answerUntilNanos() : request.waitUntilNanos();
+            long until = led ? request.deadlineNanos() : request.failoverDeadlineNanos();
             boolean over = nowNanos - until >= 0;
             if (over) {
                 answers.refuse(

@@ -16,11 +16,11 @@ import java.util.concurrent.ConcurrentHashMap;
  */
 final class ShardRouting {
     /** Requests that may come before a node has said how many shards there are. */
-    private static final int MOST_EARLY = 100_000;
+    private static final int MAX_EARLY = 100_000;
 
     private static final String CLOSED = "The gateway is closing.";
 
-    private final Map<NodeSession, SessionTraffic> traffic = new ConcurrentHashMap<>();
+    private final Map<NodeSession, SessionRequests> traffic = new ConcurrentHashMap<>();
     private final List<PendingRequest> early = new ArrayList<>();
     private volatile Shards shards = new Shards(List.of(), new ShardRouter(1));
     private boolean closed;
@@ -35,9 +35,9 @@ final class ShardRouting {
         }
 
         int shardOf(PendingRequest request) {
-            return request.asked() instanceof Question.Decide decide
+            return request.question() instanceof Question.Decide decide
                     ? router.shardOf(decide.command().groupId())
-                    : ((Question.ListGroups) request.asked()).shard();
+                    : ((Question.ListGroups) request.question()).shard();
         }
     }
 
@@ -73,9 +73,9 @@ final class ShardRouting {
         Shards known = shards;
         boolean taken = known.areKnown() ? known.of(request).submit(request) : submitEarly(request);
         if (!taken) {
-            LateAnswers answers = new LateAnswers();
+            DeferredRefusals answers = new DeferredRefusals();
             answers.refuse(request, GroupError.COORDINATOR_NOT_AVAILABLE, "The gateway has too many requests.");
-            answers.give();
+            answers.deliver();
         }
     }
 
@@ -83,12 +83,12 @@ final class ShardRouting {
         if (shards.areKnown()) {
             return shards.of(request).submit(request);
         }
-        return !closed && early.size() < MOST_EARLY && early.add(request);
+        return !closed && early.size() < MAX_EARLY && early.add(request);
     }
 
     /** @param maxInFlight how many requests of the session may be unanswered */
-    void opened(NodeSession session, int count, int maxInFlight) {
-        traffic.put(session, new SessionTraffic(session, maxInFlight));
+    void onOpened(NodeSession session, int count, int maxInFlight) {
+        traffic.put(session, new SessionRequests(session, maxInFlight));
         synchronized (this) {
             if (!closed && count > shards.queues().size()) {
                 List<ShardQueue> queues = new ArrayList<>(shards.queues());
@@ -103,66 +103,68 @@ final class ShardRouting {
         }
     }
 
-    void leadership(NodeSession session, ShardLeadership news) {
-        SessionTraffic its = traffic.get(session);
+    void onLeadership(NodeSession session, ShardLeadership leadership) {
+        SessionRequests requests = traffic.get(session);
         Shards known = shards;
-        if (its == null || news.shard() < 0 || news.shard() >= known.queues().size()) {
+        if (requests == null
+                || leadership.shard() < 0
+                || leadership.shard() >= known.queues().size()) {
             return;
         }
-        LateAnswers answers = new LateAnswers();
-        learn(its, news, known, answers);
-        known.queues().get(news.shard()).sendWaiting();
-        answers.give();
+        DeferredRefusals answers = new DeferredRefusals();
+        applyLeadership(requests, leadership, known, answers);
+        known.queues().get(leadership.shard()).sendWaiting();
+        answers.deliver();
     }
 
-    void answered(NodeSession session, long number, CoordinatorAnswer answer) {
-        SessionTraffic its = traffic.get(session);
-        PendingRequest request = its == null ? null : its.remove(number);
-        if (its == null || request == null) {
+    void onAnswer(NodeSession session, long number, CoordinatorAnswer answer) {
+        SessionRequests requests = traffic.get(session);
+        PendingRequest request = requests == null ? null : requests.remove(number);
+        if (requests == null || request == null) {
             return;
         }
         if (answer instanceof CoordinatorAnswer.NotLeader other) {
-            LateAnswers answers = new LateAnswers();
-            learn(its, other.leadership(), shards, answers);
+            DeferredRefusals answers = new DeferredRefusals();
+            applyLeadership(requests, other.leadership(), shards, answers);
             if (!shards.of(request).submitAgain(request)) {
                 answers.refuse(request, GroupError.COORDINATOR_NOT_AVAILABLE, CLOSED);
             }
-            answers.give();
+            answers.deliver();
         } else {
             request.answer().accept(answer);
         }
-        sendWaiting(its);
+        sendWaiting(requests);
     }
 
-    void readyAgain(NodeSession session) {
-        SessionTraffic its = traffic.get(session);
-        if (its != null) {
-            sendWaiting(its);
+    void onReady(NodeSession session) {
+        SessionRequests requests = traffic.get(session);
+        if (requests != null) {
+            sendWaiting(requests);
         }
     }
 
-    private void sendWaiting(SessionTraffic its) {
+    private void sendWaiting(SessionRequests requests) {
         for (ShardQueue queue : shards.queues()) {
-            if (queue.anyWaits() && queue.goesTo(its)) {
+            if (queue.anyWaits() && queue.goesTo(requests)) {
                 queue.sendWaiting();
             }
         }
     }
 
     void closed(NodeSession session) {
-        SessionTraffic its = traffic.remove(session);
-        if (its == null) {
+        SessionRequests requests = traffic.remove(session);
+        if (requests == null) {
             return;
         }
-        shards.queues().forEach(queue -> queue.closed(its));
-        LateAnswers answers = new LateAnswers();
-        its.all().forEach(request -> abandon(its, request, answers));
-        answers.give();
+        shards.queues().forEach(queue -> queue.closed(requests));
+        DeferredRefusals answers = new DeferredRefusals();
+        requests.all().forEach(request -> abandon(requests, request, answers));
+        answers.deliver();
     }
 
     /** Refuses what waits, and whatever comes from now on; what was sent is answered as its session ends. */
     void close() {
-        LateAnswers answers = new LateAnswers();
+        DeferredRefusals answers = new DeferredRefusals();
         synchronized (this) {
             closed = true;
             early.forEach(request -> answers.refuse(request, GroupError.COORDINATOR_NOT_AVAILABLE, CLOSED));
@@ -171,15 +173,15 @@ final class ShardRouting {
                 queue.close().forEach(request -> answers.refuse(request, GroupError.COORDINATOR_NOT_AVAILABLE, CLOSED));
             }
         }
-        answers.give();
+        answers.deliver();
     }
 
     /** Answers what has waited too long. */
     void expire(long nowNanos) {
-        LateAnswers answers = new LateAnswers();
+        DeferredRefusals answers = new DeferredRefusals();
         synchronized (this) {
             early.removeIf(request -> {
-                boolean over = nowNanos - request.waitUntilNanos() >= 0;
+                boolean over = nowNanos - request.failoverDeadlineNanos() >= 0;
                 if (over) {
                     answers.refuse(request, GroupError.COORDINATOR_NOT_AVAILABLE, "No node can be reached.");
                 }
@@ -187,33 +189,34 @@ final class ShardRouting {
             });
         }
         shards.queues().forEach(queue -> queue.expire(nowNanos, answers));
-        for (SessionTraffic its : traffic.values()) {
-            for (PendingRequest request : its.all()) {
-                if (nowNanos - request.answerUntilNanos() >= 0) {
-                    abandon(its, request, answers);
+        for (SessionRequests requests : traffic.values()) {
+            for (PendingRequest request : requests.all()) {
+                if (nowNanos - request.deadlineNanos() >= 0) {
+                    abandon(requests, request, answers);
                 }
             }
         }
-        answers.give();
+        answers.deliver();
     }
 
-    /** What was sent to a leader that is none any more has an unknown outcome, even if that node never says another word. */
-    private void learn(SessionTraffic from, ShardLeadership news, Shards known, LateAnswers answers) {
-        if (news.shard() < 0 || news.shard() >= known.queues().size()) {
+    /** Requests that were sent to a replaced leader have an unknown outcome, even if that node never sends another frame. */
+    private void applyLeadership(
+            SessionRequests from, ShardLeadership leadership, Shards known, DeferredRefusals answers) {
+        if (leadership.shard() < 0 || leadership.shard() >= known.queues().size()) {
             return;
         }
-        SessionTraffic replaced = known.queues().get(news.shard()).learn(from, news);
+        SessionRequests replaced = known.queues().get(leadership.shard()).onLeadership(from, leadership);
         if (replaced != null) {
             for (PendingRequest request : replaced.all()) {
-                if (known.shardOf(request) == news.shard()) {
+                if (known.shardOf(request) == leadership.shard()) {
                     abandon(replaced, request, answers);
                 }
             }
         }
     }
 
-    private static void abandon(SessionTraffic its, PendingRequest request, LateAnswers answers) {
-        if (its.remove(request.number()) != null) {
+    private static void abandon(SessionRequests requests, PendingRequest request, DeferredRefusals answers) {
+        if (requests.remove(request.number()) != null) {
             answers.unknown(request);
         }
     }

@@ -1,6 +1,6 @@
 package io.muster.gateway.frame;
 
-import io.muster.core.collection.Copies;
+import io.muster.core.collection.SafeCopies;
 import io.muster.gateway.kafka.message.KafkaFrames;
 import io.netty.buffer.ByteBuf;
 import io.netty.handler.codec.CorruptedFrameException;
@@ -9,26 +9,26 @@ import java.util.Set;
 /**
  * Frame size limits in bytes, excluding the length prefix.
  *
- * @param least smaller ones hold no header
- * @param most larger ones end their connection
- * @param smaller API keys, the first two bytes of a request, that have a smaller limit
- * @param mostOfSmaller that limit
+ * @param min smaller ones hold no header
+ * @param max larger ones end their connection
+ * @param limitedApis API keys, the first two bytes of a request, that have a smaller limit
+ * @param maxOfLimitedApis that limit
  */
-public record FrameLimits(int least, int most, Set<Short> smaller, int mostOfSmaller) {
+public record FrameLimits(int min, int max, Set<Short> limitedApis, int maxOfLimitedApis) {
     public FrameLimits {
-        smaller = Copies.setOf(smaller);
+        limitedApis = SafeCopies.setOf(limitedApis);
     }
 
-    /** Bytes that must be there, the length included, before a large frame can be judged. */
+    /** Bytes that must be there, the length included, before a large frame can be checked. */
     static final int HEAD_BYTES = KafkaFrames.LENGTH_BYTES + Short.BYTES;
 
-    public static FrameLimits of(int least, int most) {
-        return new FrameLimits(least, most, Set.of(), most);
+    public static FrameLimits of(int min, int max) {
+        return new FrameLimits(min, max, Set.of(), max);
     }
 
     /** These limits, with no frame above this size. */
     FrameLimits atMost(int bytes) {
-        return new FrameLimits(least, Math.min(most, bytes), smaller, mostOfSmaller);
+        return new FrameLimits(min, Math.min(max, bytes), limitedApis, maxOfLimitedApis);
     }
 
     /**
@@ -38,12 +38,12 @@ public record FrameLimits(int least, int most, Set<Short> smaller, int mostOfSma
      */
     int sizeOf(ByteBuf head) {
         int size = head.getInt(head.readerIndex());
-        if (size < least || size > most) {
+        if (size < min || size > max) {
             throw new CorruptedFrameException("a frame of " + size + " bytes");
         }
-        if (size > mostOfSmaller && head.readableBytes() >= HEAD_BYTES) {
+        if (size > maxOfLimitedApis && head.readableBytes() >= HEAD_BYTES) {
             short key = head.getShort(head.readerIndex() + KafkaFrames.LENGTH_BYTES);
-            if (smaller.contains(key)) {
+            if (limitedApis.contains(key)) {
                 throw new CorruptedFrameException("a request of " + size + " bytes with API key " + key);
             }
         }

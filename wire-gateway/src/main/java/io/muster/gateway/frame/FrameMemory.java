@@ -8,10 +8,10 @@ public interface FrameMemory {
     int SMALL_BYTES = 64 * 1024;
 
     /** Reports how many bytes of a small frame are buffered; 0 once it is gone. */
-    void collecting(int bytes);
+    void onBuffered(int bytes);
 
     /** More of a frame arrived. */
-    void progressed();
+    void onProgress();
 
     /**
      * Asks for the memory of a large frame.
@@ -21,17 +21,17 @@ public interface FrameMemory {
      * @param whenRoom if there is no room now, runs on the event loop once there is; the caller must then ask again
      * @return whether there is room now
      */
-    boolean admit(int capacity, int frameBytes, Runnable whenRoom);
+    boolean reserve(int capacity, int frameBytes, Runnable whenRoom);
 
-    /** Asks for more memory for the same frame, as {@link #admit} does. */
+    /** Asks for more memory for the same frame, as {@link #reserve} does. */
     boolean grow(int bytes, Runnable whenRoom);
 
-    /** A buffer for a frame that was admitted; its memory is given back when it is released. */
+    /** A buffer for a frame whose memory is reserved; its memory is given back when it is released. */
     ByteBuf allocate(int capacity, int frameBytes);
 
     /** The frame is complete and its ownership has passed on. */
-    void completed();
+    void onCompleted();
 
     /** The channel is gone. */
-    void closed();
+    void onClosed();
 }

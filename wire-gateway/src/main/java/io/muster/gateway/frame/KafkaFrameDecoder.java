@@ -28,9 +28,9 @@ public final class KafkaFrameDecoder extends ChannelDuplexHandler {
     private final Supplier<FrameLimits> limits;
     private final FrameMemory memory;
     private final Deque<ByteBuf> received = new ArrayDeque<>();
-    private @Nullable ByteBuf half;
+    private @Nullable ByteBuf partial;
     private @Nullable LargeFrame large;
-    private long halfSinceNanos;
+    private long partialSinceNanos;
     private boolean draining;
     private boolean inputEnded;
     private boolean ended;
@@ -46,9 +46,9 @@ public final class KafkaFrameDecoder extends ChannelDuplexHandler {
     }
 
     /** The age of the incomplete frame, excluding read pauses; 0 if there is none. */
-    public long halfFrameNanos(ReadGate gate) {
-        boolean incomplete = half != null || (large != null && large.isPassing());
-        return incomplete ? System.nanoTime() - gate.closedNanos() - halfSinceNanos : 0;
+    public long partialFrameNanos(ReadGate gate) {
+        boolean incomplete = partial != null || (large != null && large.isPassing());
+        return incomplete ? System.nanoTime() - gate.closedNanos() - partialSinceNanos : 0;
     }
 
     @Override
@@ -102,7 +102,7 @@ public final class KafkaFrameDecoder extends ChannelDuplexHandler {
             int steps = 0;
             while (!ended && context.channel().isOpen() && gate.isOpen() && step(context, gate)) {
                 if (++steps == STEPS_PER_TURN) {
-                    letOthersGo(context, gate);
+                    yieldLoop(context, gate);
                 }
             }
         } catch (CorruptedFrameException e) {
@@ -121,7 +121,7 @@ public final class KafkaFrameDecoder extends ChannelDuplexHandler {
         if (left == 0) {
             var unused = context.close();
         } else {
-            memory.collecting(left + (half == null || half instanceof TrackedBuf ? 0 : half.capacity()));
+            memory.onBuffered(left + (partial == null || partial instanceof TrackedBuf ? 0 : partial.capacity()));
         }
     }
 
@@ -129,10 +129,10 @@ public final class KafkaFrameDecoder extends ChannelDuplexHandler {
      * Yields, so one client's flood of small requests does not starve others on this event loop. The task must be scheduled: the loop
      * polls its sockets before newly scheduled tasks, but runs directly submitted ones first, for up to a second.
      */
-    private static void letOthersGo(ChannelHandlerContext context, ReadGate gate) {
-        gate.close(ReadGate.PauseReason.OTHERS_TURN, true);
+    private static void yieldLoop(ChannelHandlerContext context, ReadGate gate) {
+        gate.setPaused(ReadGate.PauseReason.OTHERS_TURN, true);
         var unused = context.executor()
-                .schedule(() -> gate.close(ReadGate.PauseReason.OTHERS_TURN, false), 0, TimeUnit.NANOSECONDS);
+                .schedule(() -> gate.setPaused(ReadGate.PauseReason.OTHERS_TURN, false), 0, TimeUnit.NANOSECONDS);
     }
 
     /** Whether there may be more to do. */
@@ -149,14 +149,14 @@ public final class KafkaFrameDecoder extends ChannelDuplexHandler {
             large.pass(next, gate);
             return true;
         }
-        if (half == null && next.readableBytes() >= KafkaFrames.LENGTH_BYTES) {
+        if (partial == null && next.readableBytes() >= KafkaFrames.LENGTH_BYTES) {
             int whole = KafkaFrames.LENGTH_BYTES + limits.get().sizeOf(next);
             if (next.readableBytes() >= whole) {
                 context.fireChannelRead(next.readRetainedSlice(whole));
                 return true;
             }
             if (whole > FrameMemory.SMALL_BYTES && isTakenInPieces(context, new LargeFrame(next, whole))) {
-                halfSinceNanos = System.nanoTime() - gate.closedNanos();
+                partialSinceNanos = System.nanoTime() - gate.closedNanos();
                 return true;
             }
         }
@@ -171,31 +171,31 @@ public final class KafkaFrameDecoder extends ChannelDuplexHandler {
 
     /** Takes as much of the next buffer as belongs to the frame that is not complete yet. */
     private boolean collect(ChannelHandlerContext context, ReadGate gate, ByteBuf next) {
-        ByteBuf frame = half;
+        ByteBuf frame = partial;
         if (frame == null) {
             frame = context.alloc().directBuffer(FIRST_BYTES);
-            half = frame;
-            halfSinceNanos = System.nanoTime() - gate.closedNanos();
+            partial = frame;
+            partialSinceNanos = System.nanoTime() - gate.closedNanos();
         }
         int wanted = wanted(frame);
         if (wanted > FrameMemory.SMALL_BYTES && !(frame instanceof TrackedBuf)) {
-            if (!memory.admit(FrameMemory.SMALL_BYTES, wanted, () -> roomFor(context))) {
-                gate.close(ReadGate.PauseReason.NO_MEMORY, true);
+            if (!memory.reserve(FrameMemory.SMALL_BYTES, wanted, () -> onMemoryAvailable(context))) {
+                gate.setPaused(ReadGate.PauseReason.NO_MEMORY, true);
                 return false;
             }
-            frame = moved(frame, wanted);
+            frame = moveToLargeBuffer(frame, wanted);
         }
         int some = Math.min(wanted - frame.readableBytes(), next.readableBytes());
         if (!hasRoom(context, frame, some, wanted)) {
-            gate.close(ReadGate.PauseReason.NO_MEMORY, true);
+            gate.setPaused(ReadGate.PauseReason.NO_MEMORY, true);
             return false;
         }
         frame.writeBytes(next, some);
-        memory.progressed();
+        memory.onProgress();
         if (frame.readableBytes() == wanted && wanted(frame) == wanted) {
             complete(context, frame);
         } else if (!(frame instanceof TrackedBuf)) {
-            memory.collecting(frame.capacity());
+            memory.onBuffered(frame.capacity());
         }
         return true;
     }
@@ -211,16 +211,16 @@ public final class KafkaFrameDecoder extends ChannelDuplexHandler {
                 : whole;
     }
 
-    private void roomFor(ChannelHandlerContext context) {
-        ReadGate.of(context.channel()).close(ReadGate.PauseReason.NO_MEMORY, false);
+    private void onMemoryAvailable(ChannelHandlerContext context) {
+        ReadGate.of(context.channel()).setPaused(ReadGate.PauseReason.NO_MEMORY, false);
     }
 
-    private ByteBuf moved(ByteBuf small, int whole) {
+    private ByteBuf moveToLargeBuffer(ByteBuf small, int whole) {
         ByteBuf large = memory.allocate(FrameMemory.SMALL_BYTES, whole);
         large.writeBytes(small);
         small.release();
-        memory.collecting(0);
-        half = large;
+        memory.onBuffered(0);
+        partial = large;
         return large;
     }
 
@@ -231,7 +231,8 @@ public final class KafkaFrameDecoder extends ChannelDuplexHandler {
             return true;
         }
         int capacity = (int) Math.min(whole, Math.max(needed, 2L * frame.capacity()));
-        if (frame instanceof TrackedBuf && !memory.grow(capacity - frame.capacity(), () -> roomFor(context))) {
+        if (frame instanceof TrackedBuf
+                && !memory.grow(capacity - frame.capacity(), () -> onMemoryAvailable(context))) {
             return false;
         }
         var unused = frame.capacity(capacity);
@@ -239,9 +240,9 @@ public final class KafkaFrameDecoder extends ChannelDuplexHandler {
     }
 
     private void complete(ChannelHandlerContext context, ByteBuf frame) {
-        half = null;
-        memory.collecting(0);
-        memory.completed();
+        partial = null;
+        memory.onBuffered(0);
+        memory.onCompleted();
         context.fireChannelRead(frame);
     }
 
@@ -252,11 +253,11 @@ public final class KafkaFrameDecoder extends ChannelDuplexHandler {
         ended = true;
         received.forEach(ByteBuf::release);
         received.clear();
-        if (half != null) {
-            half.release();
-            half = null;
+        if (partial != null) {
+            partial.release();
+            partial = null;
         }
-        memory.collecting(0);
-        memory.closed();
+        memory.onBuffered(0);
+        memory.onClosed();
     }
 }

@@ -13,7 +13,7 @@ import org.jspecify.annotations.Nullable;
  * a callback is periodically asked to free memory. Thread-safe.
  */
 final class MemoryBudget {
-    private static final long LOOK_MILLIS = 250;
+    private static final long CHECK_MILLIS = 250;
 
     private final long limitBytes;
     private final LongSupplier nanoClock;
@@ -25,7 +25,7 @@ final class MemoryBudget {
     /** The bytes that shares have reserved. */
     private long takenBytes;
 
-    private boolean looking;
+    private boolean checkScheduled;
 
     /** Is called when a share begins to wait, and every 250 ms while one waits. */
     interface Shortage {
@@ -138,9 +138,9 @@ final class MemoryBudget {
     private void makeRoom() {
         shortage.makeRoom(longestWaitNanos());
         synchronized (this) {
-            if (!looking && !waiting.isEmpty()) {
-                looking = true;
-                scheduleLook(waiting.first().loop);
+            if (!checkScheduled && !waiting.isEmpty()) {
+                checkScheduled = true;
+                scheduleCheck(waiting.first().loop);
             }
         }
     }
@@ -150,17 +150,17 @@ final class MemoryBudget {
         return waiting.stream().mapToLong(one -> now - one.sinceNanos).max().orElse(0);
     }
 
-    private void scheduleLook(EventExecutor loop) {
+    private void scheduleCheck(EventExecutor loop) {
         var unused = loop.schedule(
                 () -> {
                     synchronized (this) {
-                        looking = false;
+                        checkScheduled = false;
                     }
                     if (missingBytes() > 0) {
                         makeRoom();
                     }
                 },
-                LOOK_MILLIS,
+                CHECK_MILLIS,
                 TimeUnit.MILLISECONDS);
     }
 

@@ -24,7 +24,7 @@ public final class ReplyMemory {
     private static final long STALLED_NANOS = TimeUnit.SECONDS.toNanos(2);
 
     private final MemoryBudget budget;
-    private final Set<UntakenReplies> pending = new HashSet<>();
+    private final Set<UnreadReplies> pending = new HashSet<>();
     /** The bytes of clients that are about to be closed. */
     private final AtomicLong leavingBytes = new AtomicLong();
 
@@ -49,7 +49,7 @@ public final class ReplyMemory {
     }
 
     /** Records whether a client has unread replies. */
-    synchronized void waits(UntakenReplies replies, boolean some) {
+    synchronized void setUnread(UnreadReplies replies, boolean some) {
         if (some) {
             pending.add(replies);
         } else {
@@ -78,10 +78,10 @@ public final class ReplyMemory {
     /** Closes the slowest client that has read nothing for this long; false if there is none. */
     private synchronized boolean closeStalled(long forNanos) {
         long now = budget.nanoTime();
-        Optional<UntakenReplies> slowest = pending.stream()
+        Optional<UnreadReplies> slowest = pending.stream()
                 .filter(one -> now - one.waitingSinceNanos() >= forNanos)
-                .min(Comparator.comparing((UntakenReplies one) -> !one.clientCouldTake())
-                        .thenComparingLong(UntakenReplies::waitingSinceNanos));
+                .min(Comparator.comparing((UnreadReplies one) -> !one.hasReadableReply())
+                        .thenComparingLong(UnreadReplies::waitingSinceNanos));
         if (slowest.isEmpty()) {
             return false;
         }
@@ -92,7 +92,7 @@ public final class ReplyMemory {
             LOG.atWarn()
                     .addKeyValue("replyMemoryBytes", budget.limitBytes())
                     .addKeyValue("client", channel.remoteAddress())
-                    .log("replies that clients do not take fill the memory for them; the slowest clients are closed");
+                    .log("the reply memory is full of unread replies; the slowest clients are closed");
         }
         long held = slowest.get().bytes();
         leavingBytes.addAndGet(held);
@@ -112,14 +112,14 @@ public final class ReplyMemory {
         }
 
         @Override
-        public void collecting(int bytes) {}
+        public void onBuffered(int bytes) {}
 
         @Override
-        public void progressed() {}
+        public void onProgress() {}
 
         /** Reserves memory for the whole reply. */
         @Override
-        public boolean admit(int capacity, int frameBytes, Runnable whenRoom) {
+        public boolean reserve(int capacity, int frameBytes, Runnable whenRoom) {
             share.begin(0);
             return share.take(frameBytes, whenRoom);
         }
@@ -135,10 +135,10 @@ public final class ReplyMemory {
         }
 
         @Override
-        public void completed() {}
+        public void onCompleted() {}
 
         @Override
-        public void closed() {
+        public void onClosed() {
             share.close();
         }
     }

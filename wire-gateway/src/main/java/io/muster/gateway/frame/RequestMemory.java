@@ -24,7 +24,7 @@ public final class RequestMemory {
     private static final Logger LOG = LoggerFactory.getLogger(RequestMemory.class);
     private static final long COMPLAINT_NANOS = TimeUnit.SECONDS.toNanos(60);
     private static final long IDLE_NANOS = TimeUnit.SECONDS.toNanos(1);
-    private static final long PATIENCE_NANOS = TimeUnit.SECONDS.toNanos(5);
+    private static final long MAX_WAIT_NANOS = TimeUnit.SECONDS.toNanos(5);
 
     private final MemoryBudget budget;
     private final Set<Requests> holders = new HashSet<>();
@@ -69,7 +69,7 @@ public final class RequestMemory {
 
     private synchronized void makeRoom(long waitedNanos) {
         closeStalled(budget.missingForAllBytes());
-        boolean overdue = waitedNanos >= PATIENCE_NANOS;
+        boolean overdue = waitedNanos >= MAX_WAIT_NANOS;
         while (budget.missingBytes() > leavingBytes) {
             Optional<Requests> next = nextToClose(overdue);
             next.ifPresent(this::close);
@@ -79,11 +79,11 @@ public final class RequestMemory {
         }
     }
 
-    /** Makes room for all waiters at once, because a queue of half frames would otherwise advance by one per look. */
+    /** Makes room for all waiters at once, because a queue of partial frames would otherwise advance by one per check. */
     private void closeStalled(long missingBytes) {
         long now = budget.nanoTime();
         while (leavingBytes < missingBytes) {
-            Optional<Requests> next = largest(one -> !one.paused && stands(one, now));
+            Optional<Requests> next = largest(one -> !one.paused && isStalled(one, now));
             if (next.isEmpty()) {
                 return;
             }
@@ -93,7 +93,7 @@ public final class RequestMemory {
 
     private Optional<Requests> nextToClose(boolean overdue) {
         long now = budget.nanoTime();
-        return largest(one -> !budget.isFirst(one.share) && (overdue || stands(one, now)));
+        return largest(one -> !budget.isFirst(one.share) && (overdue || isStalled(one, now)));
     }
 
     private Optional<Requests> largest(Predicate<Requests> eligible) {
@@ -104,7 +104,7 @@ public final class RequestMemory {
                         .thenComparingLong(one -> now - one.progressNanos));
     }
 
-    private boolean stands(Requests one, long now) {
+    private boolean isStalled(Requests one, long now) {
         return one.unfinished
                 && now - one.progressNanos >= IDLE_NANOS
                 && (!one.share.waits() || one.bytes >= budget.wantedBytes());
@@ -122,13 +122,12 @@ public final class RequestMemory {
                     .addKeyValue("requestMemoryBytes", budget.limitBytes())
                     .addKeyValue("client", requests.channel.remoteAddress())
                     .addKeyValue("closedSoFar", closed)
-                    .log(
-                            "requests fill the memory for them; connections that hold much of it and do not get on are closed");
+                    .log("the request memory is full; stalled connections that hold much of it are closed");
         }
         requests.channel.eventLoop().execute(() -> CloseReason.REQUEST_MEMORY_FULL.close(requests.channel));
     }
 
-    private synchronized void holds(Requests requests, long more) {
+    private synchronized void account(Requests requests, long more) {
         requests.bytes += more;
         leavingBytes += requests.leaving ? more : 0;
         if (requests.bytes == 0) {
@@ -149,7 +148,7 @@ public final class RequestMemory {
 
         private long bytes;
         private boolean leaving;
-        private int collecting;
+        private int onBuffered;
 
         Requests(Channel channel) {
             this.channel = channel;
@@ -158,27 +157,27 @@ public final class RequestMemory {
 
         /** Small requests are always taken, and bounded by their size. */
         @Override
-        public void collecting(int now) {
-            int more = now - collecting;
+        public void onBuffered(int now) {
+            int more = now - onBuffered;
             if (more == 0) {
                 return;
             }
-            collecting = now;
+            onBuffered = now;
             unfinished |= now > 0;
             budget.add(more);
-            holds(this, more);
+            account(this, more);
             if (more > 0 && budget.missingBytes() > 0) {
                 makeRoom(0);
             }
         }
 
         @Override
-        public void progressed() {
+        public void onProgress() {
             progressNanos = budget.nanoTime();
         }
 
         @Override
-        public boolean admit(int capacity, int frameBytes, Runnable whenRoom) {
+        public boolean reserve(int capacity, int frameBytes, Runnable whenRoom) {
             share.begin(frameBytes);
             return take(capacity, whenRoom);
         }
@@ -192,9 +191,9 @@ public final class RequestMemory {
             paused = true;
             boolean taken = share.take(more, whenRoom);
             if (taken) {
-                progressed();
+                onProgress();
                 paused = false;
-                holds(this, more);
+                account(this, more);
             }
             return taken;
         }
@@ -202,22 +201,22 @@ public final class RequestMemory {
         @Override
         public ByteBuf allocate(int capacity, int frameBytes) {
             unfinished = true;
-            return new TrackedBuf(capacity, this::freed);
+            return new TrackedBuf(capacity, this::onFreed);
         }
 
-        private void freed(int all) {
-            progressed();
+        private void onFreed(int all) {
+            onProgress();
             budget.giveBack(all);
-            holds(this, -(long) all);
+            account(this, -(long) all);
         }
 
         @Override
-        public void completed() {
+        public void onCompleted() {
             unfinished = false;
         }
 
         @Override
-        public void closed() {
+        public void onClosed() {
             share.close();
         }
     }

@@ -21,23 +21,23 @@ public final class ResponseOrderer {
     private final Consumer<ByteBuf> out;
     private final LongSupplier nanoClock;
     private final long lateNanos;
-    private final Behind behind;
+    private final WaitListener waitListener;
     private boolean closed;
 
     /** Takes note of responses that are ready and wait for those before them. */
-    interface Behind {
-        void ready(ByteBuf response);
+    interface WaitListener {
+        void onWaiting(ByteBuf response);
 
         /** The response is sent or dropped. */
-        void goes(ByteBuf response);
+        void onReleased(ByteBuf response);
     }
 
     /** @param lateNanos how long a response may be ready before it counts as late */
-    public ResponseOrderer(Consumer<ByteBuf> out, LongSupplier nanoClock, long lateNanos, Behind behind) {
+    public ResponseOrderer(Consumer<ByteBuf> out, LongSupplier nanoClock, long lateNanos, WaitListener waitListener) {
         this.out = out;
         this.nanoClock = nanoClock;
         this.lateNanos = lateNanos;
-        this.behind = behind;
+        this.waitListener = waitListener;
     }
 
     /** Reserves the slot for the next request's response. */
@@ -64,10 +64,10 @@ public final class ResponseOrderer {
         slots.clear();
     }
 
-    private void letOut() {
+    private void sendReady() {
         for (Slot first = slots.peek(); first != null && first.frame != null; first = slots.peek()) {
             slots.remove();
-            first.letOut();
+            first.send();
             if (!first.refusedEarly) {
                 first.whenSent.run();
             }
@@ -155,18 +155,18 @@ public final class ResponseOrderer {
             readyNanos = nanoClock.getAsLong();
             waited = !isFirst();
             if (waited) {
-                behind.ready(response);
+                waitListener.onWaiting(response);
             } else {
-                ResponseOrderer.this.letOut();
+                ResponseOrderer.this.sendReady();
             }
         }
 
-        private void letOut() {
+        private void send() {
             ByteBuf ready = frame;
             if (ready == null) {
                 return;
             }
-            goes(ready);
+            detach(ready);
             boolean late = whenLate.isPresent() && nanoClock.getAsLong() - readyNanos > lateNanos;
             out.accept(late ? replaced(ready, whenLate.get()) : ready);
         }
@@ -182,15 +182,15 @@ public final class ResponseOrderer {
         private void drop() {
             ByteBuf ready = frame;
             if (ready != null) {
-                goes(ready);
+                detach(ready);
                 ready.release();
             }
         }
 
-        private void goes(ByteBuf ready) {
+        private void detach(ByteBuf ready) {
             frame = null;
             if (waited) {
-                behind.goes(ready);
+                waitListener.onReleased(ready);
             }
         }
     }

@@ -2,7 +2,7 @@ package io.muster.gateway.kafka;
 
 import io.muster.gateway.kafka.message.KafkaRequest;
 import io.muster.gateway.kafka.message.MalformedRequestException;
-import io.muster.gateway.kafka.order.Concern;
+import io.muster.gateway.kafka.order.OrderingKey;
 import java.util.Optional;
 import org.apache.kafka.common.protocol.ApiKeys;
 import org.apache.kafka.common.protocol.ApiMessage;
@@ -16,8 +16,8 @@ public interface Api {
      *
      * @throws MalformedRequestException if the connection must be closed
      */
-    default Concern concern(KafkaRequest request) throws MalformedRequestException {
-        return Concern.NONE;
+    default OrderingKey orderingKey(KafkaRequest request) throws MalformedRequestException {
+        return OrderingKey.NONE;
     }
 
     /**
@@ -32,7 +32,7 @@ public interface Api {
      *
      * @throws MalformedRequestException if the connection must be closed
      */
-    default Optional<ApiMessage> late(KafkaRequest request) throws MalformedRequestException {
+    default Optional<ApiMessage> responseIfLate(KafkaRequest request) throws MalformedRequestException {
         return Optional.empty();
     }
 }

@@ -2,7 +2,7 @@ package io.muster.gateway.kafka;
 
 import io.muster.gateway.kafka.message.KafkaRequest;
 import io.muster.gateway.kafka.message.MalformedRequestException;
-import io.muster.gateway.kafka.order.Concern;
+import io.muster.gateway.kafka.order.OrderingKey;
 import java.util.EnumMap;
 import java.util.List;
 import java.util.Map;
@@ -24,20 +24,20 @@ public final class ApiDispatcher {
     }
 
     /** Classifies a request for ordering; throws if the connection must be closed. */
-    public Concern concern(KafkaRequest request) throws MalformedRequestException {
+    public OrderingKey orderingKey(KafkaRequest request) throws MalformedRequestException {
         Api api = apis.get(request.api());
-        return api == null ? Concern.NONE : api.concern(request);
+        return api == null ? OrderingKey.NONE : api.orderingKey(request);
     }
 
     /** The answer to a request that waited past its deadline, unless it should run anyway; throws if the connection must be closed. */
-    public Optional<ApiMessage> late(KafkaRequest request) throws MalformedRequestException {
+    public Optional<ApiMessage> responseIfLate(KafkaRequest request) throws MalformedRequestException {
         Api api = apis.get(request.api());
-        return api == null ? Optional.empty() : api.late(request);
+        return api == null ? Optional.empty() : api.responseIfLate(request);
     }
 
     /** @throws MalformedRequestException if the connection must be closed */
     public Route route(KafkaRequest request, ClientSession session) throws MalformedRequestException {
         Api api = apis.get(request.api());
-        return api == null ? Route.Pass.UNREAD : api.route(request, session);
+        return api == null ? Route.Forward.UNREAD : api.route(request, session);
     }
 }

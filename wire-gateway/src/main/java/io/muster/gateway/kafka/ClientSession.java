@@ -25,7 +25,7 @@ public interface ClientSession {
     }
 
     /** Notes the library that the client names in ApiVersions. */
-    default void introduced(ClientSoftware software) {}
+    default void onSoftware(ClientSoftware software) {}
 
     /** Whether the brokers require no authentication. */
     boolean isAnonymous();
@@ -39,7 +39,7 @@ public interface ClientSession {
     }
 
     /** Reports the broker's answer to an authentication step. */
-    void authenticated(SaslAuthenticateResponseData answer);
+    void onSaslResponse(SaslAuthenticateResponseData answer);
 
     /** The connection's thread, on which answers are processed. */
     ConnectionThread thread();

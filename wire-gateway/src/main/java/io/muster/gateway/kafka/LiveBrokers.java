@@ -10,7 +10,7 @@ import java.util.function.IntPredicate;
  */
 public record LiveBrokers(VirtualBrokers brokers, IntPredicate isSilent) {
     /** This broker or, if it is silent, a live one if there is any. */
-    public int orAnother(int brokerId) {
+    public int liveOrSame(int brokerId) {
         return isSilent.test(brokerId) ? otherThan(brokerId).orElse(brokerId) : brokerId;
     }
 
@@ -23,7 +23,7 @@ public record LiveBrokers(VirtualBrokers brokers, IntPredicate isSilent) {
     }
 
     /** Whether the broker is known to be unresponsive. */
-    public boolean silent(int brokerId) {
+    public boolean isKnownSilent(int brokerId) {
         return isSilent.test(brokerId);
     }
 }

@@ -56,7 +56,7 @@ public final class LostGateways {
         return within(REMEMBERED_NANOS, latestLoss, nowNanos);
     }
 
-    /** When this gateway first heard of the others, if that was recently. It knows nothing of earlier losses. */
+    /** When this gateway first learnt of the others, if that was recently. It knows nothing of earlier losses. */
     public OptionalLong recentStart(long nowNanos) {
         return within(STARTING_NANOS, start, nowNanos);
     }

@@ -12,32 +12,33 @@ public sealed interface Route {
     /**
      * Forwards the request to the upstream broker unchanged.
      *
-     * @param answered whether there is a response at all (none for a Produce with acks=0)
+     * @param hasResponse whether there is a response at all (none for a Produce with acks=0)
      * @param rewrite the change to make to the response, if any
-     * @param whenAway the answer when upstream cannot be reached; without one the client's connection is closed
+     * @param whenUnreachable the answer when upstream cannot be reached; without one the client's connection is closed
      * @param whenSilent the fallback when upstream does not respond; without one the client's connection is closed after a timeout
      */
-    record Pass(
-            boolean answered,
+    record Forward(
+            boolean hasResponse,
             Optional<ResponseRewrite> rewrite,
-            Optional<Supplier<ApiMessage>> whenAway,
+            Optional<Supplier<ApiMessage>> whenUnreachable,
             Optional<WhenSilent> whenSilent)
             implements Route {
-        public static final Pass UNREAD = new Pass(true, Optional.empty(), Optional.empty(), Optional.empty());
-        public static final Pass UNANSWERED = new Pass(false, Optional.empty(), Optional.empty(), Optional.empty());
+        public static final Forward UNREAD = new Forward(true, Optional.empty(), Optional.empty(), Optional.empty());
+        public static final Forward WITHOUT_RESPONSE =
+                new Forward(false, Optional.empty(), Optional.empty(), Optional.empty());
 
-        public static Pass rewritten(ResponseRewrite rewrite) {
-            return new Pass(true, Optional.of(rewrite), Optional.empty(), Optional.empty());
+        public static Forward rewritten(ResponseRewrite rewrite) {
+            return new Forward(true, Optional.of(rewrite), Optional.empty(), Optional.empty());
         }
 
         /** Adds a fallback answer for an unreachable or silent broker. */
-        public Pass orWhenAway(Supplier<ApiMessage> answer) {
-            return new Pass(answered, rewrite, Optional.of(answer), Optional.of(() -> Optional.of(answer.get())));
+        public Forward orWhenUnreachable(Supplier<ApiMessage> answer) {
+            return new Forward(hasResponse, rewrite, Optional.of(answer), Optional.of(() -> Optional.of(answer.get())));
         }
 
         /** Adds a fallback for a broker that accepts the request but does not respond. */
-        public Pass orWhenSilent(WhenSilent heard) {
-            return new Pass(answered, rewrite, whenAway, Optional.of(heard));
+        public Forward orWhenSilent(WhenSilent fallback) {
+            return new Forward(hasResponse, rewrite, whenUnreachable, Optional.of(fallback));
         }
     }
 
@@ -71,13 +72,13 @@ public sealed interface Route {
          */
         Optional<ApiMessage> rewrite(ByteBuffer body);
 
-        /** The last word on what {@link #rewrite} has returned. It completes on any thread, within a bound, and never fails. */
+        /** Replaces or confirms what {@link #rewrite} has returned. It completes on any thread, within a bound, and never fails. */
         default CompletableFuture<ApiMessage> review(ApiMessage rewritten) {
             return CompletableFuture.completedFuture(rewritten);
         }
 
         /** Whether the frame that consists of these pieces needs {@link #rewrite}. */
-        default boolean concerns(ByteBuffer[] frame) {
+        default boolean appliesTo(ByteBuffer[] frame) {
             return true;
         }
 

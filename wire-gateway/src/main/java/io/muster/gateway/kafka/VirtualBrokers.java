@@ -1,6 +1,6 @@
 package io.muster.gateway.kafka;
 
-import io.muster.core.collection.Copies;
+import io.muster.core.collection.SafeCopies;
 import io.muster.session.AddressScheme;
 import java.util.Collections;
 import java.util.Comparator;
@@ -33,7 +33,7 @@ public final class VirtualBrokers {
 
     private final IntFunction<BrokerAddress> ownAddresses;
     private final Listeners listeners;
-    private final Consumer<SortedMap<Integer, String>> troubled;
+    private final Consumer<SortedMap<Integer, String>> onHidden;
     private final Map<Integer, BrokerAddress> upstream = new ConcurrentHashMap<>();
     private final Map<Integer, String> racks = new ConcurrentHashMap<>();
     private final ConcurrentSkipListMap<Integer, BrokerPort> ports = new ConcurrentSkipListMap<>();
@@ -45,19 +45,19 @@ public final class VirtualBrokers {
 
     /** For a gateway on which each broker has {@code basePort} plus its id. */
     public VirtualBrokers(
-            String host, int basePort, Listeners listeners, Consumer<SortedMap<Integer, String>> troubled) {
-        this(id -> BrokerAddress.in(new AddressScheme(host, basePort), id), listeners, troubled);
+            String host, int basePort, Listeners listeners, Consumer<SortedMap<Integer, String>> onHidden) {
+        this(id -> BrokerAddress.in(new AddressScheme(host, basePort), id), listeners, onHidden);
     }
 
     /**
      * @param ownAddresses where clients reach a broker at this gateway, once its port is open
-     * @param troubled receives the reasons why brokers are hidden, by id, whenever they change
+     * @param onHidden receives the reasons why brokers are hidden, by id, whenever they change
      */
     public VirtualBrokers(
             IntFunction<BrokerAddress> ownAddresses,
             Listeners listeners,
-            Consumer<SortedMap<Integer, String>> troubled) {
-        this.troubled = troubled;
+            Consumer<SortedMap<Integer, String>> onHidden) {
+        this.onHidden = onHidden;
         this.ownAddresses = ownAddresses;
         this.listeners = listeners;
     }
@@ -73,8 +73,8 @@ public final class VirtualBrokers {
 
     /** A broker's port at the gateway. */
     private sealed interface BrokerPort {
-        /** @param trouble why it could not be opened before */
-        record Opening(CompletableFuture<Void> opened, Optional<String> trouble) implements BrokerPort {}
+        /** @param failureOf why it could not be opened before */
+        record Opening(CompletableFuture<Void> opened, Optional<String> lastFailure) implements BrokerPort {}
 
         record Bound() implements BrokerPort {}
 
@@ -109,8 +109,8 @@ public final class VirtualBrokers {
     }
 
     /** Records which brokers exist now. Problems with other brokers are not reported until they return. */
-    public void present(Set<Integer> brokerIds) {
-        listed = Copies.setOf(brokerIds);
+    public void setListed(Set<Integer> brokerIds) {
+        listed = SafeCopies.setOf(brokerIds);
         ports.forEach((brokerId, port) -> {
             if (port instanceof BrokerPort.Failed && !brokerIds.contains(brokerId)) {
                 ports.remove(brokerId, port);
@@ -120,7 +120,7 @@ public final class VirtualBrokers {
     }
 
     /** Records the id of the upstream cluster; null if it has none. */
-    public void belongTo(@Nullable String id) {
+    public void setClusterId(@Nullable String id) {
         clusterId = id;
     }
 
@@ -192,21 +192,21 @@ public final class VirtualBrokers {
 
     /** Reports are serialized, so the last one is current. */
     private synchronized void report() {
-        SortedMap<Integer, String> now = troubles();
+        SortedMap<Integer, String> now = hiddenBrokers();
         if (!now.equals(reported)) {
             reported = now;
-            troubled.accept(now);
+            onHidden.accept(now);
         }
     }
 
-    private static Optional<String> trouble(BrokerPort port) {
+    private static Optional<String> failureOf(BrokerPort port) {
         if (port instanceof BrokerPort.Failed failed) {
             return Optional.of(failed.reason());
         }
         if (port instanceof BrokerPort.Blocked blocked) {
             return Optional.of(blocked.reason());
         }
-        return port instanceof BrokerPort.Opening opening ? opening.trouble() : Optional.empty();
+        return port instanceof BrokerPort.Opening opening ? opening.lastFailure() : Optional.empty();
     }
 
     /** Logs a failure once, not on each retry. */
@@ -240,8 +240,8 @@ public final class VirtualBrokers {
     }
 
     /** Shows these brokers at these gateway addresses from now on, and all others at this gateway. */
-    public void showAt(Map<Integer, BrokerAddress> addresses) {
-        spread = Copies.mapOf(addresses);
+    public void advertiseAt(Map<Integer, BrokerAddress> addresses) {
+        spread = SafeCopies.mapOf(addresses);
     }
 
     /** The gateways at which brokers may have been shown before. */
@@ -249,14 +249,14 @@ public final class VirtualBrokers {
         return lostGateways;
     }
 
-    /** The address that clients are told for the broker; empty while no gateway is known to have a port for it. */
-    public Optional<BrokerAddress> shown(int brokerId) {
+    /** The broker's advertised address; empty while no gateway is known to have a port for it. */
+    public Optional<BrokerAddress> advertised(int brokerId) {
         return Optional.ofNullable(spread.get(brokerId)).or(() -> ownPort(brokerId));
     }
 
     /** The broker's address at this gateway; empty if no broker is shown here, as when this gateway drains or is cut off. */
-    public Optional<BrokerAddress> shownHere(int brokerId) {
-        boolean named = ids().stream().anyMatch(id -> shown(id).equals(ownPort(id)));
+    public Optional<BrokerAddress> advertisedHere(int brokerId) {
+        boolean named = ids().stream().anyMatch(id -> advertised(id).equals(ownPort(id)));
         return named ? ownPort(brokerId) : Optional.empty();
     }
 
@@ -277,7 +277,7 @@ public final class VirtualBrokers {
         return ids;
     }
 
-    /** The brokers that have a port, in the order in which they stand in for others: those that upstream lists come first. */
+    /** The brokers that have a port, in the order in which they substitute for others: those that upstream lists come first. */
     public List<Integer> substitutes() {
         Set<Integer> live = listed;
         return ids().stream()
@@ -292,9 +292,9 @@ public final class VirtualBrokers {
     }
 
     /** Why brokers are not shown, by id; empty if all are. */
-    public SortedMap<Integer, String> troubles() {
-        SortedMap<Integer, String> troubles = new TreeMap<>();
-        ports.forEach((id, port) -> trouble(port).ifPresent(reason -> troubles.put(id, reason)));
-        return troubles;
+    public SortedMap<Integer, String> hiddenBrokers() {
+        SortedMap<Integer, String> reasons = new TreeMap<>();
+        ports.forEach((id, port) -> failureOf(port).ifPresent(reason -> reasons.put(id, reason)));
+        return reasons;
     }
 }

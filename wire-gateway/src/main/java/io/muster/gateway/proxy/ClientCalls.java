@@ -19,13 +19,13 @@ public final class ClientCalls implements ClientUpstream {
     /** A small request can have a huge answer, which takes several times its size once it is decoded. */
     private static final long MAX_ANSWER_BYTES = Runtime.getRuntime().maxMemory() / 32;
 
-    private final ClientUpstreamConnection connection;
+    private final ProxyConnection connection;
     private final EventLoop loop;
     private final UpstreamVersions versions;
     private final int brokerId;
     private volatile @Nullable String clientId;
 
-    public ClientCalls(ClientUpstreamConnection connection, EventLoop loop, UpstreamVersions versions, int brokerId) {
+    public ClientCalls(ProxyConnection connection, EventLoop loop, UpstreamVersions versions, int brokerId) {
         this.connection = connection;
         this.loop = loop;
         this.versions = versions;
@@ -46,7 +46,7 @@ public final class ClientCalls implements ClientUpstream {
         } catch (RuntimeException e) {
             return CompletableFuture.failedFuture(e);
         }
-        ClientUpstreamConnection.Reply reply = new Decoded(api, version, answer);
+        ProxyConnection.Reply reply = new DecodingReply(api, version, answer);
         Runnable send = () -> connection.send(Unpooled.wrappedBuffer(frame), Optional.of(reply));
         if (loop.inEventLoop()) {
             send.run();
@@ -62,10 +62,10 @@ public final class ClientCalls implements ClientUpstream {
     }
 
     /** Completes a future with the decoded response. */
-    record Decoded(ApiKeys api, short version, CompletableFuture<ApiMessage> answer)
-            implements ClientUpstreamConnection.Reply {
+    record DecodingReply(ApiKeys api, short version, CompletableFuture<ApiMessage> answer)
+            implements ProxyConnection.Reply {
         @Override
-        public void received(ByteBuf frame) {
+        public void onResponse(ByteBuf frame) {
             try {
                 if (frame.readableBytes() > MAX_ANSWER_BYTES) {
                     throw new IllegalStateException(frame.readableBytes() + " bytes are too many for the heap");
@@ -84,7 +84,7 @@ public final class ClientCalls implements ClientUpstream {
         }
 
         @Override
-        public void lost(IOException reason) {
+        public void onLost(IOException reason) {
             answer.completeExceptionally(reason);
         }
     }

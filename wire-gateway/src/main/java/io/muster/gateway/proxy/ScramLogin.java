@@ -36,19 +36,19 @@ public final class ScramLogin {
     private final ScramCredentials credentials;
     private final Executor loop;
     private final Executor hashing;
-    private final Consumer<String> refused;
+    private final Consumer<String> onRefused;
     private long loggedInNanos;
     private long sessionNanos;
 
     /**
      * @param hashing salts the password, which takes too long for an event loop
-     * @param refused receives the reason if the broker rejects the credentials, or fails to prove that it knows them
+     * @param onRefused receives the reason if the broker rejects the credentials, or fails to prove that it knows them
      */
-    public ScramLogin(ScramCredentials credentials, Executor loop, Executor hashing, Consumer<String> refused) {
+    public ScramLogin(ScramCredentials credentials, Executor loop, Executor hashing, Consumer<String> onRefused) {
         this.credentials = credentials;
         this.loop = loop;
         this.hashing = hashing;
-        this.refused = refused;
+        this.onRefused = onRefused;
     }
 
     /** Whether the next request must wait for a new session. A broker renews even an expired one, so idle connections need no timer. */
@@ -57,7 +57,7 @@ public final class ScramLogin {
     }
 
     /** Runs one exchange, and reports its failure or success later, on the event loop. A refusal closes the connection for good. */
-    void run(ClientUpstreamConnection connection, Consumer<Optional<IOException>> ended) {
+    void run(ProxyConnection connection, Consumer<Optional<IOException>> onEnded) {
         var unused = call(connection, new SaslHandshakeRequestData().setMechanism(credentials.mechanism()))
                 .thenCompose(answer -> {
                     requireSuccess(((SaslHandshakeResponseData) answer).errorCode());
@@ -69,14 +69,14 @@ public final class ScramLogin {
                                 loggedInNanos = System.nanoTime();
                                 sessionNanos = TimeUnit.MILLISECONDS.toNanos(lifetimeMillis);
                             }
-                            ended.accept(Optional.ofNullable(failure).map(cause -> failed(connection, cause)));
+                            onEnded.accept(Optional.ofNullable(failure).map(cause -> onFailure(connection, cause)));
                         },
                         loop);
     }
 
     /** Answers challenges until the broker has proved itself. Completes with the session's lifetime in milliseconds, 0 if it has no end. */
     private CompletableFuture<Long> respond(
-            ClientUpstreamConnection connection, SaslClient sasl, SaslAuthenticateResponseData challenge) {
+            ProxyConnection connection, SaslClient sasl, SaslAuthenticateResponseData challenge) {
         requireSuccess(challenge.errorCode());
         return CompletableFuture.supplyAsync(() -> evaluate(sasl, challenge.authBytes()), hashing)
                 .thenComposeAsync(
@@ -88,15 +88,15 @@ public final class ScramLogin {
                         loop);
     }
 
-    private IOException failed(ClientUpstreamConnection connection, Throwable failure) {
+    private IOException onFailure(ProxyConnection connection, Throwable failure) {
         Throwable cause = Objects.requireNonNullElse(failure.getCause(), failure);
         if (cause instanceof IOException lost) {
             return lost;
         }
         String reason = "the login as " + credentials + " failed: " + cause.getMessage();
-        refused.accept(reason);
+        onRefused.accept(reason);
         IOException refusal = new IOException(reason);
-        connection.giveUp(refusal);
+        connection.abort(refusal);
         return refusal;
     }
 
@@ -112,12 +112,12 @@ public final class ScramLogin {
         Errors.forCode(errorCode).maybeThrow();
     }
 
-    private static CompletableFuture<ApiMessage> call(ClientUpstreamConnection connection, ApiMessage request) {
+    private static CompletableFuture<ApiMessage> call(ProxyConnection connection, ApiMessage request) {
         ApiKeys api = ApiKeys.forId(request.apiKey());
         CompletableFuture<ApiMessage> answer = new CompletableFuture<>();
         connection.sendInExchange(
                 Unpooled.wrappedBuffer(KafkaFrames.request(api, VERSION, CLIENT_ID, 0, request)),
-                Optional.of(new ClientCalls.Decoded(api, VERSION, answer)));
+                Optional.of(new ClientCalls.DecodingReply(api, VERSION, answer)));
         return answer;
     }
 }

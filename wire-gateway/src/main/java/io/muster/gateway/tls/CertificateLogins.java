@@ -14,27 +14,27 @@ import java.util.concurrent.ExecutorService;
 import java.util.concurrent.Executors;
 import javax.security.auth.x500.X500Principal;
 
-/** Admits the clients whose certificates have upstream credentials, for as long as these stay the same. Thread-safe. */
+/** Accepts the clients whose certificates have upstream credentials, for as long as these stay the same. Thread-safe. */
 final class CertificateLogins implements AutoCloseable {
     private final CredentialsDirectory directory;
-    private final Map<Channel, Admitted> connections = new ConcurrentHashMap<>();
+    private final Map<Channel, Identity> connections = new ConcurrentHashMap<>();
     private final ExecutorService hashing = Executors.newFixedThreadPool(
             Runtime.getRuntime().availableProcessors(), new DefaultThreadFactory("gateway-scram", true));
 
-    private record Admitted(X500Principal subject, ScramCredentials credentials) {}
+    private record Identity(X500Principal subject, ScramCredentials credentials) {}
 
     CertificateLogins(Path directory) {
         this.directory = new CredentialsDirectory(directory);
     }
 
     /** The login for a client that has shown its certificate; empty if there is none, and then the channel is closed. */
-    Optional<ScramLogin> admit(Channel channel, X500Principal subject) {
+    Optional<ScramLogin> loginFor(Channel channel, X500Principal subject) {
         Optional<ScramCredentials> credentials = directory.of(subject);
         if (credentials.isEmpty()) {
             refuse(channel, subject, "its certificate has no credentials");
             return Optional.empty();
         }
-        connections.put(channel, new Admitted(subject, credentials.get()));
+        connections.put(channel, new Identity(subject, credentials.get()));
         var unused = channel.closeFuture().addListener(closed -> connections.remove(channel));
         return Optional.of(new ScramLogin(
                 credentials.get(), channel.eventLoop(), hashing, reason -> refuse(channel, subject, reason)));
@@ -43,9 +43,9 @@ final class CertificateLogins implements AutoCloseable {
     /** A connection never changes its principal, so its cached permissions stay its own. */
     void reload() {
         directory.reload();
-        connections.forEach((channel, admitted) -> {
-            if (!directory.of(admitted.subject()).equals(Optional.of(admitted.credentials()))) {
-                refuse(channel, admitted.subject(), "its credentials were changed or removed");
+        connections.forEach((channel, identity) -> {
+            if (!directory.of(identity.subject()).equals(Optional.of(identity.credentials()))) {
+                refuse(channel, identity.subject(), "its credentials were changed or removed");
             }
         });
     }

@@ -71,7 +71,8 @@ public final class ClientTls implements AutoCloseable {
         readServerName(tls.engine());
         TlsLayer.addTo(channel, tls);
         channel.pipeline()
-                .addLast(new HandshakeEnd(() -> admit(channel, tls.engine().getSession(), serve)));
+                .addLast(
+                        new HandshakeEnd(() -> onHandshake(channel, tls.engine().getSession(), serve)));
     }
 
     /** Without a matcher, the JDK resumes a session under another host name and keeps the old one, which would choose the wrong broker. */
@@ -81,8 +82,8 @@ public final class ClientTls implements AutoCloseable {
         engine.setSSLParameters(parameters);
     }
 
-    private void admit(Channel channel, SSLSession session, Consumer<Optional<ScramLogin>> serve) {
-        Optional<ScramLogin> login = logins.flatMap(each -> each.admit(channel, subjectOf(session)));
+    private void onHandshake(Channel channel, SSLSession session, Consumer<Optional<ScramLogin>> serve) {
+        Optional<ScramLogin> login = logins.flatMap(each -> each.loginFor(channel, subjectOf(session)));
         if (logins.isEmpty() || login.isPresent()) {
             serve.accept(login);
         }

@@ -25,7 +25,7 @@ import org.junit.jupiter.api.AfterEach;
 import org.junit.jupiter.api.Test;
 
 class ConnectionPoolTest {
-    private static final Duration PATIENCE = Duration.ofSeconds(20);
+    private static final Duration TIMEOUT = Duration.ofSeconds(20);
 
     private final StandInBroker broker;
     private final BrokerNetwork network;
@@ -80,7 +80,7 @@ class ConnectionPoolTest {
         broker.speak();
 
         // Then
-        assertThat(users).allSatisfy(user -> assertThat(user).succeedsWithin(PATIENCE));
+        assertThat(users).allSatisfy(user -> assertThat(user).succeedsWithin(TIMEOUT));
     }
 
     @Test
@@ -96,7 +96,7 @@ class ConnectionPoolTest {
         // Then
         assertThat(users)
                 .allSatisfy(user -> assertThat(user)
-                        .failsWithin(PATIENCE)
+                        .failsWithin(TIMEOUT)
                         .withThrowableThat()
                         .withMessageContaining("cannot be reached"));
     }

@@ -10,10 +10,10 @@ import io.muster.core.value.ClaimIdentity;
 import io.muster.core.value.ClaimMarks;
 import io.muster.core.value.TopicInfo;
 import io.muster.gateway.StandInBroker;
-import io.muster.gateway.broker.claim.UpstreamClaimExecutor;
+import io.muster.gateway.broker.claim.BrokerClaimExecutor;
 import io.muster.gateway.broker.metadata.BrokerRefresh;
 import io.muster.gateway.broker.metadata.BrokerWatch;
-import io.muster.gateway.broker.metadata.ControllerClient;
+import io.muster.gateway.broker.metadata.ControllerTopicCreator;
 import io.muster.gateway.broker.metadata.EndOffsetReader;
 import io.muster.gateway.broker.metadata.GroupOffsetReader;
 import io.muster.gateway.broker.metadata.TopicPoller;
@@ -159,7 +159,7 @@ class KnownBrokersTest {
     }
 
     @Test
-    void brokerOfAnotherCluster_isNotBelieved() throws Exception {
+    void brokerOfAnotherCluster_isIgnored() throws Exception {
         learnTheBrokers();
 
         teach(
@@ -197,7 +197,7 @@ class KnownBrokersTest {
         learnTheBrokers();
         teach(first, ApiKeys.FIND_COORDINATOR, () -> coordinator(Errors.COORDINATOR_NOT_AVAILABLE));
 
-        try (UpstreamClaimExecutor claims = new UpstreamClaimExecutor(config, known, 1)) {
+        try (BrokerClaimExecutor claims = new BrokerClaimExecutor(config, known, 1)) {
             assertThat(heartbeat(claims)).isInstanceOf(ClaimOutcome.Unavailable.class);
             assertThat(heartbeat(claims)).isInstanceOf(ClaimOutcome.HeartbeatOk.class);
         }
@@ -266,10 +266,10 @@ class KnownBrokersTest {
 
     private void assertEveryCallWorks(KnownBrokers brokers) throws Exception {
         assertThat(firstReport(brokers).present()).extracting(TopicInfo::name).containsExactly("t");
-        try (UpstreamClaimExecutor claims = new UpstreamClaimExecutor(config, brokers, 1);
+        try (BrokerClaimExecutor claims = new BrokerClaimExecutor(config, brokers, 1);
                 EndOffsetReader ends = new EndOffsetReader(config, brokers);
                 GroupOffsetReader lag = new GroupOffsetReader(config, brokers);
-                ControllerClient controller = new ControllerClient(config, brokers)) {
+                ControllerTopicCreator controller = new ControllerTopicCreator(config, brokers)) {
             assertThat(heartbeat(claims)).isInstanceOf(ClaimOutcome.HeartbeatOk.class);
             assertThat(ends.read(PARTITION).get(30, TimeUnit.SECONDS))
                     .extracting("offset")
@@ -288,7 +288,7 @@ class KnownBrokersTest {
         }
     }
 
-    private static ClaimOutcome heartbeat(UpstreamClaimExecutor claims) throws Exception {
+    private static ClaimOutcome heartbeat(BrokerClaimExecutor claims) throws Exception {
         CompletableFuture<ClaimOutcome> outcome = new CompletableFuture<>();
         ClaimOperation heartbeat = new ClaimOperation.Heartbeat(new ClaimIdentity("m", 1));
         claims.start(new ClaimExecutor.Task("g", heartbeat, ClaimMarks.NONE), () -> false, outcome::complete);
@@ -309,12 +309,12 @@ class KnownBrokersTest {
                 new VirtualBrokers("127.0.0.1", 1, id -> CompletableFuture.completedFuture(null), troubles -> {});
         return new BrokerWatch(config, brokers, ports, new UpstreamVersions(), new BrokerWatch.Listener() {
             @Override
-            public void upstreamAnswered(boolean now) {
+            public void onUpstreamReachable(boolean now) {
                 answered.add(now);
             }
 
             @Override
-            public void brokersUnreachable(Map<Integer, BrokerAddress> addresses) {
+            public void onBrokersUnreachable(Map<Integer, BrokerAddress> addresses) {
                 unreachable = addresses.keySet();
             }
         });

@@ -103,7 +103,7 @@ class ClientConnectionTest {
 
             // Then
             groups.await(ConsumerHeartbeat.class, of("g").and(one -> one.memberEpoch() == EPOCH));
-            assertThat(groups.heard(ConsumerHeartbeat.class)).noneMatch(one -> one.memberEpoch() == LEAVE);
+            assertThat(groups.received(ConsumerHeartbeat.class)).noneMatch(one -> one.memberEpoch() == LEAVE);
         }
     }
 
@@ -327,7 +327,7 @@ class ClientConnectionTest {
     }
 
     private List<Integer> epochs(String group) {
-        return groups.heard(ConsumerHeartbeat.class).stream()
+        return groups.received(ConsumerHeartbeat.class).stream()
                 .filter(of(group))
                 .map(ConsumerHeartbeat::memberEpoch)
                 .toList();
@@ -356,7 +356,7 @@ class ClientConnectionTest {
     }
 
     private static Response alive(int epoch) {
-        return new Response.ConsumerHeartbeatAnswer("m", epoch, 5_000, null, Collections.emptySortedSet());
+        return new Response.ConsumerHeartbeatResponse("m", epoch, 5_000, null, Collections.emptySortedSet());
     }
 
     private static Response admitted() {

@@ -11,11 +11,11 @@ import io.muster.gateway.NoGroups;
 import io.muster.gateway.RawClient;
 import io.muster.gateway.channel.HostNames;
 import io.muster.gateway.channel.LoopClock;
-import io.muster.gateway.channel.Transport;
+import io.muster.gateway.channel.NettyTransport;
 import io.muster.gateway.config.ConnectionLimits;
-import io.muster.gateway.config.ConnectionPatience;
-import io.muster.gateway.frame.ClientFrames;
-import io.muster.gateway.frame.DecodedMemory;
+import io.muster.gateway.config.EffectiveTimeouts;
+import io.muster.gateway.frame.ClientMemory;
+import io.muster.gateway.frame.DecodedRequestMemory;
 import io.muster.gateway.frame.ReplyMemory;
 import io.muster.gateway.frame.RequestMemory;
 import io.muster.gateway.kafka.Api;
@@ -27,10 +27,10 @@ import io.muster.gateway.kafka.VirtualBrokers;
 import io.muster.gateway.kafka.message.KafkaRequest;
 import io.muster.gateway.kafka.message.MalformedRequestException;
 import io.muster.gateway.kafka.offsets.TopicNames;
-import io.muster.gateway.kafka.order.Concern;
+import io.muster.gateway.kafka.order.OrderingKey;
 import io.muster.gateway.kafka.permissions.PermissionMemory;
 import io.muster.gateway.kafka.permissions.PermissionRefresh;
-import io.muster.gateway.proxy.BrokerPulse;
+import io.muster.gateway.proxy.BrokerHealthProbe;
 import io.muster.gateway.proxy.BrokerSilentException;
 import io.netty.buffer.ByteBuf;
 import io.netty.buffer.Unpooled;
@@ -58,7 +58,7 @@ import org.slf4j.LoggerFactory;
 /** A request that cannot be handled, wherever that shows, ends its connection with one line in the log, and leaves nothing behind. */
 class FailedRequestsTest {
     private static final Duration ALWAYS_LATE = Duration.ofNanos(-1);
-    private static final Duration PATIENCE = Duration.ofSeconds(3);
+    private static final Duration TIMEOUT = Duration.ofSeconds(3);
     private static final ApiMessage ANSWER = new ProduceResponseData();
     /** No Produce response says it. */
     private static final ApiMessage UNFIT = new ConsumerGroupHeartbeatResponseData().setMemberId("x".repeat(100_000));
@@ -66,12 +66,12 @@ class FailedRequestsTest {
     private final List<ByteBuf> frames = new ArrayList<>();
     private final HostNames names = new HostNames();
     private final ListAppender<ILoggingEvent> log = new ListAppender<>();
-    private final Logger logger = (Logger) LoggerFactory.getLogger(ConnectionEnd.class.getPackageName());
+    private final Logger logger = (Logger) LoggerFactory.getLogger(ConnectionCloser.class.getPackageName());
     private final ScriptedApi api = new ScriptedApi();
     private final EmbeddedChannel channel = new SocketStandIn();
-    private final LoopClock clock = new LoopClock(() -> 0, PATIENCE);
-    private final ClientConnection connection =
-            new ClientConnection(channel, 0, services(), new Freshness(channel, clock, Freshness.Accepted.now(clock)));
+    private final LoopClock clock = new LoopClock(() -> 0, TIMEOUT);
+    private final ClientConnection connection = new ClientConnection(
+            channel, 0, services(), new FreshnessGuard(channel, clock, FreshnessGuard.Accepted.now(clock)));
 
     @BeforeEach
     void start() {
@@ -91,9 +91,9 @@ class FailedRequestsTest {
     }
 
     @Test
-    void order_thatCannotBeTold() {
-        api.concern = () -> {
-            throw new IllegalStateException("concern");
+    void orderingKey_thatThrows() {
+        api.classify = () -> {
+            throw new IllegalStateException("orderingKey");
         };
         send();
         assertEnded();
@@ -111,7 +111,7 @@ class FailedRequestsTest {
     @Test
     void route_thatFails_whenItsTurnComes_andWhatFollows() {
         // Given
-        api.concern = ScriptedApi::write;
+        api.classify = ScriptedApi::write;
         CompletableFuture<ApiMessage> first = new CompletableFuture<>();
         api.route = () -> Route.Answer.of(first);
         send();
@@ -135,14 +135,14 @@ class FailedRequestsTest {
     @Test
     void refusal_ofALateRequest_thatFails() {
         // Given
-        api.concern = ScriptedApi::write;
+        api.classify = ScriptedApi::write;
         CompletableFuture<ApiMessage> first = new CompletableFuture<>();
         api.route = () -> Route.Answer.of(first);
         send();
         send();
 
         // When
-        api.late = () -> {
+        api.responseIfLate = () -> {
             throw new IllegalStateException("late");
         };
         channel.advanceTimeBy(1, TimeUnit.HOURS);
@@ -179,7 +179,7 @@ class FailedRequestsTest {
 
     @Test
     void answer_insteadOfTheBrokers_thatFails() {
-        api.route = () -> Route.Pass.UNREAD.orWhenAway(() -> {
+        api.route = () -> Route.Forward.UNREAD.orWhenUnreachable(() -> {
             throw new IllegalStateException("away");
         });
         send();
@@ -215,31 +215,31 @@ class FailedRequestsTest {
         assertThat(connection.finished()).isDone();
     }
 
-    private Services services() {
-        VirtualBrokers brokers = new VirtualBrokers("gateway", 1, id -> new CompletableFuture<>(), troubles -> {});
+    private GatewayServices services() {
+        VirtualBrokers brokers = new VirtualBrokers("gateway", 1, id -> new CompletableFuture<>(), hidden -> {});
         ReplyMemory replies = new ReplyMemory(1, System::nanoTime);
-        BrokerPulse pulse = new BrokerPulse(
+        BrokerHealthProbe pulse = new BrokerHealthProbe(
                 () -> {
                     throw new AssertionError("no broker is asked");
                 },
                 brokers::upstreamOf,
                 System::nanoTime);
-        return new Services(
+        return new GatewayServices(
                 new ApiDispatcher(List.of(api)),
                 new UpstreamBrokers(
                         brokers,
                         new UpstreamVersions(),
                         pulse,
-                        new UpstreamWiring(Transport.best(), names, Optional.empty(), replies),
+                        new BrokerConnectors(NettyTransport.best(), names, Optional.empty(), replies),
                         true),
-                new ClientFrames(
+                new ClientMemory(
                         ConnectionLimits.defaults(),
                         new RequestMemory(1, System::nanoTime),
-                        DecodedMemory.ofHeap(),
+                        DecodedRequestMemory.ofHeap(),
                         PermissionMemory.ofHeap(),
                         replies),
-                new ConnectionPatience(ALWAYS_LATE, PATIENCE, PATIENCE, PATIENCE, PATIENCE),
-                new Services.Offsets(new NoGroups(), new TopicNames()),
+                new EffectiveTimeouts(ALWAYS_LATE, TIMEOUT, TIMEOUT, TIMEOUT, TIMEOUT),
+                new GatewayServices.Offsets(new NoGroups(), new TopicNames()),
                 PermissionRefresh.every(Duration.ofMinutes(1)),
                 new LongAdder());
     }
@@ -254,16 +254,16 @@ class FailedRequestsTest {
 
     /** Does with Produce requests what the test says. */
     private static final class ScriptedApi implements Api {
-        private Step<Concern> concern = () -> Concern.NONE;
-        private Step<Route> route = () -> Route.Pass.UNREAD;
-        private Step<Optional<ApiMessage>> late = Optional::empty;
+        private Step<OrderingKey> classify = () -> OrderingKey.NONE;
+        private Step<Route> route = () -> Route.Forward.UNREAD;
+        private Step<Optional<ApiMessage>> responseIfLate = Optional::empty;
 
         private interface Step<T> {
             T take();
         }
 
-        static Concern write() {
-            return Concern.of(Concern.Kind.WRITE, "g", false);
+        static OrderingKey write() {
+            return OrderingKey.of(OrderingKey.Kind.WRITE, "g", false);
         }
 
         @Override
@@ -272,9 +272,9 @@ class FailedRequestsTest {
         }
 
         @Override
-        public Concern concern(KafkaRequest request) throws MalformedRequestException {
+        public OrderingKey orderingKey(KafkaRequest request) throws MalformedRequestException {
             var unused = request.body(ProduceRequestData.class);
-            return concern.take();
+            return classify.take();
         }
 
         @Override
@@ -283,8 +283,8 @@ class FailedRequestsTest {
         }
 
         @Override
-        public Optional<ApiMessage> late(KafkaRequest request) {
-            return late.take();
+        public Optional<ApiMessage> responseIfLate(KafkaRequest request) {
+            return responseIfLate.take();
         }
     }
 }

@@ -9,7 +9,7 @@ import io.muster.gateway.NoGroups;
 import io.muster.gateway.OpenGateway;
 import io.muster.gateway.RawClient;
 import io.muster.gateway.StandInBroker;
-import io.muster.gateway.channel.LoopThread;
+import io.muster.gateway.channel.EventLoopThread;
 import io.muster.gateway.kafka.message.KafkaRequest;
 import io.muster.gateway.metrics.Meters;
 import io.netty.buffer.ByteBuf;
@@ -89,12 +89,12 @@ class GatewayMetersTest {
         channel.pipeline().addFirst("socket", new Sink()).addLast("gateway", new Sink());
         ByteBuf frame = Unpooled.wrappedBuffer(REQUEST);
         KafkaRequest request = KafkaRequest.parse(
-                ByteBuffer.wrap(REQUEST).position(Integer.BYTES), new LoopThread(channel.eventLoop()).nanoTime());
+                ByteBuffer.wrap(REQUEST).position(Integer.BYTES), new EventLoopThread(channel.eventLoop()).nanoTime());
         ApiMessage fenced = new ConsumerGroupHeartbeatResponseData().setErrorCode(Errors.FENCED_MEMBER_EPOCH.code());
         Runnable measure = () -> {
             channel.pipeline().context("socket").fireChannelRead(frame);
-            ConnectionMetrics.of(channel).finished(request, ConnectionMetrics.Outcome.PASSED);
-            ConnectionMetrics.of(channel).answered(request, fenced);
+            ConnectionMetrics.of(channel).onFinished(request, ConnectionMetrics.Outcome.PASSED);
+            ConnectionMetrics.of(channel).onAnswered(request, fenced);
             var unused = channel.pipeline().context("gateway").write(frame, channel.voidPromise());
         };
         measure.run();

@@ -39,7 +39,7 @@ import org.junit.jupiter.api.Test;
  * test's own.
  */
 abstract class ClusterCoordinatorContract {
-    static final Duration PATIENCE = Duration.ofSeconds(10);
+    static final Duration TIMEOUT = Duration.ofSeconds(10);
     private static final Duration LONG_PATIENCE = Duration.ofMinutes(2);
 
     private final Scheduler timer = new Scheduler("timer");
@@ -51,7 +51,7 @@ abstract class ClusterCoordinatorContract {
 
     @BeforeEach
     void connect() {
-        await().atMost(PATIENCE).until(() -> one.gateways.count() == 1 && two.gateways.count() == 1);
+        await().atMost(TIMEOUT).until(() -> one.gateways.count() == 1 && two.gateways.count() == 1);
     }
 
     @AfterEach
@@ -70,7 +70,7 @@ abstract class ClusterCoordinatorContract {
 
         two.lead(1);
 
-        assertThat(answer).succeedsWithin(PATIENCE).isEqualTo(new Response.Done());
+        assertThat(answer).succeedsWithin(TIMEOUT).isEqualTo(new Response.Done());
         assertThat(coordinator.hasLeader("g")).isTrue();
         assertThat(two.submitted).containsExactly(new GroupCommand.Delete("g"));
     }
@@ -78,14 +78,14 @@ abstract class ClusterCoordinatorContract {
     @Test
     void submit_afterTheLeadershipMoved_goesToTheSuccessor() {
         one.lead(1);
-        assertThat(coordinator.submit(new GroupCommand.Delete("a"))).succeedsWithin(PATIENCE);
+        assertThat(coordinator.submit(new GroupCommand.Delete("a"))).succeedsWithin(TIMEOUT);
 
         one.follow(2, "two");
         two.lead(2);
         two.gateways.ownedAtStart(0, 2, new TreeSet<>(Set.of("b")));
-        await().atMost(PATIENCE).until(() -> coordinator.owns("b"));
+        await().atMost(TIMEOUT).until(() -> coordinator.owns("b"));
 
-        assertThat(coordinator.submit(new GroupCommand.Delete("b"))).succeedsWithin(PATIENCE);
+        assertThat(coordinator.submit(new GroupCommand.Delete("b"))).succeedsWithin(TIMEOUT);
         assertThat(two.submitted).containsExactly(new GroupCommand.Delete("b"));
     }
 
@@ -93,16 +93,16 @@ abstract class ClusterCoordinatorContract {
     void submit_toANodeThatLeadsNoLonger_andDidNotSaySo_goesToTheSuccessor() {
         // Given
         one.lead(1);
-        assertThat(coordinator.submit(new GroupCommand.Delete("a"))).succeedsWithin(PATIENCE);
+        assertThat(coordinator.submit(new GroupCommand.Delete("a"))).succeedsWithin(TIMEOUT);
         one.leadership = new ShardLeadership(0, 2, "two", false);
 
         // When
         CompletableFuture<Response> answer = coordinator.submit(new GroupCommand.Delete("b"));
-        await().atMost(PATIENCE).until(() -> !coordinator.hasLeader("b"));
+        await().atMost(TIMEOUT).until(() -> !coordinator.hasLeader("b"));
         two.lead(2);
 
         // Then
-        assertThat(answer).succeedsWithin(PATIENCE).isEqualTo(new Response.Done());
+        assertThat(answer).succeedsWithin(TIMEOUT).isEqualTo(new Response.Done());
         assertThat(two.submitted).containsExactly(new GroupCommand.Delete("b"));
     }
 
@@ -119,21 +119,21 @@ abstract class ClusterCoordinatorContract {
 
         // Then
         assertThat(answer)
-                .succeedsWithin(PATIENCE)
+                .succeedsWithin(TIMEOUT)
                 .satisfies(response ->
                         assertThat(((Response.Refused) response).error()).isEqualTo(GroupError.NOT_COORDINATOR));
     }
 
     @Test
-    void troubles_areTheNodes_whileTheGatewayIsConnected() {
+    void warnings_areTheNodes_whileTheGatewayIsConnected() {
         // When
-        coordinator.troubles(List.of("no port for broker 3"));
+        coordinator.setWarnings(List.of("no port for broker 3"));
 
         // Then
-        await().atMost(PATIENCE).until(() -> one.gateways.troubles().equals(List.of("gateway: no port for broker 3")));
-        await().atMost(PATIENCE).until(() -> two.gateways.troubles().equals(List.of("gateway: no port for broker 3")));
+        await().atMost(TIMEOUT).until(() -> one.gateways.warnings().equals(List.of("gateway: no port for broker 3")));
+        await().atMost(TIMEOUT).until(() -> two.gateways.warnings().equals(List.of("gateway: no port for broker 3")));
         coordinator.close();
-        await().atMost(PATIENCE).until(() -> one.gateways.troubles().isEmpty());
+        await().atMost(TIMEOUT).until(() -> one.gateways.warnings().isEmpty());
     }
 
     @Test
@@ -141,14 +141,14 @@ abstract class ClusterCoordinatorContract {
         PresenceRecorder a = new PresenceRecorder("a");
         PresenceRecorder b = new PresenceRecorder("b");
         coordinator.advertise(a);
-        try (ClusterCoordinator other = coordinator(PATIENCE)) {
+        try (ClusterCoordinator other = coordinator(TIMEOUT)) {
             other.advertise(b);
-            await().atMost(PATIENCE).until(() -> a.live.equals(List.of(a.presence(true), b.presence(true))));
+            await().atMost(TIMEOUT).until(() -> a.live.equals(List.of(a.presence(true), b.presence(true))));
 
             two.lead(1);
-            await().atMost(PATIENCE).until(() -> b.live.equals(List.of(a.presence(false), b.presence(false))));
+            await().atMost(TIMEOUT).until(() -> b.live.equals(List.of(a.presence(false), b.presence(false))));
         }
-        await().atMost(PATIENCE).until(() -> a.live.equals(List.of(a.presence(false))));
+        await().atMost(TIMEOUT).until(() -> a.live.equals(List.of(a.presence(false))));
     }
 
     @Test
@@ -156,28 +156,28 @@ abstract class ClusterCoordinatorContract {
         one.silent = true;
         one.lead(1);
         CompletableFuture<Response> answer = coordinator.submit(new GroupCommand.Delete("a"));
-        await().atMost(PATIENCE).until(() -> !one.submitted.isEmpty());
+        await().atMost(TIMEOUT).until(() -> !one.submitted.isEmpty());
 
         two.lead(2);
 
         assertThat(answer)
-                .succeedsWithin(PATIENCE)
+                .succeedsWithin(TIMEOUT)
                 .satisfies(response ->
                         assertThat(((Response.Refused) response).error()).isEqualTo(GroupError.NOT_COORDINATOR));
     }
 
     @Test
     void keepAlive_whoseLeaderIsReplaced_isAnsweredByTheSuccessor() {
-        Response alive = new Response.ConsumerHeartbeatAnswer("m", 3, 5_000, null, new TreeSet<>());
+        Response alive = new Response.ConsumerHeartbeatResponse("m", 3, 5_000, null, new TreeSet<>());
 
         assertThat(keepAliveThroughFailover(alive)).isEqualTo(alive);
     }
 
     @Test
     void keepAlive_thatTheSuccessorFences_isAnsweredNotCoordinator() {
-        Response heard = keepAliveThroughFailover(new Response.Refused(GroupError.FENCED_MEMBER_EPOCH, "behind"));
+        Response response = keepAliveThroughFailover(new Response.Refused(GroupError.FENCED_MEMBER_EPOCH, "behind"));
 
-        assertThat(((Response.Refused) heard).error()).isEqualTo(GroupError.NOT_COORDINATOR);
+        assertThat(((Response.Refused) response).error()).isEqualTo(GroupError.NOT_COORDINATOR);
     }
 
     private Response keepAliveThroughFailover(Response ofSuccessor) {
@@ -187,23 +187,23 @@ abstract class ClusterCoordinatorContract {
         two.silent = true;
         one.lead(1);
         CompletableFuture<Response> answer = coordinator.submit(keepAlive);
-        await().atMost(PATIENCE).until(() -> !one.submitted.isEmpty());
+        await().atMost(TIMEOUT).until(() -> !one.submitted.isEmpty());
         two.lead(2);
-        await().atMost(PATIENCE).until(() -> !two.unanswered.isEmpty());
+        await().atMost(TIMEOUT).until(() -> !two.unanswered.isEmpty());
         assertThat(two.submitted).containsExactly(keepAlive.asRepeatedKeepAlive());
         two.unanswered.get(0).complete(ofSuccessor);
         return answer.join();
     }
 
     @Test
-    void submit_withoutALeaderPastItsPatience_isAnsweredNotAvailable() {
+    void submit_withoutALeaderPastTheFailoverTimeout_isAnsweredNotAvailable() {
         coordinator.close();
         coordinator = coordinator(Duration.ofMillis(100));
 
         CompletableFuture<Response> answer = coordinator.submit(new GroupCommand.Delete("a"));
 
         assertThat(answer)
-                .succeedsWithin(PATIENCE)
+                .succeedsWithin(TIMEOUT)
                 .satisfies(response -> assertThat(((Response.Refused) response).error())
                         .isEqualTo(GroupError.COORDINATOR_NOT_AVAILABLE));
     }
@@ -217,7 +217,7 @@ abstract class ClusterCoordinatorContract {
 
         for (CompletableFuture<Response> answer : List.of(waiting, late)) {
             assertThat(answer)
-                    .succeedsWithin(PATIENCE)
+                    .succeedsWithin(TIMEOUT)
                     .satisfies(response -> assertThat(((Response.Refused) response).error())
                             .isEqualTo(GroupError.COORDINATOR_NOT_AVAILABLE));
         }
@@ -225,7 +225,7 @@ abstract class ClusterCoordinatorContract {
 
     @Test
     void submit_moreThanFitsInFlight_keepsTheOrder() {
-        // Given a patience that a busy machine does not use up: what is refused after it would be missing below
+        // Given a timeout that a busy machine does not use up: what is refused after it would be missing below
         coordinator.close();
         coordinator = coordinator(LONG_PATIENCE, LONG_PATIENCE);
         one.lead(1);
@@ -244,39 +244,39 @@ abstract class ClusterCoordinatorContract {
     void owns_followsTheLeader() {
         one.lead(1);
         one.gateways.ownedAtStart(0, 1, new TreeSet<>(Set.of("a", "b")));
-        await().atMost(PATIENCE).until(() -> coordinator.ownershipKnown("a"));
+        await().atMost(TIMEOUT).until(() -> coordinator.ownershipKnown("a"));
         assertThat(coordinator.owns("a")).isTrue();
 
         one.gateways.owned(0, 1, "c");
         one.gateways.disowned(0, 1, "a");
 
-        await().atMost(PATIENCE).until(() -> coordinator.owns("c") && !coordinator.owns("a") && coordinator.owns("b"));
+        await().atMost(TIMEOUT).until(() -> coordinator.owns("c") && !coordinator.owns("a") && coordinator.owns("b"));
     }
 
     @Test
-    void ownershipKnown_isNotBeforeTheSuccessorHasTold() {
+    void ownershipKnown_isNotBeforeTheSuccessorHasAnnounced() {
         // Given
         one.lead(1);
         one.gateways.ownedAtStart(0, 1, new TreeSet<>(Set.of("a")));
-        await().atMost(PATIENCE).until(() -> coordinator.ownershipKnown("b"));
+        await().atMost(TIMEOUT).until(() -> coordinator.ownershipKnown("b"));
 
         // When
         one.follow(2, "two");
         two.lead(2);
 
         // Then
-        await().atMost(PATIENCE).until(() -> !coordinator.ownershipKnown("b"));
+        await().atMost(TIMEOUT).until(() -> !coordinator.ownershipKnown("b"));
         assertThat(coordinator.owns("a")).isTrue();
 
         // When
         two.gateways.ownedAtStart(0, 2, new TreeSet<>(Set.of("a", "b")));
 
         // Then
-        await().atMost(PATIENCE).until(() -> coordinator.ownershipKnown("b") && coordinator.owns("b"));
+        await().atMost(TIMEOUT).until(() -> coordinator.ownershipKnown("b") && coordinator.owns("b"));
     }
 
     @Test
-    void heardTimes_areThoseOfTheLeader_howeverLateTheGatewayConnects() {
+    void shardTimes_areThoseOfTheLeader_howeverLateTheGatewayConnects() {
         // When
         one.lead(3);
         one.gateways.connectionRecorded(new ShardTime(0, 3, 7));
@@ -284,12 +284,12 @@ abstract class ClusterCoordinatorContract {
         // Then
         awaitHeard(new ShardTime(0, 3, 7));
         coordinator.close();
-        coordinator = coordinator(PATIENCE);
+        coordinator = coordinator(TIMEOUT);
         awaitHeard(new ShardTime(0, 3, 7));
     }
 
     @Test
-    void heardTimes_beginANewTerm_beforeAnyConnectionIsRecorded() {
+    void shardTimes_beginANewTerm_beforeAnyConnectionIsRecorded() {
         // Given
         one.lead(3);
         one.gateways.connectionRecorded(new ShardTime(0, 3, 7));
@@ -304,7 +304,7 @@ abstract class ClusterCoordinatorContract {
     }
 
     private void awaitHeard(ShardTime time) {
-        await().atMost(PATIENCE).until(() -> coordinator.heardTimes().equals(List.of(time)));
+        await().atMost(TIMEOUT).until(() -> coordinator.shardTimes().equals(List.of(time)));
     }
 
     @Test
@@ -314,20 +314,20 @@ abstract class ClusterCoordinatorContract {
         one.gateways.upstreamClaims().start("g", new ClaimOperation.Join(1_000), reports::add);
 
         ClaimOutcome joined = new ClaimOutcome.Joined(new ClaimIdentity("m", 1), 1_000);
-        await().atMost(PATIENCE).until(() -> reports.equals(List.of(new ClaimOutcome.Locked(), joined)));
+        await().atMost(TIMEOUT).until(() -> reports.equals(List.of(new ClaimOutcome.Locked(), joined)));
     }
 
     @Test
     void claim_ofAFormerLeader_isGivenUp() {
         one.lead(1);
-        await().atMost(PATIENCE).until(() -> coordinator.hasLeader("g"));
+        await().atMost(TIMEOUT).until(() -> coordinator.hasLeader("g"));
         one.gateways.upstreamClaims().start("g", new ClaimOperation.Join(1_000), outcome -> {});
-        await().atMost(PATIENCE).until(() -> !claims.givenUp.isEmpty());
+        await().atMost(TIMEOUT).until(() -> !claims.givenUp.isEmpty());
         assertThat(claims.givenUp.get(0).getAsBoolean()).isFalse();
 
         two.lead(2);
 
-        await().atMost(PATIENCE).until(claims.givenUp.get(0)::getAsBoolean);
+        await().atMost(TIMEOUT).until(claims.givenUp.get(0)::getAsBoolean);
     }
 
     @Test
@@ -336,22 +336,22 @@ abstract class ClusterCoordinatorContract {
         one.lead(1);
         one.follow(1, "");
         one.gateways.upstreamClaims().start("g", new ClaimOperation.Join(1_000), outcome -> {});
-        await().atMost(PATIENCE).until(() -> !claims.givenUp.isEmpty());
+        await().atMost(TIMEOUT).until(() -> !claims.givenUp.isEmpty());
 
         // When the transfer fails
         one.lead(1);
-        await().atMost(PATIENCE).until(() -> coordinator.hasLeader("g"));
+        await().atMost(TIMEOUT).until(() -> coordinator.hasLeader("g"));
         assertThat(claims.givenUp.get(0).getAsBoolean()).isFalse();
 
         // When the next one succeeds
         two.lead(2);
-        await().atMost(PATIENCE).until(claims.givenUp.get(0)::getAsBoolean);
+        await().atMost(TIMEOUT).until(claims.givenUp.get(0)::getAsBoolean);
     }
 
     @Test
     void claim_withoutAGateway_isUnavailable() {
         coordinator.close();
-        await().atMost(PATIENCE).until(() -> one.gateways.count() == 0);
+        await().atMost(TIMEOUT).until(() -> one.gateways.count() == 0);
         List<ClaimOutcome> reports = new ArrayList<>();
 
         one.gateways.upstreamClaims().start("g", new ClaimOperation.Join(1_000), reports::add);
@@ -363,18 +363,18 @@ abstract class ClusterCoordinatorContract {
     void topics_areWatchedUnderTheLeaseAndReported() {
         one.lead(1);
         one.gateways.topicWatch(0).watch(Set.of("t"));
-        await().atMost(PATIENCE).until(() -> watcher.names.contains(Set.of("t")));
+        await().atMost(TIMEOUT).until(() -> watcher.names.contains(Set.of("t")));
         TopicReport report =
                 new TopicReport(List.of(new TopicInfo("t", new java.util.UUID(1, 2), 3)), Set.of("absent"), Set.of());
 
         watcher.reports.get(0).accept(report);
 
-        await().atMost(PATIENCE).until(() -> one.reports.equals(List.of(report)));
-        coordinator.topicsTouched(Set.of("t", "other"), Set.of());
-        await().atMost(PATIENCE).until(() -> watcher.looks.equals(List.of(Set.of("t"))));
+        await().atMost(TIMEOUT).until(() -> one.reports.equals(List.of(report)));
+        coordinator.topicsChanged(Set.of("t", "other"), Set.of());
+        await().atMost(TIMEOUT).until(() -> watcher.refreshes.equals(List.of(Set.of("t"))));
         assertThat(one.topicsCreated).hasValue(1);
-        coordinator.topicsTouched(Set.of("t"), Set.of("t"));
-        await().atMost(PATIENCE).until(() -> watcher.looks.size() == 2);
+        coordinator.topicsChanged(Set.of("t"), Set.of("t"));
+        await().atMost(TIMEOUT).until(() -> watcher.refreshes.size() == 2);
         assertThat(one.topicsCreated).hasValue(1);
     }
 
@@ -382,19 +382,19 @@ abstract class ClusterCoordinatorContract {
     void topics_thatChange_areAppliedToThoseWatchedBefore() {
         one.lead(1);
         one.gateways.topicWatch(0).watch(Set.of("dropped", "kept"));
-        await().atMost(PATIENCE).until(() -> watcher.names.contains(Set.of("dropped", "kept")));
+        await().atMost(TIMEOUT).until(() -> watcher.names.contains(Set.of("dropped", "kept")));
 
         one.gateways.topicWatch(0).watch(Set.of("kept", "new"));
 
-        await().atMost(PATIENCE).until(() -> watcher.names.contains(Set.of("kept", "new")));
+        await().atMost(TIMEOUT).until(() -> watcher.names.contains(Set.of("kept", "new")));
     }
 
     @Test
     void listGroups_askTheLeader() {
         one.lead(1);
-        assertThat(coordinator.submit(new GroupCommand.Delete("g"))).succeedsWithin(PATIENCE);
+        assertThat(coordinator.submit(new GroupCommand.Delete("g"))).succeedsWithin(TIMEOUT);
 
-        assertThat(coordinator.listGroups()).succeedsWithin(PATIENCE).satisfies(list -> {
+        assertThat(coordinator.listGroups()).succeedsWithin(TIMEOUT).satisfies(list -> {
             assertThat(list.complete()).isTrue();
             assertThat(list.groups()).isEqualTo(ScriptedNode.GROUPS);
         });
@@ -404,7 +404,7 @@ abstract class ClusterCoordinatorContract {
     void nodeOfAnotherIncarnation_isLeftAlone() {
         // Given
         one.lead(1);
-        assertThat(coordinator.submit(new GroupCommand.Delete("a"))).succeedsWithin(PATIENCE);
+        assertThat(coordinator.submit(new GroupCommand.Delete("a"))).succeedsWithin(TIMEOUT);
 
         // When the other node comes back from another cluster's data
         int port = two.server.port();
@@ -413,9 +413,9 @@ abstract class ClusterCoordinatorContract {
         two.lead(9);
 
         // Then
-        await().atMost(PATIENCE).until(() -> two.asked.get() > 1);
+        await().atMost(TIMEOUT).until(() -> two.asked.get() > 1);
         assertThat(two.gateways.count()).isZero();
-        assertThat(coordinator.submit(new GroupCommand.Delete("b"))).succeedsWithin(PATIENCE);
+        assertThat(coordinator.submit(new GroupCommand.Delete("b"))).succeedsWithin(TIMEOUT);
         assertThat(two.submitted).isEmpty();
     }
 
@@ -426,7 +426,7 @@ abstract class ClusterCoordinatorContract {
         two.gateways.upstreamClaims().start("g", new ClaimOperation.Join(1_000), outcome -> {});
 
         // Then
-        await().atMost(PATIENCE)
+        await().atMost(TIMEOUT)
                 .untilAsserted(() -> assertThat(claims.tasks)
                         .containsExactly(new ClaimExecutor.Task(
                                 "g",

@@ -16,7 +16,7 @@ final class ListeningNode implements NodeSession {
     int pulses;
 
     @Override
-    public void pulse() {
+    public void ping() {
         pulses++;
     }
 
@@ -50,7 +50,7 @@ final class ListeningNode implements NodeSession {
     public void topicsReported(TopicLease lease, TopicReport report) {}
 
     @Override
-    public void topicsTouched(Set<String> names, Set<String> deleted) {}
+    public void topicsChanged(Set<String> names, Set<String> deleted) {}
 
     @Override
     public void refusals(List<RefusalTally> tallies) {
@@ -58,5 +58,5 @@ final class ListeningNode implements NodeSession {
     }
 
     @Override
-    public void troubles(List<String> lines) {}
+    public void setWarnings(List<String> lines) {}
 }

@@ -29,7 +29,7 @@ import org.junit.jupiter.api.Test;
 
 /** A real gateway and a real node, each of which takes the other for a newer release. */
 class NewerPeerTest {
-    private static final Duration PATIENCE = Duration.ofSeconds(20);
+    private static final Duration TIMEOUT = Duration.ofSeconds(20);
 
     private final Scheduler timer = new Scheduler("timer");
     private final ScriptedNode node = new ScriptedNode("one", timer);
@@ -43,18 +43,18 @@ class NewerPeerTest {
         node.server.add(() -> ServerInterceptors.intercept(service, newer));
         List<NodeAddress> nodes = List.of(new NodeAddress("one", "localhost", node.server.port()));
         gateway = new ClusterCoordinator(
-                new CoordinatorClientConfig(ScriptedNode.CLUSTER, "gateway", nodes, PATIENCE, PATIENCE, null),
+                new CoordinatorClientConfig(ScriptedNode.CLUSTER, "gateway", nodes, TIMEOUT, TIMEOUT, null),
                 Optional.empty(),
                 claims,
                 new WatcherRecorder());
-        await().atMost(PATIENCE).until(() -> node.gateways.count() == 1);
+        await().atMost(TIMEOUT).until(() -> node.gateways.count() == 1);
         node.lead(1);
     }
 
     @AfterEach
     void firstStream_stillServes() {
         try {
-            assertThat(delete("last")).succeedsWithin(PATIENCE).isEqualTo(new Response.Done());
+            assertThat(delete("last")).succeedsWithin(TIMEOUT).isEqualTo(new Response.Done());
             assertThat(newer.streams).hasValue(1);
         } finally {
             gateway.close();
@@ -65,7 +65,7 @@ class NewerPeerTest {
 
     @Test
     void unknownFieldsAndFrames_areSkippedBothWays() {
-        assertThat(delete("a")).succeedsWithin(PATIENCE).isEqualTo(new Response.Done());
+        assertThat(delete("a")).succeedsWithin(TIMEOUT).isEqualTo(new Response.Done());
 
         assertThat(node.submitted).containsExactly(new GroupCommand.Delete("a"));
         assertThat(node.gateways.versions()).isEqualTo(Map.of("gateway", MusterVersion.current()));
@@ -85,7 +85,7 @@ class NewerPeerTest {
                 Stream.of("a", "new", "b").map(this::delete).toList();
 
         assertRefused(answers.get(1), "Node one is older than the gateway: unknown command.");
-        assertThat(answers.get(2)).succeedsWithin(PATIENCE).isEqualTo(new Response.Done());
+        assertThat(answers.get(2)).succeedsWithin(TIMEOUT).isEqualTo(new Response.Done());
         assertThat(node.submitted).extracting(Command::groupId).containsExactly("a", "b");
     }
 
@@ -144,13 +144,13 @@ class NewerPeerTest {
     private ClaimOutcome firstOutcomeOfAClaim() {
         List<ClaimOutcome> outcomes = new CopyOnWriteArrayList<>();
         node.gateways.upstreamClaims().start("g", new ClaimOperation.Join(1_000), outcomes::add);
-        await().atMost(PATIENCE).until(() -> !outcomes.isEmpty());
+        await().atMost(TIMEOUT).until(() -> !outcomes.isEmpty());
         return outcomes.get(0);
     }
 
     private static void assertRefused(CompletableFuture<Response> answer, String message) {
         assertThat(answer)
-                .succeedsWithin(PATIENCE)
+                .succeedsWithin(TIMEOUT)
                 .isEqualTo(new Response.Refused(GroupError.COORDINATOR_NOT_AVAILABLE, message));
     }
 }

@@ -26,7 +26,7 @@ class ObservedGroupsTest {
         // When
         note("g", joined(1));
         note("g", synced(1, false));
-        note("g", heard(1));
+        note("g", heartbeating(1));
 
         // Then
         assertThat(groups.of("g").members()).containsExactly(new Member("m", 1, SUBSCRIPTION, ASSIGNED, false));
@@ -82,7 +82,7 @@ class ObservedGroupsTest {
         // Given
         note("g", joined(1));
         pass(Duration.ofSeconds(25));
-        note("g", heard(1));
+        note("g", heartbeating(1));
 
         // Then
         pass(Duration.ofSeconds(30));
@@ -94,7 +94,7 @@ class ObservedGroupsTest {
     @Test
     void member_whoseJoinWasNotSeen_isRememberedForAMinute() {
         // Given
-        note("g", heard(1));
+        note("g", heartbeating(1));
 
         // Then
         pass(Duration.ofMinutes(1));
@@ -145,13 +145,13 @@ class ObservedGroupsTest {
     }
 
     @Test
-    void members_beyondTheBound_displaceThoseHeardLongestAgo() {
+    void members_beyondTheBound_displaceThoseSeenLongestAgo() {
         // Given
         List<Integer> many = IntStream.range(0, 400_000).boxed().toList();
         Member large = new Member("m", 1, null, Partitions.copyOf(Map.of("t", many)), false);
         note("first", large);
         note("second", large);
-        note("first", heard(1));
+        note("first", heartbeating(1));
 
         // When
         note("third", large);
@@ -223,7 +223,7 @@ class ObservedGroupsTest {
         return new Member("m", generation, null, ASSIGNED, hasUserData);
     }
 
-    private static Member heard(int generation) {
+    private static Member heartbeating(int generation) {
         return new Member("m", generation, null, null, false);
     }
 }

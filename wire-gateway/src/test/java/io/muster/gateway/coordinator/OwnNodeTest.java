@@ -33,7 +33,7 @@ class OwnNodeTest extends ClusterCoordinatorContract {
 
         // Then
         assertThat(coordinator.submit(new GroupCommand.Delete("a")))
-                .succeedsWithin(PATIENCE)
+                .succeedsWithin(TIMEOUT)
                 .isEqualTo(new Response.Done());
     }
 
@@ -43,13 +43,13 @@ class OwnNodeTest extends ClusterCoordinatorContract {
         one.silent = true;
         one.lead(1);
         CompletableFuture<Response> answer = coordinator.submit(new GroupCommand.Delete("a"));
-        await().atMost(PATIENCE).until(() -> !one.submitted.isEmpty());
+        await().atMost(TIMEOUT).until(() -> !one.submitted.isEmpty());
 
         // When
         coordinator.close();
 
         // Then
-        assertThat(answer).succeedsWithin(PATIENCE).isInstanceOf(Response.Refused.class);
+        assertThat(answer).succeedsWithin(TIMEOUT).isInstanceOf(Response.Refused.class);
         assertThat(one.gateways.count()).isZero();
     }
 
@@ -63,19 +63,19 @@ class OwnNodeTest extends ClusterCoordinatorContract {
         List<CompletableFuture<Response>> first = IntStream.range(0, CoordinatorSession.MAX_IN_FLIGHT)
                 .mapToObj(i -> coordinator.submit(new GroupCommand.Delete("g" + i)))
                 .toList();
-        first.forEach(answer -> assertThat(answer).succeedsWithin(PATIENCE));
+        first.forEach(answer -> assertThat(answer).succeedsWithin(TIMEOUT));
         assertThat(one.submitted).hasSize(CoordinatorSession.MAX_IN_FLIGHT);
 
         // When
         CompletableFuture<Response> late = coordinator.submit(new GroupCommand.Delete("late"));
-        assertThat(late).succeedsWithin(PATIENCE).isInstanceOf(Response.Refused.class);
+        assertThat(late).succeedsWithin(TIMEOUT).isInstanceOf(Response.Refused.class);
         assertThat(one.submitted).hasSize(CoordinatorSession.MAX_IN_FLIGHT);
         one.silent = false;
         one.unanswered.get(0).complete(new Response.Done());
 
         // Then
         assertThat(coordinator.submit(new GroupCommand.Delete("later")))
-                .succeedsWithin(PATIENCE)
+                .succeedsWithin(TIMEOUT)
                 .isEqualTo(new Response.Done());
     }
 
@@ -84,7 +84,7 @@ class OwnNodeTest extends ClusterCoordinatorContract {
         // Given
         one.silent = true;
         one.lead(1);
-        await().atMost(PATIENCE).until(() -> coordinator.hasLeader("g"));
+        await().atMost(TIMEOUT).until(() -> coordinator.hasLeader("g"));
         ConsumerHeartbeat heartbeat = new ConsumerHeartbeat(
                 new Sender("g", "m", 3, null, null, -1, new ClientInfo("client", "/127.0.0.1"), 1),
                 null,
@@ -97,11 +97,11 @@ class OwnNodeTest extends ClusterCoordinatorContract {
                 coordinator.submit(new GroupCommand.Delete("g")).thenApply(response -> Thread.currentThread());
 
         // When
-        one.unanswered.get(0).complete(new Response.ConsumerHeartbeatAnswer("m", 3, 5_000, null, new TreeSet<>()));
+        one.unanswered.get(0).complete(new Response.ConsumerHeartbeatResponse("m", 3, 5_000, null, new TreeSet<>()));
         one.unanswered.get(1).complete(new Response.Done());
 
         // Then
         assertThat(heartbeatAnswered).isCompletedWithValue(Thread.currentThread());
-        assertThat(deleteAnswered).succeedsWithin(PATIENCE).isNotEqualTo(Thread.currentThread());
+        assertThat(deleteAnswered).succeedsWithin(TIMEOUT).isNotEqualTo(Thread.currentThread());
     }
 }

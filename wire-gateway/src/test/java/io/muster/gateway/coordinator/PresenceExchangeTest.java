@@ -21,27 +21,27 @@ class PresenceExchangeTest {
 
     @BeforeEach
     void connect() {
-        exchange.opened(one);
-        exchange.opened(two);
+        exchange.onOpened(one);
+        exchange.onOpened(two);
         exchange.advertise(own);
     }
 
     @Test
     void gateway_isLive_whileAnyConnectedNodeListsIt() {
-        exchange.answered(one, List.of(A));
-        exchange.answered(two, List.of(B, A));
+        exchange.onLiveGateways(one, List.of(A));
+        exchange.onLiveGateways(two, List.of(B, A));
         assertThat(own.live).containsExactly(A, B);
 
-        exchange.closed(two);
-        exchange.answered(two, List.of(B, A));
+        exchange.onClosed(two);
+        exchange.onLiveGateways(two, List.of(B, A));
 
         assertThat(own.live).containsExactly(A);
     }
 
     @Test
-    void gateway_withoutAPresence_sendsAPulseInstead() {
+    void gateway_withoutAPresence_sendsAPingInstead() {
         PresenceExchange unadvertised = new PresenceExchange(() -> led, () -> nowNanos);
-        unadvertised.opened(one);
+        unadvertised.onOpened(one);
 
         unadvertised.announce();
 
@@ -50,9 +50,9 @@ class PresenceExchangeTest {
 
     @Test
     void answer_ofASilentNode_expires() {
-        exchange.answered(two, List.of(A, B));
+        exchange.onLiveGateways(two, List.of(A, B));
         nowNanos += GatewayPresence.LIFETIME.toNanos();
-        exchange.answered(one, List.of(A));
+        exchange.onLiveGateways(one, List.of(A));
         assertThat(own.live).containsExactly(A, B);
 
         nowNanos++;
@@ -65,8 +65,8 @@ class PresenceExchangeTest {
     void port_thatOneNodeListsAsClosed_isClosed() {
         GatewayPresence draining = new GatewayPresence("b", 100, Set.of(), false);
 
-        exchange.answered(one, List.of(draining));
-        exchange.answered(two, List.of(B));
+        exchange.onLiveGateways(one, List.of(draining));
+        exchange.onLiveGateways(two, List.of(B));
 
         assertThat(own.live).containsExactly(draining);
     }

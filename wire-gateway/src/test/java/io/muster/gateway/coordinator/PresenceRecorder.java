@@ -4,7 +4,7 @@ import io.muster.session.GatewayPresence;
 import java.util.List;
 import java.util.Set;
 
-/** A gateway with a port for broker 1 that keeps what it hears of the others. */
+/** A gateway with a port for broker 1 that keeps what it receives about the others. */
 final class PresenceRecorder implements AdvertisedGateway {
     private final String host;
     volatile List<GatewayPresence> live = List.of();

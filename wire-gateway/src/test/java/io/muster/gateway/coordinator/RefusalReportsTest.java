@@ -29,13 +29,13 @@ final class RefusalReportsTest {
 
     @Test
     void node_thatConnectsLater_getsEverything_inBoundedFrames() {
-        IntStream.rangeClosed(0, RefusalReports.MOST_PER_FRAME).forEach(group -> refuse("g" + group));
+        IntStream.rangeClosed(0, RefusalReports.MAX_PER_FRAME).forEach(group -> refuse("g" + group));
         assertThat(steps).isEmpty();
 
         List<List<RefusalTally>> frames = connect();
         runUntilIdle();
 
-        assertThat(frames).extracting(List::size).containsExactly(RefusalReports.MOST_PER_FRAME, 1);
+        assertThat(frames).extracting(List::size).containsExactly(RefusalReports.MAX_PER_FRAME, 1);
     }
 
     private void refuse(String groupId) {
@@ -57,7 +57,7 @@ final class RefusalReportsTest {
 
     private List<List<RefusalTally>> connect() {
         ListeningNode node = new ListeningNode();
-        reports.opened(node, 1);
+        reports.onOpened(node, 1);
         return node.refusals;
     }
 }

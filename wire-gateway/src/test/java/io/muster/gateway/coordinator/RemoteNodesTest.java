@@ -3,7 +3,7 @@ package io.muster.gateway.coordinator;
 import static org.assertj.core.api.Assertions.assertThat;
 import static org.awaitility.Awaitility.await;
 
-import io.muster.core.limit.Limits;
+import io.muster.core.limit.MessageSizeLimits;
 import io.muster.core.message.ClaimOperation;
 import io.muster.core.message.Command;
 import io.muster.core.message.GroupCommand;
@@ -28,11 +28,11 @@ class RemoteNodesTest extends ClusterCoordinatorContract {
         one.silent = true;
         one.lead(1);
         CompletableFuture<Response> answer = coordinator.submit(new GroupCommand.Delete("a"));
-        await().atMost(PATIENCE).until(() -> !one.submitted.isEmpty());
+        await().atMost(TIMEOUT).until(() -> !one.submitted.isEmpty());
 
         one.server.close();
 
-        assertThat(answer).succeedsWithin(PATIENCE).isInstanceOf(Response.Refused.class);
+        assertThat(answer).succeedsWithin(TIMEOUT).isInstanceOf(Response.Refused.class);
     }
 
     @Test
@@ -50,37 +50,36 @@ class RemoteNodesTest extends ClusterCoordinatorContract {
 
         // Then
         assertThat(answers)
-                .allSatisfy(
-                        answer -> assertThat(answer).succeedsWithin(PATIENCE).isEqualTo(new Response.Done()));
+                .allSatisfy(answer -> assertThat(answer).succeedsWithin(TIMEOUT).isEqualTo(new Response.Done()));
         assertThat(one.submitted).extracting(Command::groupId).isEqualTo(groupIds);
     }
 
     @Test
     void claim_whoseNodeIsGone_isGivenUp() {
         one.gateways.upstreamClaims().start("g", new ClaimOperation.Join(1_000), outcome -> {});
-        await().atMost(PATIENCE).until(() -> claims.givenUp.size() == 1);
+        await().atMost(TIMEOUT).until(() -> claims.givenUp.size() == 1);
         assertThat(claims.givenUp.get(0).getAsBoolean()).isFalse();
 
         one.server.close();
 
-        await().atMost(PATIENCE).until(() -> claims.givenUp.get(0).getAsBoolean());
+        await().atMost(TIMEOUT).until(() -> claims.givenUp.get(0).getAsBoolean());
     }
 
     @Test
     void submit_ofMoreThanANodeTakes_isRefused_andTheStreamGoesOn() {
         // Given
         one.lead(1);
-        assertThat(coordinator.submit(new GroupCommand.Delete("a"))).succeedsWithin(PATIENCE);
+        assertThat(coordinator.submit(new GroupCommand.Delete("a"))).succeedsWithin(TIMEOUT);
 
         // When
         CompletableFuture<Response> large =
-                coordinator.submit(new GroupCommand.Delete("x".repeat(Limits.DEFAULT.messageBytes())));
+                coordinator.submit(new GroupCommand.Delete("x".repeat(MessageSizeLimits.DEFAULT.messageBytes())));
 
         // Then
         assertThat(large)
                 .isCompletedWithValueMatching(answer ->
                         answer instanceof Response.Refused refused && refused.error() == GroupError.INVALID_REQUEST);
-        assertThat(coordinator.submit(new GroupCommand.Delete("b"))).succeedsWithin(PATIENCE);
+        assertThat(coordinator.submit(new GroupCommand.Delete("b"))).succeedsWithin(TIMEOUT);
         assertThat(one.gateways.count()).isEqualTo(1);
     }
 }

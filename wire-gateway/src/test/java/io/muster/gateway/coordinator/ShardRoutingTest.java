@@ -42,8 +42,8 @@ class ShardRoutingTest {
 
     @BeforeEach
     void open() {
-        routing.opened(one, 1, ROOM);
-        routing.opened(two, 1, ROOM);
+        routing.onOpened(one, 1, ROOM);
+        routing.onOpened(two, 1, ROOM);
     }
 
     @Test
@@ -53,11 +53,11 @@ class ShardRoutingTest {
         assertThat(one.sent).isEmpty();
 
         // When
-        routing.leadership(one, leads(5));
+        routing.onLeadership(one, leads(5));
 
         // Then
         assertThat(one.sent).containsExactly(1L, 2L, 3L);
-        routing.answered(one, 2, DONE);
+        routing.onAnswer(one, 2, DONE);
         assertThat(answers.get(2L)).isCompleted();
         assertThat(answers.get(1L)).isNotDone();
     }
@@ -71,7 +71,7 @@ class ShardRoutingTest {
 
         // When
         wanted.set(false);
-        routing.leadership(one, leads(5));
+        routing.onLeadership(one, leads(5));
 
         // Then
         assertThat(one.sent).containsExactly(2L, 3L, 4L);
@@ -81,13 +81,13 @@ class ShardRoutingTest {
     @Test
     void request_refusedByANodeThatDoesNotLead_goesToTheLeader() {
         // Given
-        routing.leadership(one, leads(5));
+        routing.onLeadership(one, leads(5));
         submit(1);
 
         // When
-        routing.answered(one, 1, new CoordinatorAnswer.NotLeader(follows(6, "n2")));
+        routing.onAnswer(one, 1, new CoordinatorAnswer.NotLeader(follows(6, "n2")));
         assertThat(two.sent).isEmpty();
-        routing.leadership(two, leads(6));
+        routing.onLeadership(two, leads(6));
 
         // Then
         assertThat(two.sent).containsExactly(1L);
@@ -97,12 +97,12 @@ class ShardRoutingTest {
     @Test
     void requests_beyondTheRoomOfASession_areSentAsOthersAreAnswered() {
         // Given
-        routing.leadership(one, leads(5));
+        routing.onLeadership(one, leads(5));
         submit(1, 2, 3, 4, 5);
         assertThat(one.sent).containsExactly(1L, 2L, 3L);
 
         // When
-        routing.answered(one, 1, DONE);
+        routing.onAnswer(one, 1, DONE);
 
         // Then
         assertThat(one.sent).containsExactly(1L, 2L, 3L, 4L);
@@ -111,14 +111,14 @@ class ShardRoutingTest {
     @Test
     void session_thatIsNotReady_isSentNothingBeforeItIs() {
         // Given
-        routing.leadership(one, leads(5));
+        routing.onLeadership(one, leads(5));
         one.ready = false;
         submit(1);
         assertThat(one.sent).isEmpty();
 
         // When
         one.ready = true;
-        routing.readyAgain(one);
+        routing.onReady(one);
 
         // Then
         assertThat(one.sent).containsExactly(1L);
@@ -127,12 +127,12 @@ class ShardRoutingTest {
     @Test
     void session_thatBreaks_leavesWhatWasSentUnknown_andTheRestToTheSuccessor() {
         // Given
-        routing.leadership(one, leads(5));
+        routing.onLeadership(one, leads(5));
         submit(1, 2, 3, 4);
 
         // When
         routing.closed(one);
-        routing.leadership(two, leads(6));
+        routing.onLeadership(two, leads(6));
 
         // Then
         assertThat(errorOf(1)).isEqualTo(GroupError.NOT_COORDINATOR);
@@ -143,11 +143,11 @@ class ShardRoutingTest {
     @Test
     void successor_leavesWhatItsPredecessorWasSentUnknown_thoughThatSaysNothing() {
         // Given
-        routing.leadership(one, leads(5));
+        routing.onLeadership(one, leads(5));
         submit(1, 2, 3, 4);
 
         // When
-        routing.leadership(two, leads(6));
+        routing.onLeadership(two, leads(6));
 
         // Then
         assertThat(errorOf(1)).isEqualTo(GroupError.NOT_COORDINATOR);
@@ -157,10 +157,10 @@ class ShardRoutingTest {
     @Test
     void leader_ofAnEarlierTerm_isNotBelieved() {
         // Given
-        routing.leadership(two, leads(6));
+        routing.onLeadership(two, leads(6));
 
         // When
-        routing.leadership(one, leads(5));
+        routing.onLeadership(one, leads(5));
         submit(1);
 
         // Then
@@ -171,10 +171,10 @@ class ShardRoutingTest {
     @Test
     void leader_thatSteppedDown_isSentNothingMore() {
         // Given
-        routing.leadership(one, leads(5));
+        routing.onLeadership(one, leads(5));
 
         // When
-        routing.leadership(one, follows(5, ""));
+        routing.onLeadership(one, follows(5, ""));
         submit(1);
 
         // Then
@@ -191,7 +191,7 @@ class ShardRoutingTest {
         assertThat(errorOf(1)).isEqualTo(GroupError.COORDINATOR_NOT_AVAILABLE);
 
         // When
-        routing.leadership(one, leads(5));
+        routing.onLeadership(one, leads(5));
         submit(2, 3, 4, 5);
         routing.expire(ANSWER_NANOS);
 
@@ -204,12 +204,12 @@ class ShardRoutingTest {
     @Test
     void reply_thatComesTooLate_isDropped() {
         // Given
-        routing.leadership(one, leads(5));
+        routing.onLeadership(one, leads(5));
         submit(1);
         routing.expire(ANSWER_NANOS);
 
         // When
-        routing.answered(one, 1, DONE);
+        routing.onAnswer(one, 1, DONE);
 
         // Then
         assertThat(errorOf(1)).isEqualTo(GroupError.NOT_COORDINATOR);
@@ -218,14 +218,14 @@ class ShardRoutingTest {
     @Test
     void shards_haveLeadersOfTheirOwn() {
         // Given
-        routing.opened(one, 2, ROOM);
-        routing.leadership(one, leads(5));
-        routing.leadership(two, new ShardLeadership(1, 5, "", true));
+        routing.onOpened(one, 2, ROOM);
+        routing.onLeadership(one, leads(5));
+        routing.onLeadership(two, new ShardLeadership(1, 5, "", true));
 
         // When
         list(1, 1);
         list(2, 0);
-        routing.leadership(one, new ShardLeadership(1, 6, "", true));
+        routing.onLeadership(one, new ShardLeadership(1, 6, "", true));
 
         // Then
         assertThat(two.sent).containsExactly(1L);
@@ -241,7 +241,7 @@ class ShardRoutingTest {
         one.answersAtOnce = true;
 
         // When
-        routing.leadership(one, leads(5));
+        routing.onLeadership(one, leads(5));
 
         // Then
         assertThat(one.sent).containsExactly(1L, 2L, 3L, 4L, 5L);
@@ -253,14 +253,14 @@ class ShardRoutingTest {
     @Test
     void requests_thatAreRedirectedWhileOthersAreSubmitted_keepTheirOrder() {
         // Given
-        routing.leadership(one, leads(5));
+        routing.onLeadership(one, leads(5));
         submit(1, 2);
 
         // When the leader has stepped down and says so twice, with a request of the same connection in between
-        routing.answered(one, 1, new CoordinatorAnswer.NotLeader(follows(5, "")));
+        routing.onAnswer(one, 1, new CoordinatorAnswer.NotLeader(follows(5, "")));
         submit(3);
-        routing.answered(one, 2, new CoordinatorAnswer.NotLeader(follows(5, "")));
-        routing.leadership(two, leads(6));
+        routing.onAnswer(one, 2, new CoordinatorAnswer.NotLeader(follows(5, "")));
+        routing.onLeadership(two, leads(6));
 
         // Then
         assertThat(two.sent).containsExactly(1L, 2L, 3L);
@@ -288,7 +288,7 @@ class ShardRoutingTest {
                             answer -> done.countDown()))));
         }
         for (int term = 1; term < 200; term++) {
-            routing.leadership(term % 2 == 0 ? one : two, leads(term));
+            routing.onLeadership(term % 2 == 0 ? one : two, leads(term));
         }
 
         // Then
@@ -357,7 +357,7 @@ class ShardRoutingTest {
                 sent.add(request.number());
             }
             if (answersAtOnce) {
-                routing.answered(this, request.number(), DONE);
+                routing.onAnswer(this, request.number(), DONE);
             }
         }
 
@@ -368,13 +368,13 @@ class ShardRoutingTest {
         public void topicsReported(TopicLease lease, TopicReport report) {}
 
         @Override
-        public void topicsTouched(Set<String> names, Set<String> deleted) {}
+        public void topicsChanged(Set<String> names, Set<String> deleted) {}
 
         @Override
         public void refusals(List<RefusalTally> tallies) {}
 
         @Override
-        public void troubles(List<String> lines) {}
+        public void setWarnings(List<String> lines) {}
 
         @Override
         public void presence(GatewayPresence presence) {}

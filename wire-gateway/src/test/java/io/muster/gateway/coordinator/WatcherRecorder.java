@@ -9,7 +9,7 @@ import java.util.function.Consumer;
 /** Records the topic watches that a gateway is given. */
 final class WatcherRecorder implements TopicWatcher {
     final List<Set<String>> names = new CopyOnWriteArrayList<>();
-    final List<Set<String>> looks = new CopyOnWriteArrayList<>();
+    final List<Set<String>> refreshes = new CopyOnWriteArrayList<>();
     final List<Consumer<TopicReport>> reports = new CopyOnWriteArrayList<>();
 
     @Override
@@ -19,8 +19,8 @@ final class WatcherRecorder implements TopicWatcher {
     }
 
     @Override
-    public void look(TopicLease lease, Set<String> some, Set<String> deleted) {
-        looks.add(some);
+    public void refresh(TopicLease lease, Set<String> some, Set<String> deleted) {
+        refreshes.add(some);
     }
 
     @Override

@@ -38,7 +38,7 @@ class FloodingClientTest {
     }
 
     @Test
-    void socketsOfOthers_areLookedAt_afterEachTurnOfAFlood() throws Exception {
+    void socketsOfOthers_arePolled_afterEachTurnOfAFlood() throws Exception {
         // Given
         LocalChannel client = new LocalChannel();
         loop.register(client).sync();

@@ -115,16 +115,16 @@ class KafkaFrameDecoderTest {
     void closedGate_holdsFramesBack_untilItOpens() {
         // Given
         ReadGate gate = ReadGate.of(channel);
-        gate.close(PauseReason.TOO_MANY_REQUESTS, true);
-        gate.close(PauseReason.UPSTREAM_FULL, true);
+        gate.setPaused(PauseReason.TOO_MANY_REQUESTS, true);
+        gate.setPaused(PauseReason.UPSTREAM_FULL, true);
         channel.writeInbound(Unpooled.wrappedBuffer(frame(8, 0), frame(9, 0)));
         assertThat(channel.<ByteBuf>readInbound()).isNull();
         assertThat(channel.config().isAutoRead()).isFalse();
 
         // When
-        gate.close(PauseReason.UPSTREAM_FULL, false);
+        gate.setPaused(PauseReason.UPSTREAM_FULL, false);
         assertThat(channel.<ByteBuf>readInbound()).isNull();
-        gate.close(PauseReason.TOO_MANY_REQUESTS, false);
+        gate.setPaused(PauseReason.TOO_MANY_REQUESTS, false);
 
         // Then
         assertThat(received()).hasSize(12);

@@ -57,7 +57,7 @@ class MemoryTest {
         assertThat(clients.get(99).config().isAutoRead()).isFalse();
 
         // When
-        look(clients, 1_250);
+        advance(clients, 1_250);
 
         // Then
         assertThat(clients.get(99).config().isAutoRead()).isTrue();
@@ -70,7 +70,8 @@ class MemoryTest {
         ReplyMemory memory = new ReplyMemory(8 * MB, now::get);
         List<EmbeddedChannel> clients =
                 Stream.generate(EmbeddedChannel::new).limit(8).toList();
-        clients.forEach(client -> new UntakenReplies(client, memory, MB).ready(Unpooled.wrappedBuffer(new byte[MB])));
+        clients.forEach(
+                client -> new UnreadReplies(client, memory, MB).onWaiting(Unpooled.wrappedBuffer(new byte[MB])));
         now.addAndGet(TimeUnit.SECONDS.toNanos(2));
 
         // When
@@ -146,11 +147,11 @@ class MemoryTest {
         first.writeInbound(half(2 * MB - 4), Unpooled.wrappedBuffer(new byte[2 * MB - 7]));
         ByteBuf held = first.readInbound();
         second.writeInbound(half(2 * MB - 4), Unpooled.wrappedBuffer(new byte[2 * MB - 7]));
-        look(List.of(first, second), 2_000);
+        advance(List.of(first, second), 2_000);
         assertThat(first.isOpen()).isTrue();
 
         // When
-        look(List.of(first, second), 4_000);
+        advance(List.of(first, second), 4_000);
 
         // Then
         assertThat(first.isOpen()).isFalse();
@@ -177,10 +178,10 @@ class MemoryTest {
         // When
         for (int i = 0; i < 9; i++) {
             slow.writeInbound(Unpooled.wrappedBuffer(new byte[1]));
-            look(List.of(slow, good), 500);
+            advance(List.of(slow, good), 500);
         }
         assertThat(slow.isOpen()).isTrue();
-        look(List.of(slow, good), 500);
+        advance(List.of(slow, good), 500);
 
         // Then
         assertThat(slow.isOpen()).isFalse();
@@ -273,8 +274,8 @@ class MemoryTest {
     void replyLargerThanAllMemory_waitsForNoSmallOnes() {
         // Given
         ReplyMemory memory = new ReplyMemory(MB, now::get);
-        UntakenReplies small = new UntakenReplies(new EmbeddedChannel(), memory, 8 * MB);
-        small.ready(Unpooled.wrappedBuffer(new byte[MB / 2]));
+        UnreadReplies small = new UnreadReplies(new EmbeddedChannel(), memory, 8 * MB);
+        small.onWaiting(Unpooled.wrappedBuffer(new byte[MB / 2]));
         EmbeddedChannel upstream = upstream(memory);
 
         // When
@@ -291,8 +292,8 @@ class MemoryTest {
         // Given
         ReplyMemory memory = new ReplyMemory(MB, now::get);
         EmbeddedChannel client = new EmbeddedChannel();
-        UntakenReplies replies = new UntakenReplies(client, memory, 8 * MB);
-        replies.ready(Unpooled.wrappedBuffer(new byte[MB]));
+        UnreadReplies replies = new UnreadReplies(client, memory, 8 * MB);
+        replies.onWaiting(Unpooled.wrappedBuffer(new byte[MB]));
         EmbeddedChannel upstream = upstream(memory);
         upstream.writeInbound(half(MB / 2));
         assertThat(upstream.config().isAutoRead()).isFalse();
@@ -314,11 +315,11 @@ class MemoryTest {
         // Given
         ReplyMemory memory = new ReplyMemory(4 * MB, now::get);
         EmbeddedChannel waiting = new EmbeddedChannel();
-        UntakenReplies behind = new UntakenReplies(waiting, memory, 8 * MB);
-        behind.ready(Unpooled.wrappedBuffer(new byte[MB]));
+        UnreadReplies behind = new UnreadReplies(waiting, memory, 8 * MB);
+        behind.onWaiting(Unpooled.wrappedBuffer(new byte[MB]));
         now.addAndGet(TimeUnit.SECONDS.toNanos(30));
         EmbeddedChannel unread = new EmbeddedChannel();
-        UntakenReplies untaken = new UntakenReplies(unread, memory, 8 * MB);
+        UnreadReplies untaken = new UnreadReplies(unread, memory, 8 * MB);
         unread.pipeline().addLast(untaken);
         var unused = unread.write(Unpooled.wrappedBuffer(new byte[2 * MB]));
         now.addAndGet(TimeUnit.SECONDS.toNanos(2));
@@ -339,13 +340,13 @@ class MemoryTest {
         // Given
         ReplyMemory memory = new ReplyMemory(4 * MB, now::get);
         EmbeddedChannel client = new EmbeddedChannel();
-        UntakenReplies replies = new UntakenReplies(client, memory, 8 * MB);
+        UnreadReplies replies = new UnreadReplies(client, memory, 8 * MB);
         client.pipeline().addLast(replies);
         ByteBuf second = Unpooled.wrappedBuffer(new byte[3 * MB]);
-        replies.ready(second);
+        replies.onWaiting(second);
         now.addAndGet(TimeUnit.SECONDS.toNanos(30));
         var unusedFirst = client.write(Unpooled.wrappedBuffer(new byte[1]));
-        replies.goes(second);
+        replies.onReleased(second);
         var unusedSecond = client.write(second);
 
         // When
@@ -364,7 +365,7 @@ class MemoryTest {
         // Given
         ReplyMemory memory = new ReplyMemory(64 * MB, now::get);
         EmbeddedChannel client = new EmbeddedChannel();
-        UntakenReplies replies = new UntakenReplies(client, memory, 4 * MB);
+        UnreadReplies replies = new UnreadReplies(client, memory, 4 * MB);
         ResponseOrderer orderer = new ResponseOrderer(ByteBuf::release, () -> 0L, 1, replies);
         ResponseOrderer.Slot first = orderer.next();
 
@@ -391,7 +392,7 @@ class MemoryTest {
     }
 
     /** Lets time go by while somebody waits for room. */
-    private void look(List<EmbeddedChannel> channels, int millis) {
+    private void advance(List<EmbeddedChannel> channels, int millis) {
         for (int i = 0; i < millis; i += 250) {
             now.addAndGet(TimeUnit.MILLISECONDS.toNanos(250));
             channels.forEach(channel -> channel.advanceTimeBy(250, TimeUnit.MILLISECONDS));

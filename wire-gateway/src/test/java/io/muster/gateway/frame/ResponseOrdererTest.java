@@ -147,14 +147,14 @@ class ResponseOrdererTest {
     }
 
     /** Counts the bytes of responses that wait for those before them. */
-    private final class Waiting implements ResponseOrderer.Behind {
+    private final class Waiting implements ResponseOrderer.WaitListener {
         @Override
-        public void ready(ByteBuf response) {
+        public void onWaiting(ByteBuf response) {
             waitingBytes += response.readableBytes();
         }
 
         @Override
-        public void goes(ByteBuf response) {
+        public void onReleased(ByteBuf response) {
             waitingBytes -= response.readableBytes();
         }
     }

@@ -16,10 +16,10 @@ class VirtualBrokersTest {
     private static final int BASE_PORT = 65_000;
 
     private final List<Integer> asked = new ArrayList<>();
-    private final List<Map<Integer, String>> heard = new ArrayList<>();
+    private final List<Map<Integer, String>> reports = new ArrayList<>();
     private final Map<Integer, CompletableFuture<Void>> opened = new HashMap<>();
-    private final VirtualBrokers brokers = new VirtualBrokers("gateway", BASE_PORT, this::open, this::hear);
-    private Runnable whenHeard = () -> {};
+    private final VirtualBrokers brokers = new VirtualBrokers("gateway", BASE_PORT, this::open, this::report);
+    private Runnable onReport = () -> {};
 
     @Test
     void broker_isShown_onceItsPortIsOpen() {
@@ -27,10 +27,10 @@ class VirtualBrokersTest {
         brokers.learn(3, "kafka3", 9092);
 
         // Then
-        assertThat(brokers.shown(3)).isEmpty();
+        assertThat(brokers.advertised(3)).isEmpty();
         assertThat(brokers.settled()).isNotDone();
         opened.get(3).complete(null);
-        assertThat(brokers.shown(3)).contains(new BrokerAddress("gateway", BASE_PORT + 3));
+        assertThat(brokers.advertised(3)).contains(new BrokerAddress("gateway", BASE_PORT + 3));
         assertThat(brokers.upstreamOf(3)).contains(new BrokerAddress("kafka3", 9092));
         assertThat(brokers.settled()).isDone();
     }
@@ -47,7 +47,7 @@ class VirtualBrokersTest {
         // Then
         assertThat(asked).containsExactly(3);
         assertThat(brokers.upstreamOf(3)).contains(new BrokerAddress("elsewhere", 9093));
-        assertThat(brokers.shown(3)).isPresent();
+        assertThat(brokers.advertised(3)).isPresent();
     }
 
     @Test
@@ -58,37 +58,37 @@ class VirtualBrokersTest {
         opened.get(1).complete(null);
         opened.get(2).completeExceptionally(new IllegalStateException("taken"));
         assertThat(brokers.ids()).containsExactly(1);
-        assertThat(brokers.shown(2)).isEmpty();
-        assertThat(brokers.troubles()).isEqualTo(Map.of(2, "taken"));
+        assertThat(brokers.advertised(2)).isEmpty();
+        assertThat(brokers.hiddenBrokers()).isEqualTo(Map.of(2, "taken"));
 
         // When
         brokers.learn(2, "kafka2", 9092);
         brokers.retry();
-        assertThat(brokers.troubles()).isEqualTo(Map.of(2, "taken"));
+        assertThat(brokers.hiddenBrokers()).isEqualTo(Map.of(2, "taken"));
         opened.get(2).complete(null);
 
         // Then
         assertThat(asked).containsExactly(1, 2, 2);
         assertThat(brokers.ids()).containsExactly(1, 2);
-        assertThat(brokers.troubles()).isEmpty();
-        assertThat(heard).containsExactly(Map.of(2, "taken"), Map.of());
+        assertThat(brokers.hiddenBrokers()).isEmpty();
+        assertThat(reports).containsExactly(Map.of(2, "taken"), Map.of());
     }
 
     @Test
-    void broker_thatIsGone_isNoTrouble_andIsTriedAgainWhenItIsBack() {
+    void broker_thatIsGone_isNotReported_andIsTriedAgainWhenItIsBack() {
         // Given
         brokers.learn(1, "kafka1", 9092);
         opened.get(1).complete(null);
         brokers.learn(2, "kafka2", 9092);
         opened.get(2).completeExceptionally(new IllegalStateException("taken"));
-        brokers.present(Set.of(1, 2));
+        brokers.setListed(Set.of(1, 2));
 
         // When
-        brokers.present(Set.of(1));
+        brokers.setListed(Set.of(1));
 
         // Then
-        assertThat(brokers.troubles()).isEmpty();
-        assertThat(heard).containsExactly(Map.of(2, "taken"), Map.of());
+        assertThat(brokers.hiddenBrokers()).isEmpty();
+        assertThat(reports).containsExactly(Map.of(2, "taken"), Map.of());
         brokers.retry();
         assertThat(asked).containsExactly(1, 2);
         brokers.learn(2, "kafka2", 9092);
@@ -98,7 +98,7 @@ class VirtualBrokersTest {
 
     /** Ports are opened on several threads. */
     @Test
-    void troubles_thatEndWhileOthersAreReported_areReportedInOrder() throws InterruptedException {
+    void failures_thatEndWhileOthersAreReported_areReportedInOrder() throws InterruptedException {
         // Given
         brokers.learn(1, "kafka1", 9092);
         brokers.learn(2, "kafka2", 9092);
@@ -108,7 +108,7 @@ class VirtualBrokersTest {
 
         // When
         Thread second = new Thread(() -> opened.get(2).complete(null));
-        whenHeard = () -> {
+        onReport = () -> {
             second.start();
             Awaitility.await().until(() -> second.getState() == Thread.State.BLOCKED || !second.isAlive());
         };
@@ -116,7 +116,7 @@ class VirtualBrokersTest {
         second.join();
 
         // Then
-        assertThat(heard.get(heard.size() - 1)).isEmpty();
+        assertThat(reports.get(reports.size() - 1)).isEmpty();
     }
 
     @Test
@@ -131,11 +131,11 @@ class VirtualBrokersTest {
         assertThat(asked).isEmpty();
     }
 
-    private void hear(Map<Integer, String> troubles) {
-        Runnable next = whenHeard;
-        whenHeard = () -> {};
+    private void report(Map<Integer, String> hidden) {
+        Runnable next = onReport;
+        onReport = () -> {};
         next.run();
-        heard.add(troubles);
+        reports.add(hidden);
     }
 
     private CompletableFuture<Void> open(int brokerId) {

@@ -35,7 +35,7 @@ class UnsentRequestsTest {
     private final HostNames names = new HostNames(host -> lookedUp.join());
     private final ServerSocket broker = new ServerSocket(0, 1, InetAddress.getLoopbackAddress());
     private volatile boolean reads = true;
-    private final ClientUpstreamConnection upstream = new ClientUpstreamConnection(
+    private final ProxyConnection upstream = new ProxyConnection(
             new BrokerConnector(
                     loop,
                     NioSocketChannel.class,
@@ -82,7 +82,7 @@ class UnsentRequestsTest {
         assertThat(sendWhileRead(20)).isLessThan(MANY);
 
         // When
-        loop.submit(() -> upstream.giveUp(new BrokerSilentException("silent"))).get();
+        loop.submit(() -> upstream.abort(new BrokerSilentException("silent"))).get();
 
         // Then
         assertThat(reads).isTrue();
@@ -99,16 +99,16 @@ class UnsentRequestsTest {
                 .get();
     }
 
-    private final class Client implements UpstreamListener {
+    private final class Client implements ProxyListener {
         @Override
-        public void writable(boolean writable) {
+        public void onWritabilityChanged(boolean writable) {
             reads = writable;
         }
 
         @Override
-        public void ended() {}
+        public void onDisconnected() {}
 
         @Override
-        public void closed() {}
+        public void onClosed() {}
     }
 }

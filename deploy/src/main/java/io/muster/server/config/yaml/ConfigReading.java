@@ -20,7 +20,7 @@ public final class ConfigReading {
     private final ConfigVariables variables;
     private final List<Finding> faults = new ArrayList<>();
     private final List<Finding> warnings = new ArrayList<>();
-    private final Map<String, ConfigKey> keys = new LinkedHashMap<>();
+    private final Map<String, DeclaredKey> keys = new LinkedHashMap<>();
     private final Set<String> asked = new TreeSet<>();
     private final SortedMap<String, String> values = new TreeMap<>();
     private final List<UnknownKey> unknown = new ArrayList<>();
@@ -98,7 +98,7 @@ public final class ConfigReading {
         return Set.copyOf(asked);
     }
 
-    void read(ConfigKey key) {
+    void read(DeclaredKey key) {
         keys.putIfAbsent(key.path(), key);
     }
 
@@ -107,7 +107,7 @@ public final class ConfigReading {
         values.put(path, value.toString());
     }
 
-    public Collection<ConfigKey> keys() {
+    public Collection<DeclaredKey> keys() {
         return keys.values();
     }
 
@@ -118,13 +118,13 @@ public final class ConfigReading {
         return within;
     }
 
-    /** @throws ConfigException with all faults, each after the file's name and its line */
-    public void requireNoFault() throws ConfigException {
+    /** @throws InvalidConfigException with all faults, each after the file's name and its line */
+    public void requireNoFault() throws InvalidConfigException {
         List<Finding> all = new ArrayList<>(faults);
         KeyHints hints = new KeyHints(asked);
         unknown.forEach(key -> all.add(finding(key, hints)));
         if (!all.isEmpty()) {
-            throw new ConfigException(lines(all));
+            throw new InvalidConfigException(lines(all));
         }
     }
 

@@ -21,7 +21,7 @@ import java.util.stream.Stream;
 import org.jspecify.annotations.Nullable;
 
 /**
- * A mapping in the configuration file. A mistake does not stop the reading: it is noted as a fault, and a harmless value stands in, so that
+ * A mapping in the configuration file. A mistake does not stop the reading: it is noted as a fault, and a harmless value is used instead, so that
  * one pass finds all of them. A check of several keys asks {@link #isValid} first.
  */
 public final class ConfigSection {
@@ -36,7 +36,7 @@ public final class ConfigSection {
 
     /** A step that may refuse a value, such as reading the file that it names. */
     public interface Attempt<T> {
-        T run() throws ConfigException;
+        T run() throws InvalidConfigException;
     }
 
     /** The unit of a size is the last word of its key. */
@@ -58,7 +58,7 @@ public final class ConfigSection {
             return Stream.of(values()).filter(unit -> key.endsWith(unit.suffix)).findFirst();
         }
 
-        String word() {
+        String label() {
             return suffix.toLowerCase(Locale.ROOT);
         }
     }
@@ -159,14 +159,14 @@ public final class ConfigSection {
     }
 
     /** One of some lower-case words, in any case, if the key is there. */
-    public Optional<String> choice(String key, String byDefault, List<String> words) {
-        String values = String.join(" or ", words);
+    public Optional<String> choice(String key, String byDefault, List<String> choices) {
+        String values = String.join(" or ", choices);
         declare(key, values, byDefault);
         Optional<String> word = optionalString(key).map(ConfigScalars::plain);
-        if (word.isPresent() && !words.contains(word.get())) {
+        if (word.isPresent() && !choices.contains(word.get())) {
             refuse(key, "must be " + values + ", but is " + quoted(node.get(key)));
         }
-        return word.filter(words::contains).or(() -> Optional.of(byDefault).filter(words::contains));
+        return word.filter(choices::contains).or(() -> Optional.of(byDefault).filter(choices::contains));
     }
 
     /** The path of a file or directory, which need not exist. */
@@ -197,27 +197,27 @@ public final class ConfigSection {
         declare(key, lowest + " to " + highest, byDefault < lowest ? "" : Integer.toString(byDefault));
         JsonNode value = find(key);
         if (value == null) {
-            return inForce(key, byDefault);
+            return effective(key, byDefault);
         }
         Optional<SizeUnit> unit = SizeUnit.of(key);
         Optional<BigInteger> given = ConfigScalars.number(value.asText())
                 .or(() -> unit.flatMap(each -> ConfigScalars.size(value.asText(), each.bytes)));
         if (given.isEmpty()) {
-            String size = unit.map(each -> " of " + each.word() + ", or a size such as " + each.example)
+            String size = unit.map(each -> " of " + each.label() + ", or a size such as " + each.example)
                     .orElse("");
             refuse(key, "must be a whole number" + size + ", but is " + quoted(value));
-            return inForce(key, byDefault);
+            return effective(key, byDefault);
         }
         BigInteger number = given.get();
         if (number.compareTo(BigInteger.valueOf(lowest)) < 0 || number.compareTo(BigInteger.valueOf(highest)) > 0) {
-            String word = unit.map(each -> " " + each.word()).orElse("");
+            String word = unit.map(each -> " " + each.label()).orElse("");
             refuse(key, "must be between " + lowest + " and " + highest + word + ", but is " + quoted(value));
-            return inForce(key, byDefault);
+            return effective(key, byDefault);
         }
         if (ConfigScalars.isMisleadingOctal(value.asText())) {
             warn(key, at(key) + " is " + number + ", because YAML reads a number that begins with 0 as octal");
         }
-        return inForce(key, number.intValueExact());
+        return effective(key, number.intValueExact());
     }
 
     public boolean flag(String key, boolean byDefault) {
@@ -227,7 +227,7 @@ public final class ConfigSection {
         if (value != null && given.isEmpty()) {
             refuse(key, "must be true or false, but is " + quoted(value));
         }
-        return inForce(key, given.orElse(byDefault));
+        return effective(key, given.orElse(byDefault));
     }
 
     /** Milliseconds of a duration, in any form of {@link ConfigDurations}. */
@@ -283,10 +283,10 @@ public final class ConfigSection {
         }
     }
 
-    /** Notes a fault. The complaint continues a sentence that begins with the key's path. */
-    public void refuse(String key, String complaint) {
+    /** Notes a fault. The message continues a sentence that begins with the key's path. */
+    public void refuse(String key, String message) {
         String former = formerNames.containsKey(key) ? " (here " + formerNames.get(key) + ")" : "";
-        fault(key, at(key) + former + " " + complaint);
+        fault(key, at(key) + former + " " + message);
     }
 
     /** Notes a fault at a key, in a sentence of its own. */
@@ -308,13 +308,13 @@ public final class ConfigSection {
     public <T> Optional<T> attempt(String key, Attempt<T> attempt) {
         try {
             return Optional.of(attempt.run());
-        } catch (ConfigException e) {
+        } catch (InvalidConfigException e) {
             fault(key, String.valueOf(e.getMessage()));
             return Optional.empty();
         }
     }
 
-    /** Whether these keys, which were read before, hold what the file says rather than stand-ins. */
+    /** Whether these keys, which were read before, hold what the file says rather than substitutes. */
     public boolean isValid(String... keys) {
         return Stream.of(keys).map(this::typed).map(this::at).allMatch(reading::isValid);
     }
@@ -352,12 +352,12 @@ public final class ConfigSection {
         return value == null || value.isNull() ? null : value;
     }
 
-    /** Tells the reference what a key takes. The first word on a key counts. */
+    /** Records what a key accepts, for the configuration reference. The first declaration wins. */
     public void declare(String key, String values, String byDefault) {
-        reading.read(new ConfigKey(at(key), values, byDefault));
+        reading.read(new DeclaredKey(at(key), values, byDefault));
     }
 
-    private <T> T inForce(String key, T value) {
+    private <T> T effective(String key, T value) {
         reading.value(at(key), value);
         return value;
     }

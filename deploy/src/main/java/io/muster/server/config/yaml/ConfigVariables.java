@@ -40,7 +40,7 @@ public final class ConfigVariables {
     }
 
     /**
-     * A copy with all variables resolved, but for those in {@code upstream.properties}, where Kafka's config providers have a say.
+     * A copy with all variables resolved, but for those in {@code upstream.properties}, which Kafka's config providers may resolve.
      *
      * @param faults gets the path of each key whose value cannot be resolved, and a message
      */
@@ -64,7 +64,7 @@ public final class ConfigVariables {
         } else if (value.isTextual()) {
             try {
                 return TextNode.valueOf(resolve(path, value.asText()));
-            } catch (ConfigException e) {
+            } catch (InvalidConfigException e) {
                 faults.accept(path, path + ": " + e.getMessage());
             }
         }
@@ -72,7 +72,7 @@ public final class ConfigVariables {
     }
 
     /** Resolves a value that is no password. Other kinds of variables are refused, unless a file really has that name. */
-    public String resolve(String path, String text) throws ConfigException {
+    public String resolve(String path, String text) throws InvalidConfigException {
         String resolved = Variable.replaceAll(
                 text,
                 variable -> variable.isBuiltIn() || (variable.isNamed() && !new File(text).exists()),
@@ -82,34 +82,34 @@ public final class ConfigVariables {
         return hidden.add(path, text, resolved);
     }
 
-    /** @throws ConfigException if there is no such variable or file, or the variable is of another kind */
-    public String valueOf(Variable variable) throws ConfigException {
+    /** @throws InvalidConfigException if there is no such variable or file, or the variable is of another kind */
+    public String valueOf(Variable variable) throws InvalidConfigException {
         return switch (variable.source()) {
             case Variable.ENVIRONMENT -> fromEnvironment(variable.argument());
             case Variable.FILE -> fromFile(variable.argument());
-            default -> throw new ConfigException(variable.advice());
+            default -> throw new InvalidConfigException(variable.advice());
         };
     }
 
-    private String fromEnvironment(String name) throws ConfigException {
+    private String fromEnvironment(String name) throws InvalidConfigException {
         String value = environment.get(name);
         if (value == null) {
-            throw new ConfigException(
+            throw new InvalidConfigException(
                     name.isEmpty() || name.contains(":")
                             ? "${env:NAME} takes the name of an environment variable, and no default"
                             : "the environment variable " + name + " is not set");
         }
         if (value.indexOf(UNDECODABLE) >= 0) {
-            throw new ConfigException("the environment variable " + name
+            throw new InvalidConfigException("the environment variable " + name
                     + " has characters that this locale lacks; set LANG=C.UTF-8, or use ${file:PATH}");
         }
         return value;
     }
 
-    private String fromFile(String name) throws ConfigException {
+    private String fromFile(String name) throws InvalidConfigException {
         Path file = locate(name);
         if (name.contains(":") && !Files.exists(file)) {
-            throw new ConfigException("there is no file " + file + "; ${file:PATH:KEY} works only in"
+            throw new InvalidConfigException("there is no file " + file + "; ${file:PATH:KEY} works only in"
                     + " upstream.properties, with Kafka's FileConfigProvider in config.providers");
         }
         try {
@@ -119,36 +119,36 @@ public final class ConfigVariables {
                     .toString();
             return text.replaceFirst("\\A\uFEFF", "").replaceFirst("\\r?\\n\\z", "");
         } catch (CharacterCodingException e) {
-            throw new ConfigException(file + " is not text in UTF-8");
+            throw new InvalidConfigException(file + " is not text in UTF-8");
         }
     }
 
     /** The file that the configuration means by this name. */
-    public Path locate(String name) throws ConfigException {
+    public Path locate(String name) throws InvalidConfigException {
         try {
             return configFile.toAbsolutePath().resolveSibling(name);
         } catch (InvalidPathException e) {
-            throw new ConfigException("the file's name is not a path: " + e.getReason());
+            throw new InvalidConfigException("the file's name is not a path: " + e.getReason());
         }
     }
 
-    /** @throws ConfigException if the file cannot be read, or is too large for a setting */
-    public static byte[] bytesOf(Path file) throws ConfigException {
+    /** @throws InvalidConfigException if the file cannot be read, or is too large for a setting */
+    public static byte[] bytesOf(Path file) throws InvalidConfigException {
         if (Files.isDirectory(file)) {
-            throw new ConfigException(file + " is a directory, not a file");
+            throw new InvalidConfigException(file + " is a directory, not a file");
         }
         try (InputStream in = Files.newInputStream(file)) {
             byte[] bytes = in.readNBytes(MAX_FILE_BYTES + 1);
             if (bytes.length > MAX_FILE_BYTES) {
-                throw new ConfigException(file + " is larger than 1 MB");
+                throw new InvalidConfigException(file + " is larger than 1 MB");
             }
             return bytes;
         } catch (NoSuchFileException e) {
-            throw new ConfigException("there is no file " + file);
+            throw new InvalidConfigException("there is no file " + file);
         } catch (AccessDeniedException e) {
-            throw new ConfigException("the user " + System.getProperty("user.name") + " may not read " + file);
+            throw new InvalidConfigException("the user " + System.getProperty("user.name") + " may not read " + file);
         } catch (IOException e) {
-            throw new ConfigException(file + " cannot be read");
+            throw new InvalidConfigException(file + " cannot be read");
         }
     }
 }

@@ -8,7 +8,7 @@ import java.util.regex.Matcher;
 import java.util.regex.Pattern;
 import java.util.stream.Stream;
 
-/** Keeps the values of variables out of messages, whoever has worded them: a message shows the variable in its value's place. */
+/** Keeps the values of variables out of messages, whichever code wrote them: a message shows the variable in its value's place. */
 public final class HiddenValues {
     private static final String CUT = "...";
 
@@ -28,10 +28,10 @@ public final class HiddenValues {
         return value;
     }
 
-    /** @param concerned the paths of the keys that the message may quote; the 1 of another key must not vanish from a range */
-    String hideIn(String message, Predicate<String> concerned) {
+    /** @param quotable the paths of the keys that the message may quote; the 1 of another key must not vanish from a range */
+    String hideIn(String message, Predicate<String> quotable) {
         List<Hidden> longestFirst = values.stream()
-                .filter(each -> concerned.test(each.path()))
+                .filter(each -> quotable.test(each.path()))
                 .sorted(Comparator.comparingInt(each -> -each.value().length()))
                 .toList();
         StringBuilder shown = new StringBuilder();

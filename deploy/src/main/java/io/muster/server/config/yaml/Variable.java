@@ -22,7 +22,7 @@ public record Variable(String body, String before, String after) {
 
     /** Finds the text that replaces a variable. */
     public interface Lookup {
-        String valueOf(Variable variable) throws ConfigException;
+        String valueOf(Variable variable) throws InvalidConfigException;
     }
 
     /**
@@ -30,7 +30,8 @@ public record Variable(String body, String before, String after) {
      *
      * @param meant which ones are variables; the others may be part of a password, and stay as written, with all their dollar signs
      */
-    public static String replaceAll(String text, Predicate<Variable> meant, Lookup lookup) throws ConfigException {
+    public static String replaceAll(String text, Predicate<Variable> meant, Lookup lookup)
+            throws InvalidConfigException {
         StringBuilder result = new StringBuilder();
         int copied = 0;
         for (Matcher found = SYNTAX.matcher(text); found.find(); ) {

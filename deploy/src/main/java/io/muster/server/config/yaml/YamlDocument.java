@@ -23,7 +23,7 @@ import org.yaml.snakeyaml.error.MarkedYAMLException;
 
 /**
  * A file that is one YAML mapping. Every value is the text that was typed, because only its key says whether {@code 01} or {@code no} is a
- * name, a number or a flag. No complaint about it quotes a value, which may be a password.
+ * name, a number or a flag. No message about it quotes a value, which may be a password.
  *
  * @param name of the file, for messages
  * @param lines from the path of each key to its line, counted from 1
@@ -34,19 +34,19 @@ public record YamlDocument(String name, JsonNode tree, Map<String, Integer> line
     private static final Pattern INDENTATION = Pattern.compile("(?m)^\\h+");
     private static final YAMLMapper MAPPER = new YAMLMapper();
 
-    /** @throws ConfigException if the file cannot be read, or is no YAML mapping */
-    public static YamlDocument read(Path file) throws ConfigException {
+    /** @throws InvalidConfigException if the file cannot be read, or is no YAML mapping */
+    public static YamlDocument read(Path file) throws InvalidConfigException {
         if (Files.isDirectory(file)) {
-            throw new ConfigException(file + " is a directory, not a file");
+            throw new InvalidConfigException(file + " is a directory, not a file");
         }
         try (InputStream in = Files.newInputStream(file)) {
             byte[] bytes = in.readNBytes(MAX_BYTES + 1);
             if (bytes.length > MAX_BYTES) {
-                throw new ConfigException(file + " is larger than 1 MB, which no configuration file is");
+                throw new InvalidConfigException(file + " is larger than 1 MB, which no configuration file is");
             }
             return parse(file.toString(), decode(bytes));
         } catch (IOException e) {
-            throw new ConfigException(file + " cannot be read");
+            throw new InvalidConfigException(file + " cannot be read");
         }
     }
 
@@ -56,14 +56,14 @@ public record YamlDocument(String name, JsonNode tree, Map<String, Integer> line
         return new String(bytes, utf16 ? StandardCharsets.UTF_16 : StandardCharsets.UTF_8);
     }
 
-    /** @throws ConfigException if the text is no YAML mapping */
-    public static YamlDocument parse(String name, String typed) throws ConfigException {
+    /** @throws InvalidConfigException if the text is no YAML mapping */
+    public static YamlDocument parse(String name, String typed) throws InvalidConfigException {
         String text = withPlainSpaces(typed);
         if (text.chars().anyMatch(each -> Character.isISOControl(each) && !Character.isWhitespace(each))) {
-            throw new ConfigException(name + " is not text in UTF-8");
+            throw new InvalidConfigException(name + " is not text in UTF-8");
         }
         if (isPropertiesFile(text)) {
-            throw new ConfigException(
+            throw new InvalidConfigException(
                     name + " looks like a properties file (key=value), but a node's configuration is YAML."
                             + " Begin with the example, config/muster.yaml; its upstream.properties may name a file of Kafka client properties");
         }
@@ -71,12 +71,12 @@ public record YamlDocument(String name, JsonNode tree, Map<String, Integer> line
             Map<String, Integer> lines = scan(name, text);
             JsonNode tree = parser.nextToken() == null ? MissingNode.getInstance() : asTyped(parser);
             if (!tree.isObject()) {
-                throw new ConfigException(
+                throw new InvalidConfigException(
                         name + (tree.isMissingNode() ? " is empty" : " must be a mapping of keys to values"));
             }
             return new YamlDocument(name, tree, lines);
         } catch (IOException e) {
-            throw new ConfigException(name + " is not valid YAML" + whereAndWhy(e, text));
+            throw new InvalidConfigException(name + " is not valid YAML" + whereAndWhy(e, text));
         }
     }
 
@@ -132,8 +132,8 @@ public record YamlDocument(String name, JsonNode tree, Map<String, Integer> line
         return parser.hasToken(JsonToken.VALUE_NULL) ? NullNode.getInstance() : TextNode.valueOf(parser.getText());
     }
 
-    /** Finds the lines, and refuses what the tree would misread without a word. */
-    private static Map<String, Integer> scan(String name, String text) throws IOException, ConfigException {
+    /** Finds the lines, and refuses what the tree would silently misread. */
+    private static Map<String, Integer> scan(String name, String text) throws IOException, InvalidConfigException {
         Map<String, Integer> lines = new HashMap<>();
         try (YAMLParser parser = MAPPER.getFactory().createParser(text)) {
             for (JsonToken token = parser.nextToken(); token != null; token = parser.nextToken()) {
@@ -141,18 +141,19 @@ public record YamlDocument(String name, JsonNode tree, Map<String, Integer> line
                 String where = name + ":" + line + ": ";
                 String path = pathOf(parser.getParsingContext());
                 if (parser.isCurrentAlias()) {
-                    throw new ConfigException(
+                    throw new InvalidConfigException(
                             where + "aliases are not supported; put a value that begins with * in quotes");
                 }
                 if (String.valueOf(parser.getText()).indexOf(UNDECODABLE) >= 0) {
-                    throw new ConfigException(where + "this line is not text in UTF-8; save the file as UTF-8");
+                    throw new InvalidConfigException(where + "this line is not text in UTF-8; save the file as UTF-8");
                 }
                 if (path.isEmpty() && token == JsonToken.START_OBJECT && !lines.isEmpty()) {
-                    throw new ConfigException(where + "a second YAML document begins here; remove the --- before it");
+                    throw new InvalidConfigException(
+                            where + "a second YAML document begins here; remove the --- before it");
                 }
                 Integer first = token == JsonToken.FIELD_NAME ? lines.putIfAbsent(path, line) : null;
                 if (first != null) {
-                    throw new ConfigException(where + withoutValue(path) + " is already set in line " + first);
+                    throw new InvalidConfigException(where + withoutValue(path) + " is already set in line " + first);
                 }
             }
         }
@@ -186,7 +187,7 @@ public record YamlDocument(String name, JsonNode tree, Map<String, Integer> line
                 : "";
     }
 
-    /** The parser's own words quote the file. */
+    /** The parser's own messages quote the file. */
     private static String adviceFor(String problem, String line) {
         if (line.matches(" *\t.*")) {
             return "indent with spaces, not with tabs";

@@ -19,14 +19,14 @@ final class EqualPlacement {
 
     EqualPlacement(PartitionTable table) {
         this.table = table;
-        int members = Math.max(1, table.readers.size());
+        int members = Math.max(1, table.consumers.size());
         share = table.size() / members;
         larger = table.size() % members;
     }
 
     void place() {
         if (table.knowsRacks()) {
-            table.keep((reader, partition) -> table.isNear(reader, partition) && mayKeep(reader, partition));
+            table.keep((consumer, partition) -> table.isNear(consumer, partition) && mayKeep(consumer, partition));
         }
         table.keep(this::mayKeep);
         if (table.isAnyOpen()) {
@@ -35,32 +35,32 @@ final class EqualPlacement {
     }
 
     /** As many members as the remainder of the division may keep one extra partition. */
-    private boolean mayKeep(Reader reader, int partition) {
-        if (reader.load < share) {
+    private boolean mayKeep(ConsumerSlot consumer, int partition) {
+        if (consumer.load < share) {
             return true;
         }
-        boolean may = reader.load == share && larger > 0;
+        boolean may = consumer.load == share && larger > 0;
         larger -= may ? 1 : 0;
         return may;
     }
 
-    private boolean hasRoom(Reader reader) {
-        return reader.load < share || (reader.load == share && larger > 0);
+    private boolean hasRoom(ConsumerSlot consumer) {
+        return consumer.load < share || (consumer.load == share && larger > 0);
     }
 
-    private void give(Reader reader, int partition) {
-        larger -= reader.load == share ? 1 : 0;
-        table.give(reader, partition);
+    private void give(ConsumerSlot consumer, int partition) {
+        larger -= consumer.load == share ? 1 : 0;
+        table.give(consumer, partition);
     }
 
     /** Gives partitions to members in their racks, most constrained partitions first; returns the rest. */
     private List<Integer> giveNear(List<Integer> open) {
-        Map<String, PriorityQueue<Reader>> byRack = new HashMap<>();
-        for (Reader reader : table.readers) {
-            String rack = reader.member.rackId();
+        Map<String, PriorityQueue<ConsumerSlot>> byRack = new HashMap<>();
+        for (ConsumerSlot consumer : table.consumers) {
+            String rack = consumer.member.rackId();
             if (rack != null) {
-                byRack.computeIfAbsent(rack, key -> new PriorityQueue<>(Reader.BY_LOAD))
-                        .add(reader);
+                byRack.computeIfAbsent(rack, key -> new PriorityQueue<>(ConsumerSlot.BY_LOAD))
+                        .add(consumer);
             }
         }
         if (byRack.isEmpty() || !table.knowsRacks()) {
@@ -81,19 +81,19 @@ final class EqualPlacement {
         return (int) replicas.stream().filter(racks::contains).count();
     }
 
-    private boolean giveNear(Map<String, PriorityQueue<Reader>> byRack, int partition) {
-        Reader nearest = null;
+    private boolean giveNear(Map<String, PriorityQueue<ConsumerSlot>> byRack, int partition) {
+        ConsumerSlot nearest = null;
         for (String rack : table.racksOf(partition)) {
-            PriorityQueue<Reader> some = byRack.get(rack);
-            Reader least = some == null ? null : some.peek();
-            if (least != null && (nearest == null || Reader.BY_LOAD.compare(least, nearest) < 0)) {
+            PriorityQueue<ConsumerSlot> some = byRack.get(rack);
+            ConsumerSlot least = some == null ? null : some.peek();
+            if (least != null && (nearest == null || ConsumerSlot.BY_LOAD.compare(least, nearest) < 0)) {
                 nearest = least;
             }
         }
         if (nearest == null || !hasRoom(nearest)) {
             return false;
         }
-        PriorityQueue<Reader> queue = byRack.get(nearest.member.rackId());
+        PriorityQueue<ConsumerSlot> queue = byRack.get(nearest.member.rackId());
         if (queue != null) {
             queue.remove();
             give(nearest, partition);
@@ -105,9 +105,9 @@ final class EqualPlacement {
     /** Fills members one after the other, so that each gets few topics. */
     private void giveToRest(List<Integer> open) {
         int next = 0;
-        for (Reader reader : table.readers) {
-            while (next < open.size() && hasRoom(reader)) {
-                give(reader, open.get(next++));
+        for (ConsumerSlot consumer : table.consumers) {
+            while (next < open.size() && hasRoom(consumer)) {
+                give(consumer, open.get(next++));
             }
         }
     }

@@ -24,8 +24,8 @@ final class MixedPlacement {
     private static final long MAX_STEPS = 2_000_000;
 
     private final PartitionTable table;
-    private final List<List<Peers>> subscribersByTopic = new ArrayList<>();
-    private final List<Peers> peersOf = new ArrayList<>();
+    private final List<List<SubscriberClass>> subscribersByTopic = new ArrayList<>();
+    private final List<SubscriberClass> peersOf = new ArrayList<>();
     private long steps;
 
     /** @param rackId null if they did not say, or if nothing is known of the partitions' racks */
@@ -45,12 +45,12 @@ final class MixedPlacement {
     }
 
     void place() {
-        table.keep((reader, partition) -> true);
+        table.keep((consumer, partition) -> true);
         sortByKind();
         giveOpen();
         boolean moved = true;
         for (int round = 0; moved && (round < FREE_ROUNDS || steps < MAX_STEPS); round++) {
-            steps += table.size() + table.readers.size();
+            steps += table.size() + table.consumers.size();
             moved = isUneven() && level();
         }
     }
@@ -59,22 +59,22 @@ final class MixedPlacement {
         for (int topic = 0; topic < table.topicCount(); topic++) {
             subscribersByTopic.add(new ArrayList<>());
         }
-        Map<Kind, Peers> kinds = new HashMap<>();
-        for (Reader reader : table.readers) {
-            Kind kind = new Kind(reader.member.subscription(), table.knowsRacks() ? reader.member.rackId() : null);
-            Peers peers = kinds.get(kind);
+        Map<Kind, SubscriberClass> kinds = new HashMap<>();
+        for (ConsumerSlot consumer : table.consumers) {
+            Kind kind = new Kind(consumer.member.subscription(), table.knowsRacks() ? consumer.member.rackId() : null);
+            SubscriberClass peers = kinds.get(kind);
             if (peers == null) {
-                peers = newPeers(kind, reader);
+                peers = newPeers(kind, consumer);
                 kinds.put(kind, peers);
             } else {
-                peers.add(reader);
+                peers.add(consumer);
             }
             peersOf.add(peers);
         }
     }
 
-    private Peers newPeers(Kind kind, Reader first) {
-        Peers peers = new Peers(first);
+    private SubscriberClass newPeers(Kind kind, ConsumerSlot first) {
+        SubscriberClass peers = new SubscriberClass(first);
         table.topicsOf(kind.subscription())
                 .forEach(topic -> subscribersByTopic.get(topic).add(peers));
         return peers;
@@ -84,14 +84,14 @@ final class MixedPlacement {
         IntStream.range(0, table.topicCount())
                 .boxed()
                 .sorted(Comparator.comparingInt(topic -> subscribersByTopic.get(topic).stream()
-                        .mapToInt(Peers::size)
+                        .mapToInt(SubscriberClass::size)
                         .sum()))
                 .forEach(this::giveOpen);
     }
 
     private void giveOpen(int topic) {
         int end = topic + 1 == table.topicCount() ? table.size() : table.firstOf(topic + 1);
-        PriorityQueue<Peers> subscribers = new PriorityQueue<>(subscribersByTopic.get(topic));
+        PriorityQueue<SubscriberClass> subscribers = new PriorityQueue<>(subscribersByTopic.get(topic));
         for (int partition = table.firstOf(topic); partition < end; partition++) {
             if (!table.isOpen(partition)) {
                 continue;
@@ -99,34 +99,34 @@ final class MixedPlacement {
             if (table.knowsRacks()) {
                 give(nearest(topic, partition), partition);
             } else {
-                Peers peers = subscribers.remove();
+                SubscriberClass peers = subscribers.remove();
                 give(peers.least(), partition);
                 subscribers.add(peers);
             }
         }
     }
 
-    private Reader leastLoaded(int topic) {
+    private ConsumerSlot leastLoaded(int topic) {
         steps += subscribersByTopic.get(topic).size();
         return Collections.min(subscribersByTopic.get(topic)).least();
     }
 
     /** One of the least loaded members, preferably in one of the partition's racks. */
-    private Reader nearest(int topic, int partition) {
-        Reader least = leastLoaded(topic);
+    private ConsumerSlot nearest(int topic, int partition) {
+        ConsumerSlot least = leastLoaded(topic);
         if (table.isNear(least, partition)) {
             return least;
         }
         return subscribersByTopic.get(topic).stream()
-                .map(Peers::least)
-                .filter(reader -> reader.load == least.load && table.isNear(reader, partition))
+                .map(SubscriberClass::least)
+                .filter(consumer -> consumer.load == least.load && table.isNear(consumer, partition))
                 .findFirst()
                 .orElse(least);
     }
 
-    private void give(Reader reader, int partition) {
-        Reader loser = table.ownerOf(partition);
-        Runnable change = () -> peersOf.get(reader.index).change(reader, () -> table.give(reader, partition));
+    private void give(ConsumerSlot consumer, int partition) {
+        ConsumerSlot loser = table.ownerOf(partition);
+        Runnable change = () -> peersOf.get(consumer.index).change(consumer, () -> table.give(consumer, partition));
         if (loser == null) {
             change.run();
         } else {
@@ -136,33 +136,36 @@ final class MixedPlacement {
 
     /** Whether any member has two more than another: only then there may be something to move. */
     private boolean isUneven() {
-        int least = table.readers.stream().mapToInt(reader -> reader.load).min().orElse(0);
-        return table.readers.stream().anyMatch(reader -> reader.load >= least + 2);
+        int least = table.consumers.stream()
+                .mapToInt(consumer -> consumer.load)
+                .min()
+                .orElse(0);
+        return table.consumers.stream().anyMatch(consumer -> consumer.load >= least + 2);
     }
 
     /** Moves partitions from the most loaded members to those with at least two fewer; returns whether any moved. */
     private boolean level() {
-        Map<Reader, List<Integer>> held = new HashMap<>();
+        Map<ConsumerSlot, List<Integer>> held = new HashMap<>();
         for (int partition = table.size() - 1; partition >= 0; partition--) {
-            Reader owner = table.ownerOf(partition);
+            ConsumerSlot owner = table.ownerOf(partition);
             if (owner != null) {
                 held.computeIfAbsent(owner, key -> new ArrayList<>()).add(partition);
             }
         }
-        List<Reader> byLoad = new ArrayList<>(table.readers);
-        byLoad.sort(Reader.BY_LOAD.reversed());
+        List<ConsumerSlot> byLoad = new ArrayList<>(table.consumers);
+        byLoad.sort(ConsumerSlot.BY_LOAD.reversed());
         boolean moved = false;
-        for (Reader from : byLoad) {
+        for (ConsumerSlot from : byLoad) {
             moved |= level(from, held.getOrDefault(from, List.of()));
         }
         return moved;
     }
 
     /** @param held what the member had when the round began, topic by topic */
-    private boolean level(Reader from, List<Integer> held) {
+    private boolean level(ConsumerSlot from, List<Integer> held) {
         boolean moved = false;
         int topic = -1;
-        Reader to = from;
+        ConsumerSlot to = from;
         for (int partition : held) {
             if (table.topicOf(partition) != topic) {
                 topic = table.topicOf(partition);

@@ -26,7 +26,7 @@ import org.jspecify.annotations.Nullable;
 final class PartitionTable {
     private static final int NOBODY = -1;
 
-    final List<Reader> readers = new ArrayList<>();
+    final List<ConsumerSlot> consumers = new ArrayList<>();
     private final List<UUID> topicIds = new ArrayList<>();
     private final List<Topic> topics = new ArrayList<>();
     private final Map<UUID, Integer> topicById = new HashMap<>();
@@ -37,7 +37,7 @@ final class PartitionTable {
     private final boolean knowsRacks;
 
     PartitionTable(SortedMap<String, Member> members, SortedMap<UUID, Topic> existing) {
-        members.forEach((id, member) -> readers.add(new Reader(readers.size(), id, member)));
+        members.forEach((id, member) -> consumers.add(new ConsumerSlot(consumers.size(), id, member)));
         Set<Subscription> subscriptions = subscriptions();
         equalSubscriptions = subscriptions.size() <= 1;
         TreeSet<UUID> subscribed = new TreeSet<>();
@@ -54,7 +54,7 @@ final class PartitionTable {
             firstByTopic[topic + 1] = firstByTopic[topic] + topics.get(topic).partitions();
         }
         knowsRacks = topics.stream().anyMatch(topic -> topic.racks().isKnown())
-                && readers.stream().anyMatch(reader -> reader.member.rackId() != null);
+                && consumers.stream().anyMatch(consumer -> consumer.member.rackId() != null);
         int size = firstByTopic[topics.size()];
         topicOf = new int[size];
         for (int topic = 0; topic < topics.size(); topic++) {
@@ -67,7 +67,7 @@ final class PartitionTable {
     /** The distinct subscriptions. Most instances are shared, so they are compared by identity first. */
     private Set<Subscription> subscriptions() {
         Set<Subscription> shared = Collections.newSetFromMap(new IdentityHashMap<>());
-        readers.forEach(reader -> shared.add(reader.member.subscription()));
+        consumers.forEach(consumer -> shared.add(consumer.member.subscription()));
         return new HashSet<>(shared);
     }
 
@@ -120,8 +120,8 @@ final class PartitionTable {
     }
 
     /** Whether the partition has a replica in the member's rack. */
-    boolean isNear(Reader reader, int partition) {
-        String rack = reader.member.rackId();
+    boolean isNear(ConsumerSlot consumer, int partition) {
+        String rack = consumer.member.rackId();
         return rack != null && racksOf(partition).contains(rack);
     }
 
@@ -130,12 +130,12 @@ final class PartitionTable {
     }
 
     @Nullable
-    Reader ownerOf(int partition) {
-        return owner[partition] == NOBODY ? null : readers.get(owner[partition]);
+    ConsumerSlot ownerOf(int partition) {
+        return owner[partition] == NOBODY ? null : consumers.get(owner[partition]);
     }
 
     boolean isAnyOpen() {
-        return readers.stream().mapToInt(reader -> reader.load).sum() < owner.length;
+        return consumers.stream().mapToInt(consumer -> consumer.load).sum() < owner.length;
     }
 
     /** The unassigned partitions. */
@@ -149,45 +149,45 @@ final class PartitionTable {
         return open;
     }
 
-    void give(Reader reader, int partition) {
+    void give(ConsumerSlot consumer, int partition) {
         if (owner[partition] != NOBODY) {
-            Reader loser = readers.get(owner[partition]);
+            ConsumerSlot loser = consumers.get(owner[partition]);
             loser.load--;
             loser.changed = true;
         }
-        owner[partition] = reader.index;
-        reader.load++;
-        reader.changed = true;
+        owner[partition] = consumer.index;
+        consumer.load++;
+        consumer.changed = true;
     }
 
     /** Decides whether a member may keep a previous partition that is still free. */
     interface Keeper {
-        boolean mayKeep(Reader reader, int partition);
+        boolean mayKeep(ConsumerSlot consumer, int partition);
     }
 
     /** Lets members keep their previous partitions if they still subscribe to them and the keeper agrees. */
     void keep(Keeper keeper) {
-        for (Reader reader : readers) {
+        for (ConsumerSlot consumer : consumers) {
             int[] had = {0};
-            SortedSet<UUID> subscribed = reader.member.subscribed();
-            reader.member.before().byKey().forEach((id, numbers) -> {
+            SortedSet<UUID> subscribed = consumer.member.subscribed();
+            consumer.member.before().byKey().forEach((id, numbers) -> {
                 had[0] += numbers.size();
                 Integer topic = topicById.get(id);
                 if (topic != null && (equalSubscriptions || subscribed.contains(id))) {
-                    keep(reader, topic, PartitionNumbers.copyOf(numbers), keeper);
+                    keep(consumer, topic, PartitionNumbers.copyOf(numbers), keeper);
                 }
             });
-            reader.changed = reader.load != had[0];
+            consumer.changed = consumer.load != had[0];
         }
     }
 
-    private void keep(Reader reader, int topic, PartitionNumbers numbers, Keeper keeper) {
+    private void keep(ConsumerSlot consumer, int topic, PartitionNumbers numbers, Keeper keeper) {
         int count = topics.get(topic).partitions();
         for (int place = 0; place < numbers.size() && numbers.at(place) < count; place++) {
             int partition = firstByTopic[topic] + numbers.at(place);
-            if (owner[partition] == NOBODY && keeper.mayKeep(reader, partition)) {
-                owner[partition] = reader.index;
-                reader.load++;
+            if (owner[partition] == NOBODY && keeper.mayKeep(consumer, partition)) {
+                owner[partition] = consumer.index;
+                consumer.load++;
             }
         }
     }
@@ -195,13 +195,13 @@ final class PartitionTable {
     /** The target of every member. An unchanged target is the same instance as before. */
     SortedMap<String, Partitions<UUID>> targets() {
         for (int partition = 0; partition < owner.length; partition++) {
-            if (owner[partition] != NOBODY && readers.get(owner[partition]).changed) {
-                readers.get(owner[partition]).add(partition);
+            if (owner[partition] != NOBODY && consumers.get(owner[partition]).changed) {
+                consumers.get(owner[partition]).add(partition);
             }
         }
         TreeMap<String, Partitions<UUID>> targets = new TreeMap<>();
-        for (Reader reader : readers) {
-            targets.put(reader.memberId, reader.changed ? reader.target(this) : reader.member.before());
+        for (ConsumerSlot consumer : consumers) {
+            targets.put(consumer.memberId, consumer.changed ? consumer.target(this) : consumer.member.before());
         }
         return targets;
     }

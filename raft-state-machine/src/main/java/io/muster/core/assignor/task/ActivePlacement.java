@@ -1,7 +1,7 @@
 package io.muster.core.assignor.task;
 
 import io.muster.core.assignor.task.CheapestMatching.Bin;
-import io.muster.core.assignor.task.Seat.Host;
+import io.muster.core.assignor.task.MemberSlot.ProcessSlot;
 import io.muster.core.assignor.task.TaskCopies.Copy;
 import java.util.ArrayList;
 import java.util.Arrays;
@@ -26,16 +26,16 @@ final class ActivePlacement {
     }
 
     /** Room for tasks: a member that has more than its share and keeps some, or the other members of a process. */
-    private record Room(Host host, @Nullable Seat keeper) {}
+    private record Room(ProcessSlot process, @Nullable MemberSlot keeper) {}
 
     private record Candidate(int task, CheapestMatching<Room>.Item item) {}
 
-    private record Move(int task, Host to) {}
+    private record Move(int task, ProcessSlot to) {}
 
     private final TaskPlan plan;
     private final TaskCopies copies;
     private final int[] tasks;
-    private final @Nullable Seat[] homes;
+    private final @Nullable MemberSlot[] homes;
 
     /** By member: its load if it kept all its tasks. */
     private final int[] had;
@@ -46,26 +46,26 @@ final class ActivePlacement {
      * @param filter the tasks to place; they add to the loads that the members have already
      * @param home the member that has a task and should keep it, if any
      */
-    ActivePlacement(TaskPlan plan, TaskCopies copies, IntPredicate filter, IntFunction<@Nullable Seat> home) {
+    ActivePlacement(TaskPlan plan, TaskCopies copies, IntPredicate filter, IntFunction<@Nullable MemberSlot> home) {
         this.plan = plan;
         this.copies = copies;
         tasks = Arrays.stream(plan.table.byPartition()).filter(filter).toArray();
-        homes = new Seat[plan.table.size()];
-        had = plan.seats.stream().mapToInt(seat -> seat.load).toArray();
+        homes = new MemberSlot[plan.table.size()];
+        had = plan.members.stream().mapToInt(slot -> slot.load).toArray();
         int total = tasks.length + Arrays.stream(had).sum();
         for (int task : tasks) {
-            Seat seat = home.apply(task);
-            homes[task] = seat;
-            if (seat != null) {
-                had[seat.index]++;
+            MemberSlot slot = home.apply(task);
+            homes[task] = slot;
+            if (slot != null) {
+                had[slot.index]++;
             }
         }
-        split = new EvenSplit(total, plan.seats, seat -> had[seat.index]);
+        split = new EvenSplit(total, plan.members, slot -> had[slot.index]);
     }
 
     void place(Surcharge surcharge) {
         for (int task : tasks) {
-            Seat home = homes[task];
+            MemberSlot home = homes[task];
             if (home != null && !hasSurplus(home)) {
                 plan.giveActive(home, task);
             }
@@ -76,28 +76,28 @@ final class ActivePlacement {
                 if (room.keeper() != null) {
                     plan.giveActive(room.keeper(), candidate.task());
                 } else {
-                    moves.add(new Move(candidate.task(), room.host()));
+                    moves.add(new Move(candidate.task(), room.process()));
                 }
             });
         }
         giveToMembers(moves);
         for (int task : Arrays.stream(tasks).sorted().toArray()) {
             if (plan.owner(task) == null) {
-                plan.leastLoaded().ifPresent(seat -> plan.giveActive(seat, task));
+                plan.leastLoaded().ifPresent(slot -> plan.giveActive(slot, task));
             }
         }
     }
 
-    private boolean hasSurplus(Seat seat) {
-        return !split.isSettled(seat) && had[seat.index] > split.share();
+    private boolean hasSurplus(MemberSlot slot) {
+        return !split.isSettled(slot) && had[slot.index] > split.share();
     }
 
     private List<Candidate> match(Surcharge surcharge) {
         Rooms rooms = new Rooms();
         List<Candidate> candidates = new ArrayList<>();
-        int[] counted = plan.seats.stream().mapToInt(seat -> seat.load).toArray();
+        int[] counted = plan.members.stream().mapToInt(slot -> slot.load).toArray();
         for (int task : tasks) {
-            Seat home = homes[task];
+            MemberSlot home = homes[task];
             if (plan.owner(task) != null || (home == null && copies.of(task).isEmpty())) {
                 continue;
             }
@@ -105,10 +105,12 @@ final class ActivePlacement {
             CheapestMatching<Room>.Item item =
                     rooms.matching.addItem(1 + coldCost(task, isBeyondShare) + surcharge.of(task, null));
             if (home != null) {
-                item.allow(rooms.ofSeats.get(home.index), 0);
+                item.allow(rooms.ofMembers.get(home.index), 0);
             }
             for (Copy copy : copies.of(task)) {
-                item.allow(rooms.ofHosts.get(copy.host.index), 1 + copies.cost(copy, task) + surcharge.of(task, copy));
+                item.allow(
+                        rooms.ofProcesses.get(copy.process.index),
+                        1 + copies.cost(copy, task) + surcharge.of(task, copy));
             }
             candidates.add(new Candidate(task, item));
         }
@@ -127,27 +129,29 @@ final class ActivePlacement {
     /** The places left in even shares. The remainder goes first to members with a surplus, as each such place saves a move. */
     private final class Rooms {
         final CheapestMatching<Room> matching;
-        final List<Bin<Room>> ofSeats = new ArrayList<>();
-        final List<Bin<Room>> ofHosts = new ArrayList<>();
+        final List<Bin<Room>> ofMembers = new ArrayList<>();
+        final List<Bin<Room>> ofProcesses = new ArrayList<>();
 
         Rooms() {
             int share = split.share();
-            List<Seat> withSurplus =
-                    plan.seats.stream().filter(ActivePlacement.this::hasSurplus).toList();
+            List<MemberSlot> withSurplus = plan.members.stream()
+                    .filter(ActivePlacement.this::hasSurplus)
+                    .toList();
             int filled =
-                    (int) withSurplus.stream().filter(seat -> seat.load > share).count();
+                    (int) withSurplus.stream().filter(slot -> slot.load > share).count();
             boolean isPlenty = split.larger() >= withSurplus.size();
             matching = new CheapestMatching<>(Math.max(0, split.larger() - (isPlenty ? withSurplus.size() : filled)));
-            for (Seat seat : plan.seats) {
-                int size = Math.max(0, share + (isPlenty ? 1 : 0) - seat.load);
-                ofSeats.add(matching.addBin(new Room(seat.host, seat), size, isPlenty || seat.load > share ? 0 : 1));
+            for (MemberSlot slot : plan.members) {
+                int size = Math.max(0, share + (isPlenty ? 1 : 0) - slot.load);
+                ofMembers.add(
+                        matching.addBin(new Room(slot.process, slot), size, isPlenty || slot.load > share ? 0 : 1));
             }
-            for (Host host : plan.hosts) {
-                List<Seat> takers = host.seats.stream()
-                        .filter(seat -> seat.member.takesNew() && !hasSurplus(seat))
+            for (ProcessSlot process : plan.processes) {
+                List<MemberSlot> eligible = process.members.stream()
+                        .filter(slot -> slot.member.takesNew() && !hasSurplus(slot))
                         .toList();
-                int size = takers.stream().mapToInt(seat -> share - seat.load).sum();
-                ofHosts.add(matching.addBin(new Room(host, null), size, isPlenty ? takers.size() : 0));
+                int size = eligible.stream().mapToInt(slot -> share - slot.load).sum();
+                ofProcesses.add(matching.addBin(new Room(process, null), size, isPlenty ? eligible.size() : 0));
             }
         }
     }
@@ -156,7 +160,7 @@ final class ActivePlacement {
     private void giveToMembers(List<Move> moves) {
         List<Move> others = new ArrayList<>();
         for (Move move : moves) {
-            Seat holder = holder(move);
+            MemberSlot holder = holder(move);
             if (holder != null && holder.load < split.share()) {
                 plan.giveActive(holder, move.task());
             } else {
@@ -164,15 +168,15 @@ final class ActivePlacement {
             }
         }
         for (Move move : others) {
-            Seat holder = holder(move);
-            Seat least = move.to().takers().first();
+            MemberSlot holder = holder(move);
+            MemberSlot least = move.to().eligibleMembers().first();
             plan.giveActive(holder != null && holder.load == least.load ? holder : least, move.task());
         }
     }
 
-    private @Nullable Seat holder(Move move) {
+    private @Nullable MemberSlot holder(Move move) {
         Copy copy = copies.find(move.to(), move.task());
-        Seat holder = copy == null ? null : copy.holder;
+        MemberSlot holder = copy == null ? null : copy.holder;
         return holder != null && holder.member.takesNew() ? holder : null;
     }
 }

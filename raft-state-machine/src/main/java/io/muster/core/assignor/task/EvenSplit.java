@@ -18,21 +18,21 @@ final class EvenSplit {
      * @param total the tasks to split
      * @param had how many of them a member had, which is its limit if it accepts no new tasks
      */
-    EvenSplit(int total, List<Seat> seats, ToIntFunction<Seat> had) {
-        settled = new boolean[seats.size()];
-        List<Seat> bound = new ArrayList<>();
-        for (Seat seat : seats) {
-            if (!seat.member.takesNew()) {
-                bound.add(seat);
+    EvenSplit(int total, List<MemberSlot> slots, ToIntFunction<MemberSlot> had) {
+        settled = new boolean[slots.size()];
+        List<MemberSlot> bound = new ArrayList<>();
+        for (MemberSlot slot : slots) {
+            if (!slot.member.takesNew()) {
+                bound.add(slot);
             }
         }
         int left = total;
-        int open = seats.size();
-        bound.sort(Comparator.comparingInt(had).thenComparingInt(seat -> seat.index));
-        for (Seat seat : bound) {
-            int limit = had.applyAsInt(seat);
-            settled[seat.index] = bound.size() == seats.size() || limit <= left / open;
-            if (settled[seat.index] && open > 1) {
+        int open = slots.size();
+        bound.sort(Comparator.comparingInt(had).thenComparingInt(slot -> slot.index));
+        for (MemberSlot slot : bound) {
+            int limit = had.applyAsInt(slot);
+            settled[slot.index] = bound.size() == slots.size() || limit <= left / open;
+            if (settled[slot.index] && open > 1) {
                 left -= limit;
                 open--;
             }
@@ -42,8 +42,8 @@ final class EvenSplit {
     }
 
     /** Whether the member accepts no new tasks and had no more than its share. */
-    boolean isSettled(Seat seat) {
-        return settled[seat.index];
+    boolean isSettled(MemberSlot slot) {
+        return settled[slot.index];
     }
 
     int share() {

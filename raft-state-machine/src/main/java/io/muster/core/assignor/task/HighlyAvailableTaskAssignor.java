@@ -60,7 +60,7 @@ public final class HighlyAvailableTaskAssignor implements TaskAssignor {
 
     private static Round assignOnce(Tasks tasks) {
         TaskPlan plan = new TaskPlan(tasks);
-        TaskHistory before = new TaskHistory(plan.table, plan.seats);
+        PreviousTarget before = new PreviousTarget(plan.table, plan.members);
         TaskCopies copies = new TaskCopies(plan);
         StatefulPlacement stateful = new StatefulPlacement(plan, before, copies, tasks.copies());
         stateful.place();

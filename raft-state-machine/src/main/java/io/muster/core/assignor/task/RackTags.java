@@ -1,6 +1,6 @@
 package io.muster.core.assignor.task;
 
-import io.muster.core.assignor.task.Seat.Host;
+import io.muster.core.assignor.task.MemberSlot.ProcessSlot;
 import java.util.ArrayList;
 import java.util.Arrays;
 import java.util.HashMap;
@@ -64,7 +64,7 @@ final class RackTags {
     }
 
     /** In how many tags a location differs from all of these processes. */
-    int difference(Location location, List<Host> others) {
+    int difference(Location location, List<ProcessSlot> others) {
         int count = 0;
         for (int key = 0; key < keys.size(); key++) {
             int value = location.values[key];
@@ -76,7 +76,7 @@ final class RackTags {
     }
 
     /** The greatest {@link #difference} of any process that takes new tasks; 0 if there is none. */
-    int bestDifference(List<Host> others) {
+    int bestDifference(List<ProcessSlot> others) {
         int possible = tagsWithValuesLeft(others);
         int best = 0;
         for (int place = 0; place < open.size() && best < possible; place++) {
@@ -85,7 +85,7 @@ final class RackTags {
         return best;
     }
 
-    private int tagsWithValuesLeft(List<Host> others) {
+    private int tagsWithValuesLeft(List<ProcessSlot> others) {
         int count = 0;
         for (int key = 0; key < keys.size(); key++) {
             int left = openValues.get(key).size();
@@ -101,7 +101,7 @@ final class RackTags {
     }
 
     /** Whether one of the first {@code count} processes has this value. */
-    private static boolean has(List<Host> hosts, int count, int key, int value) {
+    private static boolean has(List<ProcessSlot> hosts, int count, int key, int value) {
         for (int place = 0; place < count; place++) {
             if (hosts.get(place).location.values[key] == value) {
                 return true;

@@ -1,6 +1,6 @@
 package io.muster.core.assignor.task;
 
-import io.muster.core.assignor.task.Seat.Host;
+import io.muster.core.assignor.task.MemberSlot.ProcessSlot;
 import io.muster.core.assignor.task.TaskCopies.Copy;
 import java.util.ArrayList;
 import java.util.Comparator;
@@ -15,16 +15,16 @@ import java.util.function.IntFunction;
  */
 final class StandbyPlacement {
     private final TaskPlan plan;
-    private final TaskHistory before;
+    private final PreviousTarget before;
     private final TaskCopies states;
     private final int copies;
 
     /** Finds the member that a standby should move to; empty if it should stay. */
     private interface Destination {
-        Optional<Seat> of(int task, Seat from);
+        Optional<MemberSlot> of(int task, MemberSlot from);
     }
 
-    StandbyPlacement(TaskPlan plan, TaskHistory before, TaskCopies states, TaskAssignor.Copies copies) {
+    StandbyPlacement(TaskPlan plan, PreviousTarget before, TaskCopies states, TaskAssignor.Replicas copies) {
         this.plan = plan;
         this.before = before;
         this.states = states;
@@ -52,19 +52,19 @@ final class StandbyPlacement {
 
     /** Keeps a copy in place if no other process has more diverse tags, or if it is about to become active; returns how many were kept. */
     private int keep(int task) {
-        List<Seat> had = new ArrayList<>(before.standbys(task));
+        List<MemberSlot> had = new ArrayList<>(before.standbys(task));
         int kept = 0;
-        for (Seat seat : before.standbys(task)) {
-            if (isAboutToRun(seat, task) && !plan.hasCopy(seat.host, task)) {
-                plan.giveStandby(seat, task);
+        for (MemberSlot slot : before.standbys(task)) {
+            if (isAboutToRun(slot, task) && !plan.hasCopy(slot.process, task)) {
+                plan.giveStandby(slot, task);
                 kept++;
             }
         }
         while (kept < copies && !had.isEmpty()) {
-            Seat best = best(had, task);
+            MemberSlot best = best(had, task);
             had.remove(best);
-            if (!plan.hasCopy(best.host, task)
-                    && difference(best.host, task) >= plan.tags.bestDifference(plan.holders(task))) {
+            if (!plan.hasCopy(best.process, task)
+                    && difference(best.process, task) >= plan.tags.bestDifference(plan.holders(task))) {
                 plan.giveStandby(best, task);
                 kept++;
             }
@@ -72,23 +72,23 @@ final class StandbyPlacement {
         return kept;
     }
 
-    private Seat best(List<Seat> some, int task) {
+    private MemberSlot best(List<MemberSlot> some, int task) {
         return some.size() == 1
                 ? some.get(0)
                 : some.stream()
-                        .max(Comparator.<Seat>comparingInt(seat -> difference(seat.host, task))
-                                .thenComparingInt(seat -> -seat.index))
+                        .max(Comparator.<MemberSlot>comparingInt(slot -> difference(slot.process, task))
+                                .thenComparingInt(slot -> -slot.index))
                         .orElseThrow();
     }
 
-    private boolean isAboutToRun(Seat seat, int task) {
-        return plan.runsElsewhere(task) && plan.requireOwner(task).host == seat.host;
+    private boolean isAboutToRun(MemberSlot slot, int task) {
+        return plan.runsElsewhere(task) && plan.requireOwner(task).process == slot.process;
     }
 
     /** Returns how many copies found a place. */
-    private int fill(int task, int lacking, IntFunction<Optional<Seat>> places) {
+    private int fill(int task, int lacking, IntFunction<Optional<MemberSlot>> places) {
         for (int copy = 0; copy < lacking; copy++) {
-            Optional<Seat> place = places.apply(task);
+            Optional<MemberSlot> place = places.apply(task);
             if (place.isEmpty()) {
                 return copy;
             }
@@ -97,30 +97,32 @@ final class StandbyPlacement {
         return lacking;
     }
 
-    private Optional<Seat> leastLoaded(int task) {
-        List<Host> holders = plan.holders(task);
+    private Optional<MemberSlot> leastLoaded(int task) {
+        List<ProcessSlot> holders = plan.holders(task);
         return plan.leastLoadedWithout(task, holders, plan.tags.bestDifference(holders));
     }
 
     /** A member of the process with most of the task's state, unless another process has more diverse tags. */
-    private Optional<Seat> withState(int task) {
-        List<Host> holders = plan.holders(task);
+    private Optional<MemberSlot> withState(int task) {
+        List<ProcessSlot> holders = plan.holders(task);
         return withState(task, holders, plan.tags.bestDifference(holders), Integer.MAX_VALUE);
     }
 
-    private Optional<Seat> withState(int task, List<Host> others, int minDifference, int maxLoad) {
-        Seat best = null;
+    private Optional<MemberSlot> withState(int task, List<ProcessSlot> others, int minDifference, int maxLoad) {
+        MemberSlot best = null;
         long bestCost = Long.MAX_VALUE;
         for (Copy copy : states.of(task)) {
-            Host host = copy.host;
-            if (!host.hasTakers() || host.takers().first().load > maxLoad || others.contains(host)) {
+            ProcessSlot process = copy.process;
+            if (!process.hasEligibleMembers()
+                    || process.eligibleMembers().first().load > maxLoad
+                    || others.contains(process)) {
                 continue;
             }
-            Seat seat = host.takers().first();
+            MemberSlot slot = process.eligibleMembers().first();
             long cost = states.cost(copy, task);
-            boolean isBetter = best == null || cost < bestCost || (cost == bestCost && seat.load < best.load);
-            if (isBetter && plan.tags.difference(host.location, others) >= minDifference) {
-                best = seat;
+            boolean isBetter = best == null || cost < bestCost || (cost == bestCost && slot.load < best.load);
+            if (isBetter && plan.tags.difference(process.location, others) >= minDifference) {
+                best = slot;
                 bestCost = cost;
             }
         }
@@ -128,8 +130,8 @@ final class StandbyPlacement {
     }
 
     /** In how many tags the process differs from all that have a copy of the task. */
-    private int difference(Host host, int task) {
-        return plan.tags.difference(host.location, plan.holders(task));
+    private int difference(ProcessSlot process, int task) {
+        return plan.tags.difference(process.location, plan.holders(task));
     }
 
     /**
@@ -137,9 +139,9 @@ final class StandbyPlacement {
      * one that has none yet. Members above every even share give first, so that no member gives a copy only to get another.
      */
     private void level() {
-        int share = plan.seats.stream().mapToInt(seat -> seat.load).sum() / plan.seats.size();
+        int share = plan.members.stream().mapToInt(slot -> slot.load).sum() / plan.members.size();
         Destination ofColdCopy =
-                (task, from) -> states.find(from.host, task) == null ? toLeastLoaded(task, from) : Optional.empty();
+                (task, from) -> states.find(from.process, task) == null ? toLeastLoaded(task, from) : Optional.empty();
         boolean moved = true;
         while (moved) {
             moved = level(share + 1, this::toState);
@@ -156,8 +158,8 @@ final class StandbyPlacement {
         boolean moved = false;
         for (int task = plan.table.size() - 1; task >= 0; task--) {
             for (int place = 0; place < plan.standbyCount(task); place++) {
-                Seat from = plan.standby(task, place);
-                Optional<Seat> to =
+                MemberSlot from = plan.standby(task, place);
+                Optional<MemberSlot> to =
                         from.load > load && mayGive(from, task) ? destination.of(task, from) : Optional.empty();
                 if (to.isPresent()) {
                     plan.moveStandby(task, place, to.get());
@@ -168,28 +170,28 @@ final class StandbyPlacement {
         return moved;
     }
 
-    private boolean mayGive(Seat from, int task) {
+    private boolean mayGive(MemberSlot from, int task) {
         return !isAboutToRun(from, task) && from.load >= plan.leastLoad() + 2L;
     }
 
     /** The copy's own process has the state too, and may have a member with room. */
-    private Optional<Seat> toState(int task, Seat from) {
-        List<Host> others = othersThan(from, task);
-        if (from.host.hasTakers() && from.host.takers().first().load <= from.load - 2) {
-            return Optional.of(from.host.takers().first());
+    private Optional<MemberSlot> toState(int task, MemberSlot from) {
+        List<ProcessSlot> others = othersThan(from, task);
+        if (from.process.hasEligibleMembers() && from.process.eligibleMembers().first().load <= from.load - 2) {
+            return Optional.of(from.process.eligibleMembers().first());
         }
-        return withState(task, others, plan.tags.difference(from.host.location, others), from.load - 2);
+        return withState(task, others, plan.tags.difference(from.process.location, others), from.load - 2);
     }
 
-    private Optional<Seat> toLeastLoaded(int task, Seat from) {
-        List<Host> others = othersThan(from, task);
-        return plan.leastLoadedWithout(task, others, plan.tags.difference(from.host.location, others))
+    private Optional<MemberSlot> toLeastLoaded(int task, MemberSlot from) {
+        List<ProcessSlot> others = othersThan(from, task);
+        return plan.leastLoadedWithout(task, others, plan.tags.difference(from.process.location, others))
                 .filter(to -> to.load <= from.load - 2);
     }
 
-    private List<Host> othersThan(Seat seat, int task) {
-        List<Host> others = plan.holders(task);
-        others.removeIf(other -> other == seat.host);
+    private List<ProcessSlot> othersThan(MemberSlot slot, int task) {
+        List<ProcessSlot> others = plan.holders(task);
+        others.removeIf(other -> other == slot.process);
         return others;
     }
 }

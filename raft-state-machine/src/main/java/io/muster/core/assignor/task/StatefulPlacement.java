@@ -1,7 +1,7 @@
 package io.muster.core.assignor.task;
 
-import io.muster.core.assignor.task.TaskAssignor.Copies;
 import io.muster.core.assignor.task.TaskAssignor.LocalState;
+import io.muster.core.assignor.task.TaskAssignor.Replicas;
 import io.muster.core.assignor.task.TaskCopies.Copy;
 import java.util.ArrayList;
 import java.util.Comparator;
@@ -19,16 +19,16 @@ final class StatefulPlacement {
     private static final long NOT_WARMING = TaskCopies.MAX_COST << 3;
 
     private final TaskPlan plan;
-    private final TaskHistory before;
+    private final PreviousTarget before;
     private final TaskCopies copies;
-    private final Copies wanted;
+    private final Replicas wanted;
 
     /** The tasks that need a warm-up. */
     private final List<Integer> toWarmUp = new ArrayList<>();
 
     private boolean isProvisional;
 
-    StatefulPlacement(TaskPlan plan, TaskHistory before, TaskCopies copies, Copies wanted) {
+    StatefulPlacement(TaskPlan plan, PreviousTarget before, TaskCopies copies, Replicas wanted) {
         this.plan = plan;
         this.before = before;
         this.copies = copies;
@@ -65,31 +65,31 @@ final class StatefulPlacement {
     }
 
     /** The task's target or current member, if the task may stay there. */
-    private @Nullable Seat home(int task) {
-        Seat planned = before.active(task);
-        Seat runner = copies.runner(task);
+    private @Nullable MemberSlot home(int task) {
+        MemberSlot planned = before.active(task);
+        MemberSlot runner = copies.runner(task);
         if (planned == null) {
             return runner;
         }
-        boolean mayRun = copies.isReady(planned.host, task)
+        boolean mayRun = copies.isReady(planned.process, task)
                 || (runner == null ? !planned.member.takesNew() : !isObservable(planned, task));
         return mayRun ? planned : runner;
     }
 
     /** Leaves the task with a caught-up member, if its owner's copy is behind and can be seen to catch up. */
     private void postpone(int task) {
-        Seat owner = plan.owner(task);
-        Seat home = home(task);
-        if (owner == null || owner == home || copies.isReady(owner.host, task)) {
+        MemberSlot owner = plan.owner(task);
+        MemberSlot home = home(task);
+        if (owner == null || owner == home || copies.isReady(owner.process, task)) {
             return;
         }
-        Copy copy = copies.find(owner.host, task);
-        Seat standby = copy != null && copy.isStandby && wanted.standbys() > 0 ? copy.holder : null;
+        Copy copy = copies.find(owner.process, task);
+        MemberSlot standby = copy != null && copy.isStandby && wanted.standbys() > 0 ? copy.holder : null;
         boolean canWait = standby != null
                 ? isObservable(standby, task)
                 : wanted.warmups() > 0 && isObservable(warmer(task), task);
-        Seat runner = home != null ? home : readySeat(task);
-        if (!canWait || runner == null || runner.host == owner.host) {
+        MemberSlot runner = home != null ? home : readyMember(task);
+        if (!canWait || runner == null || runner.process == owner.process) {
             return;
         }
         plan.runElsewhere(task, runner);
@@ -99,30 +99,30 @@ final class StatefulPlacement {
         }
     }
 
-    private @Nullable Seat readySeat(int task) {
+    private @Nullable MemberSlot readyMember(int task) {
         return copies.of(task).stream()
-                .filter(copy -> copy.isReady && copy.host.hasTakers())
-                .map(copy -> copy.host.takers().first())
-                .min(Seat.BY_LOAD)
+                .filter(copy -> copy.isReady && copy.process.hasEligibleMembers())
+                .map(copy -> copy.process.eligibleMembers().first())
+                .min(MemberSlot.BY_LOAD)
                 .orElse(null);
     }
 
-    private boolean isObservable(Seat seat, int task) {
-        LocalState state = seat.member.state();
+    private boolean isObservable(MemberSlot slot, int task) {
+        LocalState state = slot.member.state();
         return state.reports()
                 && !state.unobservable().contains(plan.table.subtopologyOf(task), plan.table.partitionOf(task));
     }
 
     /** The owner, or the member of its process that is warming up already. */
-    private Seat warmer(int task) {
-        Seat owner = plan.requireOwner(task);
-        Seat warming = before.warmup(task);
-        return warming != null && warming.host == owner.host ? warming : owner;
+    private MemberSlot warmer(int task) {
+        MemberSlot owner = plan.requireOwner(task);
+        MemberSlot warming = before.warmup(task);
+        return warming != null && warming.process == owner.process ? warming : owner;
     }
 
     /** Warm-ups under way go on; then come those that start from some state. */
     private int warmUpRank(int task) {
-        Copy copy = copies.find(plan.requireOwner(task).host, task);
+        Copy copy = copies.find(plan.requireOwner(task).process, task);
         if (copy == null) {
             return 2;
         }

@@ -21,7 +21,7 @@ public final class StickyTaskAssignor implements TaskAssignor {
     @Override
     public SortedMap<String, TaskAssignment> assign(Tasks tasks) {
         TaskPlan plan = new TaskPlan(tasks);
-        TaskHistory before = new TaskHistory(plan.table, plan.seats);
+        PreviousTarget before = new PreviousTarget(plan.table, plan.members);
         TaskCopies copies = new TaskCopies(plan);
         new ActivePlacement(plan, copies, task -> true, before::active).place(ActivePlacement.Surcharge.NONE);
         new StandbyPlacement(plan, before, copies, tasks.copies()).place();

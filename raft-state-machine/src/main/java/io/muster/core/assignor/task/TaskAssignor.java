@@ -28,14 +28,14 @@ public interface TaskAssignor {
      *
      * @param members by member id; not empty
      */
-    record Tasks(SortedMap<String, Member> members, List<Subtopology> subtopologies, Copies copies) {
+    record Tasks(SortedMap<String, Member> members, List<Subtopology> subtopologies, Replicas copies) {
         public Tasks {
             members = Collections.unmodifiableSortedMap(new TreeMap<>(members));
             subtopologies = List.copyOf(subtopologies);
         }
 
         public Tasks(SortedMap<String, Member> members, List<Subtopology> subtopologies, int standbys) {
-            this(members, subtopologies, new Copies(standbys, 0, List.of()));
+            this(members, subtopologies, new Replicas(standbys, 0, List.of()));
         }
     }
 
@@ -46,8 +46,8 @@ public interface TaskAssignor {
      * @param warmups the maximum number of warm-up copies across all tasks; 0 or more
      * @param rackAwareTags the client tags in which the copies of a task should differ
      */
-    record Copies(int standbys, int warmups, List<String> rackAwareTags) {
-        public Copies {
+    record Replicas(int standbys, int warmups, List<String> rackAwareTags) {
+        public Replicas {
             rackAwareTags = List.copyOf(rackAwareTags);
         }
     }

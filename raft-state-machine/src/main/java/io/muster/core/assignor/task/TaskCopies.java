@@ -1,6 +1,6 @@
 package io.muster.core.assignor.task;
 
-import io.muster.core.assignor.task.Seat.Host;
+import io.muster.core.assignor.task.MemberSlot.ProcessSlot;
 import io.muster.core.assignor.task.TaskAssignor.LocalState;
 import io.muster.core.collection.Partitions;
 import io.muster.core.value.FormerTasks;
@@ -35,11 +35,11 @@ final class TaskCopies {
 
     /** A process's state of one task. */
     static final class Copy {
-        final Host host;
+        final ProcessSlot process;
 
         /** The member that has the task in the last target or runs it; null if the state is dormant. */
         @Nullable
-        Seat holder;
+        MemberSlot holder;
 
         boolean isStandby;
         boolean isWarmup;
@@ -55,14 +55,14 @@ final class TaskCopies {
 
         private int rank = LAST_RANK;
 
-        private Copy(Host host) {
-            this.host = host;
+        private Copy(ProcessSlot process) {
+            this.process = process;
         }
     }
 
     private final TaskTable table;
     private final List<@Nullable List<Copy>> byTask;
-    private final @Nullable Seat[] runners;
+    private final @Nullable MemberSlot[] runners;
     private final long[] latestOffsets;
     private final boolean[] isInUse;
 
@@ -74,13 +74,13 @@ final class TaskCopies {
     TaskCopies(TaskPlan plan) {
         table = plan.table;
         byTask = new ArrayList<>(Collections.nCopies(table.size(), null));
-        runners = new Seat[table.size()];
+        runners = new MemberSlot[table.size()];
         latestOffsets = new long[table.size()];
         isInUse = new boolean[table.size()];
-        isReturning = new boolean[plan.hosts.size()];
-        for (Host host : plan.hosts) {
-            host.seats.forEach(this::addTasksOf);
-            addFormerTasks(host);
+        isReturning = new boolean[plan.processes.size()];
+        for (ProcessSlot process : plan.processes) {
+            process.members.forEach(this::addTasksOf);
+            addFormerTasks(process);
         }
         for (int task = 0; task < table.size(); task++) {
             rankDepartures(of(task));
@@ -91,20 +91,21 @@ final class TaskCopies {
      * When an application stops, the tasks of the first members to leave pass through the others, which may have no time to restore them.
      * So the process that left with an active task first has the best claim to it.
      */
-    private void addFormerTasks(Host host) {
-        List<FormerTasks> former = host.seats.get(0).member.state().former();
-        isReturning[host.index] = !former.isEmpty()
-                && host.seats.stream().anyMatch(seat -> seat.member.previous().isEmpty());
+    private void addFormerTasks(ProcessSlot process) {
+        List<FormerTasks> former = process.members.get(0).member.state().former();
+        isReturning[process.index] = !former.isEmpty()
+                && process.members.stream()
+                        .anyMatch(slot -> slot.member.previous().isEmpty());
         for (FormerTasks member : former) {
-            addDeparture(host, member.tasks().active(), member.leftAtEpoch());
-            addDeparture(host, member.tasks().standby(), AS_COPY + member.leftAtEpoch());
-            addDeparture(host, member.tasks().warmup(), 2 * AS_COPY + member.leftAtEpoch());
+            addDeparture(process, member.tasks().active(), member.leftAtEpoch());
+            addDeparture(process, member.tasks().standby(), AS_COPY + member.leftAtEpoch());
+            addDeparture(process, member.tasks().warmup(), 2 * AS_COPY + member.leftAtEpoch());
         }
     }
 
-    private void addDeparture(Host host, Partitions<String> tasks, long departure) {
+    private void addDeparture(ProcessSlot process, Partitions<String> tasks, long departure) {
         table.forEach(tasks, task -> {
-            Copy copy = copyOn(host, task);
+            Copy copy = copyOn(process, task);
             copy.departure = Math.min(copy.departure, departure);
         });
     }
@@ -125,25 +126,25 @@ final class TaskCopies {
         }
     }
 
-    private void addTasksOf(Seat seat) {
-        LocalState state = seat.member.state();
-        hold(seat, seat.member.previous().standby(), copy -> copy.isStandby = true);
-        hold(seat, seat.member.previous().warmup(), copy -> copy.isWarmup = true);
-        hold(seat, seat.member.previous().active(), copy -> {});
-        hold(seat, state.running(), copy -> {
+    private void addTasksOf(MemberSlot slot) {
+        LocalState state = slot.member.state();
+        hold(slot, slot.member.previous().standby(), copy -> copy.isStandby = true);
+        hold(slot, slot.member.previous().warmup(), copy -> copy.isWarmup = true);
+        hold(slot, slot.member.previous().active(), copy -> {});
+        hold(slot, state.running(), copy -> {
             copy.isRunning = true;
             copy.isReady = true;
         });
-        table.forEach(state.running(), task -> runners[task] = seat);
+        table.forEach(state.running(), task -> runners[task] = slot);
         table.forEach(state.caughtUp(), task -> {
             if (table.isStateful(task)) {
-                copyOn(seat.host, task).isReady = true;
+                copyOn(slot.process, task).isReady = true;
             }
         });
         for (TaskOffset reported : state.offsets()) {
             int task = table.find(reported.subtopologyId(), reported.partition());
             if (task != TaskTable.NONE && table.isStateful(task) && reported.isKnown()) {
-                Copy copy = copyOn(seat.host, task);
+                Copy copy = copyOn(slot.process, task);
                 copy.offset = Math.max(copy.offset, Math.min(reported.offset(), MAX_RECORDS));
                 latestOffsets[task] = Math.max(latestOffsets[task], copy.offset);
                 usualRecords = Math.max(usualRecords, copy.offset);
@@ -151,26 +152,26 @@ final class TaskCopies {
         }
     }
 
-    private void hold(Seat seat, Partitions<String> tasks, Consumer<Copy> role) {
+    private void hold(MemberSlot slot, Partitions<String> tasks, Consumer<Copy> role) {
         table.forEach(tasks, task -> {
             isInUse[task] = true;
             if (table.isStateful(task)) {
-                Copy copy = copyOn(seat.host, task);
-                copy.holder = seat;
+                Copy copy = copyOn(slot.process, task);
+                copy.holder = slot;
                 role.accept(copy);
             }
         });
     }
 
     /** Processes are added one after the other, so only the last can have a copy already. */
-    private Copy copyOn(Host host, int task) {
+    private Copy copyOn(ProcessSlot process, int task) {
         List<Copy> some = byTask.get(task);
         if (some == null) {
             some = new ArrayList<>(2);
             byTask.set(task, some);
         }
-        if (some.isEmpty() || some.get(some.size() - 1).host != host) {
-            some.add(new Copy(host));
+        if (some.isEmpty() || some.get(some.size() - 1).process != process) {
+            some.add(new Copy(process));
         }
         return some.get(some.size() - 1);
     }
@@ -182,9 +183,9 @@ final class TaskCopies {
     }
 
     @Nullable
-    Copy find(Host host, int task) {
+    Copy find(ProcessSlot process, int task) {
         for (Copy copy : of(task)) {
-            if (copy.host == host) {
+            if (copy.process == process) {
                 return copy;
             }
         }
@@ -193,12 +194,12 @@ final class TaskCopies {
 
     /** The member that runs the task now. */
     @Nullable
-    Seat runner(int task) {
+    MemberSlot runner(int task) {
         return runners[task];
     }
 
-    boolean isReady(Host host, int task) {
-        Copy copy = find(host, task);
+    boolean isReady(ProcessSlot process, int task) {
+        Copy copy = find(process, task);
         return copy != null && copy.isReady;
     }
 
@@ -233,7 +234,7 @@ final class TaskCopies {
 
     private long missingRecords(Copy copy, int task) {
         long records = records(task);
-        boolean reports = copy.host.seats.get(0).member.state().reports() && table.isStateful(task);
+        boolean reports = copy.process.members.get(0).member.state().reports() && table.isStateful(task);
         boolean isMeasured = reports || copy.offset > 0;
         long lag = isMeasured ? latestOffsets[task] - copy.offset : 0;
         boolean isFormer = copy.departure != NEVER;
@@ -241,7 +242,7 @@ final class TaskCopies {
             return 0;
         } else if (copy.holder != null) {
             // The first member of a process to return may have been given copies a moment ago.
-            boolean mayBeEmpty = !isMeasured && !isFormer && isReturning[copy.host.index];
+            boolean mayBeEmpty = !isMeasured && !isFormer && isReturning[copy.process.index];
             return mayBeEmpty ? records / 8 : Math.min(lag, records / 2);
         } else if (isMeasured && (isExact(task) || copy.offset == 0)) {
             return records - copy.offset;

@@ -1,6 +1,6 @@
 package io.muster.core.assignor.task;
 
-import io.muster.core.assignor.task.Seat.Host;
+import io.muster.core.assignor.task.MemberSlot.ProcessSlot;
 import io.muster.core.assignor.task.TaskAssignor.Member;
 import io.muster.core.assignor.task.TaskAssignor.Tasks;
 import io.muster.core.collection.Partitions;
@@ -21,40 +21,40 @@ import org.jspecify.annotations.Nullable;
 final class TaskPlan {
     final TaskTable table;
     final RackTags tags;
-    final List<Seat> seats = new ArrayList<>();
-    final List<Host> hosts = new ArrayList<>();
-    private final @Nullable Seat[] owner;
-    private final @Nullable Seat[] runner;
-    private final @Nullable Seat[] warmup;
-    private final Seat[][] standbys;
-    private @Nullable HostOrder byLoad;
+    final List<MemberSlot> members = new ArrayList<>();
+    final List<ProcessSlot> processes = new ArrayList<>();
+    private final @Nullable MemberSlot[] owner;
+    private final @Nullable MemberSlot[] runner;
+    private final @Nullable MemberSlot[] warmup;
+    private final MemberSlot[][] standbys;
+    private @Nullable ProcessesByLoad byLoad;
 
     TaskPlan(Tasks tasks) {
         table = new TaskTable(tasks.subtopologies());
         tags = new RackTags(
                 tasks.copies().standbys() == 0 ? List.of() : tasks.copies().rackAwareTags());
-        owner = new Seat[table.size()];
-        runner = new Seat[table.size()];
-        warmup = new Seat[table.size()];
-        standbys = new Seat[table.size()][0];
-        TreeMap<String, Host> byProcess = new TreeMap<>();
+        owner = new MemberSlot[table.size()];
+        runner = new MemberSlot[table.size()];
+        warmup = new MemberSlot[table.size()];
+        standbys = new MemberSlot[table.size()][0];
+        TreeMap<String, ProcessSlot> byProcess = new TreeMap<>();
         tasks.members().forEach((id, member) -> {
-            Host host = byProcess.computeIfAbsent(member.processId(), process -> newHost(member));
-            seats.add(new Seat(seats.size(), id, member, host));
+            ProcessSlot host = byProcess.computeIfAbsent(member.processId(), process -> newProcess(member));
+            members.add(new MemberSlot(members.size(), id, member, host));
             if (member.takesNew()) {
                 tags.open(host.location);
             }
         });
     }
 
-    private Host newHost(Member member) {
-        Host host = new Host(hosts.size(), tags.locate(member.clientTags()));
-        hosts.add(host);
+    private ProcessSlot newProcess(Member member) {
+        ProcessSlot host = new ProcessSlot(processes.size(), tags.locate(member.clientTags()));
+        processes.add(host);
         return host;
     }
 
     @Nullable
-    Seat owner(int task) {
+    MemberSlot owner(int task) {
         return owner[task];
     }
 
@@ -63,55 +63,55 @@ final class TaskPlan {
     }
 
     /** One of the members that got a standby copy. */
-    Seat standby(int task, int place) {
+    MemberSlot standby(int task, int place) {
         return standbys[task][place];
     }
 
-    Seat requireOwner(int task) {
+    MemberSlot requireOwner(int task) {
         return Objects.requireNonNull(owner[task]);
     }
 
     /** Gives a task that has no owner to a member that runs it. */
-    void giveActive(Seat seat, int task) {
-        owner[task] = seat;
-        runner[task] = seat;
-        shift(seat, 1);
+    void giveActive(MemberSlot slot, int task) {
+        owner[task] = slot;
+        runner[task] = slot;
+        shift(slot, 1);
     }
 
     /** Lets a member other than the owner run the task for the time being, and counts it towards that member's load. */
-    void runElsewhere(int task, Seat running) {
+    void runElsewhere(int task, MemberSlot running) {
         runner[task] = running;
         shift(requireOwner(task), -1);
         shift(running, 1);
     }
 
     /** Makes a copy ready while a member of another process runs the task. */
-    void warmUp(int task, Seat seat) {
-        warmup[task] = seat;
+    void warmUp(int task, MemberSlot slot) {
+        warmup[task] = slot;
     }
 
-    void giveStandby(Seat seat, int task) {
-        Seat[] before = standbys[task];
-        Seat[] after = new Seat[before.length + 1];
+    void giveStandby(MemberSlot slot, int task) {
+        MemberSlot[] before = standbys[task];
+        MemberSlot[] after = new MemberSlot[before.length + 1];
         System.arraycopy(before, 0, after, 0, before.length);
-        after[before.length] = seat;
+        after[before.length] = slot;
         standbys[task] = after;
-        shift(seat, 1);
+        shift(slot, 1);
     }
 
-    void moveStandby(int task, int place, Seat to) {
+    void moveStandby(int task, int place, MemberSlot to) {
         shift(standbys[task][place], -1);
         standbys[task][place] = to;
         shift(to, 1);
     }
 
     /** Whether the process has a copy of the task already, whatever its role. */
-    boolean hasCopy(Host host, int task) {
+    boolean hasCopy(ProcessSlot host, int task) {
         if (isOn(host, runner[task]) || isOn(host, warmup[task])) {
             return true;
         }
-        for (Seat seat : standbys[task]) {
-            if (seat.host == host) {
+        for (MemberSlot slot : standbys[task]) {
+            if (slot.process == host) {
                 return true;
             }
         }
@@ -119,33 +119,33 @@ final class TaskPlan {
     }
 
     /** The processes that have a copy of the task. */
-    List<Host> holders(int task) {
-        List<Host> holders = new ArrayList<>(standbys[task].length + 2);
-        Seat running = runner[task];
+    List<ProcessSlot> holders(int task) {
+        List<ProcessSlot> holders = new ArrayList<>(standbys[task].length + 2);
+        MemberSlot running = runner[task];
         if (running != null) {
-            holders.add(running.host);
+            holders.add(running.process);
         }
-        Seat warming = warmup[task];
+        MemberSlot warming = warmup[task];
         if (warming != null) {
-            holders.add(warming.host);
+            holders.add(warming.process);
         }
-        for (Seat seat : standbys[task]) {
-            holders.add(seat.host);
+        for (MemberSlot slot : standbys[task]) {
+            holders.add(slot.process);
         }
         return holders;
     }
 
-    private static boolean isOn(Host host, @Nullable Seat seat) {
-        return seat != null && seat.host == host;
+    private static boolean isOn(ProcessSlot host, @Nullable MemberSlot slot) {
+        return slot != null && slot.process == host;
     }
 
     /** The processes that take new tasks, the least loaded first. */
-    private HostOrder hostsByLoad() {
-        HostOrder ordered = byLoad;
+    private ProcessesByLoad processesByLoad() {
+        ProcessesByLoad ordered = byLoad;
         if (ordered == null) {
-            ordered = new HostOrder(tags.locationCount());
-            for (Host host : hosts) {
-                if (host.hasTakers()) {
+            ordered = new ProcessesByLoad(tags.locationCount());
+            for (ProcessSlot host : processes) {
+                if (host.hasEligibleMembers()) {
                     ordered.add(host);
                 }
             }
@@ -155,22 +155,22 @@ final class TaskPlan {
     }
 
     /** The least loaded member that takes new tasks. */
-    Optional<Seat> leastLoaded() {
-        return hostsByLoad().first().map(host -> host.takers().first());
+    Optional<MemberSlot> leastLoaded() {
+        return processesByLoad().first().map(host -> host.eligibleMembers().first());
     }
 
     /** The load of {@link #leastLoaded}; the highest integer if there is none. */
     int leastLoad() {
-        return hostsByLoad().leastLoad();
+        return processesByLoad().leastLoad();
     }
 
     /** The least loaded member of the first process that has no copy of the task, and differs from the others in enough tags. */
-    Optional<Seat> leastLoadedWithout(int task, List<Host> others, int minDifference) {
-        return hostsByLoad()
+    Optional<MemberSlot> leastLoadedWithout(int task, List<ProcessSlot> others, int minDifference) {
+        return processesByLoad()
                 .first(
                         location -> minDifference == 0 || tags.difference(location, others) >= minDifference,
                         host -> !hasCopy(host, task))
-                .map(host -> host.takers().first());
+                .map(host -> host.eligibleMembers().first());
     }
 
     /** Whether any task runs elsewhere until its owner's copy is ready. */
@@ -188,10 +188,10 @@ final class TaskPlan {
         return owner[task] != runner[task];
     }
 
-    private void shift(Seat seat, int by) {
-        Host host = seat.host;
-        HostOrder ordered = byLoad != null && host.hasTakers() && byLoad.remove(host) ? byLoad : null;
-        host.shift(seat, by);
+    private void shift(MemberSlot slot, int by) {
+        ProcessSlot host = slot.process;
+        ProcessesByLoad ordered = byLoad != null && host.hasEligibleMembers() && byLoad.remove(host) ? byLoad : null;
+        host.shift(slot, by);
         if (ordered != null) {
             ordered.add(host);
         }
@@ -204,30 +204,30 @@ final class TaskPlan {
         for (int task = 0; task < table.size(); task++) {
             add(active, runner[task], task);
             add(warm, warmup[task], task);
-            for (Seat seat : standbys[task]) {
-                add(standby, seat, task);
+            for (MemberSlot slot : standbys[task]) {
+                add(standby, slot, task);
             }
         }
         TreeMap<String, TaskAssignment> result = new TreeMap<>();
-        for (Seat seat : seats) {
+        for (MemberSlot slot : members) {
             result.put(
-                    seat.memberId,
+                    slot.memberId,
                     new TaskAssignment(
-                            partitions(active.get(seat.index)),
-                            partitions(standby.get(seat.index)),
-                            partitions(warm.get(seat.index))));
+                            partitions(active.get(slot.index)),
+                            partitions(standby.get(slot.index)),
+                            partitions(warm.get(slot.index))));
         }
         return result;
     }
 
-    private static void add(List<TaskList> lists, @Nullable Seat seat, int task) {
-        if (seat != null) {
-            lists.get(seat.index).add(task);
+    private static void add(List<TaskList> lists, @Nullable MemberSlot slot, int task) {
+        if (slot != null) {
+            lists.get(slot.index).add(task);
         }
     }
 
     private List<TaskList> lists() {
-        return seats.stream().map(seat -> new TaskList()).toList();
+        return members.stream().map(slot -> new TaskList()).toList();
     }
 
     private Partitions<String> partitions(TaskList tasks) {

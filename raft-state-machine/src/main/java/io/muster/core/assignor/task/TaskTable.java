@@ -80,12 +80,12 @@ final class TaskTable {
 
     /** All tasks, ordered by partition number. */
     int[] byPartition() {
-        int most = subtopologies.stream().mapToInt(Subtopology::taskCount).max().orElse(0);
-        int[] next = new int[most + 1];
+        int max = subtopologies.stream().mapToInt(Subtopology::taskCount).max().orElse(0);
+        int[] next = new int[max + 1];
         for (int partition : partitionOf) {
             next[partition + 1]++;
         }
-        for (int partition = 1; partition < most; partition++) {
+        for (int partition = 1; partition < max; partition++) {
             next[partition] += next[partition - 1];
         }
         int[] order = new int[size()];

@@ -1,8 +1,8 @@
 package io.muster.core.assignor.task;
 
-import io.muster.core.assignor.task.TaskAssignor.Copies;
 import io.muster.core.assignor.task.TaskAssignor.LocalState;
 import io.muster.core.assignor.task.TaskAssignor.Member;
+import io.muster.core.assignor.task.TaskAssignor.Replicas;
 import io.muster.core.assignor.task.TaskAssignor.Subtopology;
 import io.muster.core.assignor.task.TaskAssignor.Tasks;
 import io.muster.core.collection.Partitions;
@@ -17,7 +17,7 @@ import java.util.TreeMap;
 /** Members of a stateful application that come, go and restore, with the state that their processes have on disk. */
 final class StatefulLife {
     final List<Subtopology> subtopologies = new ArrayList<>();
-    final Copies copies;
+    final Replicas copies;
     private final Random random;
     private final boolean mayBeSilent;
     private final TreeMap<String, Member> members = new TreeMap<>();
@@ -34,7 +34,7 @@ final class StatefulLife {
             subtopologies.add(new Subtopology("s" + id, random.nextInt(8), random.nextInt(4) > 0));
         }
         List<String> tags = random.nextBoolean() ? List.of() : List.of("zone");
-        copies = new Copies(random.nextInt(3), 1 + random.nextInt(3), tags);
+        copies = new Replicas(random.nextInt(3), 1 + random.nextInt(3), tags);
     }
 
     /** Some members leave or die, some join, some processes lose their disk. */

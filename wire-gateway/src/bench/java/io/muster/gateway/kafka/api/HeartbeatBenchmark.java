@@ -13,8 +13,8 @@ import io.muster.gateway.kafka.VirtualBrokers;
 import io.muster.gateway.kafka.message.KafkaFrames;
 import io.muster.gateway.kafka.message.KafkaRequest;
 import io.muster.gateway.kafka.message.MalformedRequestException;
-import io.muster.gateway.kafka.order.Concern;
 import io.muster.gateway.kafka.order.ConnectionThread;
+import io.muster.gateway.kafka.order.OrderingKey;
 import io.muster.gateway.kafka.order.RequestOrder;
 import java.nio.ByteBuffer;
 import java.time.Duration;
@@ -105,7 +105,7 @@ public class HeartbeatBenchmark {
     public ByteBuffer heartbeat() throws MalformedRequestException {
         KafkaRequest request =
                 KafkaRequest.parse(frame.duplicate(), session.connection().nanoTime() + 1_000_000_000L);
-        Concern concern = dispatcher.concern(request);
+        OrderingKey concern = dispatcher.orderingKey(request);
         Handled handled = new Handled(request);
         order.enter(concern, request.deadlineNanos(), handled);
         coordinator.answer();
@@ -152,9 +152,9 @@ public class HeartbeatBenchmark {
             heartbeats++;
             asked = new CompletableFuture<>();
             next = command instanceof ConsumerHeartbeat heartbeat
-                    ? new Response.ConsumerHeartbeatAnswer(
+                    ? new Response.ConsumerHeartbeatResponse(
                             heartbeat.memberId(), EPOCH, 5_000, null, Collections.emptySortedSet())
-                    : new Response.StreamsHeartbeatAnswer(
+                    : new Response.StreamsHeartbeatResponse(
                             "m",
                             EPOCH,
                             new Response.MemberSettings(5_000, 60_000, 10_000),

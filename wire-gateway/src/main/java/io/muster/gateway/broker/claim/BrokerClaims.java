@@ -34,7 +34,7 @@ final class BrokerClaims {
     private final Shared shared;
     private final ConnectionPool joins;
     private final ConnectionPool others;
-    private final GroupLooks looks;
+    private final GroupInspector inspector;
     private final BurstPause pause;
     private int promptJoins;
 
@@ -46,14 +46,14 @@ final class BrokerClaims {
     record Shared(BrokerNetwork network, String claimName, SessionTimeouts timeouts, int joinConnections) {}
 
     /** The ways to one broker. */
-    record Connections(ConnectionPool joins, ConnectionPool others, GroupLooks looks) {}
+    record Connections(ConnectionPool joins, ConnectionPool others, GroupInspector inspector) {}
 
     /** Opens no connection yet. */
     BrokerClaims(Node broker, Shared shared) {
         this.shared = shared;
         this.joins = new ConnectionPool(shared.network(), broker, shared.joinConnections());
         this.others = new ConnectionPool(shared.network(), broker, OTHER_CONNECTIONS);
-        this.looks = new GroupLooks(shared.network(), broker);
+        this.inspector = new GroupInspector(shared.network(), broker);
         this.pause = new BurstPause(shared.network()::schedule);
     }
 
@@ -62,25 +62,25 @@ final class BrokerClaims {
         return task.operation().accept(new ClaimOperation.Handler<CompletableFuture<ClaimOutcome>>() {
             @Override
             public CompletableFuture<ClaimOutcome> on(ClaimOperation.Join join) {
-                return join.deferrable() ? lookAndJoin(task, join) : joinNow(task, join);
+                return join.deferrable() ? describeAndJoin(task, join) : joinNow(task, join);
             }
 
             @Override
-            public CompletableFuture<ClaimOutcome> on(ClaimOperation.Hurry hurry) {
-                throw new IllegalArgumentException("a hurry is never sent to a broker");
+            public CompletableFuture<ClaimOutcome> on(ClaimOperation.Prioritize prioritize) {
+                throw new IllegalArgumentException("Prioritize is never sent to a broker");
             }
 
             @Override
             public CompletableFuture<ClaimOutcome> on(ClaimOperation.Fence fence) {
-                return others.use(connection -> unlessStranger(
+                return others.use(connection -> unlessForeignClaim(
                         task,
                         fence.replaced().memberId(),
-                        group -> conversation(connection, task).fence(fence, group)));
+                        group -> calls(connection, task).fence(fence, group)));
             }
 
             @Override
             public CompletableFuture<ClaimOutcome> on(ClaimOperation.Heartbeat heartbeat) {
-                return others.use(connection -> conversation(connection, task).heartbeat(heartbeat.identity()));
+                return others.use(connection -> calls(connection, task).heartbeat(heartbeat.identity()));
             }
 
             @Override
@@ -89,8 +89,8 @@ final class BrokerClaims {
             }
 
             @Override
-            public CompletableFuture<ClaimOutcome> on(ClaimOperation.Look look) {
-                return looks.describe(task.groupId()).thenApply(BrokerClaims::presence);
+            public CompletableFuture<ClaimOutcome> on(ClaimOperation.CheckExistence check) {
+                return inspector.describe(task.groupId()).thenApply(BrokerClaims::presence);
             }
 
             @Override
@@ -100,7 +100,7 @@ final class BrokerClaims {
 
             @Override
             public CompletableFuture<ClaimOutcome> on(ClaimOperation.ReadMembers read) {
-                return looks.describe(task.groupId()).thenCompose(group -> readMembers(task, read, group));
+                return inspector.describe(task.groupId()).thenCompose(group -> readMembers(task, read, group));
             }
 
             @Override
@@ -140,7 +140,7 @@ final class BrokerClaims {
     }
 
     private CompletableFuture<ClaimOutcome> leave(ClaimTask task, ClaimOperation.Leave leave) {
-        return others.use(connection -> conversation(connection, task).leave(leave.identity()));
+        return others.use(connection -> calls(connection, task).leave(leave.identity()));
     }
 
     /**
@@ -170,18 +170,20 @@ final class BrokerClaims {
     }
 
     private PlaceholderMember placeholder(ClaimTask task) {
-        return new PlaceholderMember(shared, new Connections(joins, others, looks), task);
+        return new PlaceholderMember(shared, new Connections(joins, others, inspector), task);
     }
 
     private CompletableFuture<?> remove(ClaimTask task, List<MemberKey> members) {
         return members.isEmpty()
                 ? completedFuture(members)
-                : others.use(connection -> conversation(connection, task).remove(members));
+                : others.use(connection -> calls(connection, task).remove(members));
     }
 
-    private CompletableFuture<ClaimOutcome> lookAndJoin(ClaimTask task, ClaimOperation.Join join) {
-        return looks.describe(task.groupId())
-                .thenCompose(group -> GroupLooks.isVacant(group) ? joinLater(task, join, group) : joinNow(task, join))
+    private CompletableFuture<ClaimOutcome> describeAndJoin(ClaimTask task, ClaimOperation.Join join) {
+        return inspector
+                .describe(task.groupId())
+                .thenCompose(
+                        group -> GroupInspector.isVacant(group) ? joinLater(task, join, group) : joinNow(task, join))
                 .thenCompose(outcome -> outcome instanceof ClaimOutcome.Joined joined
                         ? withOffsets(task, joined)
                         : completedFuture(outcome));
@@ -189,19 +191,22 @@ final class BrokerClaims {
 
     /** The claim is held even if the offsets cannot be read. Members that were served before it then rejoin. */
     private CompletableFuture<ClaimOutcome> withOffsets(ClaimTask task, ClaimOutcome.Joined joined) {
-        return looks.offsets(task.groupId())
-                .exceptionallyCompose(failure -> looks.offsets(task.groupId()))
+        return inspector
+                .offsets(task.groupId())
+                .exceptionallyCompose(failure -> inspector.offsets(task.groupId()))
                 .handle((offsets, failure) -> failure == null ? joined.withOffsets(offsets) : joined);
     }
 
     private CompletableFuture<ClaimOutcome> joinLater(ClaimTask task, ClaimOperation.Join join, DescribedGroup vacant) {
-        CompletableFuture<OffsetsDigest> offsets =
-                GroupLooks.isDead(vacant) ? completedFuture(OffsetsDigest.EMPTY) : looks.offsets(task.groupId());
+        CompletableFuture<OffsetsDigest> offsets = GroupInspector.isDead(vacant)
+                ? completedFuture(OffsetsDigest.EMPTY)
+                : inspector.offsets(task.groupId());
         return offsets.thenCompose(digest -> {
             task.progress(new ClaimOutcome.Vacant(digest));
             return yieldingInABurst(
                     task,
-                    () -> joins.useLater(task.hurried(), connection -> joinUnlessOvertaken(connection, task, join)));
+                    () -> joins.useLater(
+                            task.prioritized(), connection -> joinUnlessOvertaken(connection, task, join)));
         });
     }
 
@@ -212,19 +217,20 @@ final class BrokerClaims {
             promptJoins++;
             return join.get().whenComplete((outcome, failure) -> promptJoins--);
         }
-        CompletableFuture<Boolean> pauseOver = task.hurried().copy();
+        CompletableFuture<Boolean> pauseOver = task.prioritized().copy();
         pause.add(() -> pauseOver.complete(true));
         return pauseOver.thenCompose(over -> join.get());
     }
 
-    /** The look may be minutes old. A member of our name that came since is a later leader's or another cluster's, and must stay. */
+    /** The first description may be minutes old. A member of our name that came since is a later leader's or another cluster's, and must stay. */
     private CompletableFuture<ClaimOutcome> joinUnlessOvertaken(
             Node connection, ClaimTask task, ClaimOperation.Join join) {
-        return looks.describe(task.groupId())
+        return inspector
+                .describe(task.groupId())
                 .thenCompose(group -> hasOurMember(group)
                         ? completedFuture(
                                 new ClaimOutcome.Unavailable("another join of " + shared.claimName() + " came first"))
-                        : conversation(connection, task).join(join.sessionTimeoutMillis(), group));
+                        : calls(connection, task).join(join.sessionTimeoutMillis(), group));
     }
 
     /** Reports when the broker lists our member, though it has not answered the join: from then on nobody else gets in. */
@@ -233,27 +239,29 @@ final class BrokerClaims {
     }
 
     private CompletableFuture<ClaimOutcome> joinThen(ClaimTask task, ClaimOperation.Join join, Runnable whenListed) {
-        return joins.use(connection -> unlessStranger(task, "", group -> {
-            var unused = looks.await(task.groupId(), this::hasOurMember, task::hasEnded)
+        return joins.use(connection -> unlessForeignClaim(task, "", group -> {
+            var unused = inspector
+                    .await(task.groupId(), this::hasOurMember, task::hasEnded)
                     .thenAccept(listed -> {
                         if (listed) {
                             whenListed.run();
                         }
                     });
-            return conversation(connection, task).join(join.sessionTimeoutMillis(), group);
+            return calls(connection, task).join(join.sessionTimeoutMillis(), group);
         }));
     }
 
     /** A broker lets anyone with our instance id replace our member, so another cluster of our name has to be seen before. */
-    private CompletableFuture<ClaimOutcome> unlessStranger(
+    private CompletableFuture<ClaimOutcome> unlessForeignClaim(
             ClaimTask task, String memberId, Function<DescribedGroup, CompletableFuture<ClaimOutcome>> next) {
-        return looks.describe(task.groupId())
-                .thenCompose(group -> ClaimMetadata.stranger(group, shared.claimName(), memberId, task.marks())
-                        .map(mark -> completedFuture(ownedByStranger(mark, task.marks())))
+        return inspector
+                .describe(task.groupId())
+                .thenCompose(group -> ClaimMetadata.foreignMark(group, shared.claimName(), memberId, task.marks())
+                        .map(mark -> completedFuture(ownedByAnotherCluster(mark, task.marks())))
                         .orElseGet(() -> next.apply(group)));
     }
 
-    private ClaimOutcome ownedByStranger(String mark, ClaimMarks own) {
+    private ClaimOutcome ownedByAnotherCluster(String mark, ClaimMarks own) {
         if (ClaimLineage.supersedes(mark, own.current())) {
             return new ClaimOutcome.OwnedElsewhere(
                     Occupants.CONSUMERS,
@@ -267,19 +275,19 @@ final class BrokerClaims {
     }
 
     private boolean hasOurMember(DescribedGroup group) {
-        return GroupLooks.lists(group, shared.claimName());
+        return GroupInspector.lists(group, shared.claimName());
     }
 
-    /** A group of which offsets are left stands there as an empty classic one. */
+    /** A broker describes a group that has only offsets as an empty classic group. */
     private static ClaimOutcome presence(DescribedGroup group) {
         Errors error = Errors.forCode(group.errorCode());
         if (error != Errors.NONE && error != Errors.GROUP_ID_NOT_FOUND) {
-            return ClaimConversation.unavailable(group.groupId(), error);
+            return ClaimCalls.unavailable(group.groupId(), error);
         }
-        return GroupLooks.isDead(group) ? new ClaimOutcome.Absent() : new ClaimOutcome.Present();
+        return GroupInspector.isDead(group) ? new ClaimOutcome.Absent() : new ClaimOutcome.Present();
     }
 
-    private ClaimConversation conversation(Node connection, ClaimTask task) {
-        return new ClaimConversation(shared, connection, looks, task);
+    private ClaimCalls calls(Node connection, ClaimTask task) {
+        return new ClaimCalls(shared, connection, inspector, task);
     }
 }

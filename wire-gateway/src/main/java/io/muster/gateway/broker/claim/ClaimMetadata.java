@@ -46,12 +46,12 @@ final class ClaimMetadata {
      * @param claimName the instance id of Muster's member
      * @param memberId the member id that is recorded as ours; empty if there is none
      */
-    static Optional<String> stranger(DescribedGroup group, String claimName, String memberId, ClaimMarks marks) {
+    static Optional<String> foreignMark(DescribedGroup group, String claimName, String memberId, ClaimMarks marks) {
         return group.members().stream()
                 .filter(member -> claimName.equals(member.groupInstanceId()))
                 .filter(member -> !member.memberId().equals(memberId))
                 .map(member -> markIn(member.memberMetadata()))
-                .filter(marks::forbid)
+                .filter(marks::isForeign)
                 .findFirst();
     }
 }

@@ -18,29 +18,29 @@ final class ClaimTask {
 
     private static final ClaimOutcome GIVEN_UP = new ClaimOutcome.Unavailable("given up before it was sent");
 
-    private final ClaimExecutor.Task asked;
+    private final ClaimExecutor.Task request;
     private final BooleanSupplier givenUp;
     private final Consumer<ClaimOutcome> report;
-    private final CompletableFuture<Boolean> hurried = new CompletableFuture<>();
+    private final CompletableFuture<Boolean> prioritized = new CompletableFuture<>();
     private boolean begun;
     private boolean ended;
 
-    ClaimTask(ClaimExecutor.Task asked, BooleanSupplier givenUp, Consumer<ClaimOutcome> report) {
-        this.asked = asked;
+    ClaimTask(ClaimExecutor.Task request, BooleanSupplier givenUp, Consumer<ClaimOutcome> report) {
+        this.request = request;
         this.givenUp = givenUp;
         this.report = report;
     }
 
     String groupId() {
-        return asked.groupId();
+        return request.groupId();
     }
 
     ClaimOperation operation() {
-        return asked.operation();
+        return request.operation();
     }
 
     ClaimMarks marks() {
-        return asked.marks();
+        return request.marks();
     }
 
     /** Returns whether a request may be sent: an operation that was given up does not begin, and one that began is completed. */
@@ -50,8 +50,8 @@ final class ClaimTask {
     }
 
     /** Completes when somebody begins to wait for a deferred join. */
-    CompletableFuture<Boolean> hurried() {
-        return hurried;
+    CompletableFuture<Boolean> prioritized() {
+        return prioritized;
     }
 
     synchronized boolean hasEnded() {
@@ -81,7 +81,7 @@ final class ClaimTask {
                     ? GIVEN_UP
                     : new ClaimOutcome.Unavailable(String.valueOf(cause.getMessage()));
         }
-        LOG.atError().addKeyValue("groupId", asked.groupId()).setCause(cause).log("a claim operation failed");
+        LOG.atError().addKeyValue("groupId", request.groupId()).setCause(cause).log("a claim operation failed");
         return new ClaimOutcome.Unavailable("internal error: " + cause);
     }
 }

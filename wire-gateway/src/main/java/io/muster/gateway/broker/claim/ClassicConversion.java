@@ -2,7 +2,7 @@ package io.muster.gateway.broker.claim;
 
 import io.muster.core.collection.Partitions;
 import io.muster.core.consumer.MemberLimits;
-import io.muster.core.limit.Limits;
+import io.muster.core.limit.MessageSizeLimits;
 import io.muster.core.message.ClaimOperation;
 import io.muster.core.message.ClaimOutcome;
 import io.muster.core.message.ClassicCommand;
@@ -57,7 +57,7 @@ final class ClassicConversion {
     /** {@link ClaimOutcome.Convertible}, {@link ClaimOutcome.OwnedElsewhere}, or {@link ClaimOutcome.Unavailable} if it may change soon. */
     ClaimOutcome outcome() {
         if (group.errorCode() != Errors.NONE.code()) {
-            return ClaimConversation.unavailable(group.groupId(), Errors.forCode(group.errorCode()));
+            return ClaimCalls.unavailable(group.groupId(), Errors.forCode(group.errorCode()));
         }
         if (group.members().isEmpty() || !group.protocolType().equals(ClassicCommand.CONSUMER_PROTOCOL)) {
             return new ClaimOutcome.Unavailable("the classic members have just left");
@@ -72,7 +72,7 @@ final class ClassicConversion {
                 .filter(member -> !observed.containsKey(member.memberId()))
                 .toList();
         if (!unseen.isEmpty()) {
-            return inTheWay(unseen);
+            return ofUnseenMembers(unseen);
         }
         if (group.groupState().equals(AWAITING_SYNC) && group.members().size() > 1) {
             // A broker never answers the waiting SyncGroup of a member that it removes.
@@ -91,13 +91,13 @@ final class ClassicConversion {
                 .toList();
     }
 
-    private ClaimOutcome inTheWay(List<DescribedGroupMember> unseen) {
-        String who = HistoryMessages.some(unseen.stream()
+    private ClaimOutcome ofUnseenMembers(List<DescribedGroupMember> unseen) {
+        String who = HistoryMessages.abbreviated(unseen.stream()
                 .map(member -> member.memberId() + " (client " + member.clientId() + " at " + member.clientHost() + ")")
                 .toList());
         return asked.observed().conclusive()
                 ? refusal("these members do not use a gateway of Muster: " + who + ".")
-                : new ClaimOutcome.Unavailable("no gateway has heard from these classic members yet: " + who);
+                : new ClaimOutcome.Unavailable("no gateway has seen these classic members yet: " + who);
     }
 
     private ClaimOutcome ofStableGroup() {
@@ -133,7 +133,7 @@ final class ClassicConversion {
     private ClaimOutcome ofRebalancingGroup() {
         int generation = generation();
         if (generation < 0) {
-            // The broker counts on from the group's earlier lives, so the claim's generation could not be judged.
+            // The broker counts on from the group's earlier lives, so the claim's generation could not be validated.
             return new ClaimOutcome.Unavailable("the classic group is in its first rebalance");
         }
         List<ClassicGroup.Member> members = new ArrayList<>();
@@ -168,7 +168,7 @@ final class ClassicConversion {
         members.sort(Comparator.comparing(ClassicGroup.Member::memberId));
         ClassicGroup converted =
                 new ClassicGroup(Math.max(1, generation()), !group.groupState().equals(STABLE), members);
-        return converted.storedBytesAtMost() > Limits.DEFAULT.entryBytes()
+        return converted.storedBytesAtMost() > MessageSizeLimits.DEFAULT.entryBytes()
                 ? refusal("its subscriptions and assignments are too large to be taken over at once.")
                 : MemberLimits.refusal(converted)
                         .map(why -> refusal("it is past a limit. " + why))

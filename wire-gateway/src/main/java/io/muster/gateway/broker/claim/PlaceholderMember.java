@@ -55,7 +55,7 @@ final class PlaceholderMember {
      * @return whether the broker lists the placeholder now, also from an earlier try
      */
     CompletableFuture<Boolean> enterBeside(List<MemberKey> leaving, List<String> protocols) {
-        return connections.looks().describe(task.groupId()).thenCompose(group -> {
+        return connections.inspector().describe(task.groupId()).thenCompose(group -> {
             if (group.members().isEmpty() || hasOthersThan(leaving, group)) {
                 return completedFuture(false);
             }
@@ -72,17 +72,17 @@ final class PlaceholderMember {
     CompletableFuture<Void> leaveFor(int successors) {
         long deadlineNanos = System.nanoTime() + SUCCESSORS_NANOS;
         return connections
-                .looks()
+                .inspector()
                 .await(
                         task.groupId(),
-                        group -> group.members().size() > successors || GroupLooks.lists(group, shared.claimName()),
+                        group -> group.members().size() > successors || GroupInspector.lists(group, shared.claimName()),
                         () -> System.nanoTime() - deadlineNanos > 0)
                 .thenCompose(complete -> leave());
     }
 
     /** Does nothing upstream if the placeholder is not in the group. */
     CompletableFuture<Void> leave() {
-        return connections.others().use(connection -> conversation(connection).remove(List.of(key())));
+        return connections.others().use(connection -> calls(connection).remove(List.of(key())));
     }
 
     MemberKey key() {
@@ -93,14 +93,14 @@ final class PlaceholderMember {
         CompletableFuture<Boolean> sent = new CompletableFuture<>();
         joined = connections.joins().use(connection -> {
             sent.complete(true);
-            return conversation(connection).joinBeside(instanceId, SESSION_TIMEOUT_MILLIS, withoutTopics(protocols));
+            return calls(connection).joinBeside(instanceId, SESSION_TIMEOUT_MILLIS, withoutTopics(protocols));
         });
         return CompletableFuture.anyOf(sent, joined)
-                .thenCompose(any -> connections.looks().await(task.groupId(), this::isListed, joined::isDone));
+                .thenCompose(any -> connections.inspector().await(task.groupId(), this::isListed, joined::isDone));
     }
 
     private boolean isListed(DescribedGroup group) {
-        return GroupLooks.lists(group, instanceId);
+        return GroupInspector.lists(group, instanceId);
     }
 
     private boolean hasOthersThan(List<MemberKey> leaving, DescribedGroup group) {
@@ -118,7 +118,7 @@ final class PlaceholderMember {
                 .toList();
     }
 
-    private ClaimConversation conversation(Node connection) {
-        return new ClaimConversation(shared, connection, connections.looks(), task);
+    private ClaimCalls calls(Node connection) {
+        return new ClaimCalls(shared, connection, connections.inspector(), task);
     }
 }

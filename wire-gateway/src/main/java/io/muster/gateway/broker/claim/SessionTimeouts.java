@@ -7,18 +7,18 @@ import java.util.concurrent.atomic.AtomicInteger;
 final class SessionTimeouts {
     private static final int[] LADDER_MILLIS = {1_800_000, 1_200_000, 300_000, 60_000, 30_000};
 
-    private final AtomicInteger mostMillis = new AtomicInteger(Integer.MAX_VALUE);
+    private final AtomicInteger maxMillis = new AtomicInteger(Integer.MAX_VALUE);
 
     /** What to ask for when {@code wantedMillis} is wanted. */
     int atMost(int wantedMillis) {
-        return Math.min(wantedMillis, mostMillis.get());
+        return Math.min(wantedMillis, maxMillis.get());
     }
 
     /** The next shorter timeout, remembered from now on; empty if there is none. */
-    OptionalInt refused(int millis) {
+    OptionalInt onRefused(int millis) {
         for (int step : LADDER_MILLIS) {
             if (step < millis) {
-                mostMillis.accumulateAndGet(step, Math::min);
+                maxMillis.accumulateAndGet(step, Math::min);
                 return OptionalInt.of(step);
             }
         }

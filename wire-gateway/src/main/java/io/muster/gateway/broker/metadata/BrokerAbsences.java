@@ -6,7 +6,7 @@ import java.util.Map;
 import java.util.Set;
 import java.util.TreeMap;
 
-/** Tells removed brokers from restarting ones by how long they are missing. Metadata lists neither. */
+/** Distinguishes removed brokers from restarting ones by how long they are missing. Metadata lists neither. */
 final class BrokerAbsences {
     private final long retentionNanos;
     private final Map<Integer, Long> sinceNanos = new TreeMap<>();
@@ -15,7 +15,7 @@ final class BrokerAbsences {
         this.retentionNanos = retention.toNanos();
     }
 
-    /** Notes one look, and returns the known brokers that were missing in all looks for the retention. */
+    /** Records one check, and returns the known brokers that were missing in all checks for the retention. */
     List<Integer> expired(Set<Integer> known, Set<Integer> listed, long nowNanos) {
         known.forEach(id -> sinceNanos.putIfAbsent(id, nowNanos));
         sinceNanos.keySet().removeIf(id -> listed.contains(id) || !known.contains(id));

@@ -64,7 +64,7 @@ public final class BrokerGroupReader implements BrokerGroups, AutoCloseable {
 
     private Set<String> read(BrokerSession session, Set<String> groupIds, int brokerId) {
         ListGroupsRequestData request = new ListGroupsRequestData()
-                .setTypesFilter(List.of(GroupType.CONSUMER.word(), GroupType.STREAMS.word()));
+                .setTypesFilter(List.of(GroupType.CONSUMER.kafkaName(), GroupType.STREAMS.kafkaName()));
         Set<String> running = new HashSet<>();
         try {
             for (Node coordinator : coordinators(session, groupIds, brokerId)) {

@@ -15,7 +15,7 @@ import org.apache.kafka.common.message.MetadataResponseData.MetadataResponsePart
 final class BrokerRacks {
     private final Map<Integer, List<String>> racksByBroker = new HashMap<>();
 
-    void see(Iterable<MetadataResponseBroker> brokers) {
+    void update(Iterable<MetadataResponseBroker> brokers) {
         brokers.forEach(broker ->
                 racksByBroker.put(broker.nodeId(), broker.rack() == null ? List.of() : List.of(broker.rack())));
     }

@@ -36,29 +36,29 @@ public final class BrokerWatch implements AutoCloseable {
     private final KnownBrokers known;
     private final UpstreamVersions versions;
     private final BrokerSession session;
-    private final IdentityCheck identities;
+    private final BrokerIdentityCheck identities;
     private final BrokerAbsences absences;
 
-    /** A broker that has just died is listed for some seconds, so it must miss two looks to be reported. */
-    private final BrokerAbsences silences;
+    /** A broker that has just died is listed for some seconds, so it must miss two checks to be reported. */
+    private final BrokerAbsences unanswered;
 
     private final Optional<BrokerFile> file;
     private final OutageLog outages;
     private final long periodMillis;
     private final ScheduledExecutorService thread;
-    private final CompletableFuture<Void> first = new CompletableFuture<>();
+    private final CompletableFuture<Void> started = new CompletableFuture<>();
     private final Listener listener;
     private long answeredNanos = System.nanoTime();
 
     private record Answer(Node from, ClusterView view) {}
 
-    /** Receives the results of each look, on the watch's thread. */
+    /** Receives the results of each refresh, on the watch's thread. */
     public interface Listener {
         /** Whether a broker answered at the address that the cluster lists for it. */
-        void upstreamAnswered(boolean answered);
+        void onUpstreamReachable(boolean answered);
 
         /** The brokers that the cluster lists and that keep failing to answer, by id. */
-        void brokersUnreachable(Map<Integer, BrokerAddress> addresses);
+        void onBrokersUnreachable(Map<Integer, BrokerAddress> addresses);
     }
 
     /** @param known is kept current */
@@ -70,11 +70,11 @@ public final class BrokerWatch implements AutoCloseable {
             Listener listener) {
         this.known = known;
         this.listener = listener;
-        this.silences = new BrokerAbsences(config.watch().period());
+        this.unanswered = new BrokerAbsences(config.watch().period());
         this.brokers = brokers;
         this.versions = versions;
         this.session = new BrokerSession(config);
-        this.identities = new IdentityCheck(session, versions);
+        this.identities = new BrokerIdentityCheck(session, versions);
         this.absences = new BrokerAbsences(config.watch().retention());
         this.file = BrokerFile.of(config);
         this.outages = new OutageLog(config.bootstrapServers());
@@ -86,13 +86,13 @@ public final class BrokerWatch implements AutoCloseable {
     public CompletableFuture<Void> start() {
         thread.execute(() -> {
             Optional<ClusterView> stored = file.flatMap(BrokerFile::read);
-            stored.ifPresent(view -> brokers.belongTo(view.clusterId()));
-            look();
+            stored.ifPresent(view -> brokers.setClusterId(view.clusterId()));
+            refresh();
             if (brokers.known().isEmpty() && !thread.isShutdown()) {
                 stored.ifPresent(this::restore);
             }
         });
-        return first;
+        return started;
     }
 
     @Override
@@ -104,34 +104,34 @@ public final class BrokerWatch implements AutoCloseable {
         }
     }
 
-    private void look() {
+    private void refresh() {
         Optional<ClusterView> view = Optional.empty();
         try {
             Optional<Answer> answer = askAny();
             view = answer.map(Answer::view);
-            boolean answered = answer.filter(this::leadsToABroker).isPresent();
+            boolean answered = answer.filter(this::reachesAListedBroker).isPresent();
             if (thread.isShutdown()) {
                 return;
             }
-            outages.looked(answered);
-            listener.upstreamAnswered(answered);
-            view.ifPresentOrElse(this::follow, this::onOutage);
+            outages.onRefreshEnded(answered);
+            listener.onUpstreamReachable(answered);
+            view.ifPresentOrElse(this::onClusterView, this::onOutage);
             brokers.retry();
         } catch (RuntimeException e) {
-            LOG.error("a look at the brokers of the upstream cluster failed", e);
+            LOG.error("a refresh of the brokers failed", e);
         }
         if (!thread.isShutdown()) {
-            var unused =
-                    thread.schedule(this::look, view.isPresent() ? periodMillis : RETRY_MILLIS, TimeUnit.MILLISECONDS);
+            var unused = thread.schedule(
+                    this::refresh, view.isPresent() ? periodMillis : RETRY_MILLIS, TimeUnit.MILLISECONDS);
         }
     }
 
-    private void begin() {
+    private void completeStart() {
         if (!brokers.ids().isEmpty()) {
-            first.complete(null);
+            started.complete(null);
         } else {
-            first.completeExceptionally(new IllegalStateException(
-                    String.join("; ", brokers.troubles().values())));
+            started.completeExceptionally(new IllegalStateException(
+                    String.join("; ", brokers.hiddenBrokers().values())));
         }
     }
 
@@ -147,14 +147,14 @@ public final class BrokerWatch implements AutoCloseable {
         Optional<Answer> foreign = Optional.empty();
         for (Node server : known.bootstrap()) {
             Optional<Answer> answer = ask(server);
-            if (isOurs(answer)) {
+            if (isOwnCluster(answer)) {
                 return answer;
             }
             foreign = foreign.or(() -> answer);
         }
         for (Node broker : brokers.known().isEmpty() ? known.brokers() : served()) {
             Optional<Answer> answer = ask(broker);
-            if (isOurs(answer)) {
+            if (isOwnCluster(answer)) {
                 return answer;
             }
         }
@@ -168,12 +168,12 @@ public final class BrokerWatch implements AutoCloseable {
         return foreign;
     }
 
-    private boolean isOurs(Optional<Answer> answer) {
+    private boolean isOwnCluster(Optional<Answer> answer) {
         return answer.isPresent() && !brokers.isForeign(answer.get().view().clusterId());
     }
 
     /** A bootstrap server is not enough: claims and clients go to the addresses that the brokers advertise. */
-    private boolean leadsToABroker(Answer answer) {
+    private boolean reachesAListedBroker(Answer answer) {
         Map<Integer, BrokerAddress> listed = answer.view().brokers();
         return listed.containsValue(
                         new BrokerAddress(answer.from().host(), answer.from().port()))
@@ -189,14 +189,14 @@ public final class BrokerWatch implements AutoCloseable {
             return Optional.of(new Answer(broker, known.ask(broker, one -> ClusterView.of(one, session))));
         } catch (UpstreamException e) {
             LOG.debug("a broker did not answer", e);
-            outages.failed(e);
+            outages.onFailure(e);
             return Optional.empty();
         } finally {
-            session.forget(broker); // The next look must see where the name leads by then.
+            session.forget(broker); // The next refresh must resolve the name again.
         }
     }
 
-    private void follow(ClusterView view) {
+    private void onClusterView(ClusterView view) {
         answeredNanos = System.nanoTime();
         learn(view);
         Set<Integer> listed = view.brokers().keySet();
@@ -207,13 +207,13 @@ public final class BrokerWatch implements AutoCloseable {
         if (clusterId != null) {
             checkAll(view, clusterId);
         }
-        share(view);
+        updateKnownBrokers(view);
     }
 
     private void onOutage() {
         absences.reset();
-        silences.reset();
-        listener.brokersUnreachable(Map.of());
+        unanswered.reset();
+        listener.onBrokersUnreachable(Map.of());
     }
 
     private void checkAll(ClusterView view, String clusterId) {
@@ -224,19 +224,19 @@ public final class BrokerWatch implements AutoCloseable {
             }
         }
         Map<Integer, BrokerAddress> unreachable = new TreeMap<>(view.brokers());
-        unreachable.keySet().retainAll(silences.expired(view.brokers().keySet(), answering, System.nanoTime()));
-        listener.brokersUnreachable(unreachable);
+        unreachable.keySet().retainAll(unanswered.expired(view.brokers().keySet(), answering, System.nanoTime()));
+        listener.onBrokersUnreachable(unreachable);
     }
 
     /** Muster's own calls avoid an address at which another broker answers, as clients do. */
-    private void share(ClusterView view) {
+    private void updateKnownBrokers(ClusterView view) {
         Map<Integer, BrokerAddress> usable = new TreeMap<>(brokers.known());
         usable.keySet().removeIf(id -> brokers.upstreamOf(id).isEmpty());
         known.update(view, usable);
     }
 
     private void learn(ClusterView view) {
-        brokers.belongTo(view.clusterId());
+        brokers.setClusterId(view.clusterId());
         view.brokers().forEach((id, address) -> {
             if (versions.of(id).isEmpty()) {
                 versions.learn(id, view.versions());
@@ -244,10 +244,10 @@ public final class BrokerWatch implements AutoCloseable {
             brokers.learnRack(id, view.racks().getOrDefault(id, ""));
             brokers.learn(id, address.host(), address.port());
         });
-        brokers.present(view.brokers().keySet());
-        share(view);
-        if (!first.isDone()) {
-            var unused = brokers.settled().whenComplete((done, failure) -> begin());
+        brokers.setListed(view.brokers().keySet());
+        updateKnownBrokers(view);
+        if (!started.isDone()) {
+            var unused = brokers.settled().whenComplete((done, failure) -> completeStart());
         }
     }
 

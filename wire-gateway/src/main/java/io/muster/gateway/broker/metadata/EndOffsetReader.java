@@ -33,7 +33,7 @@ public final class EndOffsetReader implements PartitionEnds, AutoCloseable {
     private static final int TIMEOUT_MILLIS = 3_000;
 
     /** The limit on queueing and on asking the brokers in turn. After it, the group no longer waits for the answer. */
-    private static final long PATIENCE_NANOS = 8_000_000_000L;
+    private static final long DEADLINE_NANOS = 8_000_000_000L;
 
     private final KnownBrokers brokers;
     private final SessionPool sessions;
@@ -69,31 +69,31 @@ public final class EndOffsetReader implements PartitionEnds, AutoCloseable {
      * Asks the leaders in turn.
      *
      * @param begin when the caller began to wait, by {@link System#nanoTime}
-     * @param troubles gets the reason of each request that failed
+     * @param failures gets the reason of each request that failed
      */
     static List<PartitionEnd> ends(
             KnownBrokers brokers,
             BrokerSession session,
             Partitions<String> partitions,
             long begin,
-            Consumer<String> troubles) {
+            Consumer<String> failures) {
         MetadataResponse metadata;
         try {
             List<String> topics = new ArrayList<>(partitions.byKey().keySet());
             metadata = brokers.askAny(broker -> brokers.metadata(session, broker, topics, TIMEOUT_MILLIS));
         } catch (UpstreamException e) {
-            troubles.accept(String.valueOf(e.getMessage()));
+            failures.accept(String.valueOf(e.getMessage()));
             return List.of();
         }
         List<PartitionEnd> ends = new ArrayList<>();
         byLeader(metadata, partitions).forEach((leaderId, asked) -> {
             Node leader = metadata.brokersById().get(leaderId);
             try {
-                if (leader != null && System.nanoTime() - begin <= PATIENCE_NANOS) {
+                if (leader != null && System.nanoTime() - begin <= DEADLINE_NANOS) {
                     readInto(ends, session, leader, asked);
                 }
             } catch (UpstreamException e) {
-                troubles.accept("broker " + leaderId + ": " + e.getMessage());
+                failures.accept("broker " + leaderId + ": " + e.getMessage());
             }
         });
         return ends;

@@ -87,22 +87,22 @@ public final class GroupOffsetReader implements BrokerOffsets, AutoCloseable {
                 .forEach(key -> byTopic.computeIfAbsent(key.topic(), topic -> new ArrayList<>())
                         .add(key.partition()));
         Partitions<String> all = assigned.plus(Partitions.copyOf(byTopic));
-        List<String> troubles = new ArrayList<>();
+        List<String> failures = new ArrayList<>();
         Map<TopicPartition, Long> ends = new HashMap<>();
         if (!all.isEmpty()) {
-            for (PartitionEnd end : EndOffsetReader.ends(brokers, session, all, System.nanoTime(), troubles::add)) {
+            for (PartitionEnd end : EndOffsetReader.ends(brokers, session, all, System.nanoTime(), failures::add)) {
                 ends.put(new TopicPartition(end.topic(), end.partition()), end.offset());
             }
         }
         if (ends.size() < all.size()) {
-            troubles.add("a partition has no leader, or its topic is gone, or Muster may not describe it");
+            failures.add("a partition has no leader, or its topic is gone, or Muster may not describe it");
         }
         List<Position> positions = new ArrayList<>();
         all.forEach((topic, number) -> {
             TopicPartition key = new TopicPartition(topic, number);
             positions.add(new Position(topic, number, optional(committed.get(key)), optional(ends.get(key))));
         });
-        return new Reading(positions, troubles.stream().findFirst());
+        return new Reading(positions, failures.stream().findFirst());
     }
 
     private static OptionalLong optional(@Nullable Long offset) {

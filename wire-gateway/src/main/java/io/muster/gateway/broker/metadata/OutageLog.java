@@ -9,15 +9,15 @@ import org.jspecify.annotations.Nullable;
 import org.slf4j.Logger;
 import org.slf4j.LoggerFactory;
 
-/** Logs once that upstream is away, with the reason, and once that it is back. One thread. */
+/** Logs once that the brokers are unreachable, with the reason, and once that they are back. One thread. */
 final class OutageLog {
     private static final Logger LOG = LoggerFactory.getLogger(OutageLog.class);
 
     private enum State {
         UNKNOWN,
-        ANSWERING,
-        AWAY,
-        REFUSING
+        REACHABLE,
+        UNREACHABLE,
+        LOGIN_REFUSED
     }
 
     private final List<String> bootstrapServers;
@@ -29,49 +29,49 @@ final class OutageLog {
         this.bootstrapServers = bootstrapServers;
     }
 
-    /** Notes why one broker did not answer during the current look. A refused login says more than a broker that is down. */
-    void failed(UpstreamException cause) {
+    /** Notes why one broker did not answer during the current refresh. A refused login says more than a broker that is down. */
+    void onFailure(UpstreamException cause) {
         if (failure == null || isRefusal(cause)) {
             failure = cause;
         }
     }
 
-    /** Ends a look at the brokers. */
-    void looked(boolean answered) {
+    /** Ends a refresh of the brokers. */
+    void onRefreshEnded(boolean answered) {
         UpstreamException cause = failure;
         failure = null;
         if (answered) {
-            answered();
+            onReachable();
         } else {
-            unanswered(cause);
+            onUnreachable(cause);
         }
     }
 
-    private void answered() {
+    private void onReachable() {
         if (state == State.UNKNOWN) {
             LOG.info("upstream answers");
-        } else if (state != State.ANSWERING) {
+        } else if (state != State.REACHABLE) {
             LOG.atInfo()
                     .addKeyValue("awaySeconds", TimeUnit.NANOSECONDS.toSeconds(System.nanoTime() - awaySinceNanos))
                     .log("upstream is back");
         }
-        state = State.ANSWERING;
+        state = State.REACHABLE;
     }
 
     /** Brokers that come back and refuse the login get a second line: waiting will not end that outage. */
-    private void unanswered(@Nullable UpstreamException cause) {
-        State next = (cause != null && isRefusal(cause)) ? State.REFUSING : State.AWAY;
-        if (state == next || state == State.REFUSING) {
+    private void onUnreachable(@Nullable UpstreamException cause) {
+        State next = (cause != null && isRefusal(cause)) ? State.LOGIN_REFUSED : State.UNREACHABLE;
+        if (state == next || state == State.LOGIN_REFUSED) {
             return;
         }
-        if (state != State.AWAY) {
+        if (state != State.UNREACHABLE) {
             awaySinceNanos = System.nanoTime();
         }
         state = next;
         LOG.atWarn()
                 .addKeyValue("bootstrapServers", bootstrapServers)
                 .addKeyValue("reason", cause == null ? "another cluster answers" : cause.getMessage())
-                .log(ConnectedGateways.UPSTREAM_AWAY + "; the gateway keeps trying");
+                .log(ConnectedGateways.UPSTREAM_UNREACHABLE + "; the gateway keeps trying");
     }
 
     private static boolean isRefusal(UpstreamException cause) {

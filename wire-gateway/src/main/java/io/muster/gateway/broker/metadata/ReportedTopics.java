@@ -10,7 +10,7 @@ import java.util.concurrent.TimeUnit;
 import java.util.stream.Collectors;
 
 /**
- * Leaves topics that have not changed out of one lease's periodic reports. A shard believes some changes only after agreeing reports
+ * Leaves topics that have not changed out of one lease's periodic reports. A shard accepts some changes only after agreeing reports
  * seconds apart, so each finding is repeated for a while. Confined to the poller's thread.
  */
 final class ReportedTopics {

@@ -24,7 +24,7 @@ record TopicFindings(Map<String, TopicInfo> present, Set<String> absent) {
 
     /** @param racks is updated with the brokers in the answer */
     void add(MetadataResponse response, BrokerRacks racks) {
-        racks.see(response.data().brokers());
+        racks.update(response.data().brokers());
         response.data().topics().forEach(topic -> {
             Errors error = Errors.forCode(topic.errorCode());
             if (error == Errors.UNKNOWN_TOPIC_OR_PARTITION || error == Errors.INVALID_TOPIC_EXCEPTION) {

@@ -49,19 +49,19 @@ public final class TopicPoller implements TopicWatcher, AutoCloseable {
     private static final int NAME_OVERHEAD = 20;
 
     /** Brokers learn of a change one by one, so poll after each of these delays, in milliseconds. */
-    private static final long[] LOOKS_MILLIS = {0, 50, 150, 400, 1_000};
+    private static final long[] POLL_DELAYS_MILLIS = {0, 50, 150, 400, 1_000};
 
     private final ScheduledExecutorService thread =
             Executors.newSingleThreadScheduledExecutor(DaemonThreads.named("topic-poller"));
     private final Map<TopicLease, Watch> watches = new HashMap<>();
-    /** The portions that the current look at all topics has yet to ask about. */
+    /** The portions that the current poll of all topics has yet to ask about. */
     private final Queue<List<String>> round = new ArrayDeque<>();
 
     private final BrokerSession session;
     private final BrokerRacks racks = new BrokerRacks();
     private final KnownBrokers brokers;
     private int turn;
-    private boolean complained;
+    private boolean warned;
 
     /** The names and the receiver of one lease. */
     private record Watch(NameSet names, Consumer<TopicReport> report, ReportedTopics reported) {
@@ -77,7 +77,7 @@ public final class TopicPoller implements TopicWatcher, AutoCloseable {
         }
     }
 
-    /** @param pollIntervalMillis time between two looks at all topics, milliseconds */
+    /** @param pollIntervalMillis time between two polls of all topics, milliseconds */
     public TopicPoller(UpstreamConfig config, KnownBrokers brokers, long pollIntervalMillis) {
         this.session = new BrokerSession(config);
         this.brokers = brokers;
@@ -99,8 +99,8 @@ public final class TopicPoller implements TopicWatcher, AutoCloseable {
     }
 
     @Override
-    public void look(TopicLease lease, Set<String> names, Set<String> deleted) {
-        for (long delay : LOOKS_MILLIS) {
+    public void refresh(TopicLease lease, Set<String> names, Set<String> deleted) {
+        for (long delay : POLL_DELAYS_MILLIS) {
             run(() -> pollInPortions(lease, names, deleted), delay);
         }
     }
@@ -127,13 +127,13 @@ public final class TopicPoller implements TopicWatcher, AutoCloseable {
         }
     }
 
-    /** A bug in one look must not end the polling. */
+    /** A bug in one poll must not end the polling. */
     private static Runnable guarded(Runnable task) {
         return () -> {
             try {
                 task.run();
             } catch (RuntimeException e) {
-                LOG.error("a look at upstream topics failed", e);
+                LOG.error("a poll of upstream topics failed", e);
             }
         };
     }
@@ -147,7 +147,7 @@ public final class TopicPoller implements TopicWatcher, AutoCloseable {
         }
     }
 
-    /** Each portion is a task of its own, so that a group's first look at its topics does not wait for the whole round. */
+    /** Each portion is a task of its own, so that a group's first poll of its topics does not wait for the whole round. */
     private void continueRound() {
         List<String> names = round.poll();
         if (names == null) {
@@ -162,7 +162,7 @@ public final class TopicPoller implements TopicWatcher, AutoCloseable {
                     .forEach(watch ->
                             guarded(() -> watch.reportChanges(names, findings)).run());
         } catch (UpstreamException e) {
-            complain(e);
+            warnOnce(e);
         }
     }
 
@@ -180,7 +180,7 @@ public final class TopicPoller implements TopicWatcher, AutoCloseable {
         try {
             watch.report().accept(ask(names, deleted).about(names, deleted));
         } catch (UpstreamException e) {
-            complain(e);
+            warnOnce(e);
             run(() -> poll(lease, names, deleted), RETRY_MILLIS);
         }
     }
@@ -208,7 +208,7 @@ public final class TopicPoller implements TopicWatcher, AutoCloseable {
             return first;
         });
         findings.absent().addAll(legal.getOrDefault(false, List.of()));
-        complained = false;
+        warned = false;
         return findings;
     }
 
@@ -240,10 +240,12 @@ public final class TopicPoller implements TopicWatcher, AutoCloseable {
         return findings;
     }
 
-    private void complain(UpstreamException failure) {
-        if (!complained) {
-            complained = true;
-            LOG.atWarn().addKeyValue("reason", failure.getMessage()).log("upstream topics cannot be looked at");
+    private void warnOnce(UpstreamException failure) {
+        if (!warned) {
+            warned = true;
+            LOG.atWarn()
+                    .addKeyValue("reason", failure.getMessage())
+                    .log("topic metadata cannot be fetched from the brokers");
         }
     }
 }

@@ -1,6 +1,6 @@
 package io.muster.gateway.kafka.api;
 
-import io.muster.core.collection.Copies;
+import io.muster.core.collection.SafeCopies;
 import io.muster.core.value.CoordinatorConfig;
 import io.muster.gateway.coordinator.Coordinator;
 import io.muster.gateway.kafka.Api;
@@ -56,7 +56,7 @@ public final class ApiRegistry {
     private static final long REMEMBERED_BYTES = Runtime.getRuntime().maxMemory() / 32;
     private static final Duration REMEMBERED_FOR = Duration.ofMinutes(5);
 
-    private static final Set<ApiKeys> GROUP_REQUESTS = Copies.setOf(EnumSet.of(
+    private static final Set<ApiKeys> GROUP_REQUESTS = SafeCopies.setOf(EnumSet.of(
             ApiKeys.CONSUMER_GROUP_HEARTBEAT,
             ApiKeys.CONSUMER_GROUP_DESCRIBE,
             ApiKeys.STREAMS_GROUP_HEARTBEAT,

@@ -21,7 +21,7 @@ final class DecodeCost {
 
     /** The refusal, if the keyed lists together take too long to fill. */
     Optional<String> tooManyKeys() {
-        return KeyCrowding.refusal(keySteps);
+        return HashCollisions.refusal(keySteps);
     }
 
     /** An estimate of the heap that the decoded objects take, without the contents of strings and byte arrays. */
@@ -36,7 +36,7 @@ final class DecodeCost {
 
     /** Whether the keys of further lists matter, and the lists so far are safe to decode. */
     boolean wantsKeys() {
-        return checksKeys && keySteps <= KeyCrowding.MAX_STEPS && !hasTooManyElements();
+        return checksKeys && keySteps <= HashCollisions.MAX_STEPS && !hasTooManyElements();
     }
 
     void addElements(int count) {
@@ -44,7 +44,7 @@ final class DecodeCost {
     }
 
     void addKeys(int[] hashes) {
-        keySteps += KeyCrowding.steps(hashes);
+        keySteps += HashCollisions.steps(hashes);
     }
 
     void addObjects(long bytes) {

@@ -1,7 +1,7 @@
 package io.muster.gateway.kafka.message;
 
 import io.muster.core.collection.Partitions;
-import io.muster.core.limit.Limits;
+import io.muster.core.limit.MessageSizeLimits;
 import io.muster.core.value.ClassicProfile;
 import io.muster.core.value.ClassicSubscription;
 import java.nio.ByteBuffer;
@@ -105,7 +105,7 @@ public final class EmbeddedProtocol {
 
     /** Empty if the bytes are malformed or exceed the limits of a request. A future version is read as the newest known one. */
     private static Optional<Struct> read(byte[] embedded, Class<? extends Message> type, short newestVersion) {
-        if (embedded.length > Limits.DEFAULT.clientRequestBytes()) {
+        if (embedded.length > MessageSizeLimits.DEFAULT.clientRequestBytes()) {
             return Optional.empty();
         }
         try {

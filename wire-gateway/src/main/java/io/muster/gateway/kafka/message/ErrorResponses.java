@@ -31,7 +31,7 @@ public final class ErrorResponses {
         } else if (body instanceof DeleteGroupsRequestData deletion) {
             keyed = deletion.groupsNames().stream().map(id -> new DeletableGroupResult().setGroupId(id));
         }
-        return KeyCrowding.refusal(keyed).isPresent() ? Optional.empty() : Optional.of(of(request, body, error));
+        return HashCollisions.refusal(keyed).isPresent() ? Optional.empty() : Optional.of(of(request, body, error));
     }
 
     /** Like {@link #of(KafkaRequest, ApiMessage, Errors)}, with the exception's message where Kafka gives one. */

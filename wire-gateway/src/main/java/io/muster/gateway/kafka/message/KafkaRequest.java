@@ -32,11 +32,11 @@ public final class KafkaRequest {
     private final ByteBuffer body;
     private final RequestBytes bytes;
     private final int headerSize;
-    private final DecodeMemory memory;
+    private final DecodeAllowance memory;
     private final long deadlineNanos;
     private long decodedBytes;
     private boolean refusedEarly;
-    private @Nullable ApiMessage read;
+    private @Nullable ApiMessage decoded;
     private @Nullable ApiMessage head;
 
     private KafkaRequest(
@@ -45,7 +45,7 @@ public final class KafkaRequest {
             RequestHeaderData header,
             RequestBytes bytes,
             int headerSize,
-            DecodeMemory memory,
+            DecodeAllowance memory,
             long deadlineNanos) {
         this.api = api;
         this.version = version;
@@ -63,9 +63,9 @@ public final class KafkaRequest {
         return parse(frame, NO_DEADLINE);
     }
 
-    /** Like {@link #parse(RequestBytes, long, DecodeMemory)}, for a request in one piece and with no limit on memory. */
+    /** Like {@link #parse(RequestBytes, long, DecodeAllowance)}, for a request in one piece and with no limit on memory. */
     public static KafkaRequest parse(ByteBuffer frame, long deadlineNanos) throws MalformedRequestException {
-        return parse(RequestBytes.of(frame), deadlineNanos, DecodeMemory.UNLIMITED);
+        return parse(RequestBytes.of(frame), deadlineNanos, DecodeAllowance.UNLIMITED);
     }
 
     /**
@@ -74,7 +74,7 @@ public final class KafkaRequest {
      * @param deadlineNanos see {@link #deadlineNanos()}
      * @throws MalformedRequestException for an unknown API, a version newer than is known, or a header that cannot be read
      */
-    public static KafkaRequest parse(RequestBytes bytes, long deadlineNanos, DecodeMemory memory)
+    public static KafkaRequest parse(RequestBytes bytes, long deadlineNanos, DecodeAllowance memory)
             throws MalformedRequestException {
         ByteBuffer frame = bytes.head();
         int start = frame.position();
@@ -146,10 +146,10 @@ public final class KafkaRequest {
      * @throws MalformedRequestException if the version is too old, the body cannot be read, exceeds a limit or finds no memory
      */
     public <M extends ApiMessage> M body(Class<M> type) throws MalformedRequestException {
-        if (read == null) {
-            refuseIf(decode(DecodeMemory.Need.REQUIRED));
+        if (decoded == null) {
+            refuseIf(decode(DecodeAllowance.Need.REQUIRED));
         }
-        return type.cast(Objects.requireNonNull(read));
+        return type.cast(Objects.requireNonNull(decoded));
     }
 
     /**
@@ -158,10 +158,10 @@ public final class KafkaRequest {
      * @return empty if decoding it would cost too much, or memory is short
      */
     public <M extends ApiMessage> Optional<M> bodyIfAffordable(Class<M> type) throws MalformedRequestException {
-        if (read == null) {
-            var unused = decode(DecodeMemory.Need.OPTIONAL);
+        if (decoded == null) {
+            var unused = decode(DecodeAllowance.Need.OPTIONAL);
         }
-        return Optional.ofNullable(read).map(type::cast);
+        return Optional.ofNullable(decoded).map(type::cast);
     }
 
     /**
@@ -174,7 +174,7 @@ public final class KafkaRequest {
             requireSupportedVersion();
             try {
                 MessageHead<ApiMessage> first = MessageHead.read(api.messageType.newRequest(), version, list, body);
-                refuseIf(reserve(first.size(), 0, DecodeMemory.Need.REQUIRED));
+                refuseIf(reserve(first.size(), 0, DecodeAllowance.Need.REQUIRED));
                 head = first.fields();
             } catch (RuntimeException malformedOrBeyondTheFirstPiece) {
                 head = body(type);
@@ -209,7 +209,7 @@ public final class KafkaRequest {
      *
      * @throws MalformedRequestException also for a request that no application sends, so that it does not cost the broker either
      */
-    private Optional<String> decode(DecodeMemory.Need need) throws MalformedRequestException {
+    private Optional<String> decode(DecodeAllowance.Need need) throws MalformedRequestException {
         requireSupportedVersion();
         boolean isLarge = bytes.size() > bytes.maxGroupRequestSize();
         if (isLarge && (api == ApiKeys.JOIN_GROUP || api == ApiKeys.SYNC_GROUP)) {
@@ -226,7 +226,7 @@ public final class KafkaRequest {
             Optional<String> refusal = cost.tooManyKeys().or(() -> reserve(bytes.size(), cost.objectBytes(), need));
             if (refusal.isEmpty()) {
                 message.read(new ByteBufferAccessor(whole), version);
-                read = message;
+                decoded = message;
             }
             return refusal;
         } catch (RuntimeException e) {
@@ -235,7 +235,7 @@ public final class KafkaRequest {
     }
 
     /** Returns the refusal if there is no memory. */
-    private Optional<String> reserve(int size, long objectBytes, DecodeMemory.Need need) {
+    private Optional<String> reserve(int size, long objectBytes, DecodeAllowance.Need need) {
         long heapBytes = (long) HEAP_BYTES_PER_BYTE * size + COPIES * objectBytes;
         if (!memory.take(heapBytes, need)) {
             return Optional.of("The gateway has no memory to decode it.");
@@ -257,13 +257,13 @@ public final class KafkaRequest {
         }
     }
 
-    /** What decoding the body has taken from the connection's {@link DecodeMemory}. */
+    /** What decoding the body has taken from the connection's {@link DecodeAllowance}. */
     public long decodedBytes() {
         return decodedBytes;
     }
 
     /** The body as far as it was decoded, even after its frame is released. */
-    public Optional<ApiMessage> readBody() {
-        return Optional.ofNullable(read == null ? head : read);
+    public Optional<ApiMessage> decodedBody() {
+        return Optional.ofNullable(decoded == null ? head : decoded);
     }
 }

@@ -1,6 +1,6 @@
 package io.muster.gateway.kafka.message;
 
-import io.muster.core.limit.Limits;
+import io.muster.core.limit.MessageSizeLimits;
 import java.nio.ByteBuffer;
 import java.util.function.Supplier;
 
@@ -16,6 +16,7 @@ public record RequestBytes(ByteBuffer head, int size, int maxGroupRequestSize, S
     /** A request in one piece, with the default limit on its size. */
     public static RequestBytes of(ByteBuffer request) {
         ByteBuffer whole = request.slice();
-        return new RequestBytes(request, whole.remaining(), Limits.DEFAULT.clientRequestBytes(), whole::duplicate);
+        return new RequestBytes(
+                request, whole.remaining(), MessageSizeLimits.DEFAULT.clientRequestBytes(), whole::duplicate);
     }
 }

@@ -26,11 +26,11 @@ final class SizedResponses {
     static void read(ApiMessage empty, short version, ByteBuffer body) {
         if (empty instanceof MetadataResponseData metadata) {
             var topics = readApart(metadata, version, "topics", MetadataResponseTopic::new, body);
-            metadata.setTopics(new MetadataResponseTopicCollection(KeyCrowding.roomFor(topics.size())));
+            metadata.setTopics(new MetadataResponseTopicCollection(HashCollisions.roomFor(topics.size())));
             metadata.topics().addAll(topics);
         } else if (empty instanceof DeleteGroupsResponseData deletion) {
             var results = readApart(deletion, version, "results", DeletableGroupResult::new, body);
-            deletion.setResults(new DeletableGroupResultCollection(KeyCrowding.roomFor(results.size())));
+            deletion.setResults(new DeletableGroupResultCollection(HashCollisions.roomFor(results.size())));
             deletion.results().addAll(results);
         } else {
             empty.read(new ByteBufferAccessor(body), version);

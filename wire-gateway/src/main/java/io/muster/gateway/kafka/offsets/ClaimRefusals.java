@@ -4,7 +4,7 @@ import java.util.EnumSet;
 import java.util.Set;
 import org.apache.kafka.common.protocol.Errors;
 
-/** The errors by which upstream speaks of the claim and not of the client's commit. */
+/** The broker's errors that refuse the claim's identity rather than the client's commit. */
 public final class ClaimRefusals {
     private static final Set<Errors> ABOUT_THE_CLAIM = EnumSet.of(
             Errors.UNKNOWN_MEMBER_ID,

@@ -24,11 +24,11 @@ import org.apache.kafka.common.protocol.Errors;
 
 /**
  * One client's request to commit offsets, plain or transactional. Topics that come by an id whose name the gateway does not find are
- * never sent under the claim, since the coordinator could not judge them.
+ * never sent under the claim, since the coordinator could not validate them.
  */
 final class Commit {
-    /** An identity that upstream takes from nobody: what is sent under it stores nothing. */
-    static final ClaimIdentity NOBODY = new ClaimIdentity("muster-refused-it", Integer.MAX_VALUE);
+    /** An identity that the broker always refuses. A commit under it stores nothing, but shows the other errors. */
+    static final ClaimIdentity PROBE_IDENTITY = new ClaimIdentity("muster-refused-it", Integer.MAX_VALUE);
 
     private final CommitMessages messages;
     private final OffsetCommitRequestData request;
@@ -99,7 +99,7 @@ final class Commit {
                 .flatMap(topic -> topic.partitions().stream()
                         .map(partition -> new TopicPartition(
                                 topics.nameOf(topic.topicId(), topic.name()), partition.partitionIndex())))
-                .filter(topics::isHeard)
+                .filter(topics::needsAdmission)
                 .collect(Collectors.toSet());
         return new CommitCommand.Admit(
                 request.groupId(),
@@ -117,7 +117,7 @@ final class Commit {
     }
 
     /** Sends the commit with the client's own identity. */
-    CompletableFuture<OffsetCommitResponseData> sendAsItIs(ClientUpstream upstream) {
+    CompletableFuture<OffsetCommitResponseData> sendUnchanged(ClientUpstream upstream) {
         OffsetCommitRequestData same = topics.translated() ? known() : request.duplicate();
         return upstream.call(messages.api(), messages.upstreamVersion(), messages.toUpstream(same))
                 .thenApply(messages::fromUpstream);
@@ -165,7 +165,7 @@ final class Commit {
         return answer;
     }
 
-    /** Upstream's answer to the request of {@link #NOBODY}, with this error wherever nothing but the identity was refused. */
+    /** Upstream's answer to the request of {@link #PROBE_IDENTITY}, with this error wherever nothing but the identity was refused. */
     OffsetCommitResponseData refusal(Errors error, OffsetCommitResponseData response) {
         return answer(instead(error, response));
     }
@@ -179,25 +179,26 @@ final class Commit {
     }
 
     /**
-     * The commit without those partitions that upstream refused {@link #NOBODY} for another reason than its identity, which the
-     * coordinator does not judge then; empty if there are none, or no others.
+     * The commit without those partitions that upstream refused {@link #PROBE_IDENTITY} for another reason than its identity, which the
+     * coordinator then does not validate; empty if there are none, or no others.
      */
-    Optional<Commit> withoutUnheard(OffsetCommitResponseData response) {
-        Set<TopicPartition> unheard = response.topics().stream()
+    Optional<Commit> withoutRejectedPartitions(OffsetCommitResponseData response) {
+        Set<TopicPartition> rejected = response.topics().stream()
                 .flatMap(topic -> topic.partitions().stream()
                         .filter(partition -> !ClaimRefusals.contains(partition.errorCode()))
                         .map(partition -> new TopicPartition(nameOf(topic), partition.partitionIndex())))
                 .collect(Collectors.toSet());
         return refusesClaim(response)
-                ? topics.without(unheard).map(fewer -> new Commit(messages, request, fewer))
+                ? topics.without(rejected).map(fewer -> new Commit(messages, request, fewer))
                 : Optional.empty();
     }
 
     /**
-     * Adds the topics whose id has no known name. A broker that knows ids is asked as {@link #NOBODY}, because the topic may exist and
+     * Adds the topics whose id has no known name. A broker that knows ids is asked as {@link #PROBE_IDENTITY}, because the topic may exist and
      * be hidden from the client. Otherwise they get UNKNOWN_TOPIC_ID.
      */
-    CompletableFuture<OffsetCommitResponseData> whole(OffsetCommitResponseData answer, ClientUpstream upstream) {
+    CompletableFuture<OffsetCommitResponseData> withUnknownTopics(
+            OffsetCommitResponseData answer, ClientUpstream upstream) {
         if (allTopicsAreKnown()) {
             return CompletableFuture.completedFuture(answer);
         }
@@ -210,7 +211,7 @@ final class Commit {
             answer.topics().addAll(unknown(unnamed));
             return CompletableFuture.completedFuture(answer);
         }
-        return send(withTopics(unnamed), NOBODY, upstream).thenApply(response -> {
+        return send(withTopics(unnamed), PROBE_IDENTITY, upstream).thenApply(response -> {
             answer.topics().addAll(instead(Errors.UNKNOWN_TOPIC_ID, response).topics());
             return answer.setThrottleTimeMs(Math.max(answer.throttleTimeMs(), response.throttleTimeMs()));
         });

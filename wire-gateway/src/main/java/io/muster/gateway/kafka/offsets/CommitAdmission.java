@@ -9,22 +9,22 @@ import java.util.Optional;
  * later one may. Used on the connection's thread only.
  */
 final class CommitAdmission {
-    private final PatientCoordinator coordinator;
-    private final CommitCommand.Admit asked;
+    private final RetryingCoordinator coordinator;
+    private final CommitCommand.Admit request;
     private Optional<ClaimIdentity> identity = Optional.empty();
     private int commitsInFlight = 1;
-    private boolean standing;
+    private boolean shared;
     private boolean claimRefused;
 
-    /** @param standing whether later commits may use it, too */
-    CommitAdmission(PatientCoordinator coordinator, CommitCommand.Admit asked, boolean standing) {
+    /** @param shared whether later commits may use it, too */
+    CommitAdmission(RetryingCoordinator coordinator, CommitCommand.Admit request, boolean shared) {
         this.coordinator = coordinator;
-        this.asked = asked;
-        this.standing = standing;
+        this.request = request;
+        this.shared = shared;
     }
 
-    CommitCommand.Admit asked() {
-        return asked;
+    CommitCommand.Admit request() {
+        return request;
     }
 
     /** What commits carry upstream; empty until the coordinator has granted the admission. */
@@ -32,18 +32,18 @@ final class CommitAdmission {
         return identity;
     }
 
-    void granted(ClaimIdentity claim) {
+    void onGranted(ClaimIdentity claim) {
         identity = Optional.of(claim);
     }
 
-    /** Whether it will stand once the coordinator grants it. */
-    boolean isAboutToStand() {
-        return standing && identity.isEmpty();
+    /** Whether later commits may use it once the coordinator grants it. */
+    boolean isSharedAndPending() {
+        return shared && identity.isEmpty();
     }
 
-    /** Counts one more commit in flight, if the admission stands and covers it. */
+    /** Counts one more commit in flight, if the admission is shared and covers it. */
     boolean tryUse(Commit commit) {
-        if (!standing || identity.isEmpty() || !commit.isCoveredBy(asked)) {
+        if (!shared || identity.isEmpty() || !commit.isCoveredBy(request)) {
             return false;
         }
         commitsInFlight++;
@@ -58,22 +58,22 @@ final class CommitAdmission {
      */
     void release(boolean refused) {
         claimRefused |= refused;
-        standing &= !refused;
+        shared &= !refused;
         commitsInFlight--;
         settleIfUnused();
     }
 
     /** No later commit may use it. */
     void end() {
-        if (standing) {
-            standing = false;
+        if (shared) {
+            shared = false;
             settleIfUnused();
         }
     }
 
     private void settleIfUnused() {
-        if (!standing && commitsInFlight == 0) {
-            coordinator.settle(new CommitCommand.Settled(asked.groupId(), asked.admissionId(), claimRefused));
+        if (!shared && commitsInFlight == 0) {
+            coordinator.settle(new CommitCommand.Settled(request.groupId(), request.admissionId(), claimRefused));
         }
     }
 }

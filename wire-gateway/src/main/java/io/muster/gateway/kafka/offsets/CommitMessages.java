@@ -6,7 +6,7 @@ import org.apache.kafka.common.message.OffsetCommitResponseData;
 import org.apache.kafka.common.protocol.ApiKeys;
 import org.apache.kafka.common.protocol.ApiMessage;
 
-/** A client's request to commit offsets in the words of OffsetCommit, whichever API it came by, and how that API says them. */
+/** A client's commit as an OffsetCommit, whichever API it came by, and the translation back to that API. */
 interface CommitMessages {
     ApiKeys api();
 
@@ -29,7 +29,7 @@ interface CommitMessages {
 
     OffsetCommitRequestData request();
 
-    /** The client's request with what is said here of member and topics. */
+    /** The client's request with the member and topics of this one. */
     ApiMessage toUpstream(OffsetCommitRequestData request);
 
     OffsetCommitResponseData fromUpstream(ApiMessage response);
@@ -41,7 +41,7 @@ interface CommitMessages {
         return version() >= firstWithTopicIds();
     }
 
-    /** Whether upstream is told names where the client said ids. */
+    /** Whether the broker gets names where the client sent ids. */
     default boolean isTranslated() {
         return isByTopicId() && upstreamVersion() < firstWithTopicIds();
     }

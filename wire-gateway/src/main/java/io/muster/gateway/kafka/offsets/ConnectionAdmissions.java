@@ -13,21 +13,21 @@ import java.util.function.Supplier;
 import org.jspecify.annotations.Nullable;
 
 /**
- * Obtains the admissions for the commits of one connection. The admission of a member that commits often stands until
+ * Obtains the admissions for the commits of one connection. The admission of a member that commits often is shared until
  * the end of the current period, and covers that member's further commits without a round trip (ADR 4). Used on the
  * connection's thread only.
  */
 final class ConnectionAdmissions {
-    /** The longest time for which an admission stands. */
+    /** The longest time for which an admission is shared. */
     static final Duration PERIOD = Duration.ofSeconds(1);
 
-    /** A member commits often from this many commits in one period on. Others gain nothing from an admission that stands. */
-    static final int OFTEN = 5;
+    /** A member commits often from this many commits in one period on. Others gain nothing from a shared admission. */
+    static final int FREQUENT_COMMITS = 5;
 
     /** Members with longer ids are not remembered, because no budget counts them here. */
     private static final int MAX_ID_LENGTH = 1_000;
 
-    private final PatientCoordinator coordinator;
+    private final RetryingCoordinator coordinator;
     private final ConnectionThread thread;
     private final Supplier<String> ids;
     private final MemberRequest.Connection opened;
@@ -44,7 +44,7 @@ final class ConnectionAdmissions {
      * @param opened the connection, which was opened just now
      */
     ConnectionAdmissions(
-            PatientCoordinator coordinator,
+            RetryingCoordinator coordinator,
             ConnectionThread thread,
             Supplier<String> ids,
             MemberRequest.Connection opened) {
@@ -55,7 +55,7 @@ final class ConnectionAdmissions {
         this.openedNanos = thread.nanoTime();
     }
 
-    /** The admission that stands and covers the commit; otherwise a new one, which has no identity and must be {@link #request}ed. */
+    /** The shared admission that covers the commit; otherwise a new one, which has no identity and must be {@link #request}ed. */
     CommitAdmission of(Commit commit) {
         if (!commit.isPlainCommitOfMember()
                 || commit.groupId().length() + commit.memberId().length() > MAX_ID_LENGTH) {
@@ -68,7 +68,7 @@ final class ConnectionAdmissions {
         if (last != null && thread.nanoTime() - periodEndsNanos < 0 && last.tryUse(commit)) {
             return last;
         }
-        if (!member.commitsOften() || (last != null && last.isAboutToStand())) {
+        if (!member.commitsOften() || (last != null && last.isSharedAndPending())) {
             return fresh(commit, false);
         }
         member.endAdmission();
@@ -83,10 +83,10 @@ final class ConnectionAdmissions {
 
     /** Asks the coordinator. Each try carries the connection's current age, so that a connection that waits does not look younger. */
     CompletableFuture<Response> request(CommitAdmission admission, long deadlineNanos) {
-        return coordinator.ask(() -> admission.asked().on(connectionNow()), deadlineNanos);
+        return coordinator.ask(() -> admission.request().withConnection(connectionNow()), deadlineNanos);
     }
 
-    /** Ends the admissions that stand for this group. */
+    /** Ends the shared admissions of this group. */
     void end(String groupId) {
         Map<String, RecentCommits> members = recent.remove(groupId);
         if (members != null) {
@@ -98,8 +98,8 @@ final class ConnectionAdmissions {
         List.copyOf(recent.keySet()).forEach(this::end);
     }
 
-    private CommitAdmission fresh(Commit commit, boolean standing) {
-        return new CommitAdmission(coordinator, commit.admission(opened, ids.get()), standing);
+    private CommitAdmission fresh(Commit commit, boolean shared) {
+        return new CommitAdmission(coordinator, commit.admission(opened, ids.get()), shared);
     }
 
     /** The connection with its present age. Any thread. */
@@ -141,7 +141,7 @@ final class ConnectionAdmissions {
         private @Nullable CommitAdmission admission;
 
         boolean commitsOften() {
-            return Math.max(count, countBefore) >= OFTEN;
+            return Math.max(count, countBefore) >= FREQUENT_COMMITS;
         }
 
         void endPeriod() {

@@ -17,7 +17,7 @@ import org.apache.kafka.common.protocol.Errors;
 /**
  * The commits of one connection and group, in the client's order. Each is admitted by the coordinator and then sent under the claim;
  * one identity is in flight at a time. When upstream refuses an identity because a fence overtook the commit, it is admitted again,
- * and all later ones wait behind it. What is refused for a reason that passes is tried again for as long as the client would wait.
+ * and all later ones wait behind it. A commit with a retriable error is tried again for as long as the client would wait.
  * Used on the connection's thread only.
  */
 final class GroupCommits {
@@ -25,12 +25,12 @@ final class GroupCommits {
     private static final Set<Errors> DEPENDS_ON_PARTITIONS =
             EnumSet.of(Errors.STALE_MEMBER_EPOCH, Errors.ILLEGAL_GENERATION);
 
-    private final PatientCoordinator coordinator;
+    private final RetryingCoordinator coordinator;
     private final ClientUpstream upstream;
     private final ConnectionAdmissions admissions;
     private final List<PendingCommit> queue = new ArrayList<>(1);
 
-    GroupCommits(PatientCoordinator coordinator, ClientUpstream upstream, ConnectionAdmissions admissions) {
+    GroupCommits(RetryingCoordinator coordinator, ClientUpstream upstream, ConnectionAdmissions admissions) {
         this.coordinator = coordinator;
         this.upstream = upstream;
         this.admissions = admissions;
@@ -41,14 +41,15 @@ final class GroupCommits {
      *
      * @param named completes when the names of the commit's topics are known
      * @param deadlineNanos until when it is tried again, on the clock of the connection's thread
-     * @param judged whether the group may be Muster's, so that its coordinator is asked
+     * @param onAdmission whether the group may be Muster's, so that its coordinator is asked
      * @param refusedEarly whether the client has already got an error, after which the commit is not sent
      */
     CompletableFuture<OffsetCommitResponseData> submit(
-            CompletableFuture<Commit> named, long deadlineNanos, boolean judged, BooleanSupplier refusedEarly) {
+            CompletableFuture<Commit> named, long deadlineNanos, boolean needsAdmission, BooleanSupplier refusedEarly) {
         PendingCommit pending = new PendingCommit(deadlineNanos, refusedEarly);
         queue.add(pending);
-        var unused = named.whenComplete((commit, failure) -> named(pending, commit, failure, judged));
+        var unused =
+                named.whenComplete((commit, failure) -> onTopicsResolved(pending, commit, failure, needsAdmission));
         return pending.answer;
     }
 
@@ -57,10 +58,10 @@ final class GroupCommits {
         return queue.isEmpty();
     }
 
-    private void named(PendingCommit pending, Commit commit, Throwable failure, boolean judged) {
+    private void onTopicsResolved(PendingCommit pending, Commit commit, Throwable failure, boolean needsAdmission) {
         if (failure != null) {
             fail(pending, failure);
-        } else if (judged) {
+        } else if (needsAdmission) {
             pending.commit = Optional.of(commit);
             admit(pending, admissions.of(commit));
         } else {
@@ -80,26 +81,26 @@ final class GroupCommits {
             pending.identity = admission.identity();
             pending.stage = Stage.READY;
         } else {
-            pending.stage = Stage.ASKING;
+            pending.stage = Stage.AWAITING_ADMISSION;
             var unused = admissions
                     .request(admission, pending.deadlineNanos)
-                    .thenAccept(response -> judged(pending, response));
+                    .thenAccept(response -> onAdmission(pending, response));
         }
     }
 
-    private void judged(PendingCommit pending, Response response) {
+    private void onAdmission(PendingCommit pending, Response response) {
         if (response instanceof Response.CommitAdmitted admitted) {
-            pending.admission().granted(admitted.identity());
+            pending.admission().onGranted(admitted.identity());
             pending.identity = Optional.of(admitted.identity());
             pending.stage = Stage.READY;
         } else {
             admissions.end(pending.commit().groupId());
-            notAdmitted(pending, response);
+            onNotAdmitted(pending, response);
         }
         sendWhatIsReady();
     }
 
-    private void notAdmitted(PendingCommit pending, Response response) {
+    private void onNotAdmitted(PendingCommit pending, Response response) {
         if (response instanceof Response.CommitRefused refused && !refused.claimed()) {
             pending.identity = Optional.empty();
             pending.stage = Stage.READY;
@@ -107,12 +108,12 @@ final class GroupCommits {
                 && refused.error() == GroupError.CONNECTION_SUPERSEDED) {
             // The client must open a new connection.
             fail(pending, new CancellationException("the member has committed by a connection that was opened later"));
-        } else if (PatientCoordinator.passes(response)) {
+        } else if (RetryingCoordinator.isRetriable(response)) {
             // The outcome of the last try may be unknown, so that it counts as in flight.
             pending.admission().release(false);
             finish(pending, pending.commit().refusal(errorOf(response)));
         } else if (response instanceof Response.CommitRefused) {
-            refuse(pending, errorOf(response));
+            probeBeforeRefusing(pending, errorOf(response));
         } else {
             finish(pending, pending.commit().refusal(errorOf(response)));
         }
@@ -141,7 +142,7 @@ final class GroupCommits {
 
     private Optional<PendingCommit> nextToSend() {
         for (PendingCommit pending : queue) {
-            if (pending.stage == Stage.NAMING || pending.stage == Stage.ASKING) {
+            if (pending.stage == Stage.RESOLVING_TOPICS || pending.stage == Stage.AWAITING_ADMISSION) {
                 return Optional.empty();
             }
             if (pending.stage == Stage.READY) {
@@ -173,29 +174,29 @@ final class GroupCommits {
         Commit commit = pending.commit();
         CompletableFuture<OffsetCommitResponseData> response = pending.identity
                 .map(identity -> commit.sendAs(identity, upstream))
-                .orElseGet(() -> commit.sendAsItIs(upstream));
-        var unused = response.whenComplete((answer, failure) -> heardBack(pending, answer, failure));
+                .orElseGet(() -> commit.sendUnchanged(upstream));
+        var unused = response.whenComplete((answer, failure) -> onBrokerResponse(pending, answer, failure));
     }
 
     /**
      * As in Kafka, the broker's errors (permissions, unknown topics) come before the coordinator's. So a refused commit is sent under
-     * an identity that stores nothing, and its epoch is judged on the remaining partitions.
+     * an identity that stores nothing, and its epoch is validated on the remaining partitions.
      */
-    private void refuse(PendingCommit pending, Errors error) {
+    private void probeBeforeRefusing(PendingCommit pending, Errors error) {
         pending.stage = Stage.SENT;
-        pending.identity = Optional.of(Commit.NOBODY);
+        pending.identity = Optional.of(Commit.PROBE_IDENTITY);
         var unused = pending.commit()
-                .sendAs(Commit.NOBODY, upstream)
-                .whenComplete((response, failure) -> heardOfNobody(pending, error, response, failure));
+                .sendAs(Commit.PROBE_IDENTITY, upstream)
+                .whenComplete((response, failure) -> onProbeResponse(pending, error, response, failure));
     }
 
-    private void heardOfNobody(
+    private void onProbeResponse(
             PendingCommit pending, Errors error, OffsetCommitResponseData response, Throwable failure) {
         if (failure != null) {
             fail(pending, failure);
         } else {
             Optional<Commit> fewer = DEPENDS_ON_PARTITIONS.contains(error)
-                    ? pending.commit().withoutUnheard(response)
+                    ? pending.commit().withoutRejectedPartitions(response)
                     : Optional.empty();
             if (fewer.isPresent()) {
                 pending.commit = fewer;
@@ -207,7 +208,7 @@ final class GroupCommits {
         sendWhatIsReady();
     }
 
-    private void heardBack(PendingCommit pending, OffsetCommitResponseData response, Throwable failure) {
+    private void onBrokerResponse(PendingCommit pending, OffsetCommitResponseData response, Throwable failure) {
         if (failure != null) {
             // Upstream may still store it: it stays counted until a fence passes.
             pending.admission.ifPresent(CommitAdmission::end);
@@ -226,12 +227,12 @@ final class GroupCommits {
 
     /**
      * Until the fence has passed the coordinator admits nothing; only an identity that is refused again needs a pause. After the deadline
-     * the coordinator is asked once more: a member that was removed must hear that. If it was only told to try again it would do so when
+     * the coordinator is asked once more: a member that was removed must learn that. With a retriable error it would try again when
      * it has come back, at its new epoch, and overwrite what its successor has committed.
      */
     private void askAgain(PendingCommit pending) {
-        pending.stage = Stage.ASKING;
-        boolean overdue = coordinator.isOver(pending.deadlineNanos);
+        pending.stage = Stage.AWAITING_ADMISSION;
+        boolean overdue = coordinator.isPast(pending.deadlineNanos);
         if (overdue && pending.wasOverdue) {
             finish(pending, pending.commit().refusal(Errors.COORDINATOR_NOT_AVAILABLE));
         } else {
@@ -251,8 +252,8 @@ final class GroupCommits {
     }
 
     private enum Stage {
-        NAMING,
-        ASKING,
+        RESOLVING_TOPICS,
+        AWAITING_ADMISSION,
         READY,
         SENT
     }
@@ -263,7 +264,7 @@ final class GroupCommits {
         private final long deadlineNanos;
         private final BooleanSupplier refusedEarly;
         private Optional<Commit> commit = Optional.empty();
-        private Stage stage = Stage.NAMING;
+        private Stage stage = Stage.RESOLVING_TOPICS;
         private Optional<CommitAdmission> admission = Optional.empty();
         private Optional<ClaimIdentity> identity = Optional.empty();
         private int fences;

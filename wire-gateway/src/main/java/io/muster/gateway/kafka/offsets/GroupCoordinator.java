@@ -16,8 +16,8 @@ public interface GroupCoordinator {
         return true;
     }
 
-    /** The latest logical times of shards that were heard of until now: by them coordinators tell which connection is newer. */
-    default List<ShardTime> heardTimes() {
+    /** The latest logical times that the shards have announced. Coordinators use them to order connections. */
+    default List<ShardTime> shardTimes() {
         return List.of();
     }
 }

@@ -24,7 +24,7 @@ import org.apache.kafka.common.protocol.Errors;
 public final class OffsetRequests {
     private final String connectionId;
     private final AtomicLong lastAdmission = new AtomicLong();
-    private final PatientCoordinator coordinator;
+    private final RetryingCoordinator coordinator;
     private final ClientUpstream upstream;
     private final TopicNames names;
     private final Map<String, GroupCommits> commits = new HashMap<>();
@@ -33,12 +33,12 @@ public final class OffsetRequests {
     public OffsetRequests(
             GroupCoordinator coordinator, ClientUpstream upstream, TopicNames names, ConnectionThread thread) {
         this.connectionId = thread.newId();
-        this.coordinator = new PatientCoordinator(coordinator, thread);
+        this.coordinator = new RetryingCoordinator(coordinator, thread);
         this.admissions = new ConnectionAdmissions(
                 this.coordinator,
                 thread,
                 this::freshAdmissionId,
-                new MemberRequest.Connection(connectionId, 0, coordinator.heardTimes()));
+                new MemberRequest.Connection(connectionId, 0, coordinator.shardTimes()));
         this.upstream = upstream;
         this.names = names;
     }
@@ -48,7 +48,7 @@ public final class OffsetRequests {
     }
 
     /**
-     * The coordinator's answer; for commands that may be decided twice, since refusals that pass are not taken before the deadline.
+     * The coordinator's answer; for commands that may be decided twice, since retriable errors are retried until the deadline.
      *
      * @param deadlineNanos the request's
      */
@@ -59,25 +59,25 @@ public final class OffsetRequests {
 
     /** The request with this connection and its present age. Any thread. */
     public MemberRequest onThisConnection(MemberRequest request) {
-        return request.on(admissions.connectionNow());
+        return request.withConnection(admissions.connectionNow());
     }
 
-    /** Whether the coordinator refuses for a reason that passes; what it was asked for may have been done all the same. */
-    public static boolean passes(Response response) {
-        return PatientCoordinator.passes(response);
+    /** Whether the coordinator returned a retriable error. The command may have taken effect all the same. */
+    public static boolean isRetriable(Response response) {
+        return RetryingCoordinator.isRetriable(response);
     }
 
-    /** Tells the coordinator that the admission is over. */
-    public void settled(String groupId, String admissionId) {
+    /** Reports to the coordinator that the admission is over. */
+    public void settle(String groupId, String admissionId) {
         coordinator.settle(new CommitCommand.Settled(groupId, admissionId, false));
     }
 
-    /** Ends the admissions that stand for these groups, so that the coordinator judges the next commit. On the connection's thread. */
+    /** Ends the shared admissions of these groups, so that the coordinator checks the next commit. On the connection's thread. */
     public void endAdmissions(Set<String> groupIds) {
         groupIds.forEach(admissions::end);
     }
 
-    /** Ends all admissions that stand. On the connection's thread. */
+    /** Ends all shared admissions. On the connection's thread. */
     public void endAdmissions() {
         admissions.endAll();
     }
@@ -91,19 +91,19 @@ public final class OffsetRequests {
      * Commits in the client's order; the answer is the one for the client.
      *
      * @param deadlineNanos until when it is tried again, on the clock of the connection's thread
-     * @param judged whether the group may be Muster's, so that its coordinator is asked
+     * @param needsAdmission whether the group may be Muster's, so that its coordinator is asked
      * @param refusedEarly whether the client has already got an error, after which the commit is not sent
      */
     public CompletableFuture<ApiMessage> commit(
             OffsetCommitRequestData request,
             short version,
             long deadlineNanos,
-            boolean judged,
+            boolean needsAdmission,
             BooleanSupplier refusedEarly) {
         return commit(
                 new PlainMessages(request, version, upstream.maxVersion(ApiKeys.OFFSET_COMMIT)),
                 deadlineNanos,
-                judged,
+                needsAdmission,
                 refusedEarly);
     }
 
@@ -111,25 +111,25 @@ public final class OffsetRequests {
      * Commits in the client's order; the answer is the one for the client.
      *
      * @param deadlineNanos until when it is tried again, on the clock of the connection's thread
-     * @param judged whether the group may be Muster's, so that its coordinator is asked
+     * @param needsAdmission whether the group may be Muster's, so that its coordinator is asked
      */
     public CompletableFuture<ApiMessage> commit(
-            TxnOffsetCommitRequestData request, short version, long deadlineNanos, boolean judged) {
+            TxnOffsetCommitRequestData request, short version, long deadlineNanos, boolean needsAdmission) {
         TransactionalMessages messages =
                 new TransactionalMessages(request, version, upstream.maxVersion(ApiKeys.TXN_OFFSET_COMMIT));
         return messages.isUnsupportedUpstream()
                 ? CompletableFuture.completedFuture(
                         messages.toClient(Commit.refusal(messages.request(), Errors.UNSUPPORTED_VERSION)))
-                : commit(messages, deadlineNanos, judged, () -> false);
+                : commit(messages, deadlineNanos, needsAdmission, () -> false);
     }
 
     private CompletableFuture<ApiMessage> commit(
-            CommitMessages messages, long deadlineNanos, boolean judged, BooleanSupplier refusedEarly) {
+            CommitMessages messages, long deadlineNanos, boolean needsAdmission, BooleanSupplier refusedEarly) {
         CompletableFuture<Commit> named = names.resolve(upstream, Commit.topicIds(messages), messages.isTranslated())
                 .thenApply(resolved -> new Commit(messages, resolved));
         CompletableFuture<OffsetCommitResponseData> answer =
-                submit(messages.request().groupId(), named, deadlineNanos, judged, refusedEarly);
-        return named.thenCompose(commit -> answer.thenCompose(said -> commit.whole(said, upstream)))
+                submit(messages.request().groupId(), named, deadlineNanos, needsAdmission, refusedEarly);
+        return named.thenCompose(commit -> answer.thenCompose(response -> commit.withUnknownTopics(response, upstream)))
                 .thenApply(messages::toClient);
     }
 
@@ -151,15 +151,16 @@ public final class OffsetRequests {
             String groupId,
             CompletableFuture<Commit> named,
             long deadlineNanos,
-            boolean judged,
+            boolean needsAdmission,
             BooleanSupplier refusedEarly) {
         GroupCommits ofGroup =
                 commits.computeIfAbsent(groupId, id -> new GroupCommits(coordinator, upstream, admissions));
-        return ofGroup.submit(named, deadlineNanos, judged, refusedEarly).whenComplete((answer, failure) -> {
-            if (ofGroup.isEmpty()) {
-                commits.remove(groupId, ofGroup);
-            }
-        });
+        return ofGroup.submit(named, deadlineNanos, needsAdmission, refusedEarly)
+                .whenComplete((answer, failure) -> {
+                    if (ofGroup.isEmpty()) {
+                        commits.remove(groupId, ofGroup);
+                    }
+                });
     }
 
     /** Number of groups whose commits are not all answered. */

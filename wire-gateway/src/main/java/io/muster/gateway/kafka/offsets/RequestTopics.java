@@ -1,6 +1,6 @@
 package io.muster.gateway.kafka.offsets;
 
-import io.muster.core.collection.Copies;
+import io.muster.core.collection.SafeCopies;
 import io.muster.core.message.CommitCommand.TopicPartition;
 import java.util.HashMap;
 import java.util.HashSet;
@@ -13,14 +13,14 @@ import org.apache.kafka.common.Uuid;
  * What the topics of one request are called here and upstream.
  *
  * @param byId whether the client names topics by id
- * @param translated whether upstream, which knows names only, is told the names of the ids
+ * @param translated whether upstream, which knows names only, gets the names of the ids
  * @param names of the ids that have one
- * @param unheard partitions that upstream refuses whoever the member is, so that the coordinator need not judge them
+ * @param rejected partitions that upstream refuses whoever the member is, so that the coordinator need not validate them
  */
-record RequestTopics(boolean byId, boolean translated, Map<Uuid, String> names, Set<TopicPartition> unheard) {
+record RequestTopics(boolean byId, boolean translated, Map<Uuid, String> names, Set<TopicPartition> rejected) {
     RequestTopics {
-        names = Copies.mapOf(names);
-        unheard = Copies.setOf(unheard);
+        names = SafeCopies.mapOf(names);
+        rejected = SafeCopies.setOf(rejected);
     }
 
     boolean isKnown(Uuid id) {
@@ -31,23 +31,23 @@ record RequestTopics(boolean byId, boolean translated, Map<Uuid, String> names, 
         return byId ? names.getOrDefault(id, "") : name;
     }
 
-    /** The ids by name, for answers of an upstream that was told names. */
+    /** The ids by name, for answers of a broker that was sent names. */
     Map<String, Uuid> ids() {
         Map<String, Uuid> ids = new HashMap<>();
         names.forEach((id, name) -> ids.put(name, id));
         return ids;
     }
 
-    boolean isHeard(TopicPartition partition) {
-        return !unheard.contains(partition);
+    boolean needsAdmission(TopicPartition partition) {
+        return !rejected.contains(partition);
     }
 
-    /** The same topics, with more partitions of which the coordinator does not hear; empty if there are no more. */
+    /** The same topics, with more rejected partitions; empty if there are no more. */
     Optional<RequestTopics> without(Set<TopicPartition> more) {
-        if (unheard.containsAll(more)) {
+        if (rejected.containsAll(more)) {
             return Optional.empty();
         }
-        Set<TopicPartition> all = new HashSet<>(unheard);
+        Set<TopicPartition> all = new HashSet<>(rejected);
         all.addAll(more);
         return Optional.of(new RequestTopics(byId, translated, names, all));
     }

@@ -29,13 +29,13 @@ public final class TopicNames {
     /**
      * The names of those topics that upstream shows to this client; the others are left out.
      *
-     * @param anew whether to ask about all of them, since nobody else will find out that one was deleted
+     * @param refresh whether to ask about all of them, since nobody else will find out that one was deleted
      */
-    CompletableFuture<Map<Uuid, String>> resolve(ClientUpstream upstream, Collection<Uuid> ids, boolean anew) {
+    CompletableFuture<Map<Uuid, String>> resolve(ClientUpstream upstream, Collection<Uuid> ids, boolean refresh) {
         Map<Uuid, String> names = new HashMap<>();
         Set<Uuid> missing = new LinkedHashSet<>();
         for (Uuid id : ids) {
-            String name = anew ? null : known.get(id);
+            String name = refresh ? null : known.get(id);
             if (name != null) {
                 names.put(id, name);
             } else if (!Uuid.ZERO_UUID.equals(id)) {

@@ -30,7 +30,7 @@ record TransactionalMessages(TxnOffsetCommitRequestData original, short version,
     private static final short FIRST_THAT_ADDS_PARTITIONS = 5;
     private static final short FIRST_WITH_MEMBER = 3;
 
-    /** Whether upstream has no version in which the request could be told. */
+    /** Whether upstream has no version that can express the request. */
     boolean isUnsupportedUpstream() {
         return version >= FIRST_THAT_ADDS_PARTITIONS && upstreamVersion() < FIRST_THAT_ADDS_PARTITIONS;
     }

@@ -11,7 +11,7 @@ import java.util.Set;
 import java.util.concurrent.CompletableFuture;
 
 /**
- * Starts each request of a connection once earlier ones have progressed as far as its {@link Concern} requires. Confined to the
+ * Starts each request of a connection once earlier ones have progressed as far as its {@link OrderingKey} requires. Confined to the
  * connection's thread.
  *
  * <p>No request waits forever. At its deadline it either starts or is refused; heartbeats have a shorter deadline. It never starts
@@ -30,26 +30,26 @@ public final class RequestOrder {
     /**
      * A request that has begun.
      *
-     * @param passed whether it went upstream as it is
+     * @param forwarded whether it went upstream as it is
      * @param done completes, in whatever way and on whatever thread, when the request has taken effect or never will
      */
-    public record Begun(boolean passed, CompletableFuture<?> done) {}
+    public record Begun(boolean forwarded, CompletableFuture<?> done) {}
 
     private final ConnectionThread thread;
-    private final Duration heartbeatPatience;
+    private final Duration heartbeatMaxWait;
     private final Runnable whenEmpty;
     private final Set<Entry> unfinished = new LinkedHashSet<>();
     private final Deque<Entry> ready = new ArrayDeque<>();
     private boolean beginning;
 
     /**
-     * @param heartbeatPatience how long heartbeats wait for earlier running requests, well below the shortest session timeout; leaves
+     * @param heartbeatMaxWait how long heartbeats wait for earlier running requests, well below the shortest session timeout; leaves
      *     wait until their deadline, like other requests
      * @param whenEmpty runs whenever the last running request finishes
      */
-    public RequestOrder(ConnectionThread thread, Duration heartbeatPatience, Runnable whenEmpty) {
+    public RequestOrder(ConnectionThread thread, Duration heartbeatMaxWait, Runnable whenEmpty) {
         this.thread = thread;
-        this.heartbeatPatience = heartbeatPatience;
+        this.heartbeatMaxWait = heartbeatMaxWait;
         this.whenEmpty = whenEmpty;
     }
 
@@ -58,8 +58,8 @@ public final class RequestOrder {
      *
      * @param deadlineNanos until when it waits for earlier ones that have begun, on the thread's clock
      */
-    public void enter(Concern concern, long deadlineNanos, Request request) {
-        Entry entry = new Entry(concern, deadlineNanos, request);
+    public void enter(OrderingKey key, long deadlineNanos, Request request) {
+        Entry entry = new Entry(key, deadlineNanos, request);
         for (Entry earlier : unfinished) {
             if ((entry.groupBits & earlier.groupBits) != 0 && entry.mustWaitFor(earlier)) {
                 entry.waitsFor.add(earlier);
@@ -82,12 +82,12 @@ public final class RequestOrder {
 
     private void arm(Entry entry) {
         Duration left = Duration.ofNanos(Math.max(0, entry.deadlineNanos - thread.nanoTime()));
-        boolean sooner = entry.concern.keepsMemberAlive() && heartbeatPatience.compareTo(left) < 0;
-        entry.alarm = Optional.of(thread.schedule(sooner ? heartbeatPatience : left, () -> alarmed(entry)));
+        boolean sooner = entry.key.keepsMemberAlive() && heartbeatMaxWait.compareTo(left) < 0;
+        entry.cancelTimeout = Optional.of(thread.schedule(sooner ? heartbeatMaxWait : left, () -> onTimeout(entry)));
     }
 
-    private void alarmed(Entry entry) {
-        entry.alarm = Optional.empty();
+    private void onTimeout(Entry entry) {
+        entry.cancelTimeout = Optional.empty();
         if (entry.waitsForBegunOnesOnly()) {
             beginLate(entry);
             beginReady();
@@ -120,20 +120,20 @@ public final class RequestOrder {
     }
 
     private void begin(Entry entry) {
-        entry.alarm.ifPresent(Runnable::run);
+        entry.cancelTimeout.ifPresent(Runnable::run);
         entry.begun = true;
         Begun begun = entry.late ? entry.request.beginLate() : entry.request.begin();
         if (begun.done().isDone()) {
-            finished(entry);
+            onDone(entry);
             return;
         }
-        entry.passed = begun.passed();
+        entry.forwarded = begun.forwarded();
         if (!entry.waiting.isEmpty()) {
             releaseThoseThatWaitedForTheBeginning(entry);
         }
         var unused = begun.done()
                 .whenComplete((value, failure) -> thread.execute(() -> {
-                    finished(entry);
+                    onDone(entry);
                     beginReady();
                 }));
     }
@@ -147,7 +147,7 @@ public final class RequestOrder {
                 .forEach(this::beginLate);
     }
 
-    private void finished(Entry entry) {
+    private void onDone(Entry entry) {
         unfinished.remove(entry);
         if (!entry.waiting.isEmpty()) {
             List.copyOf(entry.waiting).forEach(later -> release(later, entry));
@@ -167,21 +167,21 @@ public final class RequestOrder {
 
     /** A request from its arrival until it is done. */
     private static final class Entry {
-        private final Concern concern;
+        private final OrderingKey key;
         private final long groupBits;
         private final long deadlineNanos;
         private final Request request;
         private final List<Entry> waitsFor = new ArrayList<>();
         private final List<Entry> waiting = new ArrayList<>();
-        private Optional<Runnable> alarm = Optional.empty();
+        private Optional<Runnable> cancelTimeout = Optional.empty();
         private boolean begun;
         private boolean overdue;
         private boolean late;
-        private boolean passed;
+        private boolean forwarded;
 
-        Entry(Concern concern, long deadlineNanos, Request request) {
-            this.concern = concern;
-            this.groupBits = concern.groupBits();
+        Entry(OrderingKey key, long deadlineNanos, Request request) {
+            this.key = key;
+            this.groupBits = key.groupBits();
             this.deadlineNanos = deadlineNanos;
             this.request = request;
         }
@@ -192,10 +192,10 @@ public final class RequestOrder {
 
         /** Upstream keeps the order of requests that go to it as they are. */
         boolean mustWaitFor(Entry earlier) {
-            return switch (concern.waitFor(earlier.concern)) {
+            return switch (key.waitFor(earlier.key)) {
                 case NOT -> false;
                 case UNTIL_BEGUN -> !earlier.begun;
-                case UNTIL_DONE -> !(concern.passes() && earlier.passed);
+                case UNTIL_DONE -> !(key.forwarded() && earlier.forwarded);
             };
         }
     }

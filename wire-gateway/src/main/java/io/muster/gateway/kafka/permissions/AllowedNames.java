@@ -8,7 +8,7 @@ import java.util.Map;
 /** Caches the resource names that the broker has authorized for one connection, each with its refresh time. Thread-safe. */
 final class AllowedNames {
     /** More than any client uses at a time. Beyond this, or without memory, the name checked longest ago is evicted. */
-    private static final int MOST_NAMES = 1_000;
+    private static final int MAX_NAMES = 1_000;
 
     /** What a connection may cache however full the shared memory is. */
     private static final int OWN_BYTES = 2 * 1024;
@@ -21,7 +21,7 @@ final class AllowedNames {
     private long bytes;
     private long authentications;
 
-    private record Grant(long atNanos, long askAgainAtNanos) {}
+    private record Grant(long atNanos, long refreshAtNanos) {}
 
     AllowedNames(PermissionRefresh refresh, PermissionMemory shared) {
         this.refresh = refresh;
@@ -34,7 +34,7 @@ final class AllowedNames {
     }
 
     /** The cache state of a name. */
-    enum Known {
+    enum State {
         NOT_ALLOWED,
         ALLOWED,
         /** Allowed, but due for a refresh. */
@@ -42,17 +42,17 @@ final class AllowedNames {
     }
 
     /** Looks up a name. The caller must refresh one that is due; it becomes due again soon in case that fails. */
-    synchronized Known look(String name) {
+    synchronized State lookUp(String name) {
         Grant grant = grants.get(name);
         if (grant == null) {
-            return Known.NOT_ALLOWED;
+            return State.NOT_ALLOWED;
         }
         long now = refresh.nanoClock().getAsLong();
-        if (now - grant.askAgainAtNanos() < 0) {
-            return Known.ALLOWED;
+        if (now - grant.refreshAtNanos() < 0) {
+            return State.ALLOWED;
         }
         grants.put(name, new Grant(grant.atNanos(), refresh.afterFailure(now)));
-        return Known.ALLOWED_AND_DUE;
+        return State.ALLOWED_AND_DUE;
     }
 
     /** Whether the broker granted the name within the refresh interval. */
@@ -71,7 +71,7 @@ final class AllowedNames {
     /** Takes the names that the caller must refresh now. They become due again soon in case that fails. */
     synchronized List<String> takeDue(Collection<String> names) {
         return names.stream()
-                .filter(name -> look(name) == Known.ALLOWED_AND_DUE)
+                .filter(name -> lookUp(name) == State.ALLOWED_AND_DUE)
                 .toList();
     }
 
@@ -89,7 +89,7 @@ final class AllowedNames {
     }
 
     /** Clears the cache because the client is re-authenticating or gone. */
-    synchronized void forget() {
+    synchronized void clear() {
         authentications++;
         grants.clear();
         resize(0);
@@ -97,7 +97,7 @@ final class AllowedNames {
 
     /** Evicts the names that were checked longest ago, as far as needed. */
     private boolean makeRoomFor(String name) {
-        while (grants.size() >= MOST_NAMES || !resize(bytes + bytesOf(name))) {
+        while (grants.size() >= MAX_NAMES || !resize(bytes + bytesOf(name))) {
             if (grants.isEmpty()) {
                 return false;
             }
@@ -115,11 +115,11 @@ final class AllowedNames {
     /** False, with nothing changed, if the shared memory has no room. */
     private boolean resize(long now) {
         long more = Math.max(0, now - OWN_BYTES) - Math.max(0, bytes - OWN_BYTES);
-        if (more > 0 && !shared.take(more)) {
+        if (more > 0 && !shared.tryReserve(more)) {
             return false;
         }
         if (more < 0) {
-            shared.giveBack(-more);
+            shared.release(-more);
         }
         bytes = now;
         return true;

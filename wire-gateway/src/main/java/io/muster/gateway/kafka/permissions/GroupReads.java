@@ -53,17 +53,17 @@ final class GroupReads {
     }
 
     /** The cached answer. Refreshes it in the background if it is due. */
-    boolean wereAllowed(String groupId) {
-        AllowedNames.Known known = allowed.look(groupId);
-        if (known == AllowedNames.Known.ALLOWED_AND_DUE) {
+    boolean isCached(String groupId) {
+        AllowedNames.State known = allowed.lookUp(groupId);
+        if (known == AllowedNames.State.ALLOWED_AND_DUE) {
             var unused = ask(groupId);
         }
-        return known != AllowedNames.Known.NOT_ALLOWED;
+        return known != AllowedNames.State.NOT_ALLOWED;
     }
 
-    /** Like {@link #wereAllowed}, but an answer older than the refresh interval does not count. */
-    boolean wereAllowedLately(String groupId) {
-        return allowed.isFresh(groupId) && wereAllowed(groupId);
+    /** Like {@link #isCached}, but an answer older than the refresh interval does not count. */
+    boolean isCachedAndFresh(String groupId) {
+        return allowed.isFresh(groupId) && isCached(groupId);
     }
 
     /** See {@link Permissions#takeNotCoordinator}. */
@@ -77,6 +77,6 @@ final class GroupReads {
 
     /** Clears the cache because the client is re-authenticating. */
     void forget() {
-        allowed.forget();
+        allowed.clear();
     }
 }

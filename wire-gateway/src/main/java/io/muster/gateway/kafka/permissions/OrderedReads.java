@@ -15,7 +15,7 @@ final class OrderedReads {
 
     /** Whether the group may be read, from the cache or else from the broker. */
     CompletableFuture<Boolean> allowed(String groupId) {
-        if (!lastTurns.containsKey(groupId) && reads.wereAllowed(groupId)) {
+        if (!lastTurns.containsKey(groupId) && reads.isCached(groupId)) {
             return CompletableFuture.completedFuture(true);
         }
         CompletableFuture<Boolean> answer = new CompletableFuture<>();
@@ -31,9 +31,9 @@ final class OrderedReads {
 
     /** The next check completes only after all callbacks of this one have started. */
     private void answer(String groupId, CompletableFuture<Boolean> answer, CompletableFuture<Void> turn) {
-        CompletableFuture<Boolean> said =
-                reads.wereAllowed(groupId) ? CompletableFuture.completedFuture(true) : reads.ask(groupId);
-        var unused = said.whenComplete((allowed, failure) -> {
+        CompletableFuture<Boolean> result =
+                reads.isCached(groupId) ? CompletableFuture.completedFuture(true) : reads.ask(groupId);
+        var unused = result.whenComplete((allowed, failure) -> {
             if (failure != null) {
                 answer.completeExceptionally(failure);
             } else {

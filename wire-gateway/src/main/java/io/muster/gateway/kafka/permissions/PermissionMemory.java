@@ -17,11 +17,11 @@ public final class PermissionMemory {
         return new PermissionMemory(Runtime.getRuntime().maxMemory() / HEAP_SHARE);
     }
 
-    boolean take(long bytes) {
+    boolean tryReserve(long bytes) {
         return freeBytes.getAndUpdate(free -> free >= bytes ? free - bytes : free) >= bytes;
     }
 
-    void giveBack(long bytes) {
+    void release(long bytes) {
         freeBytes.addAndGet(bytes);
     }
 }

@@ -65,17 +65,17 @@ public final class Permissions {
     }
 
     /** Whether READ on the group is cached for this connection. An expired entry still counts and is refreshed in the background. */
-    public boolean couldRead(String groupId) {
-        return reads.wereAllowed(groupId);
+    public boolean hasCachedRead(String groupId) {
+        return reads.isCached(groupId);
     }
 
-    /** Like {@link #couldRead}, but an expired entry does not count. */
-    public boolean couldReadLately(String groupId) {
-        return reads.wereAllowedLately(groupId);
+    /** Like {@link #hasCachedRead}, but an expired entry does not count. */
+    public boolean hasFreshRead(String groupId) {
+        return reads.isCachedAndFresh(groupId);
     }
 
     /**
-     * Whether it may READ the group, as {@link #couldRead} knows it or else as the broker says it. Answers come in the order of the
+     * Whether it may READ the group, as {@link #hasCachedRead} knows it or else as the broker says it. Answers come in the order of the
      * calls; to be called on the connection's event loop.
      */
     public CompletableFuture<Boolean> mayReadInOrder(String groupId) {
@@ -88,7 +88,7 @@ public final class Permissions {
     }
 
     /** Clears the cache because the client is re-authenticating or gone. */
-    public void forget() {
+    public void clearCache() {
         reads.forget();
         describes.forget();
     }
@@ -149,8 +149,8 @@ public final class Permissions {
     }
 
     /** The topics that the client may not DESCRIBE, using the cache. Expired entries still count and are refreshed in the background. */
-    public CompletableFuture<SortedSet<String>> undescribableAsKnown(Collection<String> topics) {
-        return describes.askWhatIsUnknown(topics);
+    public CompletableFuture<SortedSet<String>> undescribableCached(Collection<String> topics) {
+        return describes.askUnlessCached(topics);
     }
 
     /** The partition count of each topic that the client may DESCRIBE; 0 if the topic is missing. */

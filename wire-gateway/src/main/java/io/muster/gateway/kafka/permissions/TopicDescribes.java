@@ -67,7 +67,7 @@ final class TopicDescribes {
     }
 
     /** Like {@link #ask}, but uses the cache and refreshes due entries in the background. */
-    CompletableFuture<SortedSet<String>> askWhatIsUnknown(Collection<String> topics) {
+    CompletableFuture<SortedSet<String>> askUnlessCached(Collection<String> topics) {
         List<String> unknown = allowed.missing(topics);
         var unused = ask(allowed.takeDue(topics));
         return ask(unknown);
@@ -75,7 +75,7 @@ final class TopicDescribes {
 
     /** Clears the cache because the client is re-authenticating. */
     void forget() {
-        allowed.forget();
+        allowed.clear();
     }
 
     private static ListOffsetsTopic firstPartitionOf(String topic) {

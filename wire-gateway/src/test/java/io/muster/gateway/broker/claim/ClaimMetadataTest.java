@@ -46,27 +46,27 @@ class ClaimMetadataTest {
 
     /** Releases up to d3dc0ef7 write the first form, and read all after the eighth byte. */
     @Test
-    void mark_standsWhereOlderReleasesHaveIt() {
+    void mark_isWhereOlderReleasesHaveIt() {
         assertThat(ClaimMetadata.markIn(new byte[] {0, 0, 0, 0, 0, 1, 0, 2, 'a', 'b'}))
                 .isEqualTo("ab");
         assertThat(ClaimMetadata.of("ab")).isEqualTo(new byte[] {0, 0, 0, 0, 0, 2, 0, 2, 'a', 'b'});
     }
 
     @Test
-    void stranger_isAMemberOfOurNameWithAMarkThatTheLogDoesNotKnow() {
-        assertThat(stranger(member("muster-a", "x", "other"), "")).contains("other");
-        assertThat(stranger(member("muster-a", "x", "before"), "")).isEmpty();
-        assertThat(stranger(member("muster-a", "x", ""), "")).isEmpty();
-        assertThat(stranger(member("muster-b", "x", "other"), "")).isEmpty();
+    void foreignClaim_isAMemberOfOurNameWithAMarkThatTheLogDoesNotKnow() {
+        assertThat(foreignMark(member("muster-a", "x", "other"), "")).contains("other");
+        assertThat(foreignMark(member("muster-a", "x", "before"), "")).isEmpty();
+        assertThat(foreignMark(member("muster-a", "x", ""), "")).isEmpty();
+        assertThat(foreignMark(member("muster-b", "x", "other"), "")).isEmpty();
     }
 
     @Test
-    void stranger_isNotTheMemberThatIsRecordedAsOurs() {
-        assertThat(stranger(member("muster-a", "x", "long-forgotten"), "x")).isEmpty();
+    void foreignClaim_isNotTheMemberThatIsRecordedAsOurs() {
+        assertThat(foreignMark(member("muster-a", "x", "long-forgotten"), "x")).isEmpty();
     }
 
-    private static Optional<String> stranger(DescribedGroupMember member, String memberId) {
-        return ClaimMetadata.stranger(new DescribedGroup().setMembers(List.of(member)), "muster-a", memberId, MARKS);
+    private static Optional<String> foreignMark(DescribedGroupMember member, String memberId) {
+        return ClaimMetadata.foreignMark(new DescribedGroup().setMembers(List.of(member)), "muster-a", memberId, MARKS);
     }
 
     private static DescribedGroupMember member(String instanceId, String memberId, String mark) {

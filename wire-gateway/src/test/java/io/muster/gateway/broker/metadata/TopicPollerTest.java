@@ -80,7 +80,7 @@ class TopicPollerTest {
             // When
             poller.watch(LEASE, Set.of("there", notUtf8, ""), reports::add);
 
-            // Then the first look and the periodic ones succeed
+            // Then the first poll and the periodic ones succeed
             for (int look = 0; look < 2; look++) {
                 TopicReport report = next();
                 assertThat(report.present()).extracting(TopicInfo::name).containsExactly("there");
@@ -107,7 +107,7 @@ class TopicPollerTest {
     }
 
     @Test
-    void watch_ofMoreNames_looksAtTheNewOnesOnly() throws Exception {
+    void watch_ofMoreNames_pollsTheNewOnesOnly() throws Exception {
         // Given
         partitions.put("old", 1);
         partitions.put("new", 1);
@@ -159,7 +159,7 @@ class TopicPollerTest {
     }
 
     @Test
-    void leaseThatEnded_isNotLookedAt() throws Exception {
+    void leaseThatEnded_isNotPolled() throws Exception {
         // Given
         partitions.put("t", 1);
         BlockingQueue<TopicReport> ofTheOther = new LinkedBlockingQueue<>();

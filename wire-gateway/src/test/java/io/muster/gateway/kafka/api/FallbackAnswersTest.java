@@ -100,7 +100,7 @@ class FallbackAnswersTest {
         var unused = AddressRewrites.fetch(twoBrokers).route(request, session);
 
         // Then
-        assertThat(request.readBody()).isEmpty();
+        assertThat(request.decodedBody()).isEmpty();
     }
 
     @Test
@@ -215,7 +215,7 @@ class FallbackAnswersTest {
         // Then
         for (ApiMessage answer : List.of(
                 ((Route.Answer) own).message().join(),
-                ((Route.Pass) passed)
+                ((Route.Forward) passed)
                         .rewrite()
                         .orElseThrow()
                         .rewrite(fromBroker)
@@ -264,7 +264,7 @@ class FallbackAnswersTest {
     }
 
     private Optional<ApiMessage> whenSilent(Api api, short version, ApiMessage body) throws MalformedRequestException {
-        Route.Pass pass = (Route.Pass) api.route(OpenSession.request(api.key(), version, body), session);
+        Route.Forward pass = (Route.Forward) api.route(OpenSession.request(api.key(), version, body), session);
         return pass.whenSilent().flatMap(Route.WhenSilent::answer).map(answer -> decoded(answer, version));
     }
 

@@ -23,5 +23,5 @@ public abstract class GroupOwner implements Coordinator {
     }
 
     @Override
-    public void topicsTouched(Set<String> names, Set<String> deleted) {}
+    public void topicsChanged(Set<String> names, Set<String> deleted) {}
 }

@@ -43,7 +43,7 @@ public abstract class OpenSession implements ClientSession, ClientUpstream {
     /** Brokers with ids from 0, shown from {@code gateway:9000} on. */
     public static VirtualBrokers brokers(int count) {
         VirtualBrokers brokers =
-                new VirtualBrokers("gateway", 9000, id -> CompletableFuture.completedFuture(null), troubles -> {});
+                new VirtualBrokers("gateway", 9000, id -> CompletableFuture.completedFuture(null), hidden -> {});
         for (int id = 0; id < count; id++) {
             brokers.learn(id, "kafka" + id, 9092);
         }
@@ -76,7 +76,7 @@ public abstract class OpenSession implements ClientSession, ClientUpstream {
     }
 
     @Override
-    public void authenticated(SaslAuthenticateResponseData answer) {}
+    public void onSaslResponse(SaslAuthenticateResponseData answer) {}
 
     @Override
     public ConnectionThread thread() {

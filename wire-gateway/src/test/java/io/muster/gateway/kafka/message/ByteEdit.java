@@ -6,7 +6,7 @@ import net.jqwik.api.Arbitrary;
 import net.jqwik.api.Combinators;
 
 /**
- * One change that a bug or a stranger makes to valid bytes.
+ * One change that a bug or an attacker makes to valid bytes.
  *
  * @param at where, and {@code from} a second place; taken modulo the number of bytes
  */

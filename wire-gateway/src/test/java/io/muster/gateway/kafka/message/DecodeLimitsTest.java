@@ -147,7 +147,7 @@ class DecodeLimitsTest {
 
         // Then
         for (int count = 1; count <= hashes.length; count += 37) {
-            assertThat(KeyCrowding.refusal(KeyCrowding.steps(Arrays.copyOf(hashes, count))))
+            assertThat(HashCollisions.refusal(HashCollisions.steps(Arrays.copyOf(hashes, count))))
                     .as("%d names", count)
                     .isEmpty();
         }
@@ -277,7 +277,7 @@ class DecodeLimitsTest {
 
         // Then
         assertThat(session.dispatcher().route(KafkaRequest.parse(bytes, 0, (heapBytes, need) -> false), session))
-                .isInstanceOf(Route.Pass.class);
+                .isInstanceOf(Route.Forward.class);
     }
 
     @Test
@@ -302,9 +302,9 @@ class DecodeLimitsTest {
         // Given
         int count = 5_000;
         MetadataResponseData metadata = new MetadataResponseData()
-                .setTopics(new MetadataResponseData.MetadataResponseTopicCollection(KeyCrowding.roomFor(count)));
+                .setTopics(new MetadataResponseData.MetadataResponseTopicCollection(HashCollisions.roomFor(count)));
         DeleteGroupsResponseData deletion = new DeleteGroupsResponseData()
-                .setResults(new DeleteGroupsResponseData.DeletableGroupResultCollection(KeyCrowding.roomFor(count)));
+                .setResults(new DeleteGroupsResponseData.DeletableGroupResultCollection(HashCollisions.roomFor(count)));
         IntStream.range(0, count).mapToObj(LargeMessages.Names.COLLIDING::of).forEach(name -> {
             metadata.topics().add(new MetadataResponseData.MetadataResponseTopic().setName(name));
             deletion.results().add(new DeleteGroupsResponseData.DeletableGroupResult().setGroupId(name));

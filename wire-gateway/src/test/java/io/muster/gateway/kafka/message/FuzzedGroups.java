@@ -47,5 +47,5 @@ final class FuzzedGroups implements Coordinator {
     }
 
     @Override
-    public void topicsTouched(Set<String> names, Set<String> deleted) {}
+    public void topicsChanged(Set<String> names, Set<String> deleted) {}
 }

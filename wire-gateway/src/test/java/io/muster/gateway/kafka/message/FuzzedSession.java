@@ -30,7 +30,7 @@ final class FuzzedSession extends OpenSession {
     FuzzedSession(FuzzedGroups groups) {
         super(groups);
         VirtualBrokers brokers =
-                new VirtualBrokers("gateway", 19_092, id -> CompletableFuture.completedFuture(null), troubles -> {});
+                new VirtualBrokers("gateway", 19_092, id -> CompletableFuture.completedFuture(null), hidden -> {});
         brokers.learn(0, "broker", 9092);
         UpstreamVersions versions = new UpstreamVersions();
         List<Api> all = ApiRegistry.all(new ApiRegistry.Parts(
@@ -54,8 +54,8 @@ final class FuzzedSession extends OpenSession {
     String outcomeOf(byte[] frame) {
         try {
             KafkaRequest request = KafkaRequest.parse(ByteBuffer.wrap(frame));
-            dispatcher.concern(request);
-            Optional<ApiMessage> late = dispatcher.late(request);
+            dispatcher.orderingKey(request);
+            Optional<ApiMessage> late = dispatcher.responseIfLate(request);
             late.ifPresent(answer -> write(request, answer));
             Route route = dispatcher.route(request, this);
             if (!(route instanceof Route.Answer answer)) {

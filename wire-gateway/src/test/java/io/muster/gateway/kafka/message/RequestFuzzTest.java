@@ -24,7 +24,7 @@ import org.apache.kafka.common.protocol.ApiKeys;
  * tried first in the next run.
  */
 class RequestFuzzTest {
-    private static final int MOST_EDITS = 4;
+    private static final int MAX_EDITS = 4;
 
     private final FuzzedGroups groups = new FuzzedGroups();
     private final FuzzedSession session = new FuzzedSession(groups);
@@ -52,7 +52,7 @@ class RequestFuzzTest {
     Arbitrary<String> frames() {
         Arbitrary<byte[]> wellFormed = Combinators.combine(Arbitraries.of(apis), Arbitraries.longs())
                 .as((api, seed) -> new RandomRequests(new Random(seed)).frame(api));
-        return Combinators.combine(wellFormed, ByteEdit.any().list().ofMaxSize(MOST_EDITS))
+        return Combinators.combine(wellFormed, ByteEdit.any().list().ofMaxSize(MAX_EDITS))
                 .as(RequestFuzzTest::changed);
     }
 

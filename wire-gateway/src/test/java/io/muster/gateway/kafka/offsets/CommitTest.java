@@ -77,7 +77,7 @@ class CommitTest {
         Commit commit = byId(upstreamVersion);
         CompletableFuture<OffsetCommitResponseData> whole = commit.sendAs(CLAIM, upstream)
                 .thenApply(commit::answer)
-                .thenCompose(answer -> commit.whole(answer, upstream));
+                .thenCompose(answer -> commit.withUnknownTopics(answer, upstream));
         upstream.answerAll();
         return whole.join().topics().stream()
                 .map(topic -> tuple(

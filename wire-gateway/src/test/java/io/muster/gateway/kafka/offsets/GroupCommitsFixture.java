@@ -19,26 +19,26 @@ import org.apache.kafka.common.protocol.Errors;
 abstract class GroupCommitsFixture {
     static final ClaimIdentity OLD = new ClaimIdentity("old", 1);
     static final ClaimIdentity NEW = new ClaimIdentity("new", 1);
-    static final Duration PATIENCE = Duration.ofSeconds(25);
+    static final Duration TIMEOUT = Duration.ofSeconds(25);
 
     final ScriptedCoordinator coordinator = new ScriptedCoordinator();
     final UpstreamGroup upstream = new UpstreamGroup();
     final List<CompletableFuture<OffsetCommitResponseData>> answers = new ArrayList<>();
     private int ids;
     final VirtualThread thread = new VirtualThread();
-    private final PatientCoordinator patient = new PatientCoordinator(coordinator, thread);
+    private final RetryingCoordinator retrying = new RetryingCoordinator(coordinator, thread);
     final GroupCommits commits = new GroupCommits(
-            patient,
+            retrying,
             upstream,
             new ConnectionAdmissions(
-                    patient, thread, () -> "c" + ids++, MemberRequest.Connection.justOpened("connection")));
+                    retrying, thread, () -> "c" + ids++, MemberRequest.Connection.justOpened("connection")));
 
     CompletableFuture<OffsetCommitResponseData> submit(Commit commit) {
         return commits.submit(CompletableFuture.completedFuture(commit), deadlineNanos(), true, () -> false);
     }
 
     long deadlineNanos() {
-        return thread.nanoTime() + PATIENCE.toNanos();
+        return thread.nanoTime() + TIMEOUT.toNanos();
     }
 
     void send(long offset) {

@@ -32,7 +32,7 @@ class GroupCommitsRetryTest extends GroupCommitsFixture {
         // Then
         assertThat(errorOf(answer)).isEqualTo(Errors.COORDINATOR_NOT_AVAILABLE);
         assertThat(thread.nanoTime())
-                .isBetween(PATIENCE.toNanos(), PATIENCE.plusSeconds(2).toNanos());
+                .isBetween(TIMEOUT.toNanos(), TIMEOUT.plusSeconds(2).toNanos());
         assertThat(tries).isLessThan(50);
     }
 
@@ -89,7 +89,7 @@ class GroupCommitsRetryTest extends GroupCommitsFixture {
 
         // Then
         assertThat(errorOf(answer)).isEqualTo(Errors.NOT_COORDINATOR);
-        assertThat(thread.nanoTime()).isBetween(PATIENCE.minusSeconds(2).toNanos(), PATIENCE.toNanos());
+        assertThat(thread.nanoTime()).isBetween(TIMEOUT.minusSeconds(2).toNanos(), TIMEOUT.toNanos());
         assertThat(coordinator.admissions).hasSizeLessThan(50);
         assertThat(coordinator.settled).containsExactly(new CommitCommand.Settled("g", "c0", false));
         assertThat(thread.scheduled()).isZero();
@@ -115,7 +115,7 @@ class GroupCommitsRetryTest extends GroupCommitsFixture {
     void commit_whoseTurnComesLate_isTriedNoLongerThanUntilItsDeadline() {
         // Given
         long deadlineNanos = deadlineNanos();
-        thread.advance(PATIENCE.minusSeconds(5));
+        thread.advance(TIMEOUT.minusSeconds(5));
         CompletableFuture<OffsetCommitResponseData> answer = commits.submit(
                 CompletableFuture.completedFuture(plain(request(1), 9)), deadlineNanos, true, () -> false);
 
@@ -130,7 +130,7 @@ class GroupCommitsRetryTest extends GroupCommitsFixture {
         // Then
         assertThat(errorOf(answer)).isEqualTo(Errors.NOT_COORDINATOR);
         assertThat(thread.nanoTime())
-                .isBetween(deadlineNanos - PATIENCE.dividedBy(10).toNanos(), deadlineNanos);
+                .isBetween(deadlineNanos - TIMEOUT.dividedBy(10).toNanos(), deadlineNanos);
     }
 
     @Test

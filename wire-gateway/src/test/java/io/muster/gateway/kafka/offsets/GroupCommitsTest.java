@@ -85,7 +85,7 @@ class GroupCommitsTest extends GroupCommitsFixture {
     }
 
     @Test
-    void commit_thatAFenceOvertook_whileItsGatewayStoodStill_isJudgedByTheCoordinator() {
+    void commit_thatAFenceOvertook_whileItsGatewayStoodStill_isCheckedByTheCoordinator() {
         // Given
         upstream.claimedAs(OLD);
         CompletableFuture<OffsetCommitResponseData> answer = commit(1);
@@ -93,7 +93,7 @@ class GroupCommitsTest extends GroupCommitsFixture {
         upstream.claimedAs(NEW);
 
         // When
-        thread.advance(PATIENCE.plusSeconds(10));
+        thread.advance(TIMEOUT.plusSeconds(10));
         upstream.answerAll();
         coordinator.refuseOne(GroupError.UNKNOWN_MEMBER_ID, true);
         upstream.answerAll();
@@ -158,7 +158,7 @@ class GroupCommitsTest extends GroupCommitsFixture {
     }
 
     @Test
-    void commit_ofAnOldEpochAndAPartitionThatIsNotThere_isJudgedByTheOthers() {
+    void commit_ofAnOldEpochAndAPartitionThatIsNotThere_isValidatedOnTheOthers() {
         // Given
         upstream.claimedAs(OLD);
         upstream.refuses(9, Errors.UNKNOWN_TOPIC_OR_PARTITION);
@@ -248,7 +248,7 @@ class GroupCommitsTest extends GroupCommitsFixture {
     }
 
     @Test
-    void commit_thatNobodyJudges_waitsForThoseBefore() {
+    void commit_thatNeedsNoAdmission_waitsForThoseBefore() {
         // Given
         send(1);
         answers.add(commits.submit(

@@ -6,7 +6,7 @@ import static io.muster.gateway.kafka.order.ScriptedRequests.join;
 import static io.muster.gateway.kafka.order.ScriptedRequests.leave;
 import static org.assertj.core.api.Assertions.assertThat;
 
-import io.muster.gateway.kafka.order.Concern.Kind;
+import io.muster.gateway.kafka.order.OrderingKey.Kind;
 import java.util.List;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.params.ParameterizedTest;
@@ -78,10 +78,10 @@ class RequestOrderTest {
     @Test
     void heartbeat_waitsForOneUnderTheSameInstanceId() {
         // Given
-        requests.enter("leave", Concern.heartbeat("g", "old", "i1", -2, false));
+        requests.enter("leave", OrderingKey.heartbeat("g", "old", "i1", -2, false));
 
         // When
-        requests.enter("join", Concern.heartbeat("g", "new", "i1", 0, true));
+        requests.enter("join", OrderingKey.heartbeat("g", "new", "i1", 0, true));
 
         // Then
         assertThat(requests.begun()).containsExactly("leave");
@@ -93,7 +93,7 @@ class RequestOrderTest {
         requests.enter("join g", join("g", "a"));
         requests.enter("join h", join("h", "a"));
         requests.enter("commit h", commit("h"));
-        requests.enter("delete i", Concern.of(Kind.WRITE, "i", false));
+        requests.enter("delete i", OrderingKey.of(Kind.WRITE, "i", false));
 
         // Then
         assertThat(requests.begun()).containsExactly("join g", "join h", "delete i");
@@ -106,7 +106,7 @@ class RequestOrderTest {
         requests.enter("commit h", commit("h"));
 
         // When
-        requests.enter("delete", Concern.of(Kind.WRITE, List.of("g", "h"), false));
+        requests.enter("delete", OrderingKey.of(Kind.WRITE, List.of("g", "h"), false));
         requests.enter("join h", join("h", "a"));
 
         // Then
@@ -124,7 +124,7 @@ class RequestOrderTest {
         requests.enter("leave g", leave("g", "a"));
 
         // When
-        requests.enter("list", Concern.ofAllGroups(Kind.DESCRIBE, false));
+        requests.enter("list", OrderingKey.ofAllGroups(Kind.DESCRIBE, false));
 
         // Then
         assertThat(requests.begun()).containsExactly("leave g");
@@ -145,10 +145,10 @@ class RequestOrderTest {
     })
     void later_waitsForEarlier(Kind earlier, Kind later) {
         // Given
-        requests.enter("earlier", Concern.of(earlier, "g", false));
+        requests.enter("earlier", OrderingKey.of(earlier, "g", false));
 
         // When
-        requests.enter("later", Concern.of(later, "g", false));
+        requests.enter("later", OrderingKey.of(later, "g", false));
 
         // Then
         assertThat(requests.begun()).containsExactly("earlier");
@@ -158,10 +158,10 @@ class RequestOrderTest {
     @CsvSource({"COMMIT, COMMIT", "COMMIT, TRANSACTIONAL_COMMIT", "READ, READ", "COMMIT, TRANSACTION_END"})
     void later_goesBesideEarlier(Kind earlier, Kind later) {
         // Given
-        requests.enter("earlier", Concern.of(earlier, "g", false));
+        requests.enter("earlier", OrderingKey.of(earlier, "g", false));
 
         // When
-        requests.enter("later", Concern.of(later, "g", false));
+        requests.enter("later", OrderingKey.of(later, "g", false));
 
         // Then
         assertThat(requests.begun()).containsExactly("earlier", "later");
@@ -170,8 +170,8 @@ class RequestOrderTest {
     @Test
     void transactionEnd_waitsForTransactionalCommitsOfAnyGroup_andHoldsUpNobody() {
         // Given
-        requests.enter("commit", Concern.of(Kind.TRANSACTIONAL_COMMIT, "g", false));
-        requests.enter("end", Concern.ofAllGroups(Kind.TRANSACTION_END, true));
+        requests.enter("commit", OrderingKey.of(Kind.TRANSACTIONAL_COMMIT, "g", false));
+        requests.enter("end", OrderingKey.ofAllGroups(Kind.TRANSACTION_END, true));
 
         // When
         requests.enter("join", join("h", "a"));
@@ -185,12 +185,12 @@ class RequestOrderTest {
     @Test
     void nextTransaction_waitsUntilTheOneBeforeIsEnded_andNoLonger() {
         // Given
-        requests.enter("commit1", Concern.of(Kind.TRANSACTIONAL_COMMIT, "g", false));
-        requests.pass("end", Concern.ofAllGroups(Kind.TRANSACTION_END, true));
+        requests.enter("commit1", OrderingKey.of(Kind.TRANSACTIONAL_COMMIT, "g", false));
+        requests.pass("end", OrderingKey.ofAllGroups(Kind.TRANSACTION_END, true));
 
         // When
-        requests.pass("add", Concern.ofAllGroups(Kind.TRANSACTION_PART, true));
-        requests.enter("commit2", Concern.of(Kind.TRANSACTIONAL_COMMIT, "g", false));
+        requests.pass("add", OrderingKey.ofAllGroups(Kind.TRANSACTION_PART, true));
+        requests.enter("commit2", OrderingKey.of(Kind.TRANSACTIONAL_COMMIT, "g", false));
 
         // Then
         assertThat(requests.begun()).containsExactly("commit1");
@@ -201,10 +201,10 @@ class RequestOrderTest {
     @Test
     void partOfATransaction_waitsForNoCommit_andHoldsUpNobody() {
         // Given
-        requests.enter("commit", Concern.of(Kind.TRANSACTIONAL_COMMIT, "g", false));
+        requests.enter("commit", OrderingKey.of(Kind.TRANSACTIONAL_COMMIT, "g", false));
 
         // When
-        requests.pass("add", Concern.ofAllGroups(Kind.TRANSACTION_PART, true));
+        requests.pass("add", OrderingKey.ofAllGroups(Kind.TRANSACTION_PART, true));
         requests.enter("join", join("h", "a"));
 
         // Then
@@ -231,9 +231,9 @@ class RequestOrderTest {
     @Test
     void requestsThatPass_doNotWaitForEachOther() {
         // When
-        requests.pass("commit", Concern.of(Kind.COMMIT, "g", true));
-        requests.pass("fetch", Concern.of(Kind.READ, "g", true));
-        requests.pass("delete", Concern.of(Kind.WRITE, "g", true));
+        requests.pass("commit", OrderingKey.of(Kind.COMMIT, "g", true));
+        requests.pass("fetch", OrderingKey.of(Kind.READ, "g", true));
+        requests.pass("delete", OrderingKey.of(Kind.WRITE, "g", true));
 
         // Then
         assertThat(requests.begun()).containsExactly("commit", "fetch", "delete");
@@ -242,7 +242,7 @@ class RequestOrderTest {
     @Test
     void requestThatIsAnswered_waitsForThoseThatPassed() {
         // Given
-        requests.pass("commit", Concern.of(Kind.COMMIT, "g", true));
+        requests.pass("commit", OrderingKey.of(Kind.COMMIT, "g", true));
 
         // When
         requests.enter("join", join("g", "a"));
@@ -259,8 +259,8 @@ class RequestOrderTest {
         requests.enter("join", join("g", "a"));
 
         // When
-        requests.pass("fetch", Concern.of(Kind.READ, "g", true));
-        requests.pass("commit", Concern.of(Kind.COMMIT, "g", true));
+        requests.pass("fetch", OrderingKey.of(Kind.READ, "g", true));
+        requests.pass("commit", OrderingKey.of(Kind.COMMIT, "g", true));
 
         // Then
         assertThat(requests.begun()).containsExactly("join");
@@ -269,15 +269,15 @@ class RequestOrderTest {
     }
 
     @Test
-    void commitThatPasses_doesNotOvertakeOneThatIsJudged() {
+    void forwardedCommit_doesNotOvertakeOneThatNeedsAdmission() {
         // Given
-        requests.enter("judged", commit("g"));
+        requests.enter("admitted", commit("g"));
 
         // When
-        requests.pass("passes", Concern.of(Kind.COMMIT, "g", true));
+        requests.pass("passes", OrderingKey.of(Kind.COMMIT, "g", true));
 
         // Then
-        assertThat(requests.begun()).containsExactly("judged");
+        assertThat(requests.begun()).containsExactly("admitted");
     }
 
     @Test
@@ -294,9 +294,9 @@ class RequestOrderTest {
     @Test
     void longQueue_ofRequestsThatAreDoneAtOnce_needsNoStack() {
         // Given
-        requests.enter("first", Concern.of(Kind.WRITE, "g", false));
+        requests.enter("first", OrderingKey.of(Kind.WRITE, "g", false));
         for (int i = 0; i < 500; i++) {
-            requests.enterDoneAtOnce("next", Concern.of(Kind.WRITE, "g", false));
+            requests.enterDoneAtOnce("next", OrderingKey.of(Kind.WRITE, "g", false));
         }
 
         // When

@@ -40,21 +40,21 @@ final class ScriptedRequests {
         thread.advance(time);
     }
 
-    void enter(String name, Concern concern) {
-        enter(name, concern, OTHERS);
+    void enter(String name, OrderingKey key) {
+        enter(name, key, OTHERS);
     }
 
-    void enter(String name, Concern concern, Duration patience) {
-        order.enter(concern, thread.nanoTime() + patience.toNanos(), new Scripted(name, false));
+    void enter(String name, OrderingKey key, Duration timeout) {
+        order.enter(key, thread.nanoTime() + timeout.toNanos(), new Scripted(name, false));
     }
 
     /** One that goes upstream as it is. */
-    void pass(String name, Concern concern) {
-        order.enter(concern, deadlineNanos(), new Scripted(name, true));
+    void pass(String name, OrderingKey key) {
+        order.enter(key, deadlineNanos(), new Scripted(name, true));
     }
 
-    void enterDoneAtOnce(String name, Concern concern) {
-        order.enter(concern, deadlineNanos(), new DoneAtOnce(name));
+    void enterDoneAtOnce(String name, OrderingKey key) {
+        order.enter(key, deadlineNanos(), new DoneAtOnce(name));
     }
 
     void done(String name) {
@@ -70,20 +70,20 @@ final class ScriptedRequests {
         return thread.nanoTime() + OTHERS.toNanos();
     }
 
-    static Concern join(String group, String member) {
-        return Concern.heartbeat(group, member, null, 0, true);
+    static OrderingKey join(String group, String member) {
+        return OrderingKey.heartbeat(group, member, null, 0, true);
     }
 
-    static Concern alive(String group, String member) {
-        return Concern.heartbeat(group, member, null, 3, false);
+    static OrderingKey alive(String group, String member) {
+        return OrderingKey.heartbeat(group, member, null, 3, false);
     }
 
-    static Concern leave(String group, String member) {
-        return Concern.heartbeat(group, member, null, -1, false);
+    static OrderingKey leave(String group, String member) {
+        return OrderingKey.heartbeat(group, member, null, -1, false);
     }
 
-    static Concern commit(String group) {
-        return Concern.of(Concern.Kind.COMMIT, group, false);
+    static OrderingKey commit(String group) {
+        return OrderingKey.of(OrderingKey.Kind.COMMIT, group, false);
     }
 
     /** Under way until the test says that it is done. */

@@ -32,10 +32,10 @@ class CacheSizesTest {
         assertThat(modest.missing(List.of(LONG_NAMES.get(0), "group"))).containsExactly(LONG_NAMES.get(0));
 
         // When
-        greedy.forget();
+        greedy.clear();
 
         // Then
-        assertThat(memory.take(LIMIT_BYTES)).isTrue();
+        assertThat(memory.tryReserve(LIMIT_BYTES)).isTrue();
     }
 
     @Test

@@ -60,21 +60,21 @@ class PermissionsTest {
     @Test
     void read_thatWasAllowed_countsWhileItIsLookedUpAnew() {
         // Given
-        assertThat(permissions.couldRead("g")).isFalse();
+        assertThat(permissions.hasCachedRead("g")).isFalse();
         var unused = permissions.mayRead("g");
         broker.answer(heartbeat(Errors.UNKNOWN_MEMBER_ID));
 
         // When
-        assertThat(permissions.couldRead("g")).isTrue();
+        assertThat(permissions.hasCachedRead("g")).isTrue();
         assertThat(broker.unanswered()).isZero();
         nowNanos += LONG_NANOS;
 
         // Then
-        assertThat(permissions.couldRead("g")).isTrue();
-        assertThat(permissions.couldRead("g")).isTrue();
+        assertThat(permissions.hasCachedRead("g")).isTrue();
+        assertThat(permissions.hasCachedRead("g")).isTrue();
         assertThat(broker.unanswered()).isEqualTo(1);
         broker.answer(heartbeat(Errors.GROUP_AUTHORIZATION_FAILED));
-        assertThat(permissions.couldRead("g")).isFalse();
+        assertThat(permissions.hasCachedRead("g")).isFalse();
     }
 
     @Test
@@ -86,13 +86,13 @@ class PermissionsTest {
         for (int interval = 0; interval < 3; interval++) {
             // When
             for (int second = 0; second < 60; second++) {
-                assertThat(permissions.couldRead("g")).isTrue();
+                assertThat(permissions.hasCachedRead("g")).isTrue();
                 assertThat(broker.unanswered()).isZero();
                 nowNanos += Duration.ofSeconds(1).toNanos();
             }
 
             // Then
-            assertThat(permissions.couldRead("g")).isTrue();
+            assertThat(permissions.hasCachedRead("g")).isTrue();
             assertThat(broker.unanswered()).isEqualTo(1);
             broker.answer(heartbeat(Errors.UNKNOWN_MEMBER_ID));
         }
@@ -107,12 +107,12 @@ class PermissionsTest {
 
         // When
         nowNanos += LONG_NANOS * 3 / 4 - 1;
-        assertThat(permissions.couldRead("g")).isTrue();
+        assertThat(permissions.hasCachedRead("g")).isTrue();
         assertThat(broker.unanswered()).isZero();
         nowNanos += 1;
 
         // Then
-        assertThat(permissions.couldRead("g")).isTrue();
+        assertThat(permissions.hasCachedRead("g")).isTrue();
         assertThat(broker.unanswered()).isEqualTo(1);
     }
 
@@ -122,50 +122,50 @@ class PermissionsTest {
         var unused = permissions.mayRead("g");
         broker.answer(heartbeat(Errors.UNKNOWN_MEMBER_ID));
         nowNanos += LONG_NANOS;
-        assertThat(permissions.couldRead("g")).isTrue();
+        assertThat(permissions.hasCachedRead("g")).isTrue();
 
         // When
         broker.fail();
 
         // Then
-        assertThat(permissions.couldRead("g")).isTrue();
+        assertThat(permissions.hasCachedRead("g")).isTrue();
         assertThat(broker.unanswered()).isZero();
         nowNanos += Duration.ofSeconds(5).toNanos();
-        assertThat(permissions.couldRead("g")).isTrue();
+        assertThat(permissions.hasCachedRead("g")).isTrue();
         assertThat(broker.unanswered()).isEqualTo(1);
         broker.answer(heartbeat(Errors.GROUP_AUTHORIZATION_FAILED));
-        assertThat(permissions.couldRead("g")).isFalse();
+        assertThat(permissions.hasCachedRead("g")).isFalse();
     }
 
     @Test
     void topics_thatMayBeDescribed_areAskedAboutOnceAnInterval() {
         // Given
-        var first = permissions.undescribableAsKnown(List.of("a", "b"));
+        var first = permissions.undescribableCached(List.of("a", "b"));
         broker.answer(offsets(Map.of("a", Errors.NONE, "b", Errors.TOPIC_AUTHORIZATION_FAILED)));
         assertThat(first.join()).containsExactly("b");
 
         // When
-        var allowed = permissions.undescribableAsKnown(List.of("a"));
+        var allowed = permissions.undescribableCached(List.of("a"));
         assertThat(allowed).isCompletedWithValue(new TreeSet<>());
         assertThat(broker.unanswered()).isZero();
         nowNanos += LONG_NANOS;
-        var due = permissions.undescribableAsKnown(List.of("a"));
+        var due = permissions.undescribableCached(List.of("a"));
 
         // Then
         assertThat(due).isCompletedWithValue(new TreeSet<>());
         assertThat(broker.unanswered()).isEqualTo(1);
         broker.answer(offsets(Map.of("a", Errors.TOPIC_AUTHORIZATION_FAILED)));
-        assertThat(permissions.undescribableAsKnown(List.of("a"))).isNotDone();
+        assertThat(permissions.undescribableCached(List.of("a"))).isNotDone();
     }
 
     @Test
     void topics_thatMayNotBeDescribed_areAskedAboutEachTime() {
         // Given
-        var unusedRefusal = permissions.undescribableAsKnown(List.of("a"));
+        var unusedRefusal = permissions.undescribableCached(List.of("a"));
         broker.answer(offsets(Map.of("a", Errors.TOPIC_AUTHORIZATION_FAILED)));
 
         // When
-        var later = permissions.undescribableAsKnown(List.of("a"));
+        var later = permissions.undescribableCached(List.of("a"));
 
         // Then
         broker.answer(offsets(Map.of("a", Errors.NOT_LEADER_OR_FOLLOWER)));
@@ -175,14 +175,14 @@ class PermissionsTest {
     @Test
     void topics_afterTheClientSaidAnewWhoItIs_areAskedAbout() {
         // Given
-        var unused = permissions.undescribableAsKnown(List.of("a"));
+        var unused = permissions.undescribableCached(List.of("a"));
         broker.answer(offsets(Map.of("a", Errors.NOT_LEADER_OR_FOLLOWER)));
 
         // When
-        permissions.forget();
+        permissions.clearCache();
 
         // Then
-        assertThat(permissions.undescribableAsKnown(List.of("a"))).isNotDone();
+        assertThat(permissions.undescribableCached(List.of("a"))).isNotDone();
         assertThat(broker.unanswered()).isEqualTo(1);
     }
 
@@ -228,7 +228,7 @@ class PermissionsTest {
 
         // Then
         assertThat(may).isCompletedExceptionally();
-        assertThat(permissions.couldRead("g")).isFalse();
+        assertThat(permissions.hasCachedRead("g")).isFalse();
     }
 
     @Test
@@ -257,12 +257,12 @@ class PermissionsTest {
         for (int i = 0; i < 3_000; i++) {
             var unused = permissions.mayRead("g" + i);
             broker.answer(heartbeat(Errors.UNKNOWN_MEMBER_ID));
-            assertThat(permissions.couldRead("g0")).isTrue();
+            assertThat(permissions.hasCachedRead("g0")).isTrue();
         }
 
         // Then
-        assertThat(permissions.couldRead("g2999")).isTrue();
-        assertThat(permissions.couldRead("g1")).isFalse();
+        assertThat(permissions.hasCachedRead("g2999")).isTrue();
+        assertThat(permissions.hasCachedRead("g1")).isFalse();
     }
 
     @Test
@@ -271,11 +271,11 @@ class PermissionsTest {
         var unused = permissions.mayRead("g");
 
         // When
-        permissions.forget();
+        permissions.clearCache();
         broker.answer(heartbeat(Errors.UNKNOWN_MEMBER_ID));
 
         // Then
-        assertThat(permissions.couldRead("g")).isFalse();
+        assertThat(permissions.hasCachedRead("g")).isFalse();
     }
 
     @Test
@@ -329,7 +329,7 @@ class PermissionsTest {
         assertThat(none.join()).isEmpty();
     }
 
-    /** With ZooKeeper, Muster's principal creates the topics after this check, so nothing but the controller's word may count. */
+    /** With ZooKeeper, Muster's principal creates the topics after this check, so nothing but the controller's answer may count. */
     @ParameterizedTest
     @CsvSource({"INVALID_PARTITIONS, 0", "TOPIC_ALREADY_EXISTS, 0", "TOPIC_AUTHORIZATION_FAILED, 1", "NOT_CONTROLLER, 1"
     })

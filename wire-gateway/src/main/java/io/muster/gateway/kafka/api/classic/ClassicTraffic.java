@@ -35,12 +35,12 @@ import org.apache.kafka.common.protocol.Errors;
 
 /**
  * Passes the requests of a classic group's members to the broker, and notes what its answers show of them (ADR 15). An
- * answer that arrives after Muster has begun to take the group over no longer holds, and the member is told to rejoin,
- * as Kafka tells it.
+ * answer that arrives after Muster has begun to take the group over no longer holds, and the member must rejoin,
+ * as in Kafka.
  */
 final class ClassicTraffic {
     /** A member id that no group has. */
-    static final String NOBODY = "?";
+    static final String PROBE_MEMBER_ID = "?";
 
     private static final short FIRST_JOIN_WITH_NULL_PROTOCOL = 7;
 
@@ -54,22 +54,22 @@ final class ClassicTraffic {
      * A request for the broker.
      *
      * @param answered turns the broker's answer into another; empty keeps it
-     * @param reviewed has the last word on a refusal
+     * @param reviewed may replace a refusal afterwards
      */
-    record Passage(
+    record Forwarded(
             ApiKeys api,
             short version,
             ApiMessage request,
             Function<ApiMessage, Optional<ApiMessage>> answered,
             Function<ApiMessage, CompletableFuture<ApiMessage>> reviewed)
             implements Route.ResponseRewrite {
-        Passage(ApiKeys api, short version, ApiMessage request, Function<ApiMessage, Optional<ApiMessage>> answered) {
+        Forwarded(ApiKeys api, short version, ApiMessage request, Function<ApiMessage, Optional<ApiMessage>> answered) {
             this(api, version, request, answered, CompletableFuture::completedFuture);
         }
 
         /** Passes the client's own frame. */
         Route route() {
-            return Route.Pass.rewritten(this);
+            return Route.Forward.rewritten(this);
         }
 
         @Override
@@ -91,10 +91,10 @@ final class ClassicTraffic {
         }
     }
 
-    Passage join(JoinGroupRequestData asked, short version) {
+    Forwarded join(JoinGroupRequestData asked, short version) {
         coordinator.observedGroups().joinPassed(asked.groupId(), asked.rebalanceTimeoutMs());
         Function<ApiMessage, Optional<ApiMessage>> answered = answer -> {
-            Optional<Errors> instead = joined(asked, (JoinGroupResponseData) answer);
+            Optional<Errors> instead = onJoinResponse(asked, (JoinGroupResponseData) answer);
             coordinator.observedGroups().joinAnswered(asked.groupId());
             if (instead.isEmpty() && HiddenMembers.removeFrom((JoinGroupResponseData) answer)) {
                 return Optional.of(answer);
@@ -103,7 +103,7 @@ final class ClassicTraffic {
                     .setMemberId(asked.memberId())
                     .setThrottleTimeMs(((JoinGroupResponseData) answer).throttleTimeMs()));
         };
-        return new Passage(
+        return new Forwarded(
                 ApiKeys.JOIN_GROUP,
                 version,
                 asked,
@@ -112,7 +112,7 @@ final class ClassicTraffic {
     }
 
     /**
-     * INCONSISTENT_GROUP_PROTOCOL ends a consumer, and the broker may have a claim before this gateway hears of its group. So the refusal
+     * INCONSISTENT_GROUP_PROTOCOL ends a consumer, and the broker may have a claim before this gateway learns of its group. So the refusal
      * stands only if the coordinator knows nothing of the group.
      */
     private CompletableFuture<ApiMessage> unlessByANewClaim(JoinGroupRequestData asked, JoinGroupResponseData answer) {
@@ -121,26 +121,27 @@ final class ClassicTraffic {
             return CompletableFuture.completedFuture(answer);
         }
         return coordinator
-                .submit(new ClassicCommand.Heartbeat(new ClassicCommand.Sender(asked.groupId(), NOBODY, null), -1))
+                .submit(new ClassicCommand.Heartbeat(
+                        new ClassicCommand.Sender(asked.groupId(), PROBE_MEMBER_ID, null), -1))
                 .thenApply(response -> Answers.isNotFound(response)
                         ? answer
                         : answer.setErrorCode(Errors.COORDINATOR_NOT_AVAILABLE.code()));
     }
 
-    Passage sync(SyncGroupRequestData asked, short version) {
-        return new Passage(
+    Forwarded sync(SyncGroupRequestData asked, short version) {
+        return new Forwarded(
                 ApiKeys.SYNC_GROUP,
                 version,
                 asked,
-                answer -> synced(asked, (SyncGroupResponseData) answer)
+                answer -> onSyncResponse(asked, (SyncGroupResponseData) answer)
                         ? Optional.empty()
                         : Optional.of(new SyncGroupResponseData()
                                 .setThrottleTimeMs(((SyncGroupResponseData) answer).throttleTimeMs())
                                 .setErrorCode(Errors.REBALANCE_IN_PROGRESS.code())));
     }
 
-    Passage heartbeat(HeartbeatRequestData asked, short version) {
-        return new Passage(ApiKeys.HEARTBEAT, version, asked, answer -> {
+    Forwarded heartbeat(HeartbeatRequestData asked, short version) {
+        return new Forwarded(ApiKeys.HEARTBEAT, version, asked, answer -> {
             Errors error = Errors.forCode(((HeartbeatResponseData) answer).errorCode());
             if (error == Errors.NONE || error == Errors.REBALANCE_IN_PROGRESS) {
                 note(
@@ -178,7 +179,7 @@ final class ClassicTraffic {
     }
 
     /** The error to answer instead, if any. */
-    private Optional<Errors> joined(JoinGroupRequestData asked, JoinGroupResponseData answer) {
+    private Optional<Errors> onJoinResponse(JoinGroupRequestData asked, JoinGroupResponseData answer) {
         Errors error = Errors.forCode(answer.errorCode());
         String groupId = asked.groupId();
         if (error == Errors.NONE || error == Errors.MEMBER_ID_REQUIRED) {
@@ -204,21 +205,21 @@ final class ClassicTraffic {
         if (asked.protocols().isEmpty()) {
             return new ObservedGroup.Member(answer.memberId(), answer.generationId(), null, null, false);
         }
-        ClassicSubscription said = EmbeddedProtocol.subscription(asked);
-        ClassicProfile profile = said.profile();
+        ClassicSubscription joined = EmbeddedProtocol.subscription(asked);
+        ClassicProfile profile = joined.profile();
         List<String> protocols = new ArrayList<>(profile.protocols());
         protocols.sort(Comparator.comparing(name -> !name.equals(answer.protocolName())));
         ClassicSubscription subscription = new ClassicSubscription(
                 new ClassicProfile(profile.sessionTimeoutMillis(), protocols, profile.version()),
-                said.rebalanceTimeoutMillis(),
-                said.topics(),
-                said.rackId(),
-                said.owned());
+                joined.rebalanceTimeoutMillis(),
+                joined.topics(),
+                joined.rackId(),
+                joined.owned());
         return new ObservedGroup.Member(answer.memberId(), answer.generationId(), subscription, null, false);
     }
 
     /** Whether the answer holds. */
-    private boolean synced(SyncGroupRequestData asked, SyncGroupResponseData answer) {
+    private boolean onSyncResponse(SyncGroupRequestData asked, SyncGroupResponseData answer) {
         Errors error = Errors.forCode(answer.errorCode());
         if (error != Errors.NONE) {
             return error != Errors.UNKNOWN_MEMBER_ID || !coordinator.owns(asked.groupId());

@@ -10,7 +10,7 @@ import io.muster.gateway.kafka.api.common.Answers;
 import io.muster.gateway.kafka.message.ErrorMapper;
 import io.muster.gateway.kafka.message.KafkaRequest;
 import io.muster.gateway.kafka.message.MalformedRequestException;
-import io.muster.gateway.kafka.order.Concern;
+import io.muster.gateway.kafka.order.OrderingKey;
 import java.util.concurrent.CompletableFuture;
 import org.apache.kafka.common.message.HeartbeatRequestData;
 import org.apache.kafka.common.message.HeartbeatResponseData;
@@ -32,9 +32,9 @@ public final class HeartbeatApi implements Api {
     }
 
     @Override
-    public Concern concern(KafkaRequest request) throws MalformedRequestException {
+    public OrderingKey orderingKey(KafkaRequest request) throws MalformedRequestException {
         String groupId = request.body(HeartbeatRequestData.class).groupId();
-        return Concern.of(Concern.Kind.CLASSIC_HEARTBEAT, groupId, !traffic.isForCoordinator(groupId));
+        return OrderingKey.of(OrderingKey.Kind.CLASSIC_HEARTBEAT, groupId, !traffic.isForCoordinator(groupId));
     }
 
     @Override
@@ -44,7 +44,7 @@ public final class HeartbeatApi implements Api {
             return traffic.heartbeat(asked, request.version()).route();
         }
         return Route.Answer.of(
-                session.permissions().couldRead(asked.groupId())
+                session.permissions().hasCachedRead(asked.groupId())
                         ? decide(asked, request, session)
                         : Answers.forReader(
                                 session, asked.groupId(), () -> decide(asked, request, session), HeartbeatApi::answer));

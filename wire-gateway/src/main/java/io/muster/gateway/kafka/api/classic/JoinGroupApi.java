@@ -12,7 +12,7 @@ import io.muster.gateway.kafka.message.EmbeddedProtocol;
 import io.muster.gateway.kafka.message.ErrorMapper;
 import io.muster.gateway.kafka.message.KafkaRequest;
 import io.muster.gateway.kafka.message.MalformedRequestException;
-import io.muster.gateway.kafka.order.Concern;
+import io.muster.gateway.kafka.order.OrderingKey;
 import java.util.Set;
 import java.util.concurrent.CompletableFuture;
 import org.apache.kafka.common.message.JoinGroupRequestData;
@@ -46,9 +46,9 @@ public final class JoinGroupApi implements Api {
     }
 
     @Override
-    public Concern concern(KafkaRequest request) throws MalformedRequestException {
+    public OrderingKey orderingKey(KafkaRequest request) throws MalformedRequestException {
         String groupId = withoutProtocols(request).groupId();
-        return Concern.of(Concern.Kind.CLASSIC, groupId, !traffic.isForCoordinator(groupId));
+        return OrderingKey.of(OrderingKey.Kind.CLASSIC, groupId, !traffic.isForCoordinator(groupId));
     }
 
     @Override
@@ -60,7 +60,7 @@ public final class JoinGroupApi implements Api {
             return traffic.join(asked, request.version()).route();
         }
         Join join = new Join(traffic, request.body(JoinGroupRequestData.class), request, session);
-        return Route.Answer.of(join.ofNoProtocol()
+        return Route.Answer.of(join.probe()
                 .thenCompose(upstream -> ABOUT_THE_GROUP.contains(Errors.forCode(upstream.errorCode()))
                         ? join.decide()
                         : CompletableFuture.<ApiMessage>completedFuture(upstream)));
@@ -77,18 +77,18 @@ public final class JoinGroupApi implements Api {
          * Probes the broker with a join that has no protocol and so cannot succeed. The broker checks permissions and the session
          * timeout first, and creates no group for an unknown member.
          */
-        CompletableFuture<JoinGroupResponseData> ofNoProtocol() {
-            JoinGroupRequestData nobody = asked.duplicate()
-                    .setMemberId(ClassicTraffic.NOBODY)
+        CompletableFuture<JoinGroupResponseData> probe() {
+            JoinGroupRequestData probe = asked.duplicate()
+                    .setMemberId(ClassicTraffic.PROBE_MEMBER_ID)
                     .setProtocolType("")
                     .setProtocols(new JoinGroupRequestProtocolCollection());
             return session.upstream()
-                    .call(ApiKeys.JOIN_GROUP, request.version(), nobody)
+                    .call(ApiKeys.JOIN_GROUP, request.version(), probe)
                     .thenApply(answer -> {
-                        JoinGroupResponseData said = (JoinGroupResponseData) answer;
-                        return said.memberId().equals(ClassicTraffic.NOBODY)
-                                ? said.setMemberId(asked.memberId())
-                                : said;
+                        JoinGroupResponseData response = (JoinGroupResponseData) answer;
+                        return response.memberId().equals(ClassicTraffic.PROBE_MEMBER_ID)
+                                ? response.setMemberId(asked.memberId())
+                                : response;
                     });
         }
 
@@ -103,10 +103,10 @@ public final class JoinGroupApi implements Api {
                     session.client(request),
                     asked.protocolType(),
                     EmbeddedProtocol.subscription(asked));
-            return traffic.ask(command, request, session).thenCompose(response -> decided(command, response));
+            return traffic.ask(command, request, session).thenCompose(response -> onDecision(command, response));
         }
 
-        private CompletableFuture<ApiMessage> decided(ClassicCommand.Join command, Response response) {
+        private CompletableFuture<ApiMessage> onDecision(ClassicCommand.Join command, Response response) {
             if (response instanceof Response.JoinUpstream upstream) {
                 return upstream.groupIsEmpty() ? joinEmptyGroup() : joinAnew();
             }

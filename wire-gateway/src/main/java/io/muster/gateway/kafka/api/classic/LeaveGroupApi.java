@@ -15,7 +15,7 @@ import io.muster.gateway.kafka.api.common.MemberRequests;
 import io.muster.gateway.kafka.message.ErrorMapper;
 import io.muster.gateway.kafka.message.KafkaRequest;
 import io.muster.gateway.kafka.message.MalformedRequestException;
-import io.muster.gateway.kafka.order.Concern;
+import io.muster.gateway.kafka.order.OrderingKey;
 import java.util.List;
 import java.util.concurrent.CompletableFuture;
 import org.apache.kafka.common.message.LeaveGroupRequestData;
@@ -41,16 +41,16 @@ public final class LeaveGroupApi implements Api {
     }
 
     @Override
-    public Concern concern(KafkaRequest request) throws MalformedRequestException {
+    public OrderingKey orderingKey(KafkaRequest request) throws MalformedRequestException {
         String groupId = request.body(LeaveGroupRequestData.class).groupId();
-        return Concern.of(Concern.Kind.WRITE, groupId, !coordinator.owns(groupId));
+        return OrderingKey.of(OrderingKey.Kind.WRITE, groupId, !coordinator.owns(groupId));
     }
 
     @Override
     public Route route(KafkaRequest request, ClientSession session) throws MalformedRequestException {
         LeaveGroupRequestData asked = request.body(LeaveGroupRequestData.class);
         if (!coordinator.owns(asked.groupId())) {
-            return GroupErrors.passNotingRefusals(request, asked);
+            return GroupErrors.forwardReportingErrors(request, asked);
         }
         List<MemberKey> members = request.version() < FIRST_WITH_MEMBERS
                 ? List.of(new MemberKey(asked.memberId(), ""))

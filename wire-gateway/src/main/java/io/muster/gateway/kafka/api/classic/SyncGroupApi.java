@@ -11,7 +11,7 @@ import io.muster.gateway.kafka.message.EmbeddedProtocol;
 import io.muster.gateway.kafka.message.ErrorMapper;
 import io.muster.gateway.kafka.message.KafkaRequest;
 import io.muster.gateway.kafka.message.MalformedRequestException;
-import io.muster.gateway.kafka.order.Concern;
+import io.muster.gateway.kafka.order.OrderingKey;
 import java.util.concurrent.CompletableFuture;
 import org.apache.kafka.common.message.SyncGroupRequestData;
 import org.apache.kafka.common.message.SyncGroupResponseData;
@@ -35,9 +35,9 @@ public final class SyncGroupApi implements Api {
     }
 
     @Override
-    public Concern concern(KafkaRequest request) throws MalformedRequestException {
+    public OrderingKey orderingKey(KafkaRequest request) throws MalformedRequestException {
         String groupId = withoutAssignments(request).groupId();
-        return Concern.of(Concern.Kind.CLASSIC, groupId, !traffic.isForCoordinator(groupId));
+        return OrderingKey.of(OrderingKey.Kind.CLASSIC, groupId, !traffic.isForCoordinator(groupId));
     }
 
     @Override

@@ -26,7 +26,8 @@ public final class Answers {
     public static Response.Refused refusal(Response response) {
         return response instanceof Response.Refused refused
                 ? refused
-                : new Response.Refused(GroupError.COORDINATOR_NOT_AVAILABLE, "The coordinator gave no fitting answer.");
+                : new Response.Refused(
+                        GroupError.COORDINATOR_NOT_AVAILABLE, "The coordinator gave an unexpected answer.");
     }
 
     /** Whether the coordinator says that it has no such group. */

@@ -49,7 +49,7 @@ import org.apache.kafka.common.protocol.ApiMessage;
 import org.apache.kafka.common.protocol.Errors;
 import org.jspecify.annotations.Nullable;
 
-/** Finds the errors in a response, each with the group that it concerns. */
+/** Finds the errors in a response, each with its group. */
 public final class GroupErrors {
     /** These are steps of the classic protocol. */
     private static final Set<Errors> EXPECTED =
@@ -96,15 +96,16 @@ public final class GroupErrors {
     }
 
     /** Passes a request to the broker, and has a refusal in its answer noted. */
-    public static Route passNotingRefusals(KafkaRequest request, ApiMessage asked) {
-        return passNotingRefusals(request, asked, UnaryOperator.identity());
+    public static Route forwardReportingErrors(KafkaRequest request, ApiMessage asked) {
+        return forwardReportingErrors(request, asked, UnaryOperator.identity());
     }
 
     /** @param change applied to an answer that has a refusal */
-    public static Route passNotingRefusals(KafkaRequest request, ApiMessage asked, UnaryOperator<ApiMessage> change) {
+    public static Route forwardReportingErrors(
+            KafkaRequest request, ApiMessage asked, UnaryOperator<ApiMessage> change) {
         ApiKeys api = request.api();
         short version = request.version();
-        return Route.Pass.rewritten(Rewriting.unlessLarge(
+        return Route.Forward.rewritten(RewritingApi.unlessLarge(
                 MAX_SEARCHED_BYTES,
                 body -> ifRefusal(asked, KafkaFrames.readResponse(body, api, version))
                         .map(change)));

@@ -2,7 +2,7 @@ package io.muster.gateway.kafka.api.common;
 
 import io.muster.gateway.coordinator.Coordinator;
 
-/** Whether a request about a group concerns Muster. */
+/** Whether a request about a group is Muster's to handle. */
 public final class Ownership {
     private Ownership() {}
 
@@ -11,7 +11,7 @@ public final class Ownership {
         return !coordinator.ownershipKnown(groupId) || coordinator.owns(groupId);
     }
 
-    /** Like {@link #mayBeOwned}, but does not wait for a leader: while nobody can say whose the group is, the broker answers. */
+    /** Like {@link #mayBeOwned}, but does not wait for a leader: while the group's owner is unknown, the broker answers. */
     public static boolean isForCoordinator(Coordinator coordinator, String groupId) {
         return coordinator.owns(groupId) || (!coordinator.ownershipKnown(groupId) && coordinator.hasLeader(groupId));
     }

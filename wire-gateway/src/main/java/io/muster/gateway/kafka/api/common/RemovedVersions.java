@@ -6,7 +6,7 @@ import io.muster.gateway.kafka.Route;
 import io.muster.gateway.kafka.UpstreamVersions;
 import io.muster.gateway.kafka.message.KafkaRequest;
 import io.muster.gateway.kafka.message.MalformedRequestException;
-import io.muster.gateway.kafka.order.Concern;
+import io.muster.gateway.kafka.order.OrderingKey;
 import java.util.Optional;
 import org.apache.kafka.common.protocol.ApiKeys;
 import org.apache.kafka.common.protocol.ApiMessage;
@@ -24,20 +24,20 @@ public record RemovedVersions(Api api, UpstreamVersions versions) implements Api
     }
 
     @Override
-    public Concern concern(KafkaRequest request) throws MalformedRequestException {
-        return isRemoved(request) ? Concern.NONE : api.concern(request);
+    public OrderingKey orderingKey(KafkaRequest request) throws MalformedRequestException {
+        return isRemoved(request) ? OrderingKey.NONE : api.orderingKey(request);
     }
 
     @Override
     public Route route(KafkaRequest request, ClientSession session) throws MalformedRequestException {
         return isRemoved(request) && request.version() >= versions.min(session.brokerId(), key())
-                ? Route.Pass.UNREAD
+                ? Route.Forward.UNREAD
                 : api.route(request, session);
     }
 
     @Override
-    public Optional<ApiMessage> late(KafkaRequest request) throws MalformedRequestException {
-        return api.late(request);
+    public Optional<ApiMessage> responseIfLate(KafkaRequest request) throws MalformedRequestException {
+        return api.responseIfLate(request);
     }
 
     private boolean isRemoved(KafkaRequest request) {

@@ -17,10 +17,10 @@ public final class UpstreamCoordinators {
     private UpstreamCoordinators() {}
 
     /** A group's coordinator, or why there is none. */
-    public record Place(int brokerId, Errors error) {}
+    public record CoordinatorResult(int brokerId, Errors error) {}
 
     /** One place for each group. */
-    public static CompletableFuture<Map<String, Place>> of(List<String> groupIds, ClientUpstream upstream) {
+    public static CompletableFuture<Map<String, CoordinatorResult>> of(List<String> groupIds, ClientUpstream upstream) {
         if (groupIds.isEmpty()) {
             return CompletableFuture.completedFuture(Map.of());
         }
@@ -30,34 +30,35 @@ public final class UpstreamCoordinators {
                 : together(groupIds, upstream, version);
     }
 
-    private static CompletableFuture<Map<String, Place>> together(
+    private static CompletableFuture<Map<String, CoordinatorResult>> together(
             List<String> groupIds, ClientUpstream upstream, short version) {
         FindCoordinatorRequestData request = new FindCoordinatorRequestData().setCoordinatorKeys(groupIds);
         return upstream.call(ApiKeys.FIND_COORDINATOR, version, request).thenApply(answer -> {
-            Map<String, Place> places = new HashMap<>();
-            groupIds.forEach(id -> places.put(id, new Place(-1, Errors.UNKNOWN_SERVER_ERROR)));
+            Map<String, CoordinatorResult> results = new HashMap<>();
+            groupIds.forEach(id -> results.put(id, new CoordinatorResult(-1, Errors.UNKNOWN_SERVER_ERROR)));
             ((FindCoordinatorResponseData) answer)
                     .coordinators()
-                    .forEach(one -> places.put(one.key(), new Place(one.nodeId(), Errors.forCode(one.errorCode()))));
-            return places;
+                    .forEach(one -> results.put(
+                            one.key(), new CoordinatorResult(one.nodeId(), Errors.forCode(one.errorCode()))));
+            return results;
         });
     }
 
-    private static CompletableFuture<Map<String, Place>> oneByOne(
+    private static CompletableFuture<Map<String, CoordinatorResult>> oneByOne(
             List<String> groupIds, ClientUpstream upstream, short version) {
-        List<CompletableFuture<Place>> found = groupIds.stream()
+        List<CompletableFuture<CoordinatorResult>> found = groupIds.stream()
                 .map(id -> upstream.call(ApiKeys.FIND_COORDINATOR, version, new FindCoordinatorRequestData().setKey(id))
                         .thenApply(answer -> {
                             FindCoordinatorResponseData one = (FindCoordinatorResponseData) answer;
-                            return new Place(one.nodeId(), Errors.forCode(one.errorCode()));
+                            return new CoordinatorResult(one.nodeId(), Errors.forCode(one.errorCode()));
                         }))
                 .toList();
         return Answers.all(found).thenApply(all -> {
-            Map<String, Place> places = new HashMap<>();
+            Map<String, CoordinatorResult> results = new HashMap<>();
             for (int i = 0; i < groupIds.size(); i++) {
-                places.put(groupIds.get(i), all.get(i));
+                results.put(groupIds.get(i), all.get(i));
             }
-            return places;
+            return results;
         });
     }
 }

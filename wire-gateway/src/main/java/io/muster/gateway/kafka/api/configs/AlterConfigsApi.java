@@ -36,7 +36,7 @@ public final class AlterConfigsApi implements Api {
     @Override
     public Route route(KafkaRequest request, ClientSession session) throws MalformedRequestException {
         if (AlterConfigsPipeline.passesUnread(request)) {
-            return Route.Pass.UNREAD;
+            return Route.Forward.UNREAD;
         }
         return AlterConfigsPipeline.route(
                 new Messages(request.body(AlterConfigsRequestData.class)), owners, request, session);

@@ -48,7 +48,7 @@ final class AlterConfigsPipeline {
             AlterConfigsMessages messages, GroupConfigOwners owners, KafkaRequest request, ClientSession session) {
         List<GroupConfigChange> groups = GroupConfigRules.refusingDuplicates(messages.groupChanges());
         return groups.isEmpty()
-                ? Route.Pass.UNREAD
+                ? Route.Forward.UNREAD
                 : Route.Answer.of(owners.ofBrokers(groups.stream().map(GroupConfigChange::groupId), session)
                         .thenCompose(
                                 theirs -> new AlterConfigsPipeline(messages, request, session).answer(groups, theirs)));

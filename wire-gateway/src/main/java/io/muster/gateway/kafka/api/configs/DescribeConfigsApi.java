@@ -55,7 +55,7 @@ public final class DescribeConfigsApi implements Api {
     @Override
     public Route route(KafkaRequest request, ClientSession session) throws MalformedRequestException {
         if (AlterConfigsPipeline.passesUnread(request)) {
-            return Route.Pass.UNREAD;
+            return Route.Forward.UNREAD;
         }
         DescribeConfigsRequestData asked = request.body(DescribeConfigsRequestData.class);
         List<DescribeConfigsResource> groups = asked.resources().stream()
@@ -66,7 +66,7 @@ public final class DescribeConfigsApi implements Api {
                         resource -> ConfigResource.Type.forId(resource.resourceType()) == ConfigResource.Type.UNKNOWN);
         if (groups.isEmpty() || anyUnknownType) {
             // Upstream answers no part of a request that it cannot fully parse.
-            return Route.Pass.UNREAD;
+            return Route.Forward.UNREAD;
         }
         Optional<Route> refusal = GroupListLimits.refusal(
                 request,

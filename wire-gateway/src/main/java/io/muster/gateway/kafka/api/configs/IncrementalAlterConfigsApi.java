@@ -38,7 +38,7 @@ public final class IncrementalAlterConfigsApi implements Api {
     @Override
     public Route route(KafkaRequest request, ClientSession session) throws MalformedRequestException {
         if (AlterConfigsPipeline.passesUnread(request)) {
-            return Route.Pass.UNREAD;
+            return Route.Forward.UNREAD;
         }
         return AlterConfigsPipeline.route(
                 new Messages(request.body(IncrementalAlterConfigsRequestData.class)), owners, request, session);

@@ -49,7 +49,7 @@ public final class ListConfigResourcesApi implements Api {
         boolean groups = request.version() >= FIRST_WITH_TYPES
                 && (asked.resourceTypes().isEmpty() || asked.resourceTypes().contains(GroupConfigChanges.GROUP));
         if (!groups && lowered == request.version()) {
-            return Route.Pass.UNREAD;
+            return Route.Forward.UNREAD;
         }
         if (lowered < FIRST_WITH_TYPES && !LISTED_WITH_OLD_BROKERS.containsAll(asked.resourceTypes())) {
             return Route.Answer.of(

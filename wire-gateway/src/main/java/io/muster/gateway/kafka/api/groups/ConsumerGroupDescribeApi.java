@@ -8,11 +8,11 @@ import io.muster.gateway.kafka.Api;
 import io.muster.gateway.kafka.ClientSession;
 import io.muster.gateway.kafka.Route;
 import io.muster.gateway.kafka.api.common.GroupListLimits;
-import io.muster.gateway.kafka.api.common.Kafka;
+import io.muster.gateway.kafka.api.common.KafkaTypes;
 import io.muster.gateway.kafka.message.ErrorResponses;
 import io.muster.gateway.kafka.message.KafkaRequest;
 import io.muster.gateway.kafka.message.MalformedRequestException;
-import io.muster.gateway.kafka.order.Concern;
+import io.muster.gateway.kafka.order.OrderingKey;
 import java.util.HashMap;
 import java.util.List;
 import java.util.Map;
@@ -50,14 +50,14 @@ public final class ConsumerGroupDescribeApi implements Api {
     }
 
     @Override
-    public Concern concern(KafkaRequest request) throws MalformedRequestException {
+    public OrderingKey orderingKey(KafkaRequest request) throws MalformedRequestException {
         List<String> groupIds =
                 request.body(ConsumerGroupDescribeRequestData.class).groupIds();
-        return Concern.of(Concern.Kind.DESCRIBE, groupIds, false);
+        return OrderingKey.of(OrderingKey.Kind.DESCRIBE, groupIds, false);
     }
 
     @Override
-    public Optional<ApiMessage> late(KafkaRequest request) throws MalformedRequestException {
+    public Optional<ApiMessage> responseIfLate(KafkaRequest request) throws MalformedRequestException {
         return Optional.of(
                 ErrorResponses.of(request, request.body(ApiMessage.class), Errors.COORDINATOR_NOT_AVAILABLE));
     }
@@ -141,10 +141,10 @@ public final class ConsumerGroupDescribeApi implements Api {
 
     private static Assignment assignment(Partitions<UUID> partitions, SortedMap<UUID, String> names) {
         return new Assignment()
-                .setTopicPartitions(Kafka.entries(
+                .setTopicPartitions(KafkaTypes.entries(
                         partitions,
                         (id, numbers) -> new TopicPartitions()
-                                .setTopicId(Kafka.uuid(id))
+                                .setTopicId(KafkaTypes.uuid(id))
                                 .setTopicName(names.getOrDefault(id, ""))
                                 .setPartitions(numbers)));
     }

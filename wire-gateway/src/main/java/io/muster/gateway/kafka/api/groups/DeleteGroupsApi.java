@@ -9,12 +9,12 @@ import io.muster.gateway.kafka.ClientSession;
 import io.muster.gateway.kafka.Route;
 import io.muster.gateway.kafka.api.common.Answers;
 import io.muster.gateway.kafka.message.ErrorMapper;
+import io.muster.gateway.kafka.message.HashCollisions;
 import io.muster.gateway.kafka.message.KafkaRequest;
-import io.muster.gateway.kafka.message.KeyCrowding;
 import io.muster.gateway.kafka.message.MalformedRequestException;
 import io.muster.gateway.kafka.offsets.ClientUpstream;
 import io.muster.gateway.kafka.offsets.OffsetRequests;
-import io.muster.gateway.kafka.order.Concern;
+import io.muster.gateway.kafka.order.OrderingKey;
 import java.util.HashMap;
 import java.util.HashSet;
 import java.util.LinkedHashSet;
@@ -44,9 +44,10 @@ public final class DeleteGroupsApi implements Api {
     }
 
     @Override
-    public Concern concern(KafkaRequest request) throws MalformedRequestException {
+    public OrderingKey orderingKey(KafkaRequest request) throws MalformedRequestException {
         List<String> groupIds = request.body(DeleteGroupsRequestData.class).groupsNames();
-        return Concern.of(Concern.Kind.WRITE, groupIds, groupIds.stream().noneMatch(coordinator::owns));
+        return OrderingKey.of(
+                OrderingKey.Kind.WRITE, groupIds, groupIds.stream().noneMatch(coordinator::owns));
     }
 
     @Override
@@ -57,9 +58,9 @@ public final class DeleteGroupsApi implements Api {
                 .distinct()
                 .toList();
         if (owned.isEmpty()) {
-            return Route.Pass.UNREAD;
+            return Route.Forward.UNREAD;
         }
-        request.refuseIf(KeyCrowding.refusalIfSized(
+        request.refuseIf(HashCollisions.refusalIfSized(
                 asked.groupsNames().stream().distinct().map(id -> new DeletableGroupResult().setGroupId(id))));
         return Route.Answer.of(session.permissions().deletionErrors(owned).thenCompose(errors -> {
             Map<String, Errors> refused = new HashMap<>(errors);
@@ -97,7 +98,7 @@ public final class DeleteGroupsApi implements Api {
         GroupCommand.Delete deletion = new GroupCommand.Delete(groupId);
         return coordinator
                 .submit(deletion, session::isFresh)
-                .thenCompose(first -> OffsetRequests.passes(first)
+                .thenCompose(first -> OffsetRequests.isRetriable(first)
                         ? session.ask(deletion, request)
                                 .thenApply(later -> isAbsent(later) ? new Response.Done() : later)
                         : CompletableFuture.completedFuture(first));
@@ -124,7 +125,8 @@ public final class DeleteGroupsApi implements Api {
             Set<String> owned,
             Map<String, Errors> refused) {
         Set<String> groupIds = new LinkedHashSet<>(asked.groupsNames());
-        DeletableGroupResultCollection all = new DeletableGroupResultCollection(KeyCrowding.roomFor(groupIds.size()));
+        DeletableGroupResultCollection all =
+                new DeletableGroupResultCollection(HashCollisions.roomFor(groupIds.size()));
         Map<String, DeletableGroupResult> upstreams = new HashMap<>();
         answer.results().forEach(result -> upstreams.putIfAbsent(result.groupId(), result));
         for (String id : groupIds) {

@@ -21,7 +21,7 @@ import io.muster.gateway.kafka.message.ErrorMapper;
 import io.muster.gateway.kafka.message.KafkaFrames;
 import io.muster.gateway.kafka.message.KafkaRequest;
 import io.muster.gateway.kafka.message.MalformedRequestException;
-import io.muster.gateway.kafka.order.Concern;
+import io.muster.gateway.kafka.order.OrderingKey;
 import java.nio.ByteBuffer;
 import java.util.HashMap;
 import java.util.LinkedHashMap;
@@ -60,11 +60,11 @@ public final class DescribeGroupsApi implements Api {
     }
 
     @Override
-    public Concern concern(KafkaRequest request) throws MalformedRequestException {
+    public OrderingKey orderingKey(KafkaRequest request) throws MalformedRequestException {
         List<String> groupIds = request.body(DescribeGroupsRequestData.class).groups();
         return groupIds.stream().anyMatch(this::isForCoordinator)
-                ? Concern.of(Concern.Kind.DESCRIBE, groupIds, false)
-                : Concern.of(Concern.Kind.READ, groupIds, true);
+                ? OrderingKey.of(OrderingKey.Kind.DESCRIBE, groupIds, false)
+                : OrderingKey.of(OrderingKey.Kind.READ, groupIds, true);
     }
 
     @Override
@@ -74,7 +74,7 @@ public final class DescribeGroupsApi implements Api {
                 (short) Math.min(request.version(), session.upstream().maxVersion(key()));
         Merge merge = new Merge(session, request.version(), upstreamVersion);
         if (upstreamVersion == request.version() && asked.groups().stream().noneMatch(this::isForCoordinator)) {
-            return Route.Pass.rewritten(merge);
+            return Route.Forward.rewritten(merge);
         }
         DescribeGroupsRequestData limited =
                 asked.duplicate().setGroups(GroupListLimits.toDescribe(request, asked.groups()));
@@ -108,7 +108,7 @@ public final class DescribeGroupsApi implements Api {
     }
 
     /**
-     * Puts Muster's groups into one response of the broker. A group can change hands while the broker answers, and a gateway hears of that
+     * Puts Muster's groups into one response of the broker. A group can change hands while the broker answers, and a gateway learns of that
      * later. So the coordinator also decides about every group in which the broker shows the claim or the placeholder.
      */
     private final class Merge implements Route.ResponseRewrite {
@@ -123,7 +123,7 @@ public final class DescribeGroupsApi implements Api {
         }
 
         @Override
-        public boolean concerns(ByteBuffer[] frame) {
+        public boolean appliesTo(ByteBuffer[] frame) {
             return HiddenMembers.mayBeIn(frame);
         }
 
@@ -135,14 +135,16 @@ public final class DescribeGroupsApi implements Api {
         @Override
         public CompletableFuture<ApiMessage> review(ApiMessage response) {
             DescribeGroupsResponseData upstream = (DescribeGroupsResponseData) response;
-            Map<String, DescribedGroup> inDoubt = new LinkedHashMap<>();
-            upstream.groups().stream().filter(this::mayBeMusters).forEach(group -> inDoubt.put(group.groupId(), group));
-            List<String> groupIds = List.copyOf(inDoubt.keySet());
+            Map<String, DescribedGroup> candidates = new LinkedHashMap<>();
+            upstream.groups().stream()
+                    .filter(this::mayBeMusters)
+                    .forEach(group -> candidates.put(group.groupId(), group));
+            List<String> groupIds = List.copyOf(candidates.keySet());
             return Answers.inTurns(groupIds, DescribeGroupsApi.this::describe, session.thread())
                     .thenCompose(responses -> view(responses).thenApply(view -> {
                         Map<String, DescribedGroup> own = new HashMap<>();
                         for (int i = 0; i < groupIds.size(); i++) {
-                            DescribedGroup theirs = inDoubt.get(groupIds.get(i));
+                            DescribedGroup theirs = candidates.get(groupIds.get(i));
                             ofMuster(Objects.requireNonNull(theirs), responses.get(i), view)
                                     .ifPresent(group -> own.put(group.groupId(), group));
                         }
@@ -156,7 +158,7 @@ public final class DescribeGroupsApi implements Api {
                             .toList()));
         }
 
-        /** Any other error of the broker stands, because it may precede the authorization. */
+        /** Any other error of the broker is kept, because it may precede the authorization. */
         private boolean mayBeMusters(DescribedGroup group) {
             Errors error = Errors.forCode(group.errorCode());
             return (error == Errors.NONE || error == Errors.GROUP_ID_NOT_FOUND)

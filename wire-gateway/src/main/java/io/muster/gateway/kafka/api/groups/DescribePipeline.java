@@ -9,7 +9,7 @@ import io.muster.core.value.GroupType;
 import io.muster.gateway.coordinator.Coordinator;
 import io.muster.gateway.kafka.ClientSession;
 import io.muster.gateway.kafka.api.common.Answers;
-import io.muster.gateway.kafka.api.common.GroupsUpstream;
+import io.muster.gateway.kafka.api.common.BrokerGroupLookup;
 import io.muster.gateway.kafka.message.ErrorMapper;
 import io.muster.gateway.kafka.message.KafkaRequest;
 import io.muster.gateway.kafka.offsets.ClientUpstream;
@@ -119,7 +119,7 @@ final class DescribePipeline<D extends GroupDescription> {
         // A request for a shard without a leader would wait for one, which a group of the brokers does not need.
         CompletableFuture<Response> own = coordinator.owns(groupId) || coordinator.hasLeader(groupId)
                 ? ask(groupId, upstream)
-                : GroupsUpstream.unlessTheirs(NO_LEADER, groupId, type, upstream)
+                : BrokerGroupLookup.unlessOnBrokers(NO_LEADER, groupId, type, upstream)
                         .thenCompose(response -> Answers.isNotFound(response)
                                 ? CompletableFuture.completedFuture(response)
                                 : ask(groupId, upstream));
@@ -130,10 +130,10 @@ final class DescribePipeline<D extends GroupDescription> {
         return coordinator
                 .submit(new GroupCommand.Describe(groupId, type))
                 .thenCompose(response -> isUnavailable(response) && !coordinator.owns(groupId)
-                        ? GroupsUpstream.unlessTheirs(response, groupId, type, upstream)
-                        : GroupsUpstream.explainNotFound(response, groupId, type, upstream))
+                        ? BrokerGroupLookup.unlessOnBrokers(response, groupId, type, upstream)
+                        : BrokerGroupLookup.explainNotFound(response, groupId, type, upstream))
                 .thenCompose(response -> response instanceof GroupDescription group && group.state() == GroupState.EMPTY
-                        ? GroupsUpstream.unlessInUse(response, groupId, type, upstream)
+                        ? BrokerGroupLookup.unlessInUse(response, groupId, type, upstream)
                         : CompletableFuture.completedFuture(response));
     }
 

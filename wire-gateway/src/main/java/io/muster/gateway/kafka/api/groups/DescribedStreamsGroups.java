@@ -6,7 +6,7 @@ import io.muster.core.value.Bytes;
 import io.muster.core.value.Endpoint;
 import io.muster.core.value.TaskAssignment;
 import io.muster.core.value.Topology;
-import io.muster.gateway.kafka.api.common.Kafka;
+import io.muster.gateway.kafka.api.common.KafkaTypes;
 import java.nio.ByteBuffer;
 import java.util.ArrayList;
 import java.util.List;
@@ -123,7 +123,7 @@ public final class DescribedStreamsGroups {
     }
 
     private static List<TaskIds> tasks(Partitions<String> tasks) {
-        return Kafka.entries(
+        return KafkaTypes.entries(
                 tasks, (id, numbers) -> new TaskIds().setSubtopologyId(id).setPartitions(numbers));
     }
 }

@@ -15,7 +15,7 @@ import io.muster.gateway.kafka.message.ErrorResponses;
 import io.muster.gateway.kafka.message.KafkaRequest;
 import io.muster.gateway.kafka.message.MalformedRequestException;
 import io.muster.gateway.kafka.offsets.ClientUpstream;
-import io.muster.gateway.kafka.order.Concern;
+import io.muster.gateway.kafka.order.OrderingKey;
 import io.muster.runtime.query.GroupSummary;
 import java.util.ArrayList;
 import java.util.List;
@@ -57,12 +57,12 @@ public final class ListGroupsApi implements Api {
     }
 
     @Override
-    public Concern concern(KafkaRequest request) {
-        return Concern.ofAllGroups(Concern.Kind.DESCRIBE, false);
+    public OrderingKey orderingKey(KafkaRequest request) {
+        return OrderingKey.ofAllGroups(OrderingKey.Kind.DESCRIBE, false);
     }
 
     @Override
-    public Optional<ApiMessage> late(KafkaRequest request) throws MalformedRequestException {
+    public Optional<ApiMessage> responseIfLate(KafkaRequest request) throws MalformedRequestException {
         return Optional.of(
                 ErrorResponses.of(request, request.body(ApiMessage.class), Errors.COORDINATOR_NOT_AVAILABLE));
     }
@@ -84,7 +84,7 @@ public final class ListGroupsApi implements Api {
                 : CompletableFuture.completedFuture(incomplete(theirs))));
     }
 
-    /** The shards are asked after the broker, so they know every group in which the broker has seen a claim that still stands. */
+    /** The shards are asked after the broker, so they know every group in which the broker has seen a claim that is still held. */
     private CompletableFuture<ApiMessage> withOwn(
             ListGroupsResponseData theirs, Listing listing, ClientSession session) {
         return coordinator.listGroups().thenCompose(listed -> {
@@ -136,7 +136,7 @@ public final class ListGroupsApi implements Api {
         List<String> ids = groups.stream().map(ListedGroup::groupId).toList();
         return UpstreamCoordinators.of(ids, session.upstream()).thenCompose(found -> {
             Set<Errors> errors = found.values().stream()
-                    .map(UpstreamCoordinators.Place::error)
+                    .map(UpstreamCoordinators.CoordinatorResult::error)
                     .collect(Collectors.toSet());
             if (!DECIDED.containsAll(errors)) {
                 return CompletableFuture.completedFuture(Optional.empty());
@@ -152,14 +152,14 @@ public final class ListGroupsApi implements Api {
     }
 
     /** A group without a reachable upstream coordinator is still listed on one port, for clients that may see it. */
-    private boolean isHere(UpstreamCoordinators.Place place, int brokerId, boolean seesAll) {
-        if (place.error() == Errors.COORDINATOR_NOT_AVAILABLE
-                || (place.error() == Errors.NONE
-                        && brokers.shown(place.brokerId()).isEmpty())
-                || (seesAll && place.error() == Errors.GROUP_AUTHORIZATION_FAILED)) {
+    private boolean isHere(UpstreamCoordinators.CoordinatorResult result, int brokerId, boolean seesAll) {
+        if (result.error() == Errors.COORDINATOR_NOT_AVAILABLE
+                || (result.error() == Errors.NONE
+                        && brokers.advertised(result.brokerId()).isEmpty())
+                || (seesAll && result.error() == Errors.GROUP_AUTHORIZATION_FAILED)) {
             return brokers.substitutes().indexOf(brokerId) == 0;
         }
-        return place.error() == Errors.NONE && place.brokerId() == brokerId;
+        return result.error() == Errors.NONE && result.brokerId() == brokerId;
     }
 
     /** @param isMusters whether the broker's entry for a group stands for the claim, or for the offsets alone */
@@ -173,7 +173,8 @@ public final class ListGroupsApi implements Api {
     }
 
     private static boolean isAskedFor(GroupType type, ListGroupsRequestData asked) {
-        return asked.typesFilter().isEmpty() || asked.typesFilter().stream().anyMatch(type.word()::equalsIgnoreCase);
+        return asked.typesFilter().isEmpty()
+                || asked.typesFilter().stream().anyMatch(type.kafkaName()::equalsIgnoreCase);
     }
 
     /** How one request sees Muster's groups (ADR 16). */
@@ -197,7 +198,7 @@ public final class ListGroupsApi implements Api {
         }
 
         private ListedGroup listed(GroupSummary group) {
-            String type = group.type().word();
+            String type = group.type().kafkaName();
             // Tools pick consumer groups by the protocol type, and on Kafka 3 those include Streams applications.
             boolean asConsumers = knowsOnlyClassicGroups()
                     || (!brokerIsKafka4 && asked.typesFilter().isEmpty());

@@ -12,7 +12,7 @@ import io.muster.gateway.kafka.api.heartbeat.StreamsRequests;
 import io.muster.gateway.kafka.message.ErrorResponses;
 import io.muster.gateway.kafka.message.KafkaRequest;
 import io.muster.gateway.kafka.message.MalformedRequestException;
-import io.muster.gateway.kafka.order.Concern;
+import io.muster.gateway.kafka.order.OrderingKey;
 import java.util.HashMap;
 import java.util.List;
 import java.util.Map;
@@ -44,14 +44,14 @@ public final class StreamsGroupDescribeApi implements Api {
     }
 
     @Override
-    public Concern concern(KafkaRequest request) throws MalformedRequestException {
+    public OrderingKey orderingKey(KafkaRequest request) throws MalformedRequestException {
         List<String> groupIds =
                 request.body(StreamsGroupDescribeRequestData.class).groupIds();
-        return Concern.of(Concern.Kind.DESCRIBE, groupIds, false);
+        return OrderingKey.of(OrderingKey.Kind.DESCRIBE, groupIds, false);
     }
 
     @Override
-    public Optional<ApiMessage> late(KafkaRequest request) throws MalformedRequestException {
+    public Optional<ApiMessage> responseIfLate(KafkaRequest request) throws MalformedRequestException {
         return Optional.of(
                 ErrorResponses.of(request, request.body(ApiMessage.class), Errors.COORDINATOR_NOT_AVAILABLE));
     }

@@ -1,7 +1,7 @@
 package io.muster.gateway.kafka.api.heartbeat;
 
-import io.muster.core.collection.Copies;
 import io.muster.core.collection.Partitions;
+import io.muster.core.collection.SafeCopies;
 import io.muster.core.message.ConsumerHeartbeat;
 import io.muster.core.message.MemberHeartbeat.Sender;
 import io.muster.core.message.Response;
@@ -11,12 +11,12 @@ import io.muster.gateway.kafka.Api;
 import io.muster.gateway.kafka.ClientSession;
 import io.muster.gateway.kafka.Route;
 import io.muster.gateway.kafka.api.common.Answers;
-import io.muster.gateway.kafka.api.common.Kafka;
+import io.muster.gateway.kafka.api.common.KafkaTypes;
 import io.muster.gateway.kafka.message.ErrorMapper;
 import io.muster.gateway.kafka.message.KafkaRequest;
 import io.muster.gateway.kafka.message.MalformedRequestException;
 import io.muster.gateway.kafka.offsets.ClientUpstream;
-import io.muster.gateway.kafka.order.Concern;
+import io.muster.gateway.kafka.order.OrderingKey;
 import io.muster.gateway.kafka.permissions.RememberedMembers;
 import java.util.Collections;
 import java.util.List;
@@ -48,11 +48,11 @@ public final class ConsumerGroupHeartbeatApi implements Api {
     }
 
     @Override
-    public Concern concern(KafkaRequest request) throws MalformedRequestException {
+    public OrderingKey orderingKey(KafkaRequest request) throws MalformedRequestException {
         ConsumerGroupHeartbeatRequestData asked = request.body(ConsumerGroupHeartbeatRequestData.class);
-        return pipeline.concern(
+        return pipeline.orderingKey(
                 asked.groupId(),
-                Concern.heartbeat(
+                OrderingKey.heartbeat(
                         asked.groupId(),
                         asked.memberId(),
                         asked.instanceId(),
@@ -73,27 +73,27 @@ public final class ConsumerGroupHeartbeatApi implements Api {
         @Override
         public Set<String> topics() {
             List<String> subscribed = command.subscribedTopicNames();
-            return subscribed == null ? Set.of() : Copies.sortedSetOf(subscribed);
+            return subscribed == null ? Set.of() : SafeCopies.sortedSetOf(subscribed);
         }
 
         @Override
-        public Response left() {
-            return new Response.ConsumerHeartbeatAnswer(
+        public Response leaveResponse() {
+            return new Response.ConsumerHeartbeatResponse(
                     command.memberId(), command.memberEpoch(), 0, null, Collections.emptySortedSet());
         }
 
         @Override
         public Optional<String> liveMemberId(Response answer) {
-            return answer instanceof Response.ConsumerHeartbeatAnswer member && member.memberEpoch() > 0
+            return answer instanceof Response.ConsumerHeartbeatResponse member && member.memberEpoch() > 0
                     ? Optional.of(member.memberId())
                     : Optional.empty();
         }
 
         @Override
-        public CompletableFuture<Response> follow(Response answer) {
-            if (answer instanceof Response.ConsumerHeartbeatAnswer member
+        public CompletableFuture<Response> followUp(Response answer) {
+            if (answer instanceof Response.ConsumerHeartbeatResponse member
                     && !member.patternsToResolve().isEmpty()) {
-                patterns.look(command.groupId(), member.patternsToResolve(), upstream);
+                patterns.resolve(command.groupId(), member.patternsToResolve(), upstream);
             }
             return CompletableFuture.completedFuture(answer);
         }
@@ -123,15 +123,15 @@ public final class ConsumerGroupHeartbeatApi implements Api {
                 data.subscribedTopicNames(),
                 data.subscribedTopicRegex(),
                 data.serverAssignor(),
-                Kafka.owned(
+                KafkaTypes.owned(
                         data.topicPartitions(),
                         data.memberEpoch() == ConsumerHeartbeat.JOIN_EPOCH,
-                        topic -> Kafka.uuid(topic.topicId()),
+                        topic -> KafkaTypes.uuid(topic.topicId()),
                         topic -> topic.partitions()));
     }
 
     private static ConsumerGroupHeartbeatResponseData answer(Response response) {
-        if (!(response instanceof Response.ConsumerHeartbeatAnswer answer)) {
+        if (!(response instanceof Response.ConsumerHeartbeatResponse answer)) {
             Response.Refused refused = Answers.refusal(response);
             return new ConsumerGroupHeartbeatResponseData()
                     .setErrorCode(ErrorMapper.codeOf(refused.error()))
@@ -146,10 +146,10 @@ public final class ConsumerGroupHeartbeatApi implements Api {
                         assigned == null
                                 ? null
                                 : new Assignment()
-                                        .setTopicPartitions(Kafka.entries(
+                                        .setTopicPartitions(KafkaTypes.entries(
                                                 assigned,
                                                 (id, numbers) -> new TopicPartitions()
-                                                        .setTopicId(Kafka.uuid(id))
+                                                        .setTopicId(KafkaTypes.uuid(id))
                                                         .setPartitions(numbers))));
     }
 }

@@ -17,13 +17,13 @@ interface GroupHeartbeat {
     Set<String> topics();
 
     /** The coordinator's answer to a member that has left. */
-    Response left();
+    Response leaveResponse();
 
     /** The member id in the coordinator's answer, if the member is still in the group. */
     Optional<String> liveMemberId(Response answer);
 
     /** Starts the work that the coordinator's answer requests, and adds any authorization failure to the answer. */
-    CompletableFuture<Response> follow(Response answer);
+    CompletableFuture<Response> followUp(Response answer);
 
     /** The client's answer. */
     ApiMessage answer(Response answer);

@@ -1,14 +1,14 @@
 package io.muster.gateway.kafka.api.heartbeat;
 
 import io.muster.core.group.HeartbeatValidation;
-import io.muster.core.limit.Utf8;
+import io.muster.core.limit.ClientText;
 import io.muster.core.message.Response;
 import io.muster.gateway.coordinator.Coordinator;
 import io.muster.gateway.kafka.ClientSession;
 import io.muster.gateway.kafka.Route;
-import io.muster.gateway.kafka.api.common.GroupsUpstream;
+import io.muster.gateway.kafka.api.common.BrokerGroupLookup;
 import io.muster.gateway.kafka.api.common.MemberRequests;
-import io.muster.gateway.kafka.order.Concern;
+import io.muster.gateway.kafka.order.OrderingKey;
 import io.muster.gateway.kafka.permissions.RememberedMembers;
 import java.util.Optional;
 import java.util.concurrent.CompletableFuture;
@@ -21,43 +21,44 @@ final class HeartbeatPipeline {
     private static final int MAX_MESSAGE_LENGTH = 10_000;
 
     private final Coordinator coordinator;
-    private final Leaves leaves;
-    private final HeartbeatAdmission admission;
+    private final LeaveHeartbeats leaves;
+    private final HeartbeatAuthorizer authorizer;
 
     HeartbeatPipeline(Coordinator coordinator, RememberedMembers remembered) {
         this.coordinator = coordinator;
-        this.leaves = new Leaves(coordinator);
-        this.admission = new HeartbeatAdmission(remembered);
+        this.leaves = new LeaveHeartbeats(coordinator);
+        this.authorizer = new HeartbeatAuthorizer(remembered);
     }
 
     /** Classifies a heartbeat for ordering. A join may create its group. */
-    Concern concern(String groupId, Concern heartbeat) {
-        return heartbeat.kind() != Concern.Kind.JOIN || coordinator.owns(groupId)
+    OrderingKey orderingKey(String groupId, OrderingKey heartbeat) {
+        return heartbeat.kind() != OrderingKey.Kind.JOIN || coordinator.owns(groupId)
                 ? heartbeat
                 : heartbeat.ofAbsentGroup();
     }
 
     /** @param deadlineNanos the request's deadline */
     Route route(GroupHeartbeat heartbeat, ClientSession session, long deadlineNanos) {
-        CompletableFuture<ApiMessage> answer = admission.passesUnasked(session, heartbeat)
+        CompletableFuture<ApiMessage> answer = authorizer.isCachedAsAllowed(session, heartbeat)
                 ? decide(heartbeat, session, deadlineNanos)
-                : admit(heartbeat, session, deadlineNanos);
+                : authorize(heartbeat, session, deadlineNanos);
         return new Route.Answer(answer, Optional.of(() -> heartbeat.refusal(Errors.COORDINATOR_NOT_AVAILABLE)));
     }
 
     /** The broker cannot be asked about a string that no longer fits into a request. */
-    private CompletableFuture<ApiMessage> admit(GroupHeartbeat heartbeat, ClientSession session, long deadlineNanos) {
+    private CompletableFuture<ApiMessage> authorize(
+            GroupHeartbeat heartbeat, ClientSession session, long deadlineNanos) {
         Optional<Response.Refused> tooLong = HeartbeatValidation.longStrings(heartbeat.command())
                 .or(() -> HeartbeatValidation.longStrings(heartbeat.topics()));
         return tooLong.isPresent()
                 ? CompletableFuture.completedFuture(heartbeat.answer(tooLong.get()))
-                : admission
-                        .judge(session, heartbeat)
-                        .thenCompose(verdict -> judged(verdict, heartbeat, session, deadlineNanos));
+                : authorizer
+                        .authorize(session, heartbeat)
+                        .thenCompose(verdict -> onVerdict(verdict, heartbeat, session, deadlineNanos));
     }
 
-    private CompletableFuture<ApiMessage> judged(
-            HeartbeatAdmission.Verdict verdict, GroupHeartbeat heartbeat, ClientSession session, long deadlineNanos) {
+    private CompletableFuture<ApiMessage> onVerdict(
+            HeartbeatAuthorizer.Verdict verdict, GroupHeartbeat heartbeat, ClientSession session, long deadlineNanos) {
         if (verdict.error() == Errors.NONE) {
             return decide(heartbeat, session, deadlineNanos);
         }
@@ -69,38 +70,40 @@ final class HeartbeatPipeline {
     }
 
     private CompletableFuture<ApiMessage> decide(GroupHeartbeat heartbeat, ClientSession session, long deadlineNanos) {
-        return decided(heartbeat, session, deadlineNanos)
+        return submit(heartbeat, session, deadlineNanos)
                 .thenCompose(answer ->
-                        followed(heartbeat, answer, session).thenApply(last -> heartbeat.answer(shortened(last))));
+                        onResponse(heartbeat, answer, session).thenApply(last -> heartbeat.answer(shortened(last))));
     }
 
     private static Response shortened(Response answer) {
         return answer instanceof Response.Refused refused
-                ? new Response.Refused(refused.error(), Utf8.truncate(refused.message(), MAX_MESSAGE_LENGTH))
+                ? new Response.Refused(refused.error(), ClientText.truncate(refused.message(), MAX_MESSAGE_LENGTH))
                 : answer;
     }
 
     /** Completes with the coordinator's answer on the connection's thread, to keep the shard's thread free. */
-    private CompletableFuture<Response> decided(GroupHeartbeat heartbeat, ClientSession session, long deadlineNanos) {
+    private CompletableFuture<Response> submit(GroupHeartbeat heartbeat, ClientSession session, long deadlineNanos) {
         return heartbeat.command().leaves()
-                ? leaves.answer(new Leaves.Leave(heartbeat.command(), heartbeat.left(), deadlineNanos), session)
+                ? leaves.answer(
+                        new LeaveHeartbeats.Leave(heartbeat.command(), heartbeat.leaveResponse(), deadlineNanos),
+                        session)
                 : MemberRequests.submit(coordinator, heartbeat.command(), session);
     }
 
-    private CompletableFuture<Response> followed(GroupHeartbeat heartbeat, Response answer, ClientSession session) {
+    private CompletableFuture<Response> onResponse(GroupHeartbeat heartbeat, Response answer, ClientSession session) {
         String groupId = heartbeat.command().groupId();
         if (answer instanceof Response.Refused) {
             return heartbeat.command().joins() || coordinator.owns(groupId)
                     ? CompletableFuture.completedFuture(answer)
-                    : GroupsUpstream.explainNotFound(
+                    : BrokerGroupLookup.explainNotFound(
                             answer, groupId, heartbeat.command().groupType(), session.upstream());
         }
         Optional<String> live = heartbeat.liveMemberId(answer);
         if (live.isPresent()) {
-            admission.answered(session, heartbeat, live.get());
+            authorizer.onSuccess(session, heartbeat, live.get());
         } else if (heartbeat.command().leaves()) {
-            admission.left(heartbeat);
+            authorizer.onLeave(heartbeat);
         }
-        return heartbeat.follow(answer);
+        return heartbeat.followUp(answer);
     }
 }

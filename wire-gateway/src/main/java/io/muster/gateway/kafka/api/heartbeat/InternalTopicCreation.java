@@ -1,7 +1,7 @@
 package io.muster.gateway.kafka.api.heartbeat;
 
 import io.muster.core.message.Response;
-import io.muster.core.message.Response.StreamsHeartbeatAnswer;
+import io.muster.core.message.Response.StreamsHeartbeatResponse;
 import io.muster.core.message.Response.StreamsStatus;
 import io.muster.core.message.StreamsCommand.InternalTopicsReported;
 import io.muster.core.value.Topology.InternalTopic;
@@ -52,7 +52,7 @@ final class InternalTopicCreation {
      *
      * @return the answer for the client
      */
-    CompletableFuture<Response> create(String groupId, StreamsHeartbeatAnswer answer, ClientSession session) {
+    CompletableFuture<Response> create(String groupId, StreamsHeartbeatResponse answer, ClientSession session) {
         List<InternalTopic> topics = answer.followUps().topicsToCreate();
         if (controller.replacesClients()) {
             create(groupId, topics, controller, session.thread());
@@ -76,12 +76,12 @@ final class InternalTopicCreation {
         });
     }
 
-    private static StreamsHeartbeatAnswer withDenied(StreamsHeartbeatAnswer answer, SortedSet<String> denied) {
-        String words = InternalTopicsReported.UNAUTHORIZED + " on topics " + String.join(", ", denied) + ".";
+    private static StreamsHeartbeatResponse withDenied(StreamsHeartbeatResponse answer, SortedSet<String> denied) {
+        String detail = InternalTopicsReported.UNAUTHORIZED + " on topics " + String.join(", ", denied) + ".";
         return answer.withStatus(answer.status().stream()
                 .map(status -> status.code() == StreamsStatus.Code.MISSING_INTERNAL_TOPICS
-                                && !status.detail().contains(words)
-                        ? new StreamsStatus(status.code(), status.detail() + "; " + words)
+                                && !status.detail().contains(detail)
+                        ? new StreamsStatus(status.code(), status.detail() + "; " + detail)
                         : status)
                 .toList());
     }
@@ -148,7 +148,7 @@ final class InternalTopicCreation {
                 .filter(name -> !failures.containsKey(name))
                 .forEach(created::add);
         if (!created.isEmpty()) {
-            coordinator.topicsTouched(created, Set.of());
+            coordinator.topicsChanged(created, Set.of());
         }
         var unused = coordinator.submit(new InternalTopicsReported(groupId, failures));
     }

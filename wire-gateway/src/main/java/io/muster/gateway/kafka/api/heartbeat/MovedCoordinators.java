@@ -7,7 +7,7 @@ import io.muster.gateway.kafka.Route;
 import io.muster.gateway.kafka.api.common.UpstreamCoordinators;
 import io.muster.gateway.kafka.message.KafkaRequest;
 import io.muster.gateway.kafka.message.MalformedRequestException;
-import io.muster.gateway.kafka.order.Concern;
+import io.muster.gateway.kafka.order.OrderingKey;
 import java.util.List;
 import java.util.concurrent.CompletableFuture;
 import java.util.concurrent.TimeUnit;
@@ -31,8 +31,8 @@ public record MovedCoordinators(ConsumerGroupHeartbeatApi api, LiveBrokers live)
     }
 
     @Override
-    public Concern concern(KafkaRequest request) throws MalformedRequestException {
-        return api.concern(request);
+    public OrderingKey orderingKey(KafkaRequest request) throws MalformedRequestException {
+        return api.orderingKey(request);
     }
 
     @Override
@@ -50,12 +50,12 @@ public record MovedCoordinators(ConsumerGroupHeartbeatApi api, LiveBrokers live)
             ConsumerGroupHeartbeatRequestData asked, ConsumerGroupHeartbeatResponseData answer, ClientSession session) {
         if (!mayBeLost(asked, answer)
                 || !isWorthALookup(asked, answer, session)
-                || live.silent(session.brokerId())
+                || live.isKnownSilent(session.brokerId())
                 || live.otherThan(session.brokerId()).isEmpty()) {
             return CompletableFuture.completedFuture(answer);
         }
         return UpstreamCoordinators.of(List.of(asked.groupId()), session.upstream())
-                .thenApply(places -> places.values().stream().anyMatch(place -> isElsewhere(place, session)))
+                .thenApply(results -> results.values().stream().anyMatch(result -> isElsewhere(result, session)))
                 .exceptionally(unknown -> false)
                 .completeOnTimeout(false, LOOKUP_MILLIS, TimeUnit.MILLISECONDS)
                 .thenApply(moved -> moved
@@ -83,10 +83,10 @@ public record MovedCoordinators(ConsumerGroupHeartbeatApi api, LiveBrokers live)
     }
 
     /** FindCoordinator would send the member back here if the coordinator is silent or there is none. */
-    private boolean isElsewhere(UpstreamCoordinators.Place place, ClientSession session) {
-        return place.error() == Errors.NONE
-                && place.brokerId() != session.brokerId()
-                && !live.silent(place.brokerId())
-                && live.brokers().shown(place.brokerId()).isPresent();
+    private boolean isElsewhere(UpstreamCoordinators.CoordinatorResult result, ClientSession session) {
+        return result.error() == Errors.NONE
+                && result.brokerId() != session.brokerId()
+                && !live.isKnownSilent(result.brokerId())
+                && live.brokers().advertised(result.brokerId()).isPresent();
     }
 }

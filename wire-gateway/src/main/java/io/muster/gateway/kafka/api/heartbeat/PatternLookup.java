@@ -30,7 +30,7 @@ final class PatternLookup {
         this.coordinator = coordinator;
     }
 
-    void look(String groupId, SortedSet<String> patterns, ClientUpstream upstream) {
+    void resolve(String groupId, SortedSet<String> patterns, ClientUpstream upstream) {
         MetadataRequestData allTopics =
                 new MetadataRequestData().setTopics(null).setAllowAutoTopicCreation(false);
         var unused = upstream.call(ApiKeys.METADATA, upstream.maxVersion(ApiKeys.METADATA), allTopics)
@@ -45,7 +45,7 @@ final class PatternLookup {
                 });
     }
 
-    /** The coordinator asks again after a while for patterns that it has not heard of. Until then they keep their matches. */
+    /** The coordinator asks again after a while for patterns that were not reported. Until then they keep their matches. */
     private CompletableFuture<Void> report(String groupId, PatternSearch.Result result) {
         result.failures().stream()
                 .findFirst()
@@ -72,7 +72,7 @@ final class PatternLookup {
         return LOG.atWarn().addKeyValue("groupId", groupId);
     }
 
-    /** A broker that has not heard from its controller yet lists no broker and no topic. */
+    /** A broker that has no metadata from its controller yet lists no broker and no topic. */
     private static List<String> namesIn(MetadataResponseData answer) {
         if (answer.brokers().isEmpty()) {
             throw new IllegalStateException("the broker has no metadata yet");

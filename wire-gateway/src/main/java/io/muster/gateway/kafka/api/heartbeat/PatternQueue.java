@@ -114,12 +114,12 @@ final class PatternQueue {
         }
     }
 
-    /** Returns the time that it took. A slice ends before a step that is dearer than its first, which must wait for its own turn. */
+    /** Returns the time that it took. A slice ends before a step that costs more than its first, which must wait for its own turn. */
     private long slice(PatternSearch search) {
         long start = nanoClock.getAsLong();
-        long dearestStepNanos = Math.max(SLICE_NANOS, search.nextStepNanos());
+        long maxStepNanos = Math.max(SLICE_NANOS, search.nextStepNanos());
         long tookNanos = 0;
-        while (!search.isDone() && tookNanos < SLICE_NANOS && search.nextStepNanos() <= dearestStepNanos) {
+        while (!search.isDone() && tookNanos < SLICE_NANOS && search.nextStepNanos() <= maxStepNanos) {
             search.step();
             tookNanos = nanoClock.getAsLong() - start;
         }

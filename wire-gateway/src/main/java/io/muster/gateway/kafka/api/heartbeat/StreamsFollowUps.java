@@ -21,7 +21,8 @@ public final class StreamsFollowUps {
     }
 
     /** Starts the requested work, and adds any authorization failure to the answer. */
-    CompletableFuture<Response> follow(String groupId, Response.StreamsHeartbeatAnswer answer, ClientSession session) {
+    CompletableFuture<Response> follow(
+            String groupId, Response.StreamsHeartbeatResponse answer, ClientSession session) {
         if (!answer.followUps().endOffsetsToRead().isEmpty()) {
             var unused = endOffsets
                     .read(answer.followUps().endOffsetsToRead())

@@ -10,7 +10,7 @@ import io.muster.gateway.kafka.ClientSession;
 import io.muster.gateway.kafka.Route;
 import io.muster.gateway.kafka.message.KafkaRequest;
 import io.muster.gateway.kafka.message.MalformedRequestException;
-import io.muster.gateway.kafka.order.Concern;
+import io.muster.gateway.kafka.order.OrderingKey;
 import io.muster.gateway.kafka.permissions.RememberedMembers;
 import java.util.Optional;
 import java.util.Set;
@@ -40,11 +40,11 @@ public final class StreamsGroupHeartbeatApi implements Api {
     }
 
     @Override
-    public Concern concern(KafkaRequest request) throws MalformedRequestException {
+    public OrderingKey orderingKey(KafkaRequest request) throws MalformedRequestException {
         StreamsGroupHeartbeatRequestData asked = request.body(StreamsGroupHeartbeatRequestData.class);
-        return pipeline.concern(
+        return pipeline.orderingKey(
                 asked.groupId(),
-                Concern.heartbeat(
+                OrderingKey.heartbeat(
                         asked.groupId(),
                         asked.memberId(),
                         asked.instanceId(),
@@ -59,12 +59,12 @@ public final class StreamsGroupHeartbeatApi implements Api {
                 .or(() -> StreamsRequests.ambiguity(asked)
                         .map(message -> new Response.Refused(GroupError.INVALID_REQUEST, message)));
         if (refusal.isPresent()) {
-            return Route.Answer.of(StreamsAnswers.heartbeat(refusal.get(), request.version()));
+            return Route.Answer.of(StreamsResponses.heartbeat(refusal.get(), request.version()));
         }
         StreamsHeartbeat command = StreamsRequests.heartbeat(asked, session.client(request), request.version());
         Optional<Response.Refused> excess = StreamsLimits.refusal(command);
         if (excess.isPresent()) {
-            return Route.Answer.of(StreamsAnswers.heartbeat(excess.get(), request.version()));
+            return Route.Answer.of(StreamsResponses.heartbeat(excess.get(), request.version()));
         }
         return pipeline.route(new Received(command, followUps, session), session, request.deadlineNanos());
     }
@@ -78,27 +78,27 @@ public final class StreamsGroupHeartbeatApi implements Api {
         }
 
         @Override
-        public Response left() {
-            return Response.StreamsHeartbeatAnswer.left(command.memberId(), command.memberEpoch());
+        public Response leaveResponse() {
+            return Response.StreamsHeartbeatResponse.left(command.memberId(), command.memberEpoch());
         }
 
         @Override
         public Optional<String> liveMemberId(Response answer) {
-            return answer instanceof Response.StreamsHeartbeatAnswer member && member.memberEpoch() > 0
+            return answer instanceof Response.StreamsHeartbeatResponse member && member.memberEpoch() > 0
                     ? Optional.of(member.memberId())
                     : Optional.empty();
         }
 
         @Override
-        public CompletableFuture<Response> follow(Response answer) {
-            return answer instanceof Response.StreamsHeartbeatAnswer member
+        public CompletableFuture<Response> followUp(Response answer) {
+            return answer instanceof Response.StreamsHeartbeatResponse member
                     ? followUps.follow(command.groupId(), member, session)
                     : CompletableFuture.completedFuture(answer);
         }
 
         @Override
         public ApiMessage answer(Response answer) {
-            return StreamsAnswers.heartbeat(answer, (short) command.apiVersion());
+            return StreamsResponses.heartbeat(answer, (short) command.apiVersion());
         }
 
         @Override

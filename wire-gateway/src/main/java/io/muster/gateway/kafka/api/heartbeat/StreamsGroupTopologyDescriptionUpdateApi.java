@@ -11,7 +11,7 @@ import io.muster.gateway.kafka.api.common.Answers;
 import io.muster.gateway.kafka.message.ErrorMapper;
 import io.muster.gateway.kafka.message.KafkaRequest;
 import io.muster.gateway.kafka.message.MalformedRequestException;
-import io.muster.gateway.kafka.order.Concern;
+import io.muster.gateway.kafka.order.OrderingKey;
 import org.apache.kafka.common.message.StreamsGroupTopologyDescriptionUpdateRequestData;
 import org.apache.kafka.common.message.StreamsGroupTopologyDescriptionUpdateRequestData.TopologyDescription;
 import org.apache.kafka.common.message.StreamsGroupTopologyDescriptionUpdateResponseData;
@@ -32,10 +32,10 @@ public final class StreamsGroupTopologyDescriptionUpdateApi implements Api {
     }
 
     @Override
-    public Concern concern(KafkaRequest request) throws MalformedRequestException {
+    public OrderingKey orderingKey(KafkaRequest request) throws MalformedRequestException {
         String groupId = request.body(StreamsGroupTopologyDescriptionUpdateRequestData.class)
                 .groupId();
-        return Concern.of(Concern.Kind.WRITE, groupId, false);
+        return OrderingKey.of(OrderingKey.Kind.WRITE, groupId, false);
     }
 
     @Override

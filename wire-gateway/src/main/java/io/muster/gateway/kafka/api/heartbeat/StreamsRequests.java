@@ -14,7 +14,7 @@ import io.muster.core.value.Topology;
 import io.muster.core.value.Topology.CopartitionGroup;
 import io.muster.core.value.Topology.InternalTopic;
 import io.muster.core.value.Topology.Subtopology;
-import io.muster.gateway.kafka.api.common.Kafka;
+import io.muster.gateway.kafka.api.common.KafkaTypes;
 import java.util.HashSet;
 import java.util.List;
 import java.util.Optional;
@@ -175,7 +175,7 @@ public final class StreamsRequests {
     }
 
     private static @Nullable Partitions<String> tasks(@Nullable List<TaskIds> tasks, boolean joins) {
-        return Kafka.owned(tasks, joins, TaskIds::subtopologyId, TaskIds::partitions);
+        return KafkaTypes.owned(tasks, joins, TaskIds::subtopologyId, TaskIds::partitions);
     }
 
     private static @Nullable List<io.muster.core.value.TaskOffset> offsets(@Nullable List<TaskOffset> offsets) {

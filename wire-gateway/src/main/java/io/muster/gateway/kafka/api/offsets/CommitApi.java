@@ -10,7 +10,7 @@ import io.muster.gateway.kafka.message.ErrorResponses;
 import io.muster.gateway.kafka.message.KafkaFrames;
 import io.muster.gateway.kafka.message.KafkaRequest;
 import io.muster.gateway.kafka.message.MalformedRequestException;
-import io.muster.gateway.kafka.order.Concern;
+import io.muster.gateway.kafka.order.OrderingKey;
 import java.util.EnumSet;
 import java.util.Optional;
 import java.util.Set;
@@ -25,7 +25,7 @@ import org.apache.kafka.common.protocol.Errors;
  * @param <M> its requests
  */
 abstract class CommitApi<M extends ApiMessage> implements Api {
-    private static final Set<Errors> OF_MEMBERS = EnumSet.of(
+    private static final Set<Errors> MEMBER_ERRORS = EnumSet.of(
             Errors.UNKNOWN_MEMBER_ID,
             Errors.ILLEGAL_GENERATION,
             Errors.FENCED_INSTANCE_ID,
@@ -34,10 +34,10 @@ abstract class CommitApi<M extends ApiMessage> implements Api {
 
     private final Coordinator coordinator;
     private final ApiKeys key;
-    private final Concern.Kind kind;
+    private final OrderingKey.Kind kind;
     private final Class<M> type;
 
-    CommitApi(Coordinator coordinator, ApiKeys key, Concern.Kind kind, Class<M> type) {
+    CommitApi(Coordinator coordinator, ApiKeys key, OrderingKey.Kind kind, Class<M> type) {
         this.coordinator = coordinator;
         this.key = key;
         this.kind = kind;
@@ -46,19 +46,19 @@ abstract class CommitApi<M extends ApiMessage> implements Api {
 
     abstract String groupId(M commit);
 
-    /** Whether it names a member, so that the broker refuses it while a claim stands. */
+    /** Whether it names a member, so that the broker refuses it while a claim is held. */
     abstract boolean namesMember(M commit);
 
     /**
      * Commits in the client's order.
      *
-     * @param judged whether the coordinator is asked
+     * @param needsAdmission whether the coordinator is asked
      */
     abstract CompletableFuture<ApiMessage> commit(
-            ClientSession session, M commit, KafkaRequest request, boolean judged);
+            ClientSession session, M commit, KafkaRequest request, boolean needsAdmission);
 
-    /** The answer with each of its error codes as {@link #uncertain(short)} has it. */
-    abstract ApiMessage uncertain(ApiMessage answer);
+    /** The answer with each of its error codes as {@link #asRetriable(short)} has it. */
+    abstract ApiMessage asRetriable(ApiMessage answer);
 
     @Override
     public final ApiKeys key() {
@@ -66,9 +66,9 @@ abstract class CommitApi<M extends ApiMessage> implements Api {
     }
 
     @Override
-    public final Concern concern(KafkaRequest request) throws MalformedRequestException {
+    public final OrderingKey orderingKey(KafkaRequest request) throws MalformedRequestException {
         String groupId = groupId(request.body(type));
-        return Concern.of(kind, groupId, !Ownership.mayBeOwned(coordinator, groupId));
+        return OrderingKey.of(kind, groupId, !Ownership.mayBeOwned(coordinator, groupId));
     }
 
     @Override
@@ -78,41 +78,41 @@ abstract class CommitApi<M extends ApiMessage> implements Api {
             return Route.Answer.of(ErrorResponses.of(request, commit, Errors.COORDINATOR_NOT_AVAILABLE));
         }
         if (Ownership.mayBeOwned(coordinator, groupId(commit))) {
-            return Route.Answer.of(admitted(session, commit, request));
+            return Route.Answer.of(answerOwned(session, commit, request));
         }
         boolean passable = request.version() <= session.upstream().maxVersion(key);
-        return passable ? pass(commit, request.version()) : Route.Answer.of(commit(session, commit, request, false));
+        return passable ? forward(commit, request.version()) : Route.Answer.of(commit(session, commit, request, false));
     }
 
     /** A commit may reach the broker after Muster has taken its group over and removed its member there. The client then tries again. */
-    private Route pass(M commit, short version) {
-        return Route.Pass.rewritten(body -> {
+    private Route forward(M commit, short version) {
+        return Route.Forward.rewritten(body -> {
             ApiMessage answer = KafkaFrames.readResponse(body, key, version);
             return coordinator.owns(groupId(commit))
-                    ? Optional.of(uncertain(answer))
+                    ? Optional.of(asRetriable(answer))
                     : GroupErrors.ifRefusal(commit, answer);
         });
     }
 
     /**
      * The client's answer. Commits are admitted only for clients that may READ the group; the broker refuses the others by itself. It
-     * also decides alone while nobody can say whether the group is Muster's, since it refuses members of claimed groups. Its refusals
+     * also decides alone while it is unknown whether the group is Muster's, since it refuses members of claimed groups. Its refusals
      * of members may be the claim's then.
      */
-    private CompletableFuture<ApiMessage> admitted(ClientSession session, M commit, KafkaRequest request) {
+    private CompletableFuture<ApiMessage> answerOwned(ClientSession session, M commit, KafkaRequest request) {
         if (session.isBrokerSilent()) {
             return CompletableFuture.completedFuture(
                     ErrorResponses.of(request, commit, Errors.COORDINATOR_NOT_AVAILABLE));
         }
         String groupId = groupId(commit);
         if (namesMember(commit) && !coordinator.ownershipKnown(groupId) && !coordinator.hasLeader(groupId)) {
-            return commit(session, commit, request, false).thenApply(this::uncertain);
+            return commit(session, commit, request, false).thenApply(this::asRetriable);
         }
         return session.permissions().mayReadInOrder(groupId).thenCompose(may -> commit(session, commit, request, may));
     }
 
     /** COORDINATOR_NOT_AVAILABLE for an error by which the broker refuses a member; others as they are. */
-    static short uncertain(short errorCode) {
-        return OF_MEMBERS.contains(Errors.forCode(errorCode)) ? Errors.COORDINATOR_NOT_AVAILABLE.code() : errorCode;
+    static short asRetriable(short errorCode) {
+        return MEMBER_ERRORS.contains(Errors.forCode(errorCode)) ? Errors.COORDINATOR_NOT_AVAILABLE.code() : errorCode;
     }
 }

@@ -3,7 +3,7 @@ package io.muster.gateway.kafka.api.offsets;
 import io.muster.gateway.coordinator.Coordinator;
 import io.muster.gateway.kafka.ClientSession;
 import io.muster.gateway.kafka.message.KafkaRequest;
-import io.muster.gateway.kafka.order.Concern;
+import io.muster.gateway.kafka.order.OrderingKey;
 import java.util.concurrent.CompletableFuture;
 import org.apache.kafka.common.message.OffsetCommitRequestData;
 import org.apache.kafka.common.message.OffsetCommitResponseData;
@@ -13,7 +13,7 @@ import org.apache.kafka.common.protocol.ApiMessage;
 /** OffsetCommit. */
 public final class OffsetCommitApi extends CommitApi<OffsetCommitRequestData> {
     public OffsetCommitApi(Coordinator coordinator) {
-        super(coordinator, ApiKeys.OFFSET_COMMIT, Concern.Kind.COMMIT, OffsetCommitRequestData.class);
+        super(coordinator, ApiKeys.OFFSET_COMMIT, OrderingKey.Kind.COMMIT, OffsetCommitRequestData.class);
     }
 
     @Override
@@ -28,17 +28,17 @@ public final class OffsetCommitApi extends CommitApi<OffsetCommitRequestData> {
 
     @Override
     CompletableFuture<ApiMessage> commit(
-            ClientSession session, OffsetCommitRequestData commit, KafkaRequest request, boolean judged) {
+            ClientSession session, OffsetCommitRequestData commit, KafkaRequest request, boolean needsAdmission) {
         return session.offsets()
-                .commit(commit, request.version(), request.deadlineNanos(), judged, request::isRefusedEarly);
+                .commit(commit, request.version(), request.deadlineNanos(), needsAdmission, request::isRefusedEarly);
     }
 
     @Override
-    ApiMessage uncertain(ApiMessage answer) {
+    ApiMessage asRetriable(ApiMessage answer) {
         ((OffsetCommitResponseData) answer)
                 .topics()
                 .forEach(topic -> topic.partitions()
-                        .forEach(partition -> partition.setErrorCode(uncertain(partition.errorCode()))));
+                        .forEach(partition -> partition.setErrorCode(asRetriable(partition.errorCode()))));
         return answer;
     }
 }

@@ -7,13 +7,13 @@ import io.muster.gateway.coordinator.Coordinator;
 import io.muster.gateway.kafka.Api;
 import io.muster.gateway.kafka.ClientSession;
 import io.muster.gateway.kafka.Route;
-import io.muster.gateway.kafka.api.common.GroupsUpstream;
+import io.muster.gateway.kafka.api.common.BrokerGroupLookup;
 import io.muster.gateway.kafka.api.common.Ownership;
 import io.muster.gateway.kafka.message.ErrorMapper;
 import io.muster.gateway.kafka.message.KafkaRequest;
 import io.muster.gateway.kafka.message.MalformedRequestException;
 import io.muster.gateway.kafka.offsets.OffsetRequests;
-import io.muster.gateway.kafka.order.Concern;
+import io.muster.gateway.kafka.order.OrderingKey;
 import java.util.List;
 import java.util.Set;
 import java.util.SortedMap;
@@ -31,8 +31,8 @@ import org.apache.kafka.common.protocol.ApiMessage;
 import org.apache.kafka.common.protocol.Errors;
 
 /**
- * OffsetDelete for a group that Muster owns: topics that its members consume are refused; for the others the claim steps aside,
- * since upstream deletes no offset under it, and comes back afterwards.
+ * OffsetDelete for a group that Muster owns: topics that its members consume are refused; for the others the claim is released,
+ * since upstream deletes no offset under it, and is taken again afterwards.
  */
 public final class OffsetDeleteApi implements Api {
     private static final short VERSION = 0;
@@ -49,16 +49,16 @@ public final class OffsetDeleteApi implements Api {
     }
 
     @Override
-    public Concern concern(KafkaRequest request) throws MalformedRequestException {
+    public OrderingKey orderingKey(KafkaRequest request) throws MalformedRequestException {
         String groupId = groupId(request);
-        return Concern.of(Concern.Kind.WRITE, groupId, !concernsMuster(groupId));
+        return OrderingKey.of(OrderingKey.Kind.WRITE, groupId, !isForMuster(groupId));
     }
 
     @Override
     public Route route(KafkaRequest request, ClientSession session) throws MalformedRequestException {
-        return concernsMuster(groupId(request))
+        return isForMuster(groupId(request))
                 ? Route.Answer.of(answer(session, request.body(OffsetDeleteRequestData.class), request.deadlineNanos()))
-                : Route.Pass.UNREAD;
+                : Route.Forward.UNREAD;
     }
 
     /** The topics of the brokers' groups are not read, so no limit applies to them. */
@@ -66,7 +66,7 @@ public final class OffsetDeleteApi implements Api {
         return request.fieldsBefore("topics", OffsetDeleteRequestData.class).groupId();
     }
 
-    private boolean concernsMuster(String groupId) {
+    private boolean isForMuster(String groupId) {
         return Ownership.mayBeOwned(coordinator, groupId) || wasJustReleased(groupId);
     }
 
@@ -101,7 +101,7 @@ public final class OffsetDeleteApi implements Api {
         CompletableFuture<ApiMessage> answer =
                 readable.topics().isEmpty() && !request.topics().isEmpty()
                         ? CompletableFuture.completedFuture(new OffsetDeleteResponseData())
-                        : admitted(session, readable, deadlineNanos);
+                        : requestAdmission(session, readable, deadlineNanos);
         return answer.thenApply(message -> {
             OffsetDeleteResponseData all = (OffsetDeleteResponseData) message;
             if (all.errorCode() == Errors.NONE.code()) {
@@ -115,7 +115,7 @@ public final class OffsetDeleteApi implements Api {
         });
     }
 
-    private CompletableFuture<ApiMessage> admitted(
+    private CompletableFuture<ApiMessage> requestAdmission(
             ClientSession session, OffsetDeleteRequestData request, long deadlineNanos) {
         if (!Ownership.mayBeOwned(coordinator, request.groupId())) {
             return byBroker(session.offsets(), request);
@@ -125,10 +125,10 @@ public final class OffsetDeleteApi implements Api {
                 request.topics().stream().map(OffsetDeleteRequestTopic::name).collect(Collectors.toSet());
         return session.offsets()
                 .ask(new CommitCommand.AdmitDelete(request.groupId(), admissionId, topics), deadlineNanos)
-                .thenCompose(response -> judged(session, request, admissionId, response));
+                .thenCompose(response -> onAdmission(session, request, admissionId, response));
     }
 
-    private CompletableFuture<ApiMessage> judged(
+    private CompletableFuture<ApiMessage> onAdmission(
             ClientSession session, OffsetDeleteRequestData request, String admissionId, Response response) {
         OffsetRequests connection = session.offsets();
         if (response instanceof Response.TopicsAllowed allowed) {
@@ -149,7 +149,7 @@ public final class OffsetDeleteApi implements Api {
     private CompletableFuture<ApiMessage> byBroker(OffsetRequests connection, OffsetDeleteRequestData request) {
         String groupId = request.groupId();
         CompletableFuture<Errors> obstacle = coordinator.owns(groupId) || wasJustReleased(groupId)
-                ? GroupsUpstream.obstacleToDeletion(groupId, connection.upstream())
+                ? BrokerGroupLookup.obstacleToDeletion(groupId, connection.upstream())
                 : CompletableFuture.completedFuture(Errors.NONE);
         return obstacle.thenCompose(error -> error == Errors.NONE
                 ? connection.upstream().call(ApiKeys.OFFSET_DELETE, VERSION, request)
@@ -169,7 +169,7 @@ public final class OffsetDeleteApi implements Api {
         return connection
                 .upstream()
                 .call(ApiKeys.OFFSET_DELETE, VERSION, some)
-                .whenComplete((answer, failure) -> connection.settled(request.groupId(), admissionId))
+                .whenComplete((answer, failure) -> connection.settle(request.groupId(), admissionId))
                 .thenApply(OffsetDeleteResponseData.class::cast);
     }
 

@@ -16,7 +16,7 @@ import io.muster.gateway.kafka.message.KafkaRequest;
 import io.muster.gateway.kafka.message.MalformedRequestException;
 import io.muster.gateway.kafka.message.RetriableOffsetFetch;
 import io.muster.gateway.kafka.offsets.OffsetRequests;
-import io.muster.gateway.kafka.order.Concern;
+import io.muster.gateway.kafka.order.OrderingKey;
 import java.util.ArrayDeque;
 import java.util.ArrayList;
 import java.util.Deque;
@@ -34,7 +34,7 @@ import org.apache.kafka.common.protocol.ApiMessage;
 import org.apache.kafka.common.protocol.Errors;
 
 /**
- * OffsetFetch that names a group which Muster owns: members are judged in Raft, then the offsets are read upstream without the
+ * OffsetFetch that names a group which Muster owns: members are validated by the coordinator, then the offsets are read upstream without the
  * member, and only stable ones where the version can ask for that.
  */
 public final class OffsetFetchApi implements Api {
@@ -55,24 +55,24 @@ public final class OffsetFetchApi implements Api {
     }
 
     @Override
-    public Concern concern(KafkaRequest request) throws MalformedRequestException {
+    public OrderingKey orderingKey(KafkaRequest request) throws MalformedRequestException {
         List<String> groupIds = groupIds(request);
-        return Concern.of(Concern.Kind.READ, groupIds, groupIds.stream().noneMatch(this::isOwned));
+        return OrderingKey.of(OrderingKey.Kind.READ, groupIds, groupIds.stream().noneMatch(this::isOwned));
     }
 
     @Override
     public Route route(KafkaRequest request, ClientSession session) throws MalformedRequestException {
         OffsetFetchRequestData fetch = request.body(OffsetFetchRequestData.class);
-        boolean concerned = groupIds(request).stream().anyMatch(this::isOwned);
+        boolean anyOwned = groupIds(request).stream().anyMatch(this::isOwned);
         boolean passable = request.version() <= session.upstream().maxVersion(key());
-        if (concerned || !passable) {
+        if (anyOwned || !passable) {
             return GroupListLimits.refusal(request, fetch, groupIds(request))
                     .orElseGet(() -> Route.Answer.of(answer(session, fetch, request)
                             .thenApply(answer -> retriable(fetch, request.version(), answer))));
         }
         return asksForAllTopics(fetch)
-                ? Route.Pass.UNREAD
-                : GroupErrors.passNotingRefusals(
+                ? Route.Forward.UNREAD
+                : GroupErrors.forwardReportingErrors(
                         request, fetch, refusal -> retriable(fetch, request.version(), refusal));
     }
 
@@ -88,7 +88,7 @@ public final class OffsetFetchApi implements Api {
 
     /** Refuses the fetch, which could otherwise return an offset older than the one just committed. */
     @Override
-    public Optional<ApiMessage> late(KafkaRequest request) throws MalformedRequestException {
+    public Optional<ApiMessage> responseIfLate(KafkaRequest request) throws MalformedRequestException {
         OffsetFetchRequestData fetch = request.body(OffsetFetchRequestData.class);
         return Optional.of(ErrorResponses.of(request, fetch, Errors.COORDINATOR_NOT_AVAILABLE));
     }
@@ -114,10 +114,10 @@ public final class OffsetFetchApi implements Api {
         return Answers.inTurns(
                         fetch.groups(),
                         group -> isOwned(group.groupId())
-                                ? judge(connection, group, request.deadlineNanos())
+                                ? validateMember(connection, group, request.deadlineNanos())
                                 : CompletableFuture.completedFuture(Verdict.PASS),
                         session.thread())
-                .thenCompose(judged -> fetch(connection, fetch, version, judged));
+                .thenCompose(verdicts -> fetch(connection, fetch, version, verdicts));
     }
 
     /** How to handle one group of the request. */
@@ -134,13 +134,13 @@ public final class OffsetFetchApi implements Api {
         }
     }
 
-    private CompletableFuture<Verdict> judge(
+    private CompletableFuture<Verdict> validateMember(
             OffsetRequests connection, OffsetFetchRequestGroup group, long deadlineNanos) {
         if (group.memberId() == null) {
             // Kafka also answers UNKNOWN_SERVER_ERROR for an epoch without a member id.
-            boolean senseless = group.memberEpoch() >= 0 && coordinator.owns(group.groupId());
+            boolean invalid = group.memberEpoch() >= 0 && coordinator.owns(group.groupId());
             return CompletableFuture.completedFuture(
-                    senseless ? Verdict.refuse(Errors.UNKNOWN_SERVER_ERROR) : Verdict.PASS);
+                    invalid ? Verdict.refuse(Errors.UNKNOWN_SERVER_ERROR) : Verdict.PASS);
         }
         if (group.memberId().isEmpty() && coordinator.owns(group.groupId())) {
             return CompletableFuture.completedFuture(Verdict.refuse(Errors.UNKNOWN_MEMBER_ID));

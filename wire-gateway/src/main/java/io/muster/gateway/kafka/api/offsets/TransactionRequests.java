@@ -4,8 +4,8 @@ import io.muster.gateway.kafka.Api;
 import io.muster.gateway.kafka.ClientSession;
 import io.muster.gateway.kafka.Route;
 import io.muster.gateway.kafka.message.KafkaRequest;
-import io.muster.gateway.kafka.order.Concern;
-import io.muster.gateway.kafka.order.Concern.Kind;
+import io.muster.gateway.kafka.order.OrderingKey;
+import io.muster.gateway.kafka.order.OrderingKey.Kind;
 import java.util.List;
 import org.apache.kafka.common.protocol.ApiKeys;
 
@@ -23,12 +23,12 @@ public record TransactionRequests(ApiKeys key, Kind kind) implements Api {
     }
 
     @Override
-    public Concern concern(KafkaRequest request) {
-        return Concern.ofAllGroups(kind, true);
+    public OrderingKey orderingKey(KafkaRequest request) {
+        return OrderingKey.ofAllGroups(kind, true);
     }
 
     @Override
     public Route route(KafkaRequest request, ClientSession session) {
-        return Route.Pass.UNREAD;
+        return Route.Forward.UNREAD;
     }
 }

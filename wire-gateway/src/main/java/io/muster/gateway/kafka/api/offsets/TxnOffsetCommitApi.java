@@ -3,7 +3,7 @@ package io.muster.gateway.kafka.api.offsets;
 import io.muster.gateway.coordinator.Coordinator;
 import io.muster.gateway.kafka.ClientSession;
 import io.muster.gateway.kafka.message.KafkaRequest;
-import io.muster.gateway.kafka.order.Concern;
+import io.muster.gateway.kafka.order.OrderingKey;
 import java.util.concurrent.CompletableFuture;
 import org.apache.kafka.common.message.TxnOffsetCommitRequestData;
 import org.apache.kafka.common.message.TxnOffsetCommitResponseData;
@@ -16,7 +16,7 @@ public final class TxnOffsetCommitApi extends CommitApi<TxnOffsetCommitRequestDa
         super(
                 coordinator,
                 ApiKeys.TXN_OFFSET_COMMIT,
-                Concern.Kind.TRANSACTIONAL_COMMIT,
+                OrderingKey.Kind.TRANSACTIONAL_COMMIT,
                 TxnOffsetCommitRequestData.class);
     }
 
@@ -32,16 +32,16 @@ public final class TxnOffsetCommitApi extends CommitApi<TxnOffsetCommitRequestDa
 
     @Override
     CompletableFuture<ApiMessage> commit(
-            ClientSession session, TxnOffsetCommitRequestData commit, KafkaRequest request, boolean judged) {
-        return session.offsets().commit(commit, request.version(), request.deadlineNanos(), judged);
+            ClientSession session, TxnOffsetCommitRequestData commit, KafkaRequest request, boolean needsAdmission) {
+        return session.offsets().commit(commit, request.version(), request.deadlineNanos(), needsAdmission);
     }
 
     @Override
-    ApiMessage uncertain(ApiMessage answer) {
+    ApiMessage asRetriable(ApiMessage answer) {
         ((TxnOffsetCommitResponseData) answer)
                 .topics()
                 .forEach(topic -> topic.partitions()
-                        .forEach(partition -> partition.setErrorCode(uncertain(partition.errorCode()))));
+                        .forEach(partition -> partition.setErrorCode(asRetriable(partition.errorCode()))));
         return answer;
     }
 }

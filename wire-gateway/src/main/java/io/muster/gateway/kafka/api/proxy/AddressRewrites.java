@@ -4,7 +4,7 @@ import io.muster.gateway.kafka.Api;
 import io.muster.gateway.kafka.BrokerAddress;
 import io.muster.gateway.kafka.LiveBrokers;
 import io.muster.gateway.kafka.VirtualBrokers;
-import io.muster.gateway.kafka.api.common.Rewriting;
+import io.muster.gateway.kafka.api.common.RewritingApi;
 import java.util.Collection;
 import java.util.List;
 import java.util.Optional;
@@ -61,7 +61,7 @@ public final class AddressRewrites {
 
     public static Api metadata(LiveBrokers live) {
         VirtualBrokers brokers = live.brokers();
-        MetadataRewriting rewriting = new MetadataRewriting(answer -> {
+        MetadataRewrite rewriting = new MetadataRewrite(answer -> {
             if (brokers.isForeign(answer.clusterId())) {
                 // Clients ignore an answer without brokers.
                 answer.brokers().clear();
@@ -73,12 +73,12 @@ public final class AddressRewrites {
                             .map(MetadataResponseBroker::nodeId)
                             .toList()));
         });
-        return SilentAnswers.metadata(new LoweredMetadata(rewriting), live);
+        return SilentBrokerFallback.metadata(new MetadataApi(rewriting), live);
     }
 
     /** Controllers, which version 1 can ask for, have no port at the gateway and are left out. */
     public static Api describeCluster(VirtualBrokers brokers) {
-        return new Rewriting(ApiKeys.DESCRIBE_CLUSTER, 0, response -> {
+        return new RewritingApi(ApiKeys.DESCRIBE_CLUSTER, 0, response -> {
             DescribeClusterResponseData answer = (DescribeClusterResponseData) response;
             if (answer.endpointType() != BROKERS || brokers.isForeign(answer.clusterId())) {
                 answer.brokers().clear();
@@ -99,8 +99,8 @@ public final class AddressRewrites {
     }
 
     public static Api fetch(LiveBrokers live) {
-        return SilentAnswers.fetch(
-                new EndpointRewriting(
+        return SilentBrokerFallback.fetch(
+                new EndpointRewritingApi(
                         ApiKeys.FETCH,
                         FIRST_FETCH_WITH_ENDPOINTS,
                         response -> FETCH.move(live.brokers(), ((FetchResponseData) response).nodeEndpoints())),
@@ -109,30 +109,30 @@ public final class AddressRewrites {
 
     /** ListOffsets. */
     public static Api listOffsets() {
-        return SilentAnswers.ofLeaders(ApiKeys.LIST_OFFSETS);
+        return SilentBrokerFallback.ofLeaders(ApiKeys.LIST_OFFSETS);
     }
 
     /** OffsetForLeaderEpoch. */
     public static Api leaderEpochs() {
-        return SilentAnswers.ofLeaders(ApiKeys.OFFSET_FOR_LEADER_EPOCH);
+        return SilentBrokerFallback.ofLeaders(ApiKeys.OFFSET_FOR_LEADER_EPOCH);
     }
 
     public static Api shareFetch(VirtualBrokers brokers) {
-        return new Rewriting(
+        return new RewritingApi(
                 ApiKeys.SHARE_FETCH,
                 0,
                 response -> SHARE_FETCH.move(brokers, ((ShareFetchResponseData) response).nodeEndpoints()));
     }
 
     public static Api shareAcknowledge(VirtualBrokers brokers) {
-        return new Rewriting(
+        return new RewritingApi(
                 ApiKeys.SHARE_ACKNOWLEDGE,
                 0,
                 response -> SHARE_ACKNOWLEDGE.move(brokers, ((ShareAcknowledgeResponseData) response).nodeEndpoints()));
     }
 
     static Api produce(VirtualBrokers brokers) {
-        return new EndpointRewriting(
+        return new EndpointRewritingApi(
                 ApiKeys.PRODUCE,
                 FIRST_PRODUCE_WITH_ENDPOINTS,
                 response -> PRODUCE.move(brokers, ((ProduceResponseData) response).nodeEndpoints()));
@@ -157,7 +157,7 @@ public final class AddressRewrites {
             boolean any = !named.isEmpty();
             named.removeIf(one -> {
                 brokers.learn(id.applyAsInt(one), host.apply(one), port.applyAsInt(one));
-                Optional<BrokerAddress> here = brokers.shown(id.applyAsInt(one));
+                Optional<BrokerAddress> here = brokers.advertised(id.applyAsInt(one));
                 here.ifPresent(at -> set.accept(one, at));
                 return here.isEmpty();
             });

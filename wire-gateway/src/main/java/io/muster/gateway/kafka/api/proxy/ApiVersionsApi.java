@@ -67,15 +67,16 @@ public final class ApiVersionsApi implements Api {
             return Route.Answer.of(unsupported());
         }
         ApiVersionsRequestData asked = request.body(ApiVersionsRequestData.class);
-        session.introduced(ClientSoftware.of(asked.clientSoftwareName(), asked.clientSoftwareVersion()));
+        session.onSoftware(ClientSoftware.of(asked.clientSoftwareName(), asked.clientSoftwareVersion()));
         if (CoordinatorAlias.mayBe(asked.nodeId()) && session.upstream().maxVersion(key()) >= request.version()) {
             return withoutAlias(asked, request.version(), session);
         }
-        Route.Pass pass = Route.Pass.rewritten(
+        Route.Forward pass = Route.Forward.rewritten(
                 body -> rewrite(body, request.version(), session.brokerId()).map(ApiVersionsResponseData.class::cast));
         return versions.isEmpty()
                 ? pass
-                : pass.orWhenAway(() -> shown(versions.of(session.brokerId()).orElseGet(ApiVersionsResponseData::new)));
+                : pass.orWhenUnreachable(
+                        () -> shown(versions.of(session.brokerId()).orElseGet(ApiVersionsResponseData::new)));
     }
 
     /** A broker that is asked for another id than its own makes the client bootstrap again (KIP-1242). */
@@ -107,7 +108,7 @@ public final class ApiVersionsApi implements Api {
     static ApiVersionsResponseData shown(ApiVersionsResponseData upstream) {
         ApiVersionCollection shown = new ApiVersionCollection(upstream.apiKeys().size() + ANSWERED.size());
         ApiVersion metadata = upstream.apiKeys().find(ApiKeys.METADATA.id);
-        boolean namesById = metadata != null && metadata.maxVersion() >= LoweredMetadata.FIRST_WITH_LOOKUP_BY_ID;
+        boolean namesById = metadata != null && metadata.maxVersion() >= MetadataApi.FIRST_WITH_LOOKUP_BY_ID;
         for (ApiVersion range : upstream.apiKeys()) {
             if (ApiKeys.hasId(range.apiKey()) && !ANSWERED.contains(ApiKeys.forId(range.apiKey()))) {
                 ApiVersion both = intersection(range, ApiKeys.forId(range.apiKey()), namesById);

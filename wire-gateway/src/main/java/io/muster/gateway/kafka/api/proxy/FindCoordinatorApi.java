@@ -7,7 +7,7 @@ import io.muster.gateway.kafka.CoordinatorAlias;
 import io.muster.gateway.kafka.LiveBrokers;
 import io.muster.gateway.kafka.Route;
 import io.muster.gateway.kafka.VirtualBrokers;
-import io.muster.gateway.kafka.api.common.Rewriting;
+import io.muster.gateway.kafka.api.common.RewritingApi;
 import io.muster.gateway.kafka.message.KafkaRequest;
 import io.muster.gateway.kafka.message.MalformedRequestException;
 import java.util.Optional;
@@ -52,9 +52,9 @@ public final class FindCoordinatorApi implements Api {
             rewrite(one, group, session);
             freeIfStuck(one, request, asked, session);
         };
-        Route.Pass pass = Route.Pass.rewritten(Rewriting.rewrite(
+        Route.Forward pass = Route.Forward.rewritten(RewritingApi.rewrite(
                 key(), request.version(), answer -> changeEach((FindCoordinatorResponseData) answer, change)));
-        return group ? pass.orWhenAway(() -> here(asked, request.version(), session)) : pass;
+        return group ? pass.orWhenUnreachable(() -> here(asked, request.version(), session)) : pass;
     }
 
     private static boolean changeEach(FindCoordinatorResponseData answer, Consumer<Coordinator> change) {
@@ -79,7 +79,7 @@ public final class FindCoordinatorApi implements Api {
     private void rewrite(Coordinator one, boolean group, ClientSession session) {
         if (one.errorCode() == Errors.NONE.code() && !one.host().isEmpty()) {
             brokers.learn(one.nodeId(), one.host(), one.port());
-            int shown = group && live.silent(one.nodeId()) ? alive(session) : one.nodeId();
+            int shown = group && live.isKnownSilent(one.nodeId()) ? alive(session) : one.nodeId();
             one.setNodeId(shown);
             show(one, shown);
         }
@@ -91,7 +91,7 @@ public final class FindCoordinatorApi implements Api {
 
     /** Treats a coordinator without a gateway port as missing. */
     private void show(Coordinator one, int brokerId) {
-        Optional<BrokerAddress> here = brokers.shown(brokerId);
+        Optional<BrokerAddress> here = brokers.advertised(brokerId);
         if (here.isPresent()) {
             one.setHost(here.get().host()).setPort(here.get().port());
         } else {
@@ -126,7 +126,7 @@ public final class FindCoordinatorApi implements Api {
         } else if (remedy == StuckClients.Remedy.ALIAS) {
             // Another gateway may run a release that knows no aliases.
             CoordinatorAlias alias =
-                    new CoordinatorAlias(brokers.shownHere(one.nodeId()).orElse(address));
+                    new CoordinatorAlias(brokers.advertisedHere(one.nodeId()).orElse(address));
             one.setNodeId(alias.id())
                     .setHost(alias.address().host())
                     .setPort(alias.address().port());
@@ -138,7 +138,7 @@ public final class FindCoordinatorApi implements Api {
 
     /** The client's current broker or, if it is silent, a live one if there is any. */
     private int alive(ClientSession session) {
-        return live.orAnother(session.brokerId());
+        return live.liveOrSame(session.brokerId());
     }
 
     private ApiMessage here(FindCoordinatorRequestData asked, short version, ClientSession session) {

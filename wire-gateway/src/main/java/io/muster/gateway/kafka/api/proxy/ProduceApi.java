@@ -29,7 +29,7 @@ public final class ProduceApi implements Api {
 
     @Override
     public Route route(KafkaRequest request, ClientSession session) throws MalformedRequestException {
-        return acks(request) == 0 ? Route.Pass.UNANSWERED : acknowledged.route(request, session);
+        return acks(request) == 0 ? Route.Forward.WITHOUT_RESPONSE : acknowledged.route(request, session);
     }
 
     private static short acks(KafkaRequest request) throws MalformedRequestException {

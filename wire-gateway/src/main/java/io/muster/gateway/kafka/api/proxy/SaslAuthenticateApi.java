@@ -18,8 +18,8 @@ public final class SaslAuthenticateApi implements Api {
 
     @Override
     public Route route(KafkaRequest request, ClientSession session) {
-        return Route.Pass.rewritten(body -> {
-            session.authenticated(
+        return Route.Forward.rewritten(body -> {
+            session.onSaslResponse(
                     (SaslAuthenticateResponseData) KafkaFrames.readResponse(body, key(), request.version()));
             return Optional.empty();
         });

@@ -15,7 +15,7 @@ import org.jspecify.annotations.Nullable;
 
 /**
  * Finds the clients that keep trying a lost gateway because their coordinator's broker id has not changed, and chooses the answer that frees
- * them. Such a client asks again for what it has been told (ADR 11). Thread-safe.
+ * them. Such a client repeats a question that was answered (ADR 11). Thread-safe.
  */
 final class StuckClients {
     /** Above the back-off of clients that only retry, and above the 500 ms after which librdkafka checks a new coordinator once more. */
@@ -34,7 +34,7 @@ final class StuckClients {
     private final LostGateways lost;
 
     /** By the hash of a client and its key, the least recently used first. A collision costs a client a retry. */
-    private final Map<Integer, Told> told = new LinkedHashMap<>();
+    private final Map<Integer, LastAnswer> lastAnswers = new LinkedHashMap<>();
 
     StuckClients(LostGateways lost) {
         this.lost = lost;
@@ -74,7 +74,7 @@ final class StuckClients {
      * @param repeatFromNanos from then on the same question is a repetition
      * @param aliased whether the last answer was an alias; the next one must be true
      */
-    private record Told(BrokerAddress answer, long atNanos, long repeatFromNanos, boolean aliased) {}
+    private record LastAnswer(BrokerAddress answer, long atNanos, long repeatFromNanos, boolean aliased) {}
 
     /** Must be called on the connection's thread. Costs nothing while no gateway is missing. */
     Remedy remedy(Lookup lookup, CachedCoordinators connection, long nowNanos) {
@@ -90,21 +90,22 @@ final class StuckClients {
     }
 
     private synchronized Remedy afterLoss(Lookup lookup, CachedCoordinators connection, long lossNanos, long nowNanos) {
-        Told before = take(lookup, nowNanos);
+        LastAnswer before = take(lookup, nowNanos);
         boolean repeats = before != null && !before.aliased() && nowNanos - before.repeatFromNanos() >= 0;
         boolean suspect = lookup.isOld() && connection.wasOpenAt(lossNanos) && (lookup.ofGroup() || before == null);
         Remedy remedy = repeats || suspect ? choose(lookup, connection, lossNanos) : Remedy.NONE;
-        told.put(
+        lastAnswers.put(
                 lookup.asker(),
-                new Told(lookup.answer(), nowNanos, repeatFrom(lookup, before, nowNanos), remedy == Remedy.ALIAS));
-        if (told.size() > MAX_REMEMBERED) {
-            told.remove(told.keySet().iterator().next());
+                new LastAnswer(
+                        lookup.answer(), nowNanos, repeatFrom(lookup, before, nowNanos), remedy == Remedy.ALIAS));
+        if (lastAnswers.size() > MAX_REMEMBERED) {
+            lastAnswers.remove(lastAnswers.keySet().iterator().next());
         }
         return remedy;
     }
 
-    private @Nullable Told take(Lookup lookup, long nowNanos) {
-        Told before = told.remove(lookup.asker());
+    private @Nullable LastAnswer take(Lookup lookup, long nowNanos) {
+        LastAnswer before = lastAnswers.remove(lookup.asker());
         boolean counts = before != null
                 && before.answer().equals(lookup.answer())
                 && nowNanos - before.atNanos() < REMEMBERED_NANOS;
@@ -126,7 +127,7 @@ final class StuckClients {
     }
 
     /** A refusal does not restart the time: the members of a group often share a host and a client id, and each needs its own. */
-    private static long repeatFrom(Lookup lookup, @Nullable Told before, long nowNanos) {
+    private static long repeatFrom(Lookup lookup, @Nullable LastAnswer before, long nowNanos) {
         if (before == null) {
             return nowNanos + REPEAT_NANOS;
         }

@@ -56,7 +56,7 @@ public final class TopicChanges {
 
     private static void note(Coordinator coordinator, Set<String> names, Set<String> deleted) {
         if (!names.isEmpty()) {
-            coordinator.topicsTouched(names, deleted);
+            coordinator.topicsChanged(names, deleted);
         }
     }
 
@@ -66,9 +66,9 @@ public final class TopicChanges {
         public Route route(KafkaRequest request, ClientSession session) {
             short version = request.version();
             if (version < key.oldestVersion()) {
-                return Route.Pass.UNREAD;
+                return Route.Forward.UNREAD;
             }
-            return Route.Pass.rewritten(body -> {
+            return Route.Forward.rewritten(body -> {
                 KafkaFrames.readResponseIfAffordable(body, key, version).ifPresent(note);
                 return Optional.empty();
             });

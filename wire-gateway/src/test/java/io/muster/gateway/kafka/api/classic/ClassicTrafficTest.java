@@ -9,7 +9,7 @@ import io.muster.core.message.Response;
 import io.muster.core.value.GroupError;
 import io.muster.gateway.coordinator.ObservedGroups;
 import io.muster.gateway.kafka.api.GroupOwner;
-import io.muster.gateway.kafka.api.classic.ClassicTraffic.Passage;
+import io.muster.gateway.kafka.api.classic.ClassicTraffic.Forwarded;
 import io.muster.gateway.kafka.message.EmbeddedBytes;
 import java.util.List;
 import java.util.UUID;
@@ -40,7 +40,7 @@ class ClassicTrafficTest {
         // When
         assertThat(join("consumer").answered().apply(joined(Errors.NONE))).isEmpty();
         assertThat(sync().answered().apply(synced(Errors.NONE))).isEmpty();
-        assertThat(heartbeat().answered().apply(heard(Errors.NONE))).isEmpty();
+        assertThat(heartbeat().answered().apply(heartbeatResponse(Errors.NONE))).isEmpty();
 
         // Then
         assertThat(seen().members()).singleElement().satisfies(member -> {
@@ -64,7 +64,7 @@ class ClassicTrafficTest {
         // When
         assertThat(join("consumer").answered().apply(joined(error))).isEmpty();
         assertThat(sync().answered().apply(synced(error))).isEmpty();
-        assertThat(heartbeat().answered().apply(heard(error))).isEmpty();
+        assertThat(heartbeat().answered().apply(heartbeatResponse(error))).isEmpty();
 
         // Then
         assertThat(seen()).isEqualTo(ObservedGroup.NOTHING);
@@ -98,7 +98,7 @@ class ClassicTrafficTest {
     @Test
     void join_makesTheGroupInconclusiveUntilItIsAnswered() {
         // When
-        Passage join = join("consumer");
+        Forwarded join = join("consumer");
 
         // Then
         assertThat(seen().conclusive()).isFalse();
@@ -116,9 +116,9 @@ class ClassicTrafficTest {
         "MEMBER_ID_REQUIRED, MEMBER_ID_REQUIRED",
         "GROUP_AUTHORIZATION_FAILED, GROUP_AUTHORIZATION_FAILED"
     })
-    void join_answeredAfterTheInterception_keepsItsIdAndLearnsNoGeneration(Errors ofBroker, Errors told) {
+    void join_answeredAfterTheInterception_keepsItsIdAndLearnsNoGeneration(Errors ofBroker, Errors expected) {
         // Given
-        Passage join = join("consumer");
+        Forwarded join = join("consumer");
         coordinator.owns = true;
 
         // When
@@ -126,7 +126,7 @@ class ClassicTrafficTest {
                 (JoinGroupResponseData) join.answered().apply(joined(ofBroker)).orElse(joined(ofBroker));
 
         // Then
-        assertThat(Errors.forCode(answer.errorCode())).isEqualTo(told);
+        assertThat(Errors.forCode(answer.errorCode())).isEqualTo(expected);
         assertThat(answer.memberId()).isEqualTo("m");
         assertThat(answer.generationId()).isEqualTo(-1);
         assertThat(seen()).isEqualTo(ObservedGroup.NOTHING);
@@ -136,7 +136,7 @@ class ClassicTrafficTest {
     @EnumSource(names = {"NONE", "UNKNOWN_MEMBER_ID"})
     void sync_answeredAfterTheInterception_givesNoAssignment(Errors ofBroker) {
         // Given
-        Passage sync = sync();
+        Forwarded sync = sync();
         coordinator.owns = true;
 
         // Then
@@ -147,13 +147,13 @@ class ClassicTrafficTest {
     @Test
     void heartbeat_answeredAfterTheMembersWereRemoved_isToldToRejoin() {
         // Given
-        Passage heartbeat = heartbeat();
+        Forwarded heartbeat = heartbeat();
         coordinator.owns = true;
 
         // Then
-        assertThat(heartbeat.answered().apply(heard(Errors.UNKNOWN_MEMBER_ID)))
-                .contains(heard(Errors.REBALANCE_IN_PROGRESS));
-        assertThat(heartbeat.answered().apply(heard(Errors.NONE))).isEmpty();
+        assertThat(heartbeat.answered().apply(heartbeatResponse(Errors.UNKNOWN_MEMBER_ID)))
+                .contains(heartbeatResponse(Errors.REBALANCE_IN_PROGRESS));
+        assertThat(heartbeat.answered().apply(heartbeatResponse(Errors.NONE))).isEmpty();
     }
 
     @Test
@@ -183,13 +183,13 @@ class ClassicTrafficTest {
         "COORDINATOR_NOT_AVAILABLE, COORDINATOR_NOT_AVAILABLE"
     })
     void join_thatANewClaimMayHaveRefused_isTriedAgain_unlessTheCoordinatorHasNoSuchGroup(
-            GroupError ofCoordinator, Errors told) {
+            GroupError ofCoordinator, Errors expected) {
         // Given
         coordinator.answer = new Response.Refused(ofCoordinator, "");
 
         // Then
         assertThat(join("consumer").review(joined(Errors.INCONSISTENT_GROUP_PROTOCOL)))
-                .isCompletedWithValue(joined(told));
+                .isCompletedWithValue(joined(expected));
     }
 
     @ParameterizedTest
@@ -202,7 +202,7 @@ class ClassicTrafficTest {
         return coordinator.observedGroups().of("g");
     }
 
-    private Passage join(String protocolType) {
+    private Forwarded join(String protocolType) {
         JoinGroupRequestData join = new JoinGroupRequestData()
                 .setGroupId("g")
                 .setMemberId("m")
@@ -215,12 +215,12 @@ class ClassicTrafficTest {
         return traffic.join(join, (short) 9);
     }
 
-    private Passage sync() {
+    private Forwarded sync() {
         return traffic.sync(
                 new SyncGroupRequestData().setGroupId("g").setMemberId("m").setGenerationId(GENERATION), (short) 5);
     }
 
-    private Passage heartbeat() {
+    private Forwarded heartbeat() {
         return traffic.heartbeat(
                 new HeartbeatRequestData().setGroupId("g").setMemberId("m").setGenerationId(GENERATION), (short) 4);
     }
@@ -239,7 +239,7 @@ class ClassicTrafficTest {
                 .setAssignment(error == Errors.NONE ? EmbeddedBytes.assignment(0, 0) : new byte[0]);
     }
 
-    private static HeartbeatResponseData heard(Errors error) {
+    private static HeartbeatResponseData heartbeatResponse(Errors error) {
         return new HeartbeatResponseData().setErrorCode(error.code());
     }
 

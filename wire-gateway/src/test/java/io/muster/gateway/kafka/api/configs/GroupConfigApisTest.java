@@ -54,10 +54,10 @@ import org.junit.jupiter.api.Test;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.EnumSource;
 
-/** The configs of one group, kept by a real core, before an upstream that answers as it is told. */
+/** The configs of one group, kept by a real core, in front of a scripted upstream. */
 class GroupConfigApisTest {
     private static final CoordinatorConfig DEFAULTS = CoordinatorConfig.defaults("blue");
-    private static final Duration PATIENCE = Duration.ofSeconds(25);
+    private static final Duration TIMEOUT = Duration.ofSeconds(25);
     private static final String STANDBYS = "streams.num.standby.replicas";
     private static final String TAGS = "streams.rack.aware.assignment.tags";
     private static final String SHARE = "share.upstream.timeout.ms";
@@ -230,7 +230,7 @@ class GroupConfigApisTest {
                 underWay(new IncrementalAlterConfigsApi(owners), (short) 1, alteration(set(STANDBYS, "1")));
         CompletableFuture<ApiMessage> described =
                 underWay(new DescribeConfigsApi(DEFAULTS, owners), (short) 4, description(STANDBYS));
-        upstream.thread.advance(PATIENCE.dividedBy(2));
+        upstream.thread.advance(TIMEOUT.dividedBy(2));
         assertThat(altered).isNotDone();
         assertThat(described).isNotDone();
         coordinator.leads = true;
@@ -250,7 +250,7 @@ class GroupConfigApisTest {
         // When
         CompletableFuture<ApiMessage> altered =
                 underWay(new IncrementalAlterConfigsApi(owners), (short) 1, alteration(set(STANDBYS, "1")));
-        upstream.thread.advance(PATIENCE);
+        upstream.thread.advance(TIMEOUT);
 
         // Then
         assertThat(altered).isCompletedWithValueMatching(answer -> errorOf(answer) == Errors.NOT_COORDINATOR);
@@ -300,7 +300,7 @@ class GroupConfigApisTest {
             throws MalformedRequestException {
         ByteBuffer frame = KafkaFrames.request(api.key(), version, "client", 1, request);
         Route route =
-                api.route(KafkaRequest.parse(frame.position(KafkaFrames.LENGTH_BYTES), PATIENCE.toNanos()), upstream);
+                api.route(KafkaRequest.parse(frame.position(KafkaFrames.LENGTH_BYTES), TIMEOUT.toNanos()), upstream);
         return ((Route.Answer) route).message();
     }
 

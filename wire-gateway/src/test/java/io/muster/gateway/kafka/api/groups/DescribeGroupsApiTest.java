@@ -99,7 +99,7 @@ class DescribeGroupsApiTest {
     }
 
     @Test
-    void claim_ofAGroupThatTheGatewayHasNotHeardOf_givesWayToTheMembers() throws MalformedRequestException {
+    void claim_ofAGroupThatTheGatewayDoesNotKnowYet_givesWayToTheMembers() throws MalformedRequestException {
         // Given
         broker.has(CLAIM);
         coordinator.response = group(GroupState.RECONCILING, member());
@@ -174,15 +174,15 @@ class DescribeGroupsApiTest {
                 ApiKeys.DESCRIBE_GROUPS, version, "tool", 1, new DescribeGroupsRequestData().setGroups(List.of("g")));
         Route route = new DescribeGroupsApi(coordinator, new HiddenMembers("blue"))
                 .route(KafkaRequest.parse(frame.position(KafkaFrames.LENGTH_BYTES)), broker);
-        ApiMessage answer = route instanceof Route.Pass pass
+        ApiMessage answer = route instanceof Route.Forward pass
                 ? passed(pass, version)
                 : ((Route.Answer) route).message().join();
         return ((DescribeGroupsResponseData) answer).groups().get(0);
     }
 
-    private ApiMessage passed(Route.Pass pass, short version) {
+    private ApiMessage passed(Route.Forward pass, short version) {
         return pass.rewrite()
-                .filter(rewrite -> rewrite.concerns(new ByteBuffer[] {broker.response(version)}))
+                .filter(rewrite -> rewrite.appliesTo(new ByteBuffer[] {broker.response(version)}))
                 .flatMap(rewrite -> rewrite.rewrite(broker.response(version)).map(rewrite::review))
                 .orElseGet(() -> broker.call(ApiKeys.DESCRIBE_GROUPS, version, new DescribeGroupsRequestData()))
                 .join();

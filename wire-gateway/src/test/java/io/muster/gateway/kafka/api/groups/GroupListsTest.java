@@ -86,7 +86,7 @@ class GroupListsTest {
     }
 
     @Test
-    void claim_ofAGroupThatTheGatewayHasNotHeardOf_isNotListed() throws MalformedRequestException {
+    void claim_ofAGroupThatTheGatewayDoesNotKnowYet_isNotListed() throws MalformedRequestException {
         // Given
         coordinator.groups = List.of(new GroupSummary("theirs", GroupType.CONSUMER, GroupState.ASSIGNING, 1, 1));
 
@@ -167,7 +167,7 @@ class GroupListsTest {
 
     private ListGroupsResponseData groups(int version, ListGroupsRequestData request) throws MalformedRequestException {
         VirtualBrokers brokers =
-                new VirtualBrokers("gateway", 1, id -> CompletableFuture.completedFuture(null), troubles -> {});
+                new VirtualBrokers("gateway", 1, id -> CompletableFuture.completedFuture(null), hidden -> {});
         brokers.learn(0, "broker", 9092);
         return (ListGroupsResponseData) answer(new ListGroupsApi(coordinator, brokers), (short) version, request);
     }

@@ -33,7 +33,7 @@ class GroupsWithoutQuorumTest {
     @CsvSource({
         "a classic group, other, Stable, , GROUP_ID_NOT_FOUND",
         "an empty classic group, other, Empty, , GROUP_ID_NOT_FOUND",
-        "a claim that the gateway has not heard of, other, Stable, muster-blue, COORDINATOR_NOT_AVAILABLE",
+        "a claim that the gateway does not know yet, other, Stable, muster-blue, COORDINATOR_NOT_AVAILABLE",
         "a group that Muster may not have claimed yet, other, Dead, , COORDINATOR_NOT_AVAILABLE",
         "an empty group of Muster's, g, Empty, , COORDINATOR_NOT_AVAILABLE"
     })

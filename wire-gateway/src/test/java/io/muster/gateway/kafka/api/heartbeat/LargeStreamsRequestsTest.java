@@ -7,7 +7,7 @@ import io.muster.core.limit.ClientLimit;
 import io.muster.core.message.Command;
 import io.muster.core.message.Response;
 import io.muster.core.message.Response.Refused;
-import io.muster.core.message.Response.StreamsHeartbeatAnswer;
+import io.muster.core.message.Response.StreamsHeartbeatResponse;
 import io.muster.core.message.StreamsCommand;
 import io.muster.core.value.GroupError;
 import io.muster.core.value.Topology.InternalTopic;
@@ -64,7 +64,7 @@ class LargeStreamsRequestsTest {
 
     @Test
     void refusal_thatQuotesThousandsOfNames_canBeWritten() {
-        var answer = StreamsAnswers.heartbeat(
+        var answer = StreamsResponses.heartbeat(
                 new Refused(GroupError.STREAMS_INVALID_TOPOLOGY, "\u20ac".repeat(100_000)), (short) 0);
 
         assertThat(MessageUtil.toByteBufferAccessor(answer, (short) 0).remaining())
@@ -92,7 +92,7 @@ class LargeStreamsRequestsTest {
                 return true;
             }
         };
-        StreamsHeartbeatAnswer answer = new StreamsHeartbeatAnswer(
+        StreamsHeartbeatResponse answer = new StreamsHeartbeatResponse(
                 "m",
                 1,
                 Response.MemberSettings.NONE,

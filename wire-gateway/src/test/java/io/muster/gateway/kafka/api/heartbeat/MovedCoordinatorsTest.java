@@ -153,7 +153,7 @@ class MovedCoordinatorsTest {
         public CompletableFuture<Response> submit(Command command) {
             renewals++;
             boolean changed = ((ConsumerHeartbeat) command).memberEpoch() != epoch;
-            return CompletableFuture.completedFuture(new Response.ConsumerHeartbeatAnswer(
+            return CompletableFuture.completedFuture(new Response.ConsumerHeartbeatResponse(
                     "m", epoch, 5_000, changed ? Partitions.none() : null, Collections.emptySortedSet()));
         }
     }

@@ -37,8 +37,8 @@ class PatternLookupTest {
         full.topics().add(new MetadataResponseTopic().setName("orders"));
 
         // When
-        lookup.look("g", new TreeSet<>(List.of("ord.*")), new Answering(new MetadataResponseData()));
-        lookup.look("g", new TreeSet<>(List.of("ord.*")), new Answering(full));
+        lookup.resolve("g", new TreeSet<>(List.of("ord.*")), new Answering(new MetadataResponseData()));
+        lookup.resolve("g", new TreeSet<>(List.of("ord.*")), new Answering(full));
 
         // Then
         assertThat(reports.poll(30, TimeUnit.SECONDS)).asString().contains("orders");

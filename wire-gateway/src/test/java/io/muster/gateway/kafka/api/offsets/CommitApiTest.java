@@ -96,11 +96,11 @@ class CommitApiTest {
         "TOPIC_AUTHORIZATION_FAILED, TOPIC_AUTHORIZATION_FAILED",
         "NONE, NONE"
     })
-    void commit_thatAnUpgradeOvertook_isTriedAgainIfTheFenceRefusedIt(Errors ofBroker, Errors told)
+    void commit_thatAnUpgradeOvertook_isTriedAgainIfTheFenceRefusedIt(Errors ofBroker, Errors expected)
             throws MalformedRequestException {
         // Given
         coordinator.isMusters = false;
-        Route.ResponseRewrite rewrite = ((Route.Pass) route()).rewrite().orElseThrow();
+        Route.ResponseRewrite rewrite = ((Route.Forward) route()).rewrite().orElseThrow();
         ByteBuffer body =
                 MessageUtil.toByteBufferAccessor(answer(ofBroker), (short) 9).buffer();
         assertThat(rewrite.rewrite(body.duplicate()))
@@ -111,7 +111,7 @@ class CommitApiTest {
         coordinator.isMusters = true;
 
         // Then
-        assertThat(rewrite.rewrite(body)).contains(answer(told));
+        assertThat(rewrite.rewrite(body)).contains(answer(expected));
     }
 
     private Errors commit() throws MalformedRequestException {

@@ -54,7 +54,7 @@ class OffsetDeleteApiTest {
 
         // Then
         assertThat(Errors.forCode(delete("t").errorCode())).isEqualTo(Errors.GROUP_AUTHORIZATION_FAILED);
-        assertThat(coordinator.heard).isEmpty();
+        assertThat(coordinator.received).isEmpty();
     }
 
     @Test
@@ -64,7 +64,7 @@ class OffsetDeleteApiTest {
 
         // Then
         assertThat(Errors.forCode(delete("t").errorCode())).isEqualTo(Errors.NOT_COORDINATOR);
-        assertThat(coordinator.heard).isEmpty();
+        assertThat(coordinator.received).isEmpty();
     }
 
     @Test
@@ -75,7 +75,7 @@ class OffsetDeleteApiTest {
 
         // Then
         assertThat(Errors.forCode(delete("t").errorCode())).isEqualTo(Errors.GROUP_AUTHORIZATION_FAILED);
-        assertThat(coordinator.heard).isEmpty();
+        assertThat(coordinator.received).isEmpty();
     }
 
     @Test
@@ -86,11 +86,11 @@ class OffsetDeleteApiTest {
         // Then
         assertThat(answer.topics().find("hidden").partitions().find(0).errorCode())
                 .isEqualTo(Errors.TOPIC_AUTHORIZATION_FAILED.code());
-        assertThat(coordinator.heard).isEmpty();
+        assertThat(coordinator.received).isEmpty();
     }
 
     @Test
-    void deletion_ofSomeTopics_stepsAsideForThoseThatMayBeRead() throws MalformedRequestException {
+    void deletion_ofSomeTopics_releasesTheClaimForThoseThatMayBeRead() throws MalformedRequestException {
         // When
         OffsetDeleteResponseData answer = delete("hidden", "t");
 
@@ -99,7 +99,7 @@ class OffsetDeleteApiTest {
                 .isEqualTo(Errors.TOPIC_AUTHORIZATION_FAILED.code());
         assertThat(answer.topics().find("t").partitions().find(0).errorCode())
                 .isEqualTo(Errors.GROUP_SUBSCRIBED_TO_TOPIC.code());
-        assertThat(coordinator.heard)
+        assertThat(coordinator.received)
                 .singleElement()
                 .isInstanceOfSatisfying(
                         CommitCommand.AdmitDelete.class,
@@ -132,7 +132,7 @@ class OffsetDeleteApiTest {
 
         // Then
         assertThat(session.deletions).isOne();
-        assertThat(coordinator.heard).isEmpty();
+        assertThat(coordinator.received).isEmpty();
     }
 
     private OffsetDeleteResponseData delete(String... topics) throws MalformedRequestException {
@@ -150,7 +150,7 @@ class OffsetDeleteApiTest {
 
     /** Its members consume every topic. */
     private static final class Claimed extends GroupOwner {
-        private final List<Command> heard = new ArrayList<>();
+        private final List<Command> received = new ArrayList<>();
         private final ObservedGroups observed = new ObservedGroups(() -> 0);
         private boolean known = true;
 
@@ -175,7 +175,7 @@ class OffsetDeleteApiTest {
 
         @Override
         public CompletableFuture<Response> submit(Command command) {
-            heard.add(command);
+            received.add(command);
             return CompletableFuture.completedFuture(new Response.TopicsAllowed(new TreeSet<>()));
         }
     }

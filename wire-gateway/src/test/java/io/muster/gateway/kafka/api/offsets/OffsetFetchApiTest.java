@@ -42,8 +42,8 @@ class OffsetFetchApiTest {
         // Then
         assertThat(ofMember)
                 .isInstanceOfSatisfying(
-                        Route.Pass.class, pass -> assertThat(pass.rewrite()).isPresent());
-        assertThat(ofTool).isEqualTo(Route.Pass.UNREAD);
+                        Route.Forward.class, pass -> assertThat(pass.rewrite()).isPresent());
+        assertThat(ofTool).isEqualTo(Route.Forward.UNREAD);
     }
 
     @Test
@@ -104,7 +104,7 @@ class OffsetFetchApiTest {
     }
 
     @Test
-    void fetch_withoutAMember_isNotJudged() throws MalformedRequestException {
+    void fetch_withoutAMember_isNotValidated() throws MalformedRequestException {
         // Given
         coordinator.verdict = new Response.CommitRefused(GroupError.UNKNOWN_MEMBER_ID, true);
 
@@ -159,7 +159,7 @@ class OffsetFetchApiTest {
                 .setTopics(List.of());
     }
 
-    /** Owns the group {@code g} and judges every fetch in one way. */
+    /** Owns the group {@code g} and answers every fetch in one way. */
     private static final class OneGroup extends GroupOwner {
         private Response verdict = new Response.Done();
         private boolean ownershipKnown = true;

@@ -24,7 +24,7 @@ class ApiVersionsApiTest {
         // Given
         List<Api> apis = ApiRegistry.all(new ApiRegistry.Parts(
                 new NoGroups(),
-                new VirtualBrokers("gateway", 1, id -> CompletableFuture.completedFuture(null), troubles -> {}),
+                new VirtualBrokers("gateway", 1, id -> CompletableFuture.completedFuture(null), hidden -> {}),
                 new UpstreamVersions(),
                 partitions -> new CompletableFuture<>(),
                 request -> new CompletableFuture<>(),

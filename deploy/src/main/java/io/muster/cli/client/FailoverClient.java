@@ -1,0 +1,164 @@
+package io.muster.cli.client;
+
+import io.grpc.Context;
+import io.grpc.Deadline;
+import io.grpc.Status;
+import io.grpc.StatusRuntimeException;
+import io.muster.rpc.proto.AdminServiceGrpc.AdminServiceBlockingStub;
+import io.muster.server.config.MusterConfig.Address;
+import java.time.Duration;
+import java.util.Collections;
+import java.util.HashSet;
+import java.util.Iterator;
+import java.util.LinkedHashMap;
+import java.util.LinkedHashSet;
+import java.util.List;
+import java.util.Map;
+import java.util.Optional;
+import java.util.Set;
+import java.util.concurrent.CompletableFuture;
+import java.util.concurrent.TimeUnit;
+import java.util.concurrent.locks.LockSupport;
+import java.util.function.BiPredicate;
+import java.util.function.Function;
+import java.util.function.Supplier;
+
+/** Runs one command at the first of the {@code --admin} addresses that serves it. Every method throws {@link CommandFailure} if none does. */
+public final class FailoverClient {
+    private static final long PAUSE_NANOS = TimeUnit.MILLISECONDS.toNanos(200);
+    private static final Set<Status.Code> RETRIABLE =
+            Set.of(Status.Code.UNAVAILABLE, Status.Code.CANCELLED, Status.Code.DEADLINE_EXCEEDED);
+
+    /** Nodes send a message at least every five seconds. */
+    private static final long IDLE_TIMEOUT_SECONDS = 10;
+
+    private final List<Address> addresses;
+    private final AdminConnection.Settings settings;
+    private final Map<Address, String> failures = new LinkedHashMap<>();
+    private final Set<Address> unusable = new HashSet<>();
+    private Deadline deadline;
+
+    /** Whether a watch has delivered. From then on it waits for nodes that restart. */
+    private boolean following;
+
+    FailoverClient(List<Address> addresses, AdminConnection.Settings settings) {
+        this.addresses = addresses;
+        this.settings = settings;
+        this.deadline = after(settings.timeout());
+    }
+
+    /** Goes on to the next address only if the last one certainly changed nothing. */
+    <T> T change(Function<AdminServiceBlockingStub, T> command) {
+        return askEach(command, true).orElseThrow(this::failure);
+    }
+
+    /** Retries all addresses while the failure is retriable. */
+    public <T> T read(Function<AdminServiceBlockingStub, T> command) {
+        while (true) {
+            Optional<T> answer = askEach(command, false);
+            if (answer.isPresent()) {
+                return answer.get();
+            }
+            if (following) {
+                unusable.clear();
+            }
+            if (unusable.containsAll(addresses)
+                    || deadline.timeRemaining(TimeUnit.NANOSECONDS) < 2 * PAUSE_NANOS
+                    || Thread.currentThread().isInterrupted()) {
+                throw failure();
+            }
+            LockSupport.parkNanos(PAUSE_NANOS);
+        }
+    }
+
+    /** Hands each update to {@code wanted} until it returns false. A stream that breaks or falls silent is opened again. */
+    public <T> void follow(
+            Function<AdminServiceBlockingStub, Iterator<T>> open, BiPredicate<AdminServiceBlockingStub, T> wanted) {
+        read(stub -> {
+            try (Context.CancellableContext call = Context.current().withCancellation()) {
+                Iterator<T> updates = openIn(call, () -> open.apply(stub.withDeadline(null)));
+                boolean more = true;
+                while (more) {
+                    T update = next(updates, call);
+                    following = true;
+                    deadline = after(settings.timeout().plusSeconds(IDLE_TIMEOUT_SECONDS));
+                    more = wanted.test(stub.withDeadline(deadline), update);
+                }
+                return true;
+            }
+        });
+    }
+
+    private static <T> T openIn(Context context, Supplier<T> open) {
+        Context before = context.attach();
+        try {
+            return open.get();
+        } finally {
+            context.detach(before);
+        }
+    }
+
+    private static <T> T next(Iterator<T> updates, Context.CancellableContext call) {
+        CompletableFuture<Boolean> arrived = new CompletableFuture<>();
+        var unused = arrived.orTimeout(IDLE_TIMEOUT_SECONDS, TimeUnit.SECONDS)
+                .exceptionally(unreachable -> call.cancel(streamEnded()));
+        try {
+            if (!updates.hasNext()) {
+                throw streamEnded();
+            }
+            return updates.next();
+        } finally {
+            arrived.complete(true);
+        }
+    }
+
+    private static StatusRuntimeException streamEnded() {
+        return Status.UNAVAILABLE
+                .withDescription("the node sends no more updates")
+                .asRuntimeException();
+    }
+
+    private <T> Optional<T> askEach(Function<AdminServiceBlockingStub, T> command, boolean changes) {
+        for (Address address : addresses) {
+            Optional<T> answer = unusable.contains(address) ? Optional.empty() : ask(address, command, changes);
+            if (answer.isPresent() || deadline.isExpired()) {
+                return answer;
+            }
+        }
+        return Optional.empty();
+    }
+
+    private <T> Optional<T> ask(Address address, Function<AdminServiceBlockingStub, T> command, boolean changes) {
+        Duration timeout = Collections.min(List.of(settings.connectTimeout(), settings.timeout()));
+        Optional<String> unreachable = AdminConnection.probe(address, timeout);
+        if (unreachable.isPresent()) {
+            failures.put(address, unreachable.get());
+            unusable.add(address);
+            return Optional.empty();
+        }
+        AdminConnection node = new AdminConnection(address, settings);
+        try (node) {
+            return Optional.of(command.apply(node.stub().withDeadline(deadline)));
+        } catch (StatusRuntimeException e) {
+            String message = node.describe(e.getStatus());
+            if (node.isUnusable()) {
+                unusable.add(address);
+            } else if (!RETRIABLE.contains(e.getStatus().getCode())) {
+                throw new CommandFailure(message);
+            } else if (changes && !node.changedNothing(e)) {
+                throw new CommandFailure(message + " (the request was not repeated: it may have taken effect)");
+            }
+            // An earlier refusal is more useful than the timeout of the last retry.
+            failures.merge(address, message, (earlier, last) -> deadline.isExpired() ? earlier : last);
+            return Optional.empty();
+        }
+    }
+
+    private CommandFailure failure() {
+        return new CommandFailure(String.join("; ", new LinkedHashSet<>(failures.values())));
+    }
+
+    private static Deadline after(Duration time) {
+        return Deadline.after(time.toSeconds(), TimeUnit.SECONDS);
+    }
+}

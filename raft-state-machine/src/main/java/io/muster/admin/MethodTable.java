@@ -1,0 +1,59 @@
+package io.muster.admin;
+
+import io.grpc.MethodDescriptor;
+import io.grpc.ServerInterceptors;
+import io.grpc.ServerServiceDefinition;
+import io.grpc.ServiceDescriptor;
+import io.grpc.StatusRuntimeException;
+import io.grpc.stub.ServerCallStreamObserver;
+import io.grpc.stub.ServerCalls;
+import io.grpc.stub.StreamObserver;
+import java.util.concurrent.CompletableFuture;
+import java.util.function.BiConsumer;
+import java.util.function.Function;
+
+/** A gRPC service as a table: each method with the function that answers it. */
+final class MethodTable {
+    private final ServerServiceDefinition.Builder service;
+
+    MethodTable(ServiceDescriptor descriptor) {
+        this.service = ServerServiceDefinition.builder(descriptor);
+    }
+
+    /** @param answer must not block; a failure becomes the status that {@link AdminErrors} gives it */
+    <Q, A> MethodTable add(MethodDescriptor<Q, A> method, Function<Q, CompletableFuture<A>> answer) {
+        service.addMethod(
+                method,
+                ServerCalls.asyncUnaryCall((request, out) ->
+                        send(CompletableFuture.completedFuture(request).thenCompose(answer), out)));
+        return this;
+    }
+
+    /** Adds a method that answers its one request with a stream. {@code start} may throw a status instead. */
+    <Q, A> MethodTable addStream(MethodDescriptor<Q, A> method, BiConsumer<Q, ServerCallStreamObserver<A>> start) {
+        service.addMethod(method, ServerCalls.asyncServerStreamingCall((request, out) -> {
+            try {
+                start.accept(request, (ServerCallStreamObserver<A>) out);
+            } catch (StatusRuntimeException e) {
+                out.onError(AdminErrors.errorOf(e));
+            }
+        }));
+        return this;
+    }
+
+    /** @throws IllegalStateException if the descriptor names a method that was not added */
+    ServerServiceDefinition build() {
+        return ServerInterceptors.intercept(service.build(), new ForwardingHeader());
+    }
+
+    private static <A> void send(CompletableFuture<A> answer, StreamObserver<A> out) {
+        var unused = answer.whenComplete((value, failure) -> {
+            if (failure == null) {
+                out.onNext(value);
+                out.onCompleted();
+            } else {
+                out.onError(AdminErrors.errorOf(failure));
+            }
+        });
+    }
+}

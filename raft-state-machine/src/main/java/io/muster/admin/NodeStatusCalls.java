@@ -1,0 +1,202 @@
+package io.muster.admin;
+
+import io.grpc.Status;
+import io.muster.admin.LocalNode.ShardState;
+import io.muster.capacity.ShardSizes;
+import io.muster.core.message.FeatureLevel;
+import io.muster.rpc.client.AdminPeers;
+import io.muster.rpc.client.AdminPeers.Peer;
+import io.muster.rpc.proto.AdminServiceGrpc;
+import io.muster.rpc.proto.AdminWire;
+import io.muster.rpc.transport.ErrorDetails;
+import io.muster.runtime.query.ClaimCounts;
+import io.muster.session.ConnectedGateways;
+import io.muster.session.NodeIdentity;
+import io.muster.support.DaemonThreads;
+import io.muster.wire.DiskCodec;
+import io.muster.wire.ListenersCodec;
+import io.muster.wire.ShardHealthCodec;
+import java.io.IOException;
+import java.util.List;
+import java.util.Optional;
+import java.util.concurrent.CompletableFuture;
+import java.util.concurrent.Executor;
+import java.util.concurrent.ExecutorService;
+import java.util.concurrent.Executors;
+import java.util.concurrent.TimeUnit;
+import java.util.function.Function;
+import java.util.regex.Pattern;
+
+/** Collects the status of this node and its peers. */
+final class NodeStatusCalls implements AutoCloseable {
+    /** How Netty's native transport begins a message, as in {@code finishConnect(..) failed with error(-111): }. */
+    private static final Pattern NATIVE_CALL = Pattern.compile("^\\w+\\(\\.\\.\\) failed[^:]*: ");
+
+    private static final long STATUS_TIMEOUT_MILLIS = 3_000;
+    private static final long QUICK_TIMEOUT_MILLIS = 1_000;
+    private static final long DIGEST_TIMEOUT_MILLIS = 600_000;
+    private static final long CLAIMS_TIMEOUT_MILLIS = 500;
+
+    private final NodeIdentity self;
+    private final LocalNode node;
+    private final AdminPeers peers;
+    private final ConnectedGateways gateways;
+    private final Executor threads;
+
+    /** Computes store digests one at a time, without delaying other requests. */
+    private final ExecutorService digestThread = Executors.newSingleThreadExecutor(DaemonThreads.named("admin-digest"));
+
+    private volatile boolean askedBefore;
+
+    NodeStatusCalls(NodeIdentity self, LocalNode node, AdminPeers peers, ConnectedGateways gateways, Executor threads) {
+        this.self = self;
+        this.node = node;
+        this.peers = peers;
+        this.gateways = gateways;
+        this.threads = threads;
+    }
+
+    /** The status of all nodes, ordered by id. A node that does not answer is marked as unreachable. */
+    CompletableFuture<List<AdminWire.NodeState>> ofAll(boolean digests) {
+        return collect(peer -> digests ? withDigests(peer) : ofPeer(peer, false, STATUS_TIMEOUT_MILLIS));
+    }
+
+    /** Like {@link #ofAll}, but a silent node costs one second. The first round gets more, because it loads classes and connects. */
+    CompletableFuture<List<AdminWire.NodeState>> ofAllQuickly() {
+        long timeoutMillis = askedBefore ? QUICK_TIMEOUT_MILLIS : STATUS_TIMEOUT_MILLIS;
+        return collect(peer -> ofPeer(peer, false, timeoutMillis)).whenComplete((all, failure) -> askedBefore = true);
+    }
+
+    /** Only a node that answers at all gets the time that digests take. */
+    private CompletableFuture<AdminWire.NodeState> withDigests(Peer peer) {
+        return ofPeer(peer, false, STATUS_TIMEOUT_MILLIS)
+                .thenComposeAsync(
+                        state -> state.getReachable()
+                                ? ofPeer(peer, true, DIGEST_TIMEOUT_MILLIS)
+                                : CompletableFuture.completedFuture(state),
+                        CallDeadlines.sameCall());
+    }
+
+    private CompletableFuture<List<AdminWire.NodeState>> collect(
+            Function<Peer, CompletableFuture<AdminWire.NodeState>> ask) {
+        List<CompletableFuture<AdminWire.NodeState>> states =
+                peers.all().stream().map(ask).toList();
+        return CompletableFuture.allOf(states.toArray(CompletableFuture<?>[]::new))
+                .thenApply(
+                        unused -> states.stream().map(CompletableFuture::join).toList());
+    }
+
+    private CompletableFuture<AdminWire.NodeState> ofPeer(Peer peer, boolean digests, long timeoutMillis) {
+        return peers.ask(
+                        peer.nodeId(),
+                        AdminServiceGrpc.getNodeStatusMethod(),
+                        AdminWire.NodeStatusRequest.newBuilder()
+                                .setDigests(digests)
+                                .build(),
+                        digests ? timeoutMillis : CallDeadlines.partMillis(timeoutMillis))
+                .exceptionally(failure -> unreachable(peer, failure))
+                .thenApply(state -> state.toBuilder()
+                        .setRpcAddress(peer.address())
+                        .setReachable(state.getTrouble().isEmpty())
+                        .build());
+    }
+
+    /** A node whose coordinator is stopped names its disk in the refusal. */
+    private static AdminWire.NodeState unreachable(Peer peer, Throwable failure) {
+        AdminWire.NodeState.Builder state = AdminWire.NodeState.newBuilder()
+                .setNodeId(peer.nodeId())
+                .setTrouble(failureReason(Status.fromThrowable(failure)));
+        ErrorDetails.find(failure, AdminWire.DiskStatus.class).ifPresent(state::setDisk);
+        return state.build();
+    }
+
+    /** Why a node did not answer. gRPC describes every failed connection as "io exception", so its cause says more. */
+    static String failureReason(Status status) {
+        if (status.getCode() == Status.Code.DEADLINE_EXCEEDED) {
+            return "no answer in time";
+        }
+        if (status.getCause() instanceof IOException cause && cause.getMessage() != null) {
+            return NATIVE_CALL.matcher(cause.getMessage()).replaceFirst("");
+        }
+        return status.getCode() + ": " + status.getDescription();
+    }
+
+    /** The status of this node. */
+    CompletableFuture<AdminWire.NodeState> ofThisNode(boolean digests) {
+        CompletableFuture<AdminWire.NodeState> state = digests
+                ? CallDeadlines.supply(this::stateWithDigests, digestThread)
+                : CallDeadlines.supply(this::state, threads);
+        return state.thenCompose(this::withClaims);
+    }
+
+    /** A shard's own thread counts its claims. The status does not wait long for a busy one. */
+    private CompletableFuture<AdminWire.NodeState> withClaims(AdminWire.NodeState state) {
+        List<CompletableFuture<AdminWire.ShardState>> shards = state.getShardsList().stream()
+                .map(shard -> node.countClaims(shard.getShard())
+                        .completeOnTimeout(Optional.empty(), CLAIMS_TIMEOUT_MILLIS, TimeUnit.MILLISECONDS)
+                        .thenApply(counts ->
+                                counts.map(some -> withCounts(shard, some)).orElse(shard)))
+                .toList();
+        return CompletableFuture.allOf(shards.toArray(CompletableFuture<?>[]::new))
+                .thenApply(unused -> state.toBuilder()
+                        .clearShards()
+                        .addAllShards(
+                                shards.stream().map(CompletableFuture::join).toList())
+                        .build());
+    }
+
+    private static AdminWire.ShardState withCounts(AdminWire.ShardState shard, ClaimCounts counts) {
+        return shard.toBuilder()
+                .setClaims(AdminWire.ClaimCounts.newBuilder()
+                        .setHeld(counts.held())
+                        .setWaiting(counts.waiting())
+                        .setInTrouble(counts.failing()))
+                .build();
+    }
+
+    private AdminWire.NodeState stateWithDigests() {
+        AdminWire.NodeState.Builder state = state().toBuilder();
+        for (AdminWire.ShardState.Builder shard : state.getShardsBuilderList()) {
+            CallDeadlines.requireNotCancelled();
+            shard.setStoreDigest(node.storeDigest(shard.getShard()));
+        }
+        return state.build();
+    }
+
+    private AdminWire.NodeState state() {
+        AdminWire.NodeState.Builder state = AdminWire.NodeState.newBuilder();
+        node.disk().map(DiskCodec::encode).ifPresent(state::setDisk);
+        return state.setNodeId(self.nodeId())
+                .setReachable(true)
+                .setGateways(gateways.count())
+                .addAllGatewayTroubles(gateways.warnings())
+                .addAllGatewayListeners(ListenersCodec.encode(gateways.presences()))
+                .putAllGatewayFeatureLevels(gateways.featureLevels())
+                .setSupportedFeatureLevel(FeatureLevel.SUPPORTED)
+                .addAllShards(node.shardStates().stream().map(this::encode).toList())
+                .build();
+    }
+
+    private AdminWire.ShardState encode(ShardState state) {
+        ShardSizes sizes = node.sizes(state.shard());
+        return ShardHealthCodec.encode(node.health(state.shard()))
+                .setShard(state.shard())
+                .setRole(state.role())
+                .setLeaderId(state.leaderId())
+                .setTerm(state.term())
+                .setAppliedIndex(state.log().appliedIndex())
+                .setCommitIndex(state.log().commitIndex())
+                .setSnapshotIndex(state.log().snapshotIndex())
+                .setLeaderChanges(state.leaderChanges())
+                .setFeatureLevel(state.featureLevel())
+                .setLogBytes(sizes.logBytes())
+                .setSnapshotBytes(sizes.snapshotBytes())
+                .setStoreBytes(sizes.storeBytes())
+                .build();
+    }
+
+    @Override
+    public void close() {
+        digestThread.shutdownNow();
+    }
+}

@@ -1,0 +1,61 @@
+package io.muster.admin.doctor;
+
+import io.muster.rpc.proto.AdminWire.ClusterStatusResponse;
+import io.muster.rpc.proto.AdminWire.NodeFactsResponse;
+import io.muster.rpc.proto.AdminWire.NodeState;
+import io.muster.rpc.proto.AdminWire.ShardState;
+import java.util.Collections;
+import java.util.Comparator;
+import java.util.List;
+import java.util.Map;
+import java.util.Optional;
+import java.util.TreeMap;
+import java.util.stream.IntStream;
+
+/**
+ * What the nodes have reported.
+ *
+ * @param facts by node id; lacks the nodes that are down, and those of a release that has no such call
+ */
+public record ClusterReport(ClusterStatusResponse status, Map<String, Sample> facts) {
+    /**
+     * A node's facts, and when they were read.
+     *
+     * @param sentAtMillis since 1970, by the clock of the node that asked
+     * @param roundTripMillis until the answer arrived
+     */
+    public record Sample(NodeFactsResponse facts, long sentAtMillis, long roundTripMillis) {}
+
+    public ClusterReport {
+        facts = Collections.unmodifiableMap(new TreeMap<>(facts));
+    }
+
+    List<NodeState> reachable() {
+        return status.getNodesList().stream().filter(NodeState::getReachable).toList();
+    }
+
+    /** The shard on each node that answered, by node id. */
+    Map<String, ShardState> replicasOf(int shard) {
+        Map<String, ShardState> replicas = new TreeMap<>();
+        reachable()
+                .forEach(node -> node.getShardsList().stream()
+                        .filter(each -> each.getShard() == shard)
+                        .forEach(each -> replicas.put(node.getNodeId(), each)));
+        return replicas;
+    }
+
+    /** Each shard that has a leader, as that leader sees it. */
+    List<ShardState> leaders() {
+        return IntStream.range(0, status.getShards())
+                .mapToObj(this::leaderOf)
+                .flatMap(Optional::stream)
+                .toList();
+    }
+
+    /** A deposed leader may not know it yet, so the highest term counts. */
+    Optional<ShardState> leaderOf(int shard) {
+        return replicasOf(shard).values().stream()
+                .filter(replica -> replica.getRole().equals("LEADER"))
+                .max(Comparator.comparingLong(ShardState::getTerm));
+    }
+}

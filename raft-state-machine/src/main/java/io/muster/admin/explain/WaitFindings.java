@@ -1,0 +1,345 @@
+package io.muster.admin.explain;
+
+import static io.muster.admin.explain.Phrases.capitalize;
+import static io.muster.admin.explain.Phrases.count;
+
+import io.muster.admin.explain.GroupFacts.MemberFacts;
+import io.muster.core.collection.Partitions;
+import io.muster.core.limit.ClientLimit;
+import io.muster.core.message.ClaimOperation;
+import io.muster.core.message.GroupDescription.DescribedStreamsMember;
+import io.muster.core.message.Response;
+import io.muster.core.state.GroupConfigs;
+import io.muster.core.state.LeaderMemory;
+import io.muster.core.value.Durations;
+import io.muster.core.value.FreezeState;
+import io.muster.core.value.GroupState;
+import io.muster.core.value.GroupType;
+import io.muster.core.value.MemberOrigin;
+import io.muster.core.value.TaskAssignment;
+import io.muster.core.value.TaskOffset;
+import io.muster.core.value.TimerKey;
+import io.muster.core.value.Topology.TaskId;
+import io.muster.rpc.proto.AdminWire.Finding;
+import java.util.Comparator;
+import java.util.HashMap;
+import java.util.HashSet;
+import java.util.List;
+import java.util.Map;
+import java.util.Optional;
+import java.util.Set;
+import java.util.function.Predicate;
+import java.util.stream.Stream;
+
+/** Finds what a group waits for now. */
+record WaitFindings(GroupFacts facts) {
+    private static final long STUCK_MILLIS = 60_000;
+
+    /** Causes come before their effects. */
+    List<Finding.Builder> all() {
+        if (facts.group().typed().migration().isUnderWay()) {
+            return Stream.concat(
+                            facts.inspection().waiting().stream().map(FindingKind.MIGRATION::info), claim().stream())
+                    .toList();
+        }
+        if (facts.members().isEmpty()) {
+            return vacancies().toList();
+        }
+        return Stream.of(
+                        claim().stream(),
+                        topology(),
+                        target().stream(),
+                        revocations(),
+                        away(),
+                        nextHeartbeats(),
+                        warmUps(),
+                        vacancies(),
+                        newcomers().stream())
+                .flatMap(some -> some)
+                .toList();
+    }
+
+    private Optional<Finding.Builder> claim() {
+        return switch (facts.leader().claim()) {
+            case NONE, HELD -> Optional.empty();
+            case WAITING ->
+                Optional.of(
+                        FindingKind.CLAIM.info("Muster is taking the group on the brokers. Commits wait for that."));
+            case IN_TROUBLE ->
+                Optional.of(
+                        FindingKind.CLAIM
+                                .problem(
+                                        "Muster cannot confirm its hold on the group at the brokers, so commits may fail and "
+                                                + facts.units() + " may not move. Details: "
+                                                + facts.inspection().claim() + ".")
+                                .setAdvice(
+                                        "Check that the brokers can be reached (muster cluster status), that Muster's principal may READ the group, and that no client uses this group id directly on the brokers."));
+        };
+    }
+
+    private Stream<Finding.Builder> topology() {
+        List<String> sentences = facts.inspection().waiting();
+        if (sentences.isEmpty() && facts.state() == GroupState.NOT_READY) {
+            return Stream.of(
+                    FindingKind.TOPOLOGY
+                            .info(
+                                    "The group waits for the metadata of its topics, or for a heartbeat to notice that they are ready.")
+                            .setAdvice(
+                                    "If this lasts, check that the brokers can be reached and that Muster's principal may DESCRIBE the topics."));
+        }
+        return sentences.stream().map(text -> topology(text).setAdvice(topologyAdvice(text)));
+    }
+
+    /** Every application starts without its internal topics. That is a problem only once their creation has failed. */
+    private static Finding.Builder topology(String text) {
+        String sentence = Phrases.sentence(text.replaceFirst(": [A-Z_]+, ", " is not ready. "));
+        boolean beingCreated = text.contains(Response.StreamsStatus.Code.MISSING_INTERNAL_TOPICS.name())
+                && !text.contains("Creation failed");
+        return beingCreated ? FindingKind.TOPOLOGY.info(sentence) : FindingKind.TOPOLOGY.problem(sentence);
+    }
+
+    private static String topologyAdvice(String text) {
+        if (text.contains(Response.StreamsStatus.Code.MISSING_SOURCE_TOPICS.name())) {
+            return "Create the source topics, or correct their names in the application.";
+        }
+        if (text.contains(Response.StreamsStatus.Code.MISSING_INTERNAL_TOPICS.name())) {
+            return "Muster creates internal topics with the application's credentials. If this lasts, let the application CREATE them, and check that there are enough brokers for its replication.factor.";
+        }
+        if (Stream.of(ClientLimit.TASKS, ClientLimit.TASK_PARTITIONS)
+                .anyMatch(limit -> text.contains("(" + limit.name() + ")"))) {
+            return "Split the application, or give it topics with fewer partitions.";
+        }
+        if (text.contains(Response.StreamsStatus.Code.INCORRECTLY_PARTITIONED_TOPICS.name())) {
+            return "Give joined topics the same number of partitions. If a source topic has grown, reset the application so that its internal topics are created anew.";
+        }
+        return "Finish the rollout of the new topology, or start an instance of the one that is in force.";
+    }
+
+    private Optional<Finding.Builder> target() {
+        if (facts.group().typed().assignmentEpoch() == facts.group().typed().groupEpoch()) {
+            return Optional.empty();
+        }
+        Optional<Long> delay = facts.remainingMillis(TimerKey.Kind.INITIAL_DELAY, "");
+        if (delay.isPresent()) {
+            return Optional.of(FindingKind.TARGET.info("The group waits another " + Durations.text(delay.get())
+                    + " for more members before its first assignment (" + GroupConfigs.STREAMS_INITIAL_REBALANCE_DELAY
+                    + ")."));
+        }
+        LeaderMemory.LargeTarget large =
+                facts.leader().snapshot().context().memory().largeTarget();
+        if (large.failedEpoch() == facts.group().typed().groupEpoch()) {
+            return Optional.of(FindingKind.TARGET
+                    .problem(
+                            "The new assignment could not be computed or is too large to store. Members keep what they have until the group changes.")
+                    .setAdvice("See the leader's log. A group that is too large must be split."));
+        }
+        return Optional.of(
+                FindingKind.TARGET.info(
+                        large.computingEpoch() != 0
+                                ? "The new assignment is being computed."
+                                : "The new assignment is computed with the next heartbeat, once the assignment interval has passed."));
+    }
+
+    private Stream<Finding.Builder> revocations() {
+        List<MemberFacts> revoking = facts.members().stream()
+                .filter(member -> member.member().current().isRevoking())
+                .sorted(Comparator.comparingLong(this::askedMillis).reversed())
+                .toList();
+        List<MemberOrigin> others = revoking.stream()
+                .skip(GroupFacts.MAX_NAMED)
+                .map(MemberFacts::origin)
+                .toList();
+        return Stream.concat(
+                revoking.stream().limit(GroupFacts.MAX_NAMED).map(this::revocation),
+                others.isEmpty()
+                        ? Stream.empty()
+                        : Stream.of(FindingKind.REVOCATION
+                                .info(count(others.size(), "more member") + " must give up " + facts.units() + " too.")
+                                .addAllMemberIds(FindingKind.ids(others))));
+    }
+
+    /** How long ago the member was asked to give something up. A new leader counts from its own start. */
+    private long askedMillis(MemberFacts member) {
+        return facts.remainingMillis(TimerKey.Kind.REBALANCE, member.origin().memberId())
+                .map(left -> Math.max(0, member.member().profile().rebalanceTimeoutMillis() - left))
+                .orElse(0L);
+    }
+
+    private Finding.Builder revocation(MemberFacts member) {
+        long askedMillis = askedMillis(member);
+        TaskAssignment kept = member.shares().pendingRevocation();
+        List<MemberOrigin> successors =
+                facts.origins(other -> !other.awaited().intersect(kept.active()).isEmpty());
+        String text = Phrases.name(member.origin()) + " was asked " + Phrases.ago(askedMillis) + " to give up "
+                + facts.share(kept) + " and has not confirmed it.";
+        String blocked = successors.isEmpty()
+                ? ""
+                : " " + capitalize(Phrases.names(successors)) + " cannot take over before that.";
+        Finding.Builder finding = askedMillis > 2L * facts.heartbeatIntervalMillis()
+                ? overdue(member, text, askedMillis)
+                : FindingKind.REVOCATION.info(text);
+        return finding.setText(finding.getText() + blocked)
+                .addMemberIds(member.origin().memberId())
+                .setSinceMillis(facts.nowMillis() - askedMillis);
+    }
+
+    private Finding.Builder overdue(MemberFacts member, String start, long askedMillis) {
+        if (facts.isSilent(member)) {
+            return FindingKind.REVOCATION.problem(start + " Its heartbeats have stopped too.");
+        }
+        String text = start
+                + " Its heartbeats still arrive, so the process is alive but has not finished a poll(). Muster removes it "
+                + facts.when(TimerKey.Kind.REBALANCE, member) + ".";
+        String causes = facts.type() == GroupType.STREAMS
+                ? "a slow processor, a long commit or a state store that is being flushed"
+                : "slow processing between polls, or an onPartitionsRevoked that blocks";
+        return (askedMillis > STUCK_MILLIS
+                        ? FindingKind.REVOCATION.problem(text)
+                        : FindingKind.REVOCATION.warning(text))
+                .setAdvice("Take a thread dump of that client and look for " + causes
+                        + ". To go on without it: muster members remove "
+                        + facts.group().id() + " " + member.origin().memberId());
+    }
+
+    private Stream<Finding.Builder> away() {
+        String then = facts.group().freeze().isFrozen()
+                ? "After that the freeze keeps its place."
+                : "After that the group rebalances.";
+        return facts.members().stream()
+                .filter(MemberFacts::isAway)
+                .limit(GroupFacts.MAX_NAMED)
+                .map(member -> FindingKind.STATIC_MEMBER_AWAY
+                        .warning(Phrases.name(member.origin()) + " has left for a while."
+                                + unattended(member.shares().assigned()) + " Its session ends "
+                                + facts.when(TimerKey.Kind.SESSION, member) + ". " + then)
+                        .setAdvice(
+                                "Start it again with the same group.instance.id. If it is gone for good: muster members remove "
+                                        + facts.group().id() + " "
+                                        + member.origin().memberId())
+                        .addMemberIds(member.origin().memberId()));
+    }
+
+    private String unattended(TaskAssignment share) {
+        return share.isEmpty() ? "" : " Nobody processes " + facts.share(share) + " meanwhile.";
+    }
+
+    /** The members that can take their next step without waiting for another member. */
+    private Stream<Finding.Builder> nextHeartbeats() {
+        int epoch = facts.group().typed().assignmentEpoch();
+        Set<TaskId> held = new HashSet<>();
+        facts.members()
+                .forEach(member -> member.shares()
+                        .assigned()
+                        .plus(member.shares().pendingRevocation())
+                        .active()
+                        .forEach((key, number) -> held.add(new TaskId(key, number))));
+        Predicate<MemberFacts> mayStep =
+                member -> !member.isAway() && !member.member().current().isRevoking();
+        Predicate<MemberFacts> awaitsFree = member -> !member.awaited()
+                .filter((key, number) -> !held.contains(new TaskId(key, number)))
+                .isEmpty();
+        Predicate<MemberFacts> awaitsOnlyCopies =
+                member -> member.awaited().isEmpty() && !member.member().isReconciledTo(epoch);
+        List<MemberOrigin> behind = facts.origins(mayStep.and(
+                awaitsFree.or(awaitsOnlyCopies).or(member -> member.member().epoch() != epoch)));
+        if (behind.isEmpty()) {
+            return Stream.empty();
+        }
+        Finding.Builder heartbeat = FindingKind.HEARTBEAT
+                .info(Phrases.names(behind)
+                        + " will get the new assignment with the next heartbeat. Members send one every "
+                        + Durations.text(facts.heartbeatIntervalMillis()) + ".")
+                .addAllMemberIds(FindingKind.ids(behind));
+        boolean fencing = facts.leader()
+                .snapshot()
+                .context()
+                .memory()
+                .claim()
+                .operation()
+                .filter(ClaimOperation.Fence.class::isInstance)
+                .isPresent();
+        return fencing && facts.members().stream().anyMatch(awaitsFree)
+                ? Stream.of(
+                        FindingKind.HAND_OVER.info(
+                                "Some " + facts.units()
+                                        + " stay without an owner until the brokers confirm that no late commit of the previous owner can arrive."),
+                        heartbeat)
+                : Stream.of(heartbeat);
+    }
+
+    private Stream<Finding.Builder> warmUps() {
+        long acceptable = GroupConfigs.acceptableRecoveryLag(
+                facts.group(), facts.leader().snapshot().context().config());
+        String then = facts.group().freeze().isFrozen()
+                ? " Nothing moves before the thaw."
+                : " A task moves there once its copy is within " + count(acceptable, "record") + " ("
+                        + GroupConfigs.STREAMS_ACCEPTABLE_RECOVERY_LAG + ").";
+        return facts.streams().stream()
+                .flatMap(group -> group.members().stream())
+                .filter(member -> !member.assignment().warmup().isEmpty())
+                .limit(GroupFacts.MAX_NAMED)
+                .map(member -> FindingKind.WARM_UP
+                        .info(Phrases.name(facts.group()
+                                        .typed()
+                                        .find(member.memberId())
+                                        .orElseThrow()
+                                        .origin()) + " is restoring the state of "
+                                + facts.share(new TaskAssignment(
+                                        member.assignment().warmup(), Partitions.none(), Partitions.none()))
+                                + warmUpLag(member) + then)
+                        .addMemberIds(member.memberId()));
+    }
+
+    private static String warmUpLag(DescribedStreamsMember member) {
+        Map<TaskId, Long> ends = new HashMap<>();
+        member.reported().endOffsets().stream()
+                .filter(TaskOffset::isKnown)
+                .forEach(end -> ends.put(TaskId.of(end), end.offset()));
+        List<TaskOffset> offsets = member.reported().offsets().stream()
+                .filter(at -> at.isKnown() && member.assignment().warmup().contains(at.subtopologyId(), at.partition()))
+                .toList();
+        return offsets.stream()
+                .filter(at -> ends.containsKey(TaskId.of(at)))
+                .map(at -> Math.max(0, ends.getOrDefault(TaskId.of(at), 0L) - at.offset()))
+                .reduce(Long::sum)
+                .map(lag -> " and is " + count(lag, "record") + " behind.")
+                .orElse(
+                        offsets.isEmpty()
+                                ? " and has not reported its progress yet."
+                                : " and does not know how far it is behind. If the brokers do not tell either, the move will be cold.");
+    }
+
+    private Stream<Finding.Builder> vacancies() {
+        List<FreezeState.Vacancy> open = facts.group().freeze().vacancies().values().stream()
+                .filter(vacancy -> !vacancy.share().isEmpty())
+                .sorted(Comparator.comparingLong(FreezeState.Vacancy::sinceMillis))
+                .toList();
+        int others = open.size() - GroupFacts.MAX_NAMED;
+        return Stream.concat(
+                open.stream()
+                        .limit(GroupFacts.MAX_NAMED)
+                        .map(vacancy -> FindingKind.VACANCY
+                                .warning(Phrases.name(vacancy.origin()) + " has been gone for "
+                                        + Durations.text(facts.nowMillis() - vacancy.sinceMillis())
+                                        + ", and the freeze keeps its place." + unattended(vacancy.share()))
+                                .setAdvice("Start its successor, or let the others take over: muster groups thaw "
+                                        + facts.group().id())
+                                .addMemberIds(vacancy.origin().memberId())
+                                .setSinceMillis(vacancy.sinceMillis())),
+                others > 0
+                        ? Stream.of(
+                                FindingKind.VACANCY.warning("The freeze keeps " + count(others, "more place") + "."))
+                        : Stream.empty());
+    }
+
+    private Optional<Finding.Builder> newcomers() {
+        List<MemberOrigin> waiting = facts.origins(member ->
+                facts.group().freeze().newcomers().containsKey(member.origin().stableId()));
+        return waiting.isEmpty()
+                ? Optional.empty()
+                : Optional.of(FindingKind.NEWCOMER
+                        .info(Phrases.names(waiting) + " joined during the freeze and will get " + facts.units()
+                                + " when another member leaves, or with the thaw.")
+                        .addAllMemberIds(FindingKind.ids(waiting)));
+    }
+}

@@ -1,0 +1,54 @@
+package io.muster.core.claim;
+
+import io.muster.core.state.GroupDraft;
+import io.muster.core.state.LeaderMemory.ClaimProgress.Wanted;
+import io.muster.core.value.Claim;
+import io.muster.core.value.TimerKey;
+import java.util.OptionalLong;
+
+/**
+ * Fences admissions that are never settled because the client, gateway or broker is gone: soon if somebody waits for them, and
+ * after a timeout otherwise.
+ */
+final class AdmissionTimeouts {
+    /** How long somebody waits for a commit in flight, milliseconds. */
+    static final long GRACE_MILLIS = 500;
+
+    /** How long a commit may be in flight, milliseconds: longer than a gateway waits for a broker. */
+    static final long TIMEOUT_MILLIS = 30_000;
+
+    private static final TimerKey HASTEN = new TimerKey(TimerKey.Kind.CLAIM_EARLY_FENCE, "");
+    private static final TimerKey SETTLE = new TimerKey(TimerKey.Kind.CLAIM_SETTLE, "");
+
+    private AdmissionTimeouts() {}
+
+    /** Arms the timeout for the first admission in the ledger. */
+    static void armIfFirst(GroupDraft draft) {
+        if (Admissions.isEmpty(draft)) {
+            draft.arm(SETTLE, TIMEOUT_MILLIS, 0);
+        }
+    }
+
+    /** Whether an admission's grace period is over; if not, arms a timer for its end. */
+    static boolean isGraceOver(GroupDraft draft, long admittedAtMillis) {
+        long left = admittedAtMillis + GRACE_MILLIS - draft.clock().nowMillis();
+        if (left > 0) {
+            draft.arm(HASTEN, left, 0);
+        }
+        return left <= 0;
+    }
+
+    /** Wants a fence if a commit has been in flight for too long, or checks again when that may be so. */
+    static void onTimer(GroupDraft draft) {
+        OptionalLong oldest = Admissions.oldestAt(draft);
+        if (oldest.isEmpty()) {
+            return;
+        }
+        long left = oldest.getAsLong() + TIMEOUT_MILLIS - draft.clock().nowMillis();
+        if (left > 0) {
+            draft.arm(SETTLE, left, 0);
+        } else if (draft.group().claim() instanceof Claim.Held) {
+            ClaimDraft.want(draft, Wanted.FENCE);
+        }
+    }
+}

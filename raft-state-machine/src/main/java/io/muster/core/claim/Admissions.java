@@ -1,0 +1,79 @@
+package io.muster.core.claim;
+
+import io.muster.core.message.CommitCommand;
+import io.muster.core.message.CommitCommand.TopicPartition;
+import io.muster.core.state.CommitLedger;
+import io.muster.core.state.CommitLedger.Admission;
+import io.muster.core.state.GroupDraft;
+import java.util.List;
+import java.util.OptionalLong;
+import java.util.Set;
+import java.util.stream.LongStream;
+
+/** Reads and changes the {@link CommitLedger} of a draft. */
+final class Admissions {
+    private Admissions() {}
+
+    static void add(GroupDraft draft, CommitCommand.Admit commit) {
+        Admission admission = new Admission(
+                commit.memberId(), commit.connection().id(), draft.clock().nowMillis(), commit.partitions());
+        remember(draft, draft.memory().commits().with(commit.admissionId(), admission));
+    }
+
+    /** Returns whether the admission was counted until now. */
+    static boolean remove(GroupDraft draft, String admissionId) {
+        CommitLedger ledger = draft.memory().commits();
+        remember(draft, ledger.without(admissionId));
+        return ledger.inFlight().containsKey(admissionId);
+    }
+
+    /** The broker accepts only the newest identity, so nothing that was admitted earlier can be stored any more. */
+    static void reset(GroupDraft draft) {
+        remember(draft, CommitLedger.EMPTY);
+    }
+
+    static boolean isEmpty(GroupDraft draft) {
+        return draft.memory().commits().inFlight().isEmpty();
+    }
+
+    static boolean hasCommitOfAnother(GroupDraft draft, TopicPartition partition, String memberId) {
+        List<Admission> admissions = draft.memory().commits().of(partition);
+        return !admissions.isEmpty()
+                && admissions.stream()
+                        .anyMatch(admission -> !admission.memberId().equals(memberId));
+    }
+
+    /** Whether this decision removed a member that still has an admission. Visits the ledger only if it removed somebody. */
+    static boolean hasAdmissionOfRemovedMember(GroupDraft draft) {
+        Set<String> removed = isEmpty(draft) ? Set.of() : draft.removedMembers();
+        return !removed.isEmpty()
+                && draft.memory().commits().inFlight().values().stream()
+                        .anyMatch(admission -> removed.contains(admission.memberId()));
+    }
+
+    /** The time of the member's latest admission for any of these partitions on another connection; empty if there is none. */
+    static OptionalLong contestedAt(GroupDraft draft, CommitCommand.Admit commit) {
+        return commit.partitions().stream()
+                .flatMap(partition -> draft.memory().commits().of(partition).stream())
+                .filter(admission -> admission.memberId().equals(commit.memberId())
+                        && !admission.connectionId().equals(commit.connection().id()))
+                .mapToLong(Admission::admittedAtMillis)
+                .max();
+    }
+
+    static OptionalLong oldestAt(GroupDraft draft) {
+        return admittedAt(draft).min();
+    }
+
+    static OptionalLong newestAt(GroupDraft draft) {
+        return admittedAt(draft).max();
+    }
+
+    private static LongStream admittedAt(GroupDraft draft) {
+        return draft.memory().commits().inFlight().values().stream().mapToLong(Admission::admittedAtMillis);
+    }
+
+    private static void remember(GroupDraft draft, CommitLedger next) {
+        draft.remember(draft.memory().withCommits(next));
+    }
+}

@@ -1,0 +1,73 @@
+package io.muster.core.claim;
+
+import io.muster.core.message.ClaimOperation;
+import io.muster.core.message.ClaimOutcome;
+import io.muster.core.message.Effect;
+import io.muster.core.state.GroupDraft;
+import io.muster.core.state.LeaderMemory.FirstJoin;
+import io.muster.core.state.LeaderMemory.FirstJoin.Stage;
+import io.muster.core.value.Claim;
+import io.muster.core.value.OffsetsDigest;
+
+/**
+ * Serves the members of a group that was found vacant upstream while its claim waits for its turn (ADR 5). They get
+ * partitions but commit nothing, so any offset that changes before the claim is held was committed by somebody else.
+ */
+final class DeferredClaim {
+    /** With the back-off, about 13 seconds: longer than a broker's fail-over. */
+    private static final int MAX_FAILURES = 8;
+
+    private DeferredClaim() {}
+
+    static boolean isServing(GroupDraft draft) {
+        return servedOn(draft).isKnown();
+    }
+
+    /** Members of an earlier leadership may have read other offsets than these, unless there are none: they wait for the claim. */
+    static void onVacant(GroupDraft draft, OffsetsDigest offsets) {
+        boolean begins = !isServing(draft) && (draft.group().typed().isEmpty() || offsets.equals(OffsetsDigest.EMPTY));
+        if (begins) {
+            Admissions.reset(draft);
+        }
+        set(draft, new FirstJoin(Stage.DEFERRED, begins ? offsets : servedOn(draft)));
+        if (!isServing(draft)) {
+            prioritize(draft);
+        }
+    }
+
+    /** Somebody waits for the claim: a deferred join moves ahead, once per try. */
+    static void prioritize(GroupDraft draft) {
+        FirstJoin join = ClaimDraft.of(draft).firstJoin();
+        if (join.stage() == Stage.DEFERRED) {
+            set(draft, join.at(Stage.PRIORITIZED));
+            draft.effect(new Effect.ClaimUpstream(draft.group().id(), new ClaimOperation.Prioritize()));
+        }
+    }
+
+    /** Whether the members who came before the claim have missed no commit of others. */
+    static boolean missedNothing(GroupDraft draft, ClaimOutcome.Joined joined) {
+        return joined.offsets().hasNothingNewSince(servedOn(draft));
+    }
+
+    /** Whether members have worked for too long without being able to commit. */
+    static boolean hasFailedTooOften(GroupDraft draft) {
+        return isServing(draft) && ClaimDraft.of(draft).failures().count() >= MAX_FAILURES;
+    }
+
+    /** The vacancy counts while its join is under way, and between tries for as long as members are served on it. */
+    static void endIfOver(GroupDraft draft) {
+        boolean serving = draft.group().claim() instanceof Claim.None
+                && !draft.group().typed().isEmpty();
+        if (isServing(draft) && !serving && ClaimDraft.of(draft).operation().isEmpty()) {
+            set(draft, FirstJoin.NONE);
+        }
+    }
+
+    private static OffsetsDigest servedOn(GroupDraft draft) {
+        return ClaimDraft.of(draft).firstJoin().servedOn();
+    }
+
+    private static void set(GroupDraft draft, FirstJoin next) {
+        ClaimDraft.change(draft, progress -> progress.withFirstJoin(next));
+    }
+}

@@ -1,0 +1,68 @@
+package io.muster.core.consumer;
+
+import io.muster.core.collection.Partitions;
+import io.muster.core.migration.Downgrade;
+import io.muster.core.state.ClaimRules;
+import io.muster.core.state.GroupDraft;
+import java.util.Map;
+import java.util.UUID;
+import java.util.function.Predicate;
+import org.jspecify.annotations.Nullable;
+
+/** Works out a member's next step towards its target, whichever protocol it speaks. */
+record ConsumerReconciler(ClaimRules claims) {
+    /** @param owned what the member says it owns; null if it did not say */
+    PartitionReconciliation.Step next(GroupDraft draft, ConsumerMember found, @Nullable Partitions<UUID> owned) {
+        ConsumerGroup group = ConsumerGroup.of(draft);
+        ConsumerMember member = withEffectiveTarget(draft, found);
+        if (member.isReconciledTo(group.assignmentEpoch())) {
+            return new PartitionReconciliation.Step(member.current(), false);
+        }
+        return new PartitionReconciliation(
+                        member.current(),
+                        member.target(),
+                        group.assignmentEpoch(),
+                        owned,
+                        (topic, partition) -> group.members().isHeldByOthers(topic, partition, member.id()),
+                        new ConsumerHandOvers(claims).to(draft, member.id()),
+                        subscribed(draft, member))
+                .next();
+    }
+
+    /** The member with its effective target. */
+    ConsumerMember withEffectiveTarget(GroupDraft draft, ConsumerMember member) {
+        if (!claims.mayKeep(draft) || Downgrade.isUnderWay(draft)) {
+            return new ConsumerMember(member.profile(), member.current(), Partitions.none());
+        }
+        ConsumerGroup group = ConsumerGroup.of(draft);
+        return group.assignmentEpoch() < group.groupEpoch() || group.members().awaitsPattern(member.profile())
+                ? asSubscribed(draft, member)
+                : member;
+    }
+
+    /** Whether the member was in the group before this decision, and its profile is unchanged. */
+    static boolean hasSameProfileAsBefore(GroupDraft draft, ConsumerMember member) {
+        return ConsumerGroup.of(draft.before())
+                .members()
+                .find(member.id())
+                .filter(old -> old.profile().equals(member.profile()))
+                .isPresent();
+    }
+
+    /** The member with its target limited to its current subscription. */
+    private static ConsumerMember asSubscribed(GroupDraft draft, ConsumerMember member) {
+        Predicate<UUID> subscribed = subscribed(draft, member);
+        Partitions<UUID> target = member.target().filter((topic, partition) -> subscribed.test(topic));
+        return new ConsumerMember(member.profile(), member.current(), target);
+    }
+
+    /** Tests, by topic id, whether a topic exists and the member subscribes to it. */
+    private static Predicate<UUID> subscribed(GroupDraft draft, ConsumerMember member) {
+        Map<UUID, String> names = ConsumerHandOvers.topicNames(draft);
+        ConsumerMembers members = ConsumerGroup.of(draft).members();
+        return topicId -> {
+            String name = names.get(topicId);
+            return name != null && members.subscribesTo(member.profile(), name);
+        };
+    }
+}

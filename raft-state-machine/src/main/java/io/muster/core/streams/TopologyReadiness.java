@@ -1,0 +1,79 @@
+package io.muster.core.streams;
+
+import io.muster.core.state.GroupDraft;
+import io.muster.core.state.KnownTopics;
+import io.muster.core.state.LeaderMemory;
+import io.muster.core.topology.ConfiguredTopology;
+import io.muster.core.value.Topology;
+import java.util.ArrayList;
+import java.util.List;
+import java.util.SortedSet;
+import java.util.function.Function;
+
+/**
+ * The readiness of a group's topologies (KIP-1071, "Topology updates").
+ *
+ * @param newest the group's topology
+ * @param inForce the topology that tasks are assigned from, which is an older one until the newest is ready
+ */
+record TopologyReadiness(ConfiguredTopology newest, ConfiguredTopology inForce) {
+    /** The group must have a topology. */
+    static TopologyReadiness of(StreamsGroup group, KnownTopics topics) {
+        return of(group, topology -> group.configured(topics, topology));
+    }
+
+    /** Uses the topics that are known now. */
+    static TopologyReadiness of(GroupDraft draft) {
+        StreamsGroup group = StreamsGroup.of(draft);
+        return of(group, topology -> group.configured(draft, topology));
+    }
+
+    private static TopologyReadiness of(StreamsGroup group, Function<Topology, ConfiguredTopology> configure) {
+        ConfiguredTopology newest = configure.apply(group.topology().orElseThrow());
+        return new TopologyReadiness(
+                newest,
+                newest.isReady() ? newest : group.olderInForce().map(configure).orElse(newest));
+    }
+
+    /** Whether an older topology is in force because the group's is not ready. */
+    boolean isUpdating() {
+        return inForce.topology().epoch() != newest.topology().epoch();
+    }
+
+    /**
+     * The topology whose status and missing topics a member of this epoch receives. A member whose topology is neither the newest nor
+     * in force receives none.
+     */
+    ConfiguredTopology reportedTo(int topologyEpoch) {
+        if (topologyEpoch == newest.topology().epoch()) {
+            return newest;
+        }
+        return topologyEpoch == inForce.topology().epoch() ? inForce : ConfiguredTopology.undecided(newest.topology());
+    }
+
+    /** What the group waits for, for operators. */
+    List<String> describeWaits(StreamsGroup group, LeaderMemory memory) {
+        List<String> sentences = new ArrayList<>();
+        addProblem(sentences, newest, memory);
+        if (isUpdating()) {
+            addProblem(sentences, inForce, memory);
+            sentences.add("topology epoch " + inForce.topology().epoch()
+                    + " stays in force until the topics of topology epoch "
+                    + newest.topology().epoch() + " are ready");
+        }
+        SortedSet<String> orphaned = OrphanedTasks.of(group, inForce);
+        if (!orphaned.isEmpty()) {
+            sentences.add(OrphanedTasks.sentence(orphaned, inForce));
+        }
+        return sentences;
+    }
+
+    private static void addProblem(List<String> sentences, ConfiguredTopology configured, LeaderMemory memory) {
+        String topology = "topology epoch " + configured.topology().epoch() + ": ";
+        configured
+                .problem()
+                .ifPresent(problem -> sentences.add(topology + problem.code() + ", " + problem.detail()
+                        + InternalTopics.failures(memory, configured)));
+        configured.structuralError().ifPresent(flaw -> sentences.add(topology + flaw));
+    }
+}

@@ -1,0 +1,212 @@
+package io.muster.core.claim;
+
+import static io.muster.core.claim.ClaimStory.P0;
+import static io.muster.core.claim.ClaimStory.SESSION_MILLIS;
+import static io.muster.core.claim.ClaimStory.commit;
+import static org.assertj.core.api.Assertions.assertThat;
+
+import io.muster.core.message.ClaimOperation;
+import io.muster.core.message.ClaimOutcome;
+import io.muster.core.value.ClaimIdentity;
+import io.muster.core.value.OffsetsDigest;
+import io.muster.core.value.TimerKey;
+import org.junit.jupiter.api.Test;
+
+/** Members of a vacant group are served before it is claimed. */
+class DeferredClaimTest {
+    private static final OffsetsDigest SOME = new OffsetsDigest(7);
+    private static final OffsetsDigest OTHERS = new OffsetsDigest(8);
+    private static final ClaimOperation PRIORITIZE = new ClaimOperation.Prioritize();
+
+    private final ClaimStory story = new ClaimStory();
+
+    @Test
+    void vacantGroup_isServed_andKeepsItsMembersOnceClaimed() {
+        // When
+        servedOn(SOME);
+
+        // Then
+        assertThat(story.mayHandOver(P0, "a")).isTrue();
+        assertThat(story.asked()).isEmpty();
+        assertThat(story.described()).startsWith("waiting");
+        joinedWith(SOME);
+        assertThat(story.openedUp()).isFalse();
+    }
+
+    @Test
+    void commit_waitsForTheClaim_andPrioritizesItOnce() {
+        // Given
+        servedOn(SOME);
+
+        // When
+        story.accept(commit("c1", "a", P0));
+
+        // Then
+        assertThat(story.last().waiting()).containsExactly(0);
+        assertThat(story.asked()).containsExactly(PRIORITIZE);
+        assertThat(story.accept(commit("c1", "a", P0)).effects()).isEmpty();
+    }
+
+    @Test
+    void deletion_prioritizesTheClaim() {
+        // Given
+        servedOn(SOME);
+
+        // When
+        story.admitsDelete("d", true);
+
+        // Then
+        assertThat(story.asked()).containsExactly(PRIORITIZE);
+    }
+
+    @Test
+    void occupant_foundByTheJoin_endsTheService() {
+        // Given
+        servedOn(SOME);
+
+        // When
+        story.report(new ClaimOutcome.OwnedElsewhere(ClaimOutcome.Occupants.CONSUMERS, "others"));
+
+        // Then
+        assertThat(story.mayKeep()).isFalse();
+        assertThat(story.mayHandOver(P0, "a")).isFalse();
+        assertThat(story.join(true)).isFalse();
+    }
+
+    @Test
+    void commitsOfOthers_areFound_thoughALaterTrySawThem() {
+        // Given
+        servedOn(SOME);
+        failOnce();
+        story.report(new ClaimOutcome.Vacant(OTHERS));
+
+        // When
+        joinedWith(OTHERS);
+
+        // Then
+        assertThat(story.openedUp()).isTrue();
+    }
+
+    @Test
+    void join_thatKeepsFailing_endsTheService() {
+        // Given
+        servedOn(SOME);
+        for (int i = 0; i < 7; i++) {
+            failOnce();
+        }
+        assertThat(story.mayHandOver(P0, "a")).isTrue();
+
+        // When
+        failOnce();
+
+        // Then
+        assertThat(story.mayKeep()).isFalse();
+        assertThat(story.join(true)).isFalse();
+    }
+
+    @Test
+    void join_thatALateOneDisplaced_costsMembersNothing() {
+        // Given
+        servedOn(SOME);
+
+        // When
+        story.report(new ClaimOutcome.Lost("replaced"));
+        story.fires(TimerKey.Kind.CLAIM_RETRY);
+        joinedWith(SOME);
+
+        // Then
+        assertThat(story.openedUp()).isFalse();
+    }
+
+    @Test
+    void vacancy_doesNotOutliveItsMembersAndItsJoin() {
+        // Given
+        servedOn(SOME);
+        story.report(new ClaimOutcome.Unavailable("away"));
+
+        // When
+        story.members();
+        story.fires(TimerKey.Kind.CLAIM_RETRY);
+
+        // Then
+        assertThat(story.join(true)).isFalse();
+    }
+
+    @Test
+    void newLeader_goesOnServingAGroupWithoutOffsets() {
+        // Given
+        servedOn(OffsetsDigest.EMPTY);
+
+        // When
+        story.newLeader();
+        story.report(new ClaimOutcome.Vacant(OffsetsDigest.EMPTY));
+
+        // Then
+        assertThat(story.mayHandOver(P0, "a")).isTrue();
+        joinedWith(OffsetsDigest.EMPTY);
+        assertThat(story.openedUp()).isFalse();
+    }
+
+    @Test
+    void newLeader_cannotVouchForOffsetsThatMembersReadBefore() {
+        // Given
+        servedOn(SOME);
+
+        // When
+        story.newLeader();
+        story.report(new ClaimOutcome.Vacant(OTHERS));
+
+        // Then
+        assertThat(story.asked()).containsExactly(PRIORITIZE);
+        assertThat(story.mayHandOver(P0, "a")).isFalse();
+        joinedWith(OTHERS);
+        assertThat(story.openedUp()).isTrue();
+    }
+
+    @Test
+    void newLeader_whoseJoinTheOldOnesDisplaced_stillFindsCommitsOfOthers() {
+        // Given
+        servedOn(OffsetsDigest.EMPTY);
+        story.newLeader();
+
+        // When
+        story.report(new ClaimOutcome.Lost("replaced"));
+        story.fires(TimerKey.Kind.CLAIM_RETRY);
+        story.report(new ClaimOutcome.Joined(new ClaimIdentity("second", 1), SESSION_MILLIS, true, OTHERS));
+
+        // Then
+        assertThat(story.openedUp()).isTrue();
+    }
+
+    @Test
+    void status_followsTheClaim() {
+        assertThat(status()).isEqualTo(ClaimStatus.NONE);
+        servedOn(SOME);
+        assertThat(status()).isEqualTo(ClaimStatus.WAITING);
+        failOnce();
+        assertThat(status()).isEqualTo(ClaimStatus.IN_TROUBLE);
+        assertThat(story.described()).startsWith("in trouble");
+        joinedWith(SOME);
+        assertThat(status()).isEqualTo(ClaimStatus.HELD);
+    }
+
+    private ClaimStatus status() {
+        return ClaimStatus.of(story.group(), story.memory());
+    }
+
+    private void servedOn(OffsetsDigest offsets) {
+        story.join(true);
+        story.report(new ClaimOutcome.Vacant(offsets));
+        assertThat(story.join(true)).isTrue();
+        story.members("a");
+    }
+
+    private void failOnce() {
+        story.report(new ClaimOutcome.Unavailable("away"));
+        story.fires(TimerKey.Kind.CLAIM_RETRY);
+    }
+
+    private void joinedWith(OffsetsDigest offsets) {
+        story.report(new ClaimOutcome.Joined(new ClaimIdentity("first", 1), SESSION_MILLIS, false, offsets));
+    }
+}

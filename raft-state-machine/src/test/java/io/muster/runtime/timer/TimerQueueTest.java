@@ -1,0 +1,73 @@
+package io.muster.runtime.timer;
+
+import static io.muster.runtime.timer.TimerQueue.MAX_AT_ONCE;
+import static io.muster.runtime.timer.TimerQueue.MAX_DELAY_MILLIS;
+import static io.muster.runtime.timer.TimerQueue.SLICE_MILLIS;
+import static org.assertj.core.api.Assertions.assertThat;
+
+import io.muster.core.value.TimerKey;
+import java.util.List;
+import java.util.stream.IntStream;
+import org.junit.jupiter.api.BeforeEach;
+import org.junit.jupiter.api.Test;
+
+/** How timers are paced when many sessions end together. */
+final class TimerQueueTest {
+    private static final int SESSIONS = 200;
+    private static final long END_MILLIS = 3;
+
+    private final TimerQueue timers = new TimerQueue();
+
+    @BeforeEach
+    void takeTheFirstSlice() {
+        IntStream.range(0, SESSIONS).forEach(i -> timers.arm(session(i), 0, END_MILLIS, 1));
+        assertThat(takeAt(END_MILLIS)).hasSize(MAX_AT_ONCE);
+    }
+
+    @Test
+    void nextSlice_followsAfterAPause() {
+        assertThat(timers.nextMillis()).isEqualTo(END_MILLIS + SLICE_MILLIS);
+        assertThat(takeAt(END_MILLIS + SLICE_MILLIS - 1)).isEmpty();
+        assertThat(takeAt(END_MILLIS + SLICE_MILLIS)).hasSize(MAX_AT_ONCE);
+    }
+
+    @Test
+    void otherTimers_doNotWaitForSessions() {
+        timers.arm(TimerId.waitDeadline("g"), END_MILLIS, 1, 0);
+
+        assertThat(takeAt(END_MILLIS + 1)).containsExactly(TimerId.waitDeadline("g"));
+    }
+
+    @Test
+    void sessionsThatHaveWaitedLong_goWithoutPauses() {
+        assertThat(takeAt(END_MILLIS + MAX_DELAY_MILLIS)).hasSize(MAX_AT_ONCE);
+        assertThat(takeAt(END_MILLIS + MAX_DELAY_MILLIS)).hasSize(MAX_AT_ONCE);
+    }
+
+    @Test
+    void memberThatHeartbeatsWhileItWaits_keepsItsSession() {
+        assertThat(timers.find(session(MAX_AT_ONCE)).orElseThrow().restart(END_MILLIS + SLICE_MILLIS))
+                .isTrue();
+
+        assertThat(takeAt(END_MILLIS + SLICE_MILLIS)).startsWith(session(MAX_AT_ONCE + 1));
+    }
+
+    @Test
+    void busyGroup_doesNotUseUpTheSlice() {
+        assertThat(timers.takeDue(END_MILLIS + SLICE_MILLIS, groupId -> true)).isEmpty();
+
+        timers.resume(groupId -> false);
+
+        assertThat(takeAt(END_MILLIS + SLICE_MILLIS)).hasSize(MAX_AT_ONCE);
+    }
+
+    private List<TimerId> takeAt(long nowMillis) {
+        return timers.takeDue(nowMillis, groupId -> false).stream()
+                .map(TimerQueue.Due::id)
+                .toList();
+    }
+
+    private static TimerId session(int member) {
+        return new TimerId("g", new TimerKey(TimerKey.Kind.SESSION, "m" + member));
+    }
+}

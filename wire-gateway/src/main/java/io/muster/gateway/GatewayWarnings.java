@@ -1,0 +1,67 @@
+package io.muster.gateway;
+
+import io.muster.gateway.broker.metadata.BrokerWatch;
+import io.muster.gateway.kafka.BrokerAddress;
+import io.muster.session.ConnectedGateways;
+import java.util.ArrayList;
+import java.util.List;
+import java.util.Map;
+import java.util.function.Consumer;
+
+/** Collects a gateway's problems and reports all of them whenever one changes. Thread-safe. */
+final class GatewayWarnings implements BrokerWatch.Listener {
+    private final Consumer<List<String>> report;
+    private List<String> leftOut = List.of();
+    private List<String> unreachable = List.of();
+    private volatile boolean upstreamReachable;
+
+    /** The brokers count as unreachable until one has answered. */
+    GatewayWarnings(Consumer<List<String>> report) {
+        this.report = report;
+        report.accept(List.of(ConnectedGateways.UPSTREAM_UNREACHABLE));
+    }
+
+    /** @param reasons by broker id: why clients cannot reach it through this gateway */
+    synchronized void onBrokersLeftOut(Map<Integer, String> reasons) {
+        leftOut = reasons.entrySet().stream()
+                .map(reason -> "broker " + reason.getKey() + " is left out: " + reason.getValue())
+                .toList();
+        reportAll();
+    }
+
+    @Override
+    public synchronized void onBrokersUnreachable(Map<Integer, BrokerAddress> addresses) {
+        List<String> lines = addresses.entrySet().stream()
+                .map(broker -> "broker %s does not answer at %s:%s, so the groups that it coordinates cannot start"
+                        .formatted(
+                                broker.getKey(),
+                                broker.getValue().host(),
+                                broker.getValue().port()))
+                .toList();
+        if (!lines.equals(unreachable)) {
+            unreachable = lines;
+            reportAll();
+        }
+    }
+
+    @Override
+    public synchronized void onUpstreamReachable(boolean answered) {
+        if (answered != upstreamReachable) {
+            upstreamReachable = answered;
+            reportAll();
+        }
+    }
+
+    boolean isUpstreamReachable() {
+        return upstreamReachable;
+    }
+
+    private void reportAll() {
+        List<String> lines = new ArrayList<>(leftOut);
+        lines.addAll(unreachable);
+        if (!upstreamReachable) {
+            lines.add(ConnectedGateways.UPSTREAM_UNREACHABLE);
+        }
+        report.accept(lines);
+    }
+}

@@ -1,0 +1,111 @@
+package io.muster.gateway.broker.claim;
+
+import io.muster.core.message.ClaimOperation;
+import io.muster.core.message.ClaimOutcome;
+import io.muster.gateway.broker.BrokerNetwork;
+import io.muster.gateway.broker.CoordinatorLookup;
+import io.muster.gateway.broker.KnownBrokers;
+import io.muster.gateway.config.UpstreamConfig;
+import io.muster.gateway.coordinator.ClaimExecutor;
+import java.util.HashMap;
+import java.util.Map;
+import java.util.Set;
+import java.util.concurrent.ConcurrentHashMap;
+import java.util.function.BooleanSupplier;
+import java.util.function.Consumer;
+import org.apache.kafka.common.Node;
+
+/**
+ * Executes claim operations on the upstream group coordinators with Muster's own principal. One thread drives them all and never
+ * blocks. Each broker has connections and queues of its own, so no broker's silence holds up what is for another.
+ */
+public final class BrokerClaimExecutor implements ClaimExecutor, AutoCloseable {
+    private static final ClaimOutcome STOPPING = new ClaimOutcome.Unavailable("the gateway is stopping");
+
+    private final BrokerNetwork network;
+    private final BrokerClaims.Shared shared;
+    private final CoordinatorLookup coordinators;
+    private final Map<Node, BrokerClaims> brokers = new HashMap<>();
+    private final Set<ClaimTask> running = ConcurrentHashMap.newKeySet();
+    private final Map<String, ClaimTask> latestJoins = new HashMap<>();
+    private volatile boolean closed;
+
+    /**
+     * Opens no connection yet.
+     *
+     * @param joinConnections the most connections for first joins, per broker; at least 1
+     * @throws IllegalArgumentException if the client properties are unusable
+     */
+    public BrokerClaimExecutor(UpstreamConfig config, KnownBrokers known, int joinConnections) {
+        this.network = new BrokerNetwork(config);
+        this.shared = new BrokerClaims.Shared(network, config.claimName(), new SessionTimeouts(), joinConnections);
+        this.coordinators = new CoordinatorLookup(network, known);
+    }
+
+    /** For a short run, in which nothing follows the brokers. */
+    public BrokerClaimExecutor(UpstreamConfig config, int joinConnections) {
+        this(config, new KnownBrokers(config), joinConnections);
+    }
+
+    @Override
+    public void start(Task asked, BooleanSupplier givenUp, Consumer<ClaimOutcome> report) {
+        if (asked.operation() instanceof ClaimOperation.Prioritize) {
+            network.execute(() -> prioritize(asked.groupId()));
+            return;
+        }
+        ClaimTask task = new ClaimTask(asked, givenUp, report);
+        running.add(task);
+        if (closed) {
+            end(task, STOPPING);
+        } else {
+            network.execute(() -> execute(task));
+        }
+    }
+
+    @Override
+    public void close() {
+        closed = true;
+        network.close();
+        running.forEach(task -> end(task, STOPPING));
+    }
+
+    private void prioritize(String groupId) {
+        ClaimTask join = latestJoins.get(groupId);
+        if (join != null) {
+            join.prioritized().complete(true);
+        }
+    }
+
+    private void execute(ClaimTask task) {
+        if (task.operation() instanceof ClaimOperation.Join) {
+            latestJoins.put(task.groupId(), task);
+        }
+        var unused = coordinators
+                .find(task.groupId())
+                .thenCompose(coordinator -> broker(coordinator).execute(task))
+                .exceptionally(task::outcomeOf)
+                .thenAccept(outcome -> {
+                    latestJoins.remove(task.groupId(), task);
+                    if (!isHeld(outcome)) {
+                        // The group may have moved, or is not asked about again.
+                        coordinators.forget(task.groupId());
+                    }
+                    end(task, outcome);
+                });
+    }
+
+    private static boolean isHeld(ClaimOutcome outcome) {
+        return outcome instanceof ClaimOutcome.Joined
+                || outcome instanceof ClaimOutcome.Fenced
+                || outcome instanceof ClaimOutcome.HeartbeatOk;
+    }
+
+    private void end(ClaimTask task, ClaimOutcome outcome) {
+        running.remove(task);
+        task.end(outcome);
+    }
+
+    private BrokerClaims broker(Node node) {
+        return brokers.computeIfAbsent(node, added -> new BrokerClaims(added, shared));
+    }
+}

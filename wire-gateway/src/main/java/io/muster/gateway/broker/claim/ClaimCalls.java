@@ -1,0 +1,354 @@
+package io.muster.gateway.broker.claim;
+
+import static java.util.concurrent.CompletableFuture.completedFuture;
+
+import io.muster.core.message.ClaimOperation;
+import io.muster.core.message.ClaimOutcome;
+import io.muster.core.message.ClaimOutcome.Occupants;
+import io.muster.core.message.ClassicCommand;
+import io.muster.core.message.GroupCommand.MemberKey;
+import io.muster.core.value.ClaimIdentity;
+import io.muster.gateway.broker.BrokerNetwork;
+import io.muster.gateway.broker.ConnectionPool;
+import io.muster.gateway.broker.UpstreamException;
+import io.muster.gateway.kafka.MusterMembers;
+import java.util.Collections;
+import java.util.List;
+import java.util.Optional;
+import java.util.OptionalInt;
+import java.util.SortedMap;
+import java.util.concurrent.CompletableFuture;
+import org.apache.kafka.common.Node;
+import org.apache.kafka.common.message.DescribeGroupsResponseData.DescribedGroup;
+import org.apache.kafka.common.message.HeartbeatRequestData;
+import org.apache.kafka.common.message.JoinGroupRequestData;
+import org.apache.kafka.common.message.JoinGroupResponseData;
+import org.apache.kafka.common.message.LeaveGroupRequestData.MemberIdentity;
+import org.apache.kafka.common.message.SyncGroupRequestData;
+import org.apache.kafka.common.protocol.Errors;
+import org.apache.kafka.common.requests.AbstractRequest;
+import org.apache.kafka.common.requests.AbstractResponse;
+import org.apache.kafka.common.requests.HeartbeatRequest;
+import org.apache.kafka.common.requests.HeartbeatResponse;
+import org.apache.kafka.common.requests.JoinGroupRequest;
+import org.apache.kafka.common.requests.JoinGroupResponse;
+import org.apache.kafka.common.requests.LeaveGroupRequest;
+import org.apache.kafka.common.requests.LeaveGroupResponse;
+import org.apache.kafka.common.requests.SyncGroupRequest;
+import org.apache.kafka.common.requests.SyncGroupResponse;
+
+/** Sends the requests of one claim operation on one connection, and translates the answers. Confined to the network's thread. */
+final class ClaimCalls {
+    private static final String PROTOCOL_TYPE = ClassicCommand.CONSUMER_PROTOCOL;
+    private static final int REBALANCE_TIMEOUT_MILLIS = 300_000;
+    private static final int FIRST_JOIN_TIMEOUT_MILLIS = REBALANCE_TIMEOUT_MILLIS + 5_000;
+    private static final int TIMEOUT_MILLIS = ConnectionPool.TIMEOUT_MILLIS;
+    private static final int MAX_REJOINS = 5;
+    private static final ClaimOutcome KEEPS_REBALANCING =
+            new ClaimOutcome.Unavailable("the group keeps rebalancing upstream");
+
+    private final BrokerNetwork network;
+    private final SessionTimeouts timeouts;
+    private final String claimName;
+    private final Node connection;
+    private final GroupInspector inspector;
+    private final ClaimTask task;
+    private final String groupId;
+
+    ClaimCalls(BrokerClaims.Shared shared, Node connection, GroupInspector inspector, ClaimTask task) {
+        this.network = shared.network();
+        this.timeouts = shared.timeouts();
+        this.claimName = shared.claimName();
+        this.connection = connection;
+        this.inspector = inspector;
+        this.task = task;
+        this.groupId = task.groupId();
+    }
+
+    /**
+     * Joins with the longest session timeout that the broker takes, up to this one.
+     *
+     * @param before the group just before this
+     */
+    CompletableFuture<ClaimOutcome> join(int sessionTimeoutMillis, DescribedGroup before) {
+        int asked = timeouts.atMost(sessionTimeoutMillis);
+        return enter(before, asked, FIRST_JOIN_TIMEOUT_MILLIS, MAX_REJOINS)
+                .thenCompose(entry -> switch (entry.error()) {
+                    case NONE -> completedFuture(new ClaimOutcome.Joined(entry.identity(), asked, entry.inPlace()));
+                    case INVALID_SESSION_TIMEOUT -> joinShorterThan(asked, before);
+                    case REBALANCE_IN_PROGRESS -> completedFuture(KEEPS_REBALANCING);
+                    default -> refusal(entry.error());
+                });
+    }
+
+    private CompletableFuture<ClaimOutcome> joinShorterThan(int refusedMillis, DescribedGroup before) {
+        OptionalInt shorter = timeouts.onRefused(refusedMillis);
+        return shorter.isPresent()
+                ? join(shorter.getAsInt(), before)
+                : completedFuture(
+                        new ClaimOutcome.Unavailable("upstream takes no session timeout of 30 seconds or more"));
+    }
+
+    /**
+     * Replaces our member. Before that, the member rejoins under its id if its assignment has to change, or if an earlier attempt at that
+     * has left the group rebalancing. In this order the next fence can prove after any failure that the claim never left (ADR 3).
+     *
+     * @param before the group just before this
+     */
+    CompletableFuture<ClaimOutcome> fence(ClaimOperation.Fence fence, DescribedGroup before) {
+        Optional<ClaimAssignment> stored = before.members().stream()
+                .filter(member -> claimName.equals(member.groupInstanceId()))
+                .findFirst()
+                .flatMap(member -> ClaimAssignment.parse(member.memberAssignment()));
+        boolean isAloneOnRecord = before.members().size() == 1
+                && before.members().get(0).memberId().equals(fence.replaced().memberId());
+        boolean rejoins = isAloneOnRecord && !(GroupInspector.isStable(before) && satisfies(stored, fence));
+        return (rejoins ? reassign(fence, fence.partitionCounts(), stored) : completedFuture(stored))
+                .thenCompose(assignment -> replace(fence, before, assignment));
+    }
+
+    private static boolean satisfies(Optional<ClaimAssignment> assignment, ClaimOperation.Fence fence) {
+        return fence.partitionCounts().isEmpty()
+                || assignment.map(ClaimAssignment::partitionCounts).equals(Optional.of(fence.partitionCounts()));
+    }
+
+    /** Gives the assignment that the broker has afterwards. If it refuses the partitions, as too large a record, the claim gets none. */
+    private CompletableFuture<Optional<ClaimAssignment>> reassign(
+            ClaimOperation.Fence fence, SortedMap<String, Integer> partitionCounts, Optional<ClaimAssignment> stored) {
+        ClaimIdentity recorded = fence.replaced();
+        JoinGroupRequestData request = joinRequest(fence.sessionTimeoutMillis()).setMemberId(recorded.memberId());
+        return join(request, TIMEOUT_MILLIS).thenCompose(joined -> {
+            if (joined.errorCode() != Errors.NONE.code()) {
+                // The replacement finds out what became of the claim.
+                return completedFuture(stored);
+            }
+            int firstGeneration = stored.map(ClaimAssignment::firstGeneration).orElse(recorded.generation());
+            ClaimAssignment next = new ClaimAssignment(partitionCounts, identityOf(joined), firstGeneration);
+            return sync(next, claimName).thenCompose(synced -> {
+                if (synced.error() == Errors.NONE) {
+                    return completedFuture(ClaimAssignment.parse(synced.data().assignment()));
+                }
+                return partitionCounts.isEmpty()
+                        ? CompletableFuture.failedFuture(
+                                new UpstreamException("the claim's assignment cannot be stored ("
+                                        + synced.error().name() + ")"))
+                        : reassign(fence, Collections.emptySortedMap(), stored);
+            });
+        });
+    }
+
+    private CompletableFuture<ClaimOutcome> replace(
+            ClaimOperation.Fence fence, DescribedGroup before, Optional<ClaimAssignment> assignment) {
+        return enter(before, fence.sessionTimeoutMillis(), TIMEOUT_MILLIS, MAX_REJOINS)
+                .thenCompose(entry -> switch (entry.error()) {
+                    case NONE -> completedFuture(fenced(fence, entry, assignment));
+                    case INVALID_SESSION_TIMEOUT ->
+                        completedFuture(new ClaimOutcome.Lost("upstream does not take the session timeout any more"));
+                    case REBALANCE_IN_PROGRESS -> completedFuture(KEEPS_REBALANCING);
+                    default -> refusal(entry.error());
+                });
+    }
+
+    /** An assignment counts only in its own generation. */
+    private static ClaimOutcome fenced(ClaimOperation.Fence fence, Entry entry, Optional<ClaimAssignment> assignment) {
+        int generation = entry.identity().generation();
+        Optional<ClaimAssignment> current =
+                assignment.filter(any -> entry.inPlace() && any.author().generation() == generation);
+        int ownRebalances =
+                generation - current.map(ClaimAssignment::firstGeneration).orElse(generation);
+        return new ClaimOutcome.Fenced(entry.identity(), entry.inPlace(), ownRebalances, satisfies(current, fence));
+    }
+
+    /**
+     * Joins as another static member, which prefers the claim's protocol and also supports these. If it is the only member of its
+     * generation it syncs, and the broker then stores the group.
+     */
+    CompletableFuture<Errors> joinBeside(
+            String instanceId,
+            int sessionTimeoutMillis,
+            List<JoinGroupRequestData.JoinGroupRequestProtocol> protocols) {
+        JoinGroupRequestData request = joinRequest(sessionTimeoutMillis).setGroupInstanceId(instanceId);
+        request.protocols().addAll(protocols);
+        return join(request, TIMEOUT_MILLIS).thenCompose(joined -> {
+            if (joined.errorCode() != Errors.NONE.code()) {
+                return completedFuture(Errors.forCode(joined.errorCode()));
+            }
+            return joined.members().size() == 1
+                    ? sync(firstAssignment(joined), instanceId).thenApply(SyncGroupResponse::error)
+                    : completedFuture(Errors.REBALANCE_IN_PROGRESS);
+        });
+    }
+
+    /** How a JoinGroup, and the SyncGroup that may have to follow, ended; the rest counts without an error only. */
+    private record Entry(Errors error, ClaimIdentity identity, boolean inPlace) {}
+
+    private CompletableFuture<Entry> enter(
+            DescribedGroup before, int sessionTimeoutMillis, int timeoutMillis, int tries) {
+        return join(joinRequest(sessionTimeoutMillis), timeoutMillis)
+                .thenCompose(joined -> syncIfNeeded(joined, GroupInspector.lists(before, claimName)))
+                .thenCompose(entry -> entry.error() == Errors.REBALANCE_IN_PROGRESS && tries > 1
+                        ? enter(before, sessionTimeoutMillis, timeoutMillis, tries - 1)
+                        : completedFuture(entry));
+    }
+
+    private CompletableFuture<Entry> syncIfNeeded(JoinGroupResponseData joined, boolean wasListed) {
+        ClaimIdentity identity = identityOf(joined);
+        Errors error = Errors.forCode(joined.errorCode());
+        if (error != Errors.NONE || joined.skipAssignment()) {
+            return completedFuture(new Entry(error, identity, joined.skipAssignment()));
+        }
+        if (joined.members().size() > 1) {
+            // The placeholder of an operation that failed does not rejoin, and so is gone from the next generation.
+            long others = joined.members().stream()
+                            .filter(member -> !MusterMembers.isPlaceholder(member.groupInstanceId()))
+                            .count()
+                    - 1;
+            return completedFuture(new Entry(
+                    others > 0 ? Errors.GROUP_MAX_SIZE_REACHED : Errors.REBALANCE_IN_PROGRESS, identity, false));
+        }
+        // Kafka names the replaced member as the leader. Other brokers name the new one, but a stable group ignores its
+        // assignment.
+        ClaimAssignment offered = firstAssignment(joined);
+        return sync(offered, claimName).thenApply(synced -> {
+            boolean ignored = !ClaimAssignment.parse(synced.data().assignment()).equals(Optional.of(offered));
+            boolean inPlace = !joined.leader().equals(joined.memberId()) || (wasListed && ignored);
+            return new Entry(synced.error(), identity, inPlace);
+        });
+    }
+
+    private static ClaimAssignment firstAssignment(JoinGroupResponseData joined) {
+        return new ClaimAssignment(Collections.emptySortedMap(), identityOf(joined), joined.generationId());
+    }
+
+    private static ClaimIdentity identityOf(JoinGroupResponseData joined) {
+        return new ClaimIdentity(joined.memberId(), joined.generationId());
+    }
+
+    private CompletableFuture<JoinGroupResponseData> join(JoinGroupRequestData request, int timeoutMillis) {
+        return call(new JoinGroupRequest.Builder(request), timeoutMillis)
+                .thenApply(response -> ((JoinGroupResponse) response).data());
+    }
+
+    private JoinGroupRequestData joinRequest(int sessionTimeoutMillis) {
+        JoinGroupRequestData.JoinGroupRequestProtocolCollection protocols =
+                new JoinGroupRequestData.JoinGroupRequestProtocolCollection();
+        protocols.add(new JoinGroupRequestData.JoinGroupRequestProtocol()
+                .setName(claimName)
+                .setMetadata(ClaimMetadata.of(task.marks().current())));
+        return new JoinGroupRequestData()
+                .setGroupId(groupId)
+                .setMemberId("")
+                .setGroupInstanceId(claimName)
+                .setProtocolType(PROTOCOL_TYPE)
+                .setProtocols(protocols)
+                .setSessionTimeoutMs(sessionTimeoutMillis)
+                .setRebalanceTimeoutMs(REBALANCE_TIMEOUT_MILLIS);
+    }
+
+    private CompletableFuture<SyncGroupResponse> sync(ClaimAssignment assignment, String instanceId) {
+        ClaimIdentity identity = assignment.author();
+        SyncGroupRequestData data = new SyncGroupRequestData()
+                .setGroupId(groupId)
+                .setGenerationId(identity.generation())
+                .setMemberId(identity.memberId())
+                .setGroupInstanceId(instanceId)
+                .setProtocolType(PROTOCOL_TYPE)
+                .setProtocolName(claimName)
+                .setAssignments(List.of(new SyncGroupRequestData.SyncGroupRequestAssignment()
+                        .setMemberId(identity.memberId())
+                        .setAssignment(assignment.toBytes())));
+        return call(new SyncGroupRequest.Builder(data), TIMEOUT_MILLIS).thenApply(SyncGroupResponse.class::cast);
+    }
+
+    CompletableFuture<ClaimOutcome> heartbeat(ClaimIdentity identity) {
+        HeartbeatRequestData data = new HeartbeatRequestData()
+                .setGroupId(groupId)
+                .setGenerationId(identity.generation())
+                .setMemberId(identity.memberId())
+                .setGroupInstanceId(claimName);
+        return call(new HeartbeatRequest.Builder(data), TIMEOUT_MILLIS).thenCompose(response -> {
+            Errors error = ((HeartbeatResponse) response).error();
+            return error == Errors.NONE ? completedFuture(new ClaimOutcome.HeartbeatOk()) : refusal(error);
+        });
+    }
+
+    CompletableFuture<ClaimOutcome> leave(ClaimIdentity identity) {
+        MemberIdentity member = new MemberIdentity()
+                .setMemberId(identity.memberId())
+                .setGroupInstanceId(claimName)
+                .setReason("the group is given up by " + claimName);
+        return call(new LeaveGroupRequest.Builder(groupId, List.of(member)), TIMEOUT_MILLIS)
+                .thenCompose(response -> {
+                    Errors error = ((LeaveGroupResponse) response).error();
+                    boolean gone = error == Errors.NONE
+                            || error == Errors.UNKNOWN_MEMBER_ID
+                            || error == Errors.GROUP_ID_NOT_FOUND;
+                    return gone ? completedFuture(new ClaimOutcome.Left()) : refusal(error);
+                });
+    }
+
+    /** Removes members, at least one; those that are gone already do not matter. Fails if the broker refuses the request. */
+    CompletableFuture<Void> remove(List<MemberKey> members) {
+        List<MemberIdentity> leaving = members.stream()
+                .map(member -> new MemberIdentity()
+                        .setMemberId(member.memberId())
+                        .setGroupInstanceId(member.instanceId().isEmpty() ? null : member.instanceId())
+                        .setReason("the group is taken over by " + claimName))
+                .toList();
+        return call(new LeaveGroupRequest.Builder(groupId, leaving), TIMEOUT_MILLIS)
+                .thenCompose(response -> {
+                    Errors error = ((LeaveGroupResponse) response).topLevelError();
+                    return error == Errors.NONE || error == Errors.UNKNOWN_MEMBER_ID
+                            ? completedFuture(null)
+                            : CompletableFuture.failedFuture(new UpstreamException(
+                                    "the classic members cannot be removed (" + error.name() + ")"));
+                });
+    }
+
+    private CompletableFuture<AbstractResponse> call(AbstractRequest.Builder<?> request, int timeoutMillis) {
+        return task.begin()
+                ? network.call(connection, request, timeoutMillis)
+                : CompletableFuture.failedFuture(new UpstreamException("the operation was given up"));
+    }
+
+    private CompletableFuture<ClaimOutcome> refusal(Errors error) {
+        return switch (error) {
+            case INCONSISTENT_GROUP_PROTOCOL, GROUP_MAX_SIZE_REACHED, GROUP_ID_NOT_FOUND ->
+                inspector
+                        .describe(groupId)
+                        .thenApply(group -> new ClaimOutcome.OwnedElsewhere(
+                                occupants(group), "other members live in it (" + error.name() + ")"));
+            case UNKNOWN_MEMBER_ID ->
+                completedFuture(new ClaimOutcome.Lost("upstream has no member of ours any more", true));
+            case FENCED_INSTANCE_ID, ILLEGAL_GENERATION, REBALANCE_IN_PROGRESS ->
+                completedFuture(
+                        new ClaimOutcome.Lost("upstream does not know our member any more (" + error.name() + ")"));
+            default -> completedFuture(unavailable(groupId, error));
+        };
+    }
+
+    /** The outcome for an error that says nothing about who has the group. */
+    static ClaimOutcome unavailable(String groupId, Errors error) {
+        return switch (error) {
+            case NOT_COORDINATOR, COORDINATOR_NOT_AVAILABLE, COORDINATOR_LOAD_IN_PROGRESS ->
+                new ClaimOutcome.Unavailable("upstream's coordinator is away (" + error.name() + ")");
+            case GROUP_AUTHORIZATION_FAILED ->
+                new ClaimOutcome.Unavailable("Muster's own principal may not READ group " + groupId);
+            default -> new ClaimOutcome.Unavailable("upstream answered " + error.name() + ": " + error.message());
+        };
+    }
+
+    /** The kind of members in the group. A broker reports a protocol type only for a classic group. */
+    private static Occupants occupants(DescribedGroup group) {
+        String protocolType = group.protocolType();
+        if (protocolType.isEmpty()) {
+            return Occupants.OTHER_TYPE;
+        }
+        if (!protocolType.equals(PROTOCOL_TYPE)) {
+            return Occupants.OTHER_CLASSIC_MEMBERS;
+        }
+        return group.protocolData().startsWith(MusterMembers.CLAIM_PREFIX)
+                ? Occupants.CONSUMERS
+                : Occupants.CLASSIC_CONSUMERS;
+    }
+}

@@ -1,0 +1,165 @@
+package io.muster.gateway.connection;
+
+import io.muster.gateway.channel.CloseReason;
+import io.muster.gateway.channel.LargeFrame;
+import io.muster.gateway.channel.ReadGate;
+import io.muster.gateway.config.ConnectionLimits;
+import io.muster.gateway.frame.KafkaFrameDecoder;
+import io.netty.channel.ChannelDuplexHandler;
+import io.netty.channel.ChannelFutureListener;
+import io.netty.channel.ChannelHandlerContext;
+import io.netty.channel.ChannelPromise;
+import io.netty.util.concurrent.ScheduledFuture;
+import java.util.concurrent.TimeUnit;
+import java.util.function.BooleanSupplier;
+import java.util.function.LongSupplier;
+import org.jspecify.annotations.Nullable;
+
+/**
+ * Closes connections that send no first request in time, leave a request incomplete, or stay idle. A client that waits for an answer is
+ * never idle.
+ */
+public final class ConnectionTimeoutHandler extends ChannelDuplexHandler {
+    private final TimeLimits limits;
+    private final LongSupplier nanoClock;
+    private final LongSupplier partialFrameNanos;
+    private final BooleanSupplier awaitsResponses;
+    private long activeNanos;
+    private boolean first = true;
+    private boolean partialFrameWatched;
+    private @Nullable ScheduledFuture<?> check;
+    private long checkNanos;
+
+    /**
+     * Timeouts in nanoseconds.
+     *
+     * @param first from the connection to the end of the first request
+     * @param request from the first to the last byte of a request
+     * @param idle without any request or reply
+     */
+    record TimeLimits(long first, long request, long idle) {
+        static TimeLimits of(ConnectionLimits limits) {
+            return new TimeLimits(
+                    limits.timeouts().firstRequest().toNanos(),
+                    limits.timeouts().request().toNanos(),
+                    limits.timeouts().idle().toNanos());
+        }
+    }
+
+    /**
+     * @param partialFrameNanos the age of the incomplete frame, excluding read pauses; 0 if there is none
+     * @param awaitsResponses whether the client waits for an answer that is not there yet
+     */
+    ConnectionTimeoutHandler(
+            TimeLimits limits,
+            LongSupplier nanoClock,
+            LongSupplier partialFrameNanos,
+            BooleanSupplier awaitsResponses) {
+        this.limits = limits;
+        this.nanoClock = nanoClock;
+        this.partialFrameNanos = partialFrameNanos;
+        this.awaitsResponses = awaitsResponses;
+    }
+
+    /** Creates the handler for one connection. */
+    public static ConnectionTimeoutHandler of(
+            ConnectionLimits limits, KafkaFrameDecoder decoder, ReadGate gate, BooleanSupplier awaitsResponses) {
+        return new ConnectionTimeoutHandler(
+                TimeLimits.of(limits), System::nanoTime, () -> decoder.partialFrameNanos(gate), awaitsResponses);
+    }
+
+    /** The handler is there from the connection's first moment. */
+    @Override
+    public void handlerAdded(ChannelHandlerContext context) {
+        activeNanos = nanoClock.getAsLong();
+        scheduleCheck(context, limits.first());
+    }
+
+    @Override
+    public void channelInactive(ChannelHandlerContext context) {
+        cancel();
+        context.fireChannelInactive();
+    }
+
+    @Override
+    public void channelRead(ChannelHandlerContext context, Object frame) {
+        first = false;
+        activeNanos = nanoClock.getAsLong();
+        context.fireChannelRead(frame);
+    }
+
+    /** A request that is passed on in pieces never arrives as a frame. */
+    @Override
+    public void userEventTriggered(ChannelHandlerContext context, Object event) {
+        if (event instanceof LargeFrame && !first) {
+            activeNanos = nanoClock.getAsLong();
+        }
+        context.fireUserEventTriggered(event);
+    }
+
+    @Override
+    public void channelReadComplete(ChannelHandlerContext context) {
+        watchPartialFrame(context);
+        context.fireChannelReadComplete();
+    }
+
+    /** Reading goes on, perhaps after a pause. */
+    @Override
+    public void read(ChannelHandlerContext context) {
+        watchPartialFrame(context);
+        context.read();
+    }
+
+    @Override
+    public void write(ChannelHandlerContext context, Object message, ChannelPromise promise) {
+        ChannelPromise written = promise.unvoid();
+        var unused = written.addListener((ChannelFutureListener) done -> activeNanos = nanoClock.getAsLong());
+        var unusedWrite = context.write(message, written);
+    }
+
+    /** An incomplete frame has no deadline while reading is paused. */
+    private void watchPartialFrame(ChannelHandlerContext context) {
+        long partialNanos = partialFrameWatched ? 0 : partialFrameNanos.getAsLong();
+        if (partialNanos > 0
+                && context.channel().isOpen()
+                && ReadGate.of(context.channel()).isOpen()) {
+            partialFrameWatched = true;
+            scheduleCheck(context, limits.request() - partialNanos);
+        }
+    }
+
+    /** Schedules a check after this delay, unless an earlier one is scheduled. */
+    private void scheduleCheck(ChannelHandlerContext context, long nanos) {
+        long at = nanoClock.getAsLong() + nanos;
+        if (check != null && checkNanos - at <= 0) {
+            return;
+        }
+        cancel();
+        checkNanos = at;
+        check = context.executor().schedule(() -> checkTimeouts(context), Math.max(nanos, 0), TimeUnit.NANOSECONDS);
+    }
+
+    private void cancel() {
+        if (check != null) {
+            check.cancel(false);
+            check = null;
+        }
+    }
+
+    private void checkTimeouts(ChannelHandlerContext context) {
+        check = null;
+        partialFrameWatched = false;
+        long quiet = nanoClock.getAsLong() - activeNanos;
+        if (first && quiet >= limits.first()) {
+            CloseReason.FIRST_REQUEST_TIMEOUT.close(context.channel());
+        } else if (partialFrameNanos.getAsLong() >= limits.request()) {
+            CloseReason.REQUEST_TIMEOUT.close(context.channel());
+        } else if (quiet >= limits.idle() && !awaitsResponses.getAsBoolean()) {
+            CloseReason.IDLE_TIMEOUT.close(context.channel());
+        } else {
+            long untilQuiet = (first ? limits.first() : limits.idle()) - quiet;
+            scheduleCheck(context, untilQuiet > 0 ? untilQuiet : limits.idle());
+            watchPartialFrame(context);
+        }
+    }
+}

@@ -1,0 +1,66 @@
+package io.muster.gateway.connection;
+
+import io.muster.core.message.Command;
+import io.muster.core.message.CommitCommand;
+import io.muster.core.message.GroupCommand;
+import io.muster.core.message.Response;
+import io.muster.core.value.ShardTime;
+import io.muster.gateway.config.EffectiveTimeouts;
+import io.muster.gateway.coordinator.Coordinator;
+import io.muster.gateway.frame.ClientMemory;
+import io.muster.gateway.kafka.ApiDispatcher;
+import io.muster.gateway.kafka.ClientSession;
+import io.muster.gateway.kafka.offsets.ClientUpstream;
+import io.muster.gateway.kafka.offsets.GroupCoordinator;
+import io.muster.gateway.kafka.offsets.OffsetRequests;
+import io.muster.gateway.kafka.offsets.TopicNames;
+import io.muster.gateway.kafka.order.ConnectionThread;
+import io.muster.gateway.kafka.permissions.PermissionRefresh;
+import java.util.List;
+import java.util.concurrent.CompletableFuture;
+import java.util.concurrent.atomic.LongAdder;
+import java.util.function.BooleanSupplier;
+
+/**
+ * What the connections of a gateway share.
+ *
+ * @param permissions the refresh schedule for cached permissions
+ * @param abandoned counts connections whose requests were given up as stale or unfinished
+ */
+public record GatewayServices(
+        ApiDispatcher dispatcher,
+        UpstreamBrokers upstream,
+        ClientMemory memory,
+        EffectiveTimeouts timeouts,
+        Offsets offsets,
+        PermissionRefresh permissions,
+        LongAdder abandoned) {
+    /** What the offset requests of all connections share. */
+    public record Offsets(Coordinator coordinator, TopicNames topicNames) {
+        /** @param fresh see {@link ClientSession#isFresh} */
+        OffsetRequests of(ClientUpstream upstream, ConnectionThread thread, BooleanSupplier fresh) {
+            return new OffsetRequests(new CommitCoordinator(coordinator, fresh), upstream, topicNames, thread);
+        }
+    }
+
+    /** Decides on commits. */
+    private record CommitCoordinator(Coordinator coordinator, BooleanSupplier fresh) implements GroupCoordinator {
+        @Override
+        public CompletableFuture<Response> ask(Command command) {
+            return coordinator.submit(command, () -> isWanted(command));
+        }
+
+        /** Cleaning up after a client does no harm, however late. */
+        @Override
+        public boolean isWanted(Command command) {
+            return command instanceof CommitCommand.Settled
+                    || command instanceof GroupCommand.ShortenSession
+                    || fresh.getAsBoolean();
+        }
+
+        @Override
+        public List<ShardTime> shardTimes() {
+            return coordinator.shardTimes();
+        }
+    }
+}

@@ -1,0 +1,119 @@
+package io.muster.gateway.kafka.api.proxy;
+
+import io.muster.gateway.kafka.Api;
+import io.muster.gateway.kafka.ClientSession;
+import io.muster.gateway.kafka.Route;
+import io.muster.gateway.kafka.message.HashCollisions;
+import io.muster.gateway.kafka.message.KafkaRequest;
+import io.muster.gateway.kafka.message.MalformedRequestException;
+import io.muster.gateway.kafka.message.TopicIds;
+import java.util.HashMap;
+import java.util.List;
+import java.util.Map;
+import org.apache.kafka.common.Uuid;
+import org.apache.kafka.common.message.MetadataRequestData;
+import org.apache.kafka.common.message.MetadataRequestData.MetadataRequestTopic;
+import org.apache.kafka.common.message.MetadataResponseData;
+import org.apache.kafka.common.message.MetadataResponseData.MetadataResponseTopic;
+import org.apache.kafka.common.message.MetadataResponseData.MetadataResponseTopicCollection;
+import org.apache.kafka.common.protocol.ApiKeys;
+import org.apache.kafka.common.protocol.Errors;
+import org.apache.kafka.common.requests.MetadataResponse;
+
+/**
+ * Metadata with topic ids for an upstream that cannot look topics up by id (before Kafka 3.1), and may have no ids at all.
+ *
+ * @param rewrite handles the requests that need no translation, and rewrites the addresses
+ */
+record MetadataApi(MetadataRewrite rewrite) implements Api {
+    static final short FIRST_WITH_LOOKUP_BY_ID = 12;
+
+    private static final short FIRST_WITH_OPERATIONS = 8;
+    private static final short FIRST_WITH_RELIABLE_EPOCHS = 9;
+    private static final short FIRST_WITH_IDS = 10;
+
+    /** Further unknown ids are left out of an answer. They have no names, so they all collide in its list of topics. */
+    private static final int MAX_UNKNOWN_IDS = 250;
+
+    @Override
+    public ApiKeys key() {
+        return ApiKeys.METADATA;
+    }
+
+    @Override
+    public Route route(KafkaRequest request, ClientSession session) throws MalformedRequestException {
+        MetadataRewrite rewriting = rewrite.forClient(request, session.cachedCoordinators());
+        short upstreamMax = session.upstream().maxVersion(key());
+        short version = (short) Math.min(request.version(), upstreamMax);
+        if (upstreamMax >= FIRST_WITH_LOOKUP_BY_ID || (version == request.version() && version < FIRST_WITH_IDS)) {
+            return rewriting.forward(request.version());
+        }
+        MetadataRequestData asked = request.body(MetadataRequestData.class);
+        List<Uuid> ids = request.version() < FIRST_WITH_LOOKUP_BY_ID ? List.of() : idsIn(asked);
+        if (ids.isEmpty()) {
+            request.refuseIf(MetadataRewrite.collisionRefusal(asked));
+        }
+        MetadataRequestData lowered = lowered(asked, version);
+        if (!ids.isEmpty()) {
+            lowered.setTopics(null);
+        }
+        return Route.Answer.of(session.upstream().call(key(), version, lowered).thenApply(response -> {
+            MetadataResponseData answer = raised((MetadataResponseData) response, asked, version);
+            rewriting.change().accept(answer);
+            return ids.isEmpty() ? answer : only(ids, answer);
+        }));
+    }
+
+    /** Kafka ignores the names in a request that has any id. */
+    private static List<Uuid> idsIn(MetadataRequestData asked) {
+        return asked.topics() == null
+                ? List.of()
+                : asked.topics().stream()
+                        .map(MetadataRequestTopic::topicId)
+                        .filter(id -> !Uuid.ZERO_UUID.equals(id))
+                        .distinct()
+                        .toList();
+    }
+
+    private static MetadataRequestData lowered(MetadataRequestData asked, short version) {
+        MetadataRequestData copy = asked.duplicate();
+        return version < FIRST_WITH_OPERATIONS
+                ? copy.setIncludeClusterAuthorizedOperations(false).setIncludeTopicAuthorizedOperations(false)
+                : copy;
+    }
+
+    private static MetadataResponseData raised(MetadataResponseData answer, MetadataRequestData asked, short version) {
+        for (MetadataResponseTopic topic : answer.topics()) {
+            if (!topic.partitions().isEmpty()) {
+                topic.setTopicId(TopicIds.of(topic));
+            }
+            if (version < FIRST_WITH_RELIABLE_EPOCHS) {
+                // A client that saw the real version would ignore them (KAFKA-9212).
+                topic.partitions().forEach(partition -> partition.setLeaderEpoch(-1));
+            }
+        }
+        return asked.includeClusterAuthorizedOperations()
+                ? answer
+                : answer.setClusterAuthorizedOperations(MetadataResponse.AUTHORIZED_OPERATIONS_OMITTED);
+    }
+
+    private static MetadataResponseData only(List<Uuid> ids, MetadataResponseData all) {
+        Map<Uuid, MetadataResponseTopic> byId = new HashMap<>();
+        all.topics().forEach(topic -> byId.put(topic.topicId(), topic));
+        MetadataResponseTopicCollection some = new MetadataResponseTopicCollection(HashCollisions.roomFor(ids.size()));
+        int unknown = 0;
+        for (Uuid id : ids) {
+            MetadataResponseTopic topic = byId.get(id);
+            if (topic != null) {
+                some.add(topic.duplicate());
+            } else if (unknown++ < MAX_UNKNOWN_IDS) {
+                some.add(unknown(id));
+            }
+        }
+        return all.setTopics(some);
+    }
+
+    private static MetadataResponseTopic unknown(Uuid id) {
+        return new MetadataResponseTopic().setName(null).setTopicId(id).setErrorCode(Errors.UNKNOWN_TOPIC_ID.code());
+    }
+}

@@ -1,0 +1,107 @@
+package io.muster.gateway.kafka.offsets;
+
+import io.muster.core.message.Command;
+import io.muster.core.message.CommitCommand;
+import io.muster.core.message.Response;
+import io.muster.core.value.GroupError;
+import io.muster.gateway.kafka.order.ConnectionThread;
+import java.time.Duration;
+import java.util.EnumSet;
+import java.util.Set;
+import java.util.concurrent.CompletableFuture;
+import java.util.function.Supplier;
+
+/**
+ * Asks the coordinator again while it returns a retriable error: its shard has no leader or a new one, or the group is being
+ * claimed. The coordinator itself waits for these, so that an answer is late by no more than a pause. For commands that may be
+ * decided twice. Any thread may ask; answers come on the connection's thread.
+ */
+final class RetryingCoordinator {
+    private static final Set<GroupError> RETRIABLE = EnumSet.of(
+            GroupError.NOT_COORDINATOR, GroupError.COORDINATOR_NOT_AVAILABLE, GroupError.COORDINATOR_LOAD_IN_PROGRESS);
+    private static final Response UNAVAILABLE =
+            new Response.Refused(GroupError.COORDINATOR_NOT_AVAILABLE, "The coordinator could not be asked.");
+    private static final long FIRST_PAUSE_NANOS = Duration.ofMillis(20).toNanos();
+    private static final int MAX_DOUBLINGS = 6;
+
+    private final GroupCoordinator coordinator;
+    private final ConnectionThread thread;
+
+    RetryingCoordinator(GroupCoordinator coordinator, ConnectionThread thread) {
+        this.coordinator = coordinator;
+        this.thread = thread;
+    }
+
+    /** Whether the deadline has passed. */
+    boolean isPast(long deadlineNanos) {
+        return thread.nanoTime() >= deadlineNanos;
+    }
+
+    /** Reports that an admission is over, and waits for no answer: if the report is lost, a fence settles the admission. */
+    void settle(CommitCommand.Settled settled) {
+        var unused = coordinator.ask(settled);
+    }
+
+    /**
+     * The coordinator's answer, its last refusal if that is all that came until the deadline; never exceptional. It is asked once in
+     * any case.
+     *
+     * @param deadlineNanos on the thread's clock
+     */
+    CompletableFuture<Response> ask(Command command, long deadlineNanos) {
+        return ask(() -> command, deadlineNanos, 0);
+    }
+
+    /**
+     * The same.
+     *
+     * @param command made anew for each try
+     */
+    CompletableFuture<Response> ask(Supplier<? extends Command> command, long deadlineNanos) {
+        return ask(command, deadlineNanos, 0);
+    }
+
+    /** Runs a task after the pause that belongs to so many tries; at once if that is none. */
+    void pause(int tries, Runnable task) {
+        if (tries == 0) {
+            task.run();
+        } else {
+            var unused = thread.schedule(Duration.ofNanos(pauseNanos(tries - 1)), task);
+        }
+    }
+
+    static boolean isRetriable(Response response) {
+        if (response instanceof Response.CommitRefused refused) {
+            return refused.claimed() && RETRIABLE.contains(refused.error());
+        }
+        return response instanceof Response.Refused other && RETRIABLE.contains(other.error());
+    }
+
+    private CompletableFuture<Response> ask(Supplier<? extends Command> command, long deadlineNanos, int refusals) {
+        long nextNanos = thread.nanoTime() + pauseNanos(refusals);
+        Command asked = command.get();
+        return coordinator
+                .ask(asked)
+                .exceptionally(failure -> UNAVAILABLE)
+                .thenComposeAsync(
+                        response -> isRetriable(response)
+                                        && nextNanos < deadlineNanos
+                                        && !isPast(deadlineNanos)
+                                        && coordinator.isWanted(asked)
+                                ? askLater(command, deadlineNanos, refusals + 1, nextNanos)
+                                : CompletableFuture.completedFuture(response),
+                        thread);
+    }
+
+    private CompletableFuture<Response> askLater(
+            Supplier<? extends Command> command, long deadlineNanos, int refusals, long atNanos) {
+        Duration pause = Duration.ofNanos(Math.max(0, atNanos - thread.nanoTime()));
+        CompletableFuture<Void> paused = new CompletableFuture<>();
+        var unused = thread.schedule(pause, () -> paused.complete(null));
+        return paused.thenCompose(over -> ask(command, deadlineNanos, refusals));
+    }
+
+    private static long pauseNanos(int refusals) {
+        return FIRST_PAUSE_NANOS << Math.min(refusals, MAX_DOUBLINGS);
+    }
+}

@@ -1,0 +1,59 @@
+package io.muster.gateway.proxy;
+
+import static org.assertj.core.api.Assertions.assertThat;
+import static org.awaitility.Awaitility.await;
+
+import io.muster.gateway.StandInBroker;
+import io.muster.gateway.channel.HostNames;
+import io.muster.gateway.kafka.BrokerAddress;
+import io.netty.channel.EventLoopGroup;
+import io.netty.channel.MultiThreadIoEventLoopGroup;
+import io.netty.channel.nio.NioIoHandler;
+import io.netty.channel.socket.nio.NioSocketChannel;
+import io.netty.handler.codec.LengthFieldBasedFrameDecoder;
+import java.time.Duration;
+import java.util.Optional;
+import java.util.concurrent.TimeUnit;
+import java.util.concurrent.atomic.AtomicInteger;
+import java.util.concurrent.atomic.AtomicLong;
+import org.apache.kafka.common.message.ApiVersionsResponseData;
+import org.apache.kafka.common.protocol.ApiKeys;
+import org.junit.jupiter.api.Test;
+
+class BrokerHealthProbeTest {
+    @Test
+    void silentBroker_isFoundAliveAgain_thoughNoClientTalksToIt() throws Exception {
+        EventLoopGroup loops = new MultiThreadIoEventLoopGroup(1, NioIoHandler.newFactory());
+        try (StandInBroker broker = new StandInBroker();
+                HostNames names = new HostNames()) {
+            // Given a broker that leaves the first probe unanswered
+            AtomicInteger probes = new AtomicInteger();
+            broker.answers(
+                    ApiKeys.API_VERSIONS,
+                    request -> probes.incrementAndGet() == 1
+                            ? Optional.empty()
+                            : Optional.of(new ApiVersionsResponseData()));
+            AtomicLong nowNanos = new AtomicLong();
+            BrokerHealthProbe probe = new BrokerHealthProbe(
+                    () -> new BrokerConnector(
+                            loops.next(),
+                            NioSocketChannel.class,
+                            names,
+                            Optional.empty(),
+                            socket -> new LengthFieldBasedFrameDecoder(1_024, 0, Integer.BYTES)),
+                    id -> Optional.of(new BrokerAddress("127.0.0.1", broker.port())),
+                    nowNanos::incrementAndGet);
+            probe.probeIfQuiet(0, Duration.ZERO);
+            await().until(() -> probes.get() == 1);
+
+            // When
+            nowNanos.addAndGet(TimeUnit.MINUTES.toNanos(1));
+
+            // Then
+            assertThat(probe.isSilent(0)).isTrue();
+            await().until(() -> !probe.isSilent(0));
+        } finally {
+            var unused = loops.shutdownGracefully(0, 0, TimeUnit.SECONDS);
+        }
+    }
+}
