@@ -6,7 +6,7 @@ import io.muster.admin.NodeEnvironment;
 import io.muster.admin.StoppedCoordinatorInterceptor;
 import io.muster.capacity.DiskState;
 import io.muster.capacity.DiskWatch;
-import io.muster.gateway.broker.KnownBrokers;
+import io.muster.gateway.broker.BrokerClient;
 import io.muster.gateway.broker.metadata.BrokerRefresh;
 import io.muster.gateway.broker.metadata.GroupOffsetReader;
 import io.muster.gateway.metrics.Meters;
@@ -61,7 +61,6 @@ final class CoordinatorNode implements AutoCloseable {
     private final RefusalFile refusals;
     private final CoordinatorSupervisor supervisor;
     private final CompletableFuture<Optional<Exception>> firstStart;
-    private Optional<GroupOffsetReader> offsets = Optional.empty();
     private Optional<BrokerRefresh> refresh = Optional.empty();
 
     /**
@@ -75,7 +74,7 @@ final class CoordinatorNode implements AutoCloseable {
     record Host(
             Set<SkippedEntry> skippedEntries,
             Optional<Meters> meters,
-            Optional<KnownBrokers> brokers,
+            Optional<BrokerClient> brokers,
             PidFile pidFile,
             Runnable stop,
             InstantSource wallClock,
@@ -227,11 +226,10 @@ final class CoordinatorNode implements AutoCloseable {
                 skippedEntries);
     }
 
-    private void readLag(KnownBrokers brokers) {
-        offsets = Optional.of(new GroupOffsetReader(config.upstreamConfig(), brokers));
-        offsets.ifPresent(admin::readLagFrom);
+    private void readLag(BrokerClient brokers) {
+        admin.readLagFrom(new GroupOffsetReader(brokers));
         if (!config.node().has(MusterConfig.Role.GATEWAY)) {
-            refresh = Optional.of(new BrokerRefresh(config.upstreamConfig(), brokers));
+            refresh = Optional.of(new BrokerRefresh(brokers));
         }
     }
 
@@ -300,7 +298,6 @@ final class CoordinatorNode implements AutoCloseable {
         supervisor.close();
         membership.close();
         refusals.close();
-        offsets.ifPresent(GroupOffsetReader::close);
         refresh.ifPresent(BrokerRefresh::close);
         shards.close();
     }

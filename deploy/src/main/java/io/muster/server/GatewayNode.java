@@ -2,11 +2,10 @@ package io.muster.server;
 
 import io.muster.cluster.NodeDirectory;
 import io.muster.gateway.Gateway;
-import io.muster.gateway.broker.KnownBrokers;
+import io.muster.gateway.broker.BrokerClient;
 import io.muster.gateway.broker.claim.BrokerClaimExecutor;
 import io.muster.gateway.broker.metadata.TopicPoller;
 import io.muster.gateway.config.GatewayConfig;
-import io.muster.gateway.config.UpstreamConfig;
 import io.muster.gateway.coordinator.ClusterCoordinator;
 import io.muster.gateway.coordinator.CoordinatorClientConfig;
 import io.muster.gateway.coordinator.CoordinatorClientConfig.NodeAddress;
@@ -48,12 +47,11 @@ final class GatewayNode implements AutoCloseable {
     private final Gateway gateway;
     private final Duration drainTimeout;
 
-    private GatewayNode(MusterConfig config, KnownBrokers brokers, Optional<LocalCoordinator> own) {
-        UpstreamConfig upstream = config.upstreamConfig();
-        this.claims =
-                new BrokerClaimExecutor(upstream, brokers, config.upstream().claimConnections());
+    private GatewayNode(MusterConfig config, BrokerClient brokers, Optional<LocalCoordinator> own) {
+        brokers.logIn();
+        this.claims = new BrokerClaimExecutor(brokers, config.upstream().claimConnections());
         this.drainTimeout = config.gateway().limits().timeouts().drain();
-        this.topics = new TopicPoller(upstream, brokers, config.upstream().topicPollMillis());
+        this.topics = new TopicPoller(brokers, config.upstream().topicPollMillis());
         this.coordinator = new ClusterCoordinator(
                 new CoordinatorClientConfig(
                         config.cluster().identity(),
@@ -80,7 +78,6 @@ final class GatewayNode implements AutoCloseable {
                         .withRequestTimeout(Duration.ofMillis(config.gateway().retryTimeoutMillis()))
                         .withPermissionRefresh(
                                 Duration.ofMillis(config.gateway().permissionRefreshMillis())),
-                upstream,
                 brokers,
                 coordinator,
                 config.coordinator());
@@ -94,7 +91,7 @@ final class GatewayNode implements AutoCloseable {
      * @throws StartException if a port is taken, or Kafka's client refuses {@code upstream.properties}
      */
     static GatewayNode start(
-            MusterConfig config, KnownBrokers brokers, Optional<LocalCoordinator> own, Optional<Meters> meters)
+            MusterConfig config, BrokerClient brokers, Optional<LocalCoordinator> own, Optional<Meters> meters)
             throws StartException {
         GatewayNode node;
         try {

@@ -1,7 +1,7 @@
 package io.muster.server;
 
 import io.muster.codec.NewerLevelException;
-import io.muster.gateway.broker.KnownBrokers;
+import io.muster.gateway.broker.BrokerClient;
 import io.muster.gateway.metrics.Meters;
 import io.muster.node.WarmUp;
 import io.muster.node.data.DataFormat;
@@ -50,6 +50,7 @@ public final class MusterServer {
     private final AtomicBoolean dying = new AtomicBoolean();
     private final Readiness readiness = new Readiness();
     private volatile boolean running;
+    private Optional<BrokerClient> brokers = Optional.empty();
     private @Nullable MonitoringServer monitoring;
     private @Nullable StartSummary summary;
     private @Nullable ConsoleServer console;
@@ -135,11 +136,11 @@ public final class MusterServer {
     }
 
     private void startRoles(Optional<Meters> meters, PidFile lock) throws StartException {
-        Optional<KnownBrokers> brokers = config.upstream().bootstrapServers().isEmpty()
+        brokers = config.upstream().bootstrapServers().isEmpty()
                 ? Optional.empty()
-                : Optional.of(new KnownBrokers(config.upstreamConfig()));
+                : Optional.of(new BrokerClient(config.upstreamConfig()));
         if (!config.node().has(Role.COORDINATOR)) {
-            startConsoleAndGateway(meters, brokers);
+            startConsoleAndGateway(meters);
             return;
         }
         CoordinatorNode node = CoordinatorNode.open(
@@ -150,10 +151,10 @@ public final class MusterServer {
         node.addChecks(readiness);
         if (node.endsStartWithin(GATEWAY_DELAY)) {
             node.awaitStart();
-            startConsoleAndGateway(meters, brokers);
+            startConsoleAndGateway(meters);
         } else {
             node.serveGateways();
-            startConsoleAndGateway(meters, brokers);
+            startConsoleAndGateway(meters);
             node.awaitStart();
         }
     }
@@ -162,7 +163,7 @@ public final class MusterServer {
         var unused = started.thenRun(this::stop);
     }
 
-    private void startConsoleAndGateway(Optional<Meters> meters, Optional<KnownBrokers> brokers) throws StartException {
+    private void startConsoleAndGateway(Optional<Meters> meters) throws StartException {
         if (config.monitoring().console().isOn()) {
             console = ConsoleServer.start(
                     config.monitoring().console(),
@@ -266,6 +267,7 @@ public final class MusterServer {
             coordinator.close();
             coordinator = null;
         }
+        brokers.ifPresent(BrokerClient::close);
         if (pidFile != null) {
             pidFile.close();
             pidFile = null;

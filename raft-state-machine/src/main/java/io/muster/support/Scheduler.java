@@ -18,6 +18,7 @@ import org.slf4j.event.Level;
  */
 public final class Scheduler extends ScheduledThreadPoolExecutor implements Timers, AutoCloseable {
     private static final Logger LOG = LoggerFactory.getLogger(Scheduler.class);
+    private static final long CLOSE_TIMEOUT_SECONDS = 5;
 
     private final LogThrottle failures = new LogThrottle(10, Duration.ofMinutes(1), System::nanoTime);
 
@@ -76,5 +77,20 @@ public final class Scheduler extends ScheduledThreadPoolExecutor implements Time
     @Override
     public void close() {
         shutdownNow();
+    }
+
+    /** As {@link #close}, but waits some seconds for the running tasks. Only if they have ended may what they use be closed. */
+    @CanIgnoreReturnValue
+    public boolean closeAndWait() {
+        close();
+        try {
+            if (awaitTermination(CLOSE_TIMEOUT_SECONDS, TimeUnit.SECONDS)) {
+                return true;
+            }
+            LOG.warn("a scheduled task did not stop in time");
+        } catch (InterruptedException e) {
+            Thread.currentThread().interrupt();
+        }
+        return false;
     }
 }

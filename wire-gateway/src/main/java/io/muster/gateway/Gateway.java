@@ -1,7 +1,7 @@
 package io.muster.gateway;
 
 import io.muster.core.value.CoordinatorConfig;
-import io.muster.gateway.broker.KnownBrokers;
+import io.muster.gateway.broker.BrokerClient;
 import io.muster.gateway.broker.metadata.BrokerGroupReader;
 import io.muster.gateway.broker.metadata.BrokerWatch;
 import io.muster.gateway.broker.metadata.ControllerTopicCreator;
@@ -85,9 +85,7 @@ public final class Gateway implements AutoCloseable {
     private final BrokerWatch watch;
     private final GatewayWarnings warnings;
     private final Advertisement advertisement;
-    private final EndOffsetReader endOffsets;
-    private final ControllerTopicCreator controller;
-    private final BrokerGroupReader brokerGroups;
+    private final BrokerClient client;
     private final HostNames names = new HostNames();
     private final ConnectionLog connectionLog = new ConnectionLog(System::nanoTime);
     private final Set<ClientConnection> unfinished = ConcurrentHashMap.newKeySet();
@@ -97,33 +95,25 @@ public final class Gateway implements AutoCloseable {
     /**
      * Makes a gateway; it does nothing before {@link #start}.
      *
+     * @param client is closed with the gateway, which keeps its known brokers current
      * @param defaults the cluster's defaults, which describe answers show
      */
-    public Gateway(GatewayConfig config, UpstreamConfig upstream, Coordinator coordinator, CoordinatorConfig defaults) {
-        this(config, upstream, new KnownBrokers(upstream), coordinator, defaults);
-    }
-
-    /** @param known is kept current, for the other parts of the process */
-    public Gateway(
-            GatewayConfig config,
-            UpstreamConfig upstream,
-            KnownBrokers known,
-            Coordinator coordinator,
-            CoordinatorConfig defaults) {
-        this(config, upstream, known, coordinator, defaults, System::nanoTime);
+    public Gateway(GatewayConfig config, BrokerClient client, Coordinator coordinator, CoordinatorConfig defaults) {
+        this(config, client, coordinator, defaults, System::nanoTime);
     }
 
     /** @param loopClock measures pauses and the age of requests, in nanoseconds */
     Gateway(
             GatewayConfig config,
-            UpstreamConfig upstream,
-            KnownBrokers known,
+            BrokerClient client,
             Coordinator coordinator,
             CoordinatorConfig defaults,
             LongSupplier loopClock) {
+        UpstreamConfig upstream = client.config();
         IdentityRules.check(config.tls(), upstream);
         IdentityRules.warn(config.tls(), upstream);
         this.config = config;
+        this.client = client;
         this.tls = config.tls().map(ClientTls::new);
         NettyTransport transport = NettyTransport.best();
         this.ports = new GatewayPorts(config, transport, loopClock, this::accept);
@@ -138,17 +128,14 @@ public final class Gateway implements AutoCloseable {
         this.bootstrap = new BootstrapBrokerSelector(brokers, health::probe);
         this.sharedPort = new SharedPort(config.location().addresses(), brokers, bootstrap);
         this.quota = new ConnectionQuota(config.limits().connections());
-        this.endOffsets = new EndOffsetReader(upstream, known);
-        this.controller = new ControllerTopicCreator(upstream, known);
-        this.brokerGroups = new BrokerGroupReader(upstream, brokers);
         this.services = new GatewayServices(
                 new ApiDispatcher(ApiRegistry.all(new ApiRegistry.Parts(
                         coordinator,
                         brokers,
                         versions,
-                        endOffsets,
-                        controller,
-                        brokerGroups,
+                        new EndOffsetReader(client),
+                        new ControllerTopicCreator(client),
+                        new BrokerGroupReader(client, brokers),
                         defaults,
                         health::isSilent))),
                 new UpstreamBrokers(brokers, versions, health, connectors, !upstream.usesSasl()),
@@ -163,7 +150,7 @@ public final class Gateway implements AutoCloseable {
                 PermissionRefresh.every(config.permissionRefresh()),
                 new LongAdder());
         this.advertisement = new Advertisement(config, ports, brokers, coordinator);
-        this.watch = new BrokerWatch(upstream, known, brokers, versions, warnings);
+        this.watch = new BrokerWatch(client, brokers, versions, warnings);
     }
 
     /** Starts; completes when the ports of the first brokers are open, exceptionally if none or a required one cannot be. */
@@ -292,9 +279,6 @@ public final class Gateway implements AutoCloseable {
     @Override
     public void close() {
         watch.close();
-        endOffsets.close();
-        controller.close();
-        brokerGroups.close();
         ports.stopListening();
         channels.forEach(channel -> CloseReason.GATEWAY_STOPPING.note(channel, null));
         var unusedClosed = channels.close().awaitUninterruptibly(CLOSE_SECONDS, TimeUnit.SECONDS);
@@ -302,6 +286,7 @@ public final class Gateway implements AutoCloseable {
                         unfinished.stream().map(ClientConnection::finished).toArray(CompletableFuture[]::new))
                 .completeOnTimeout(null, CLOSE_SECONDS, TimeUnit.SECONDS)
                 .join();
+        client.close();
         names.close();
         tls.ifPresent(ClientTls::close);
         services.upstream().connectors().tls().ifPresent(UpstreamTls::close);

@@ -3,6 +3,7 @@ package io.muster.gateway;
 import static org.assertj.core.api.Assertions.assertThat;
 
 import io.muster.core.value.CoordinatorConfig;
+import io.muster.gateway.broker.BrokerClient;
 import io.muster.gateway.config.BrokerWatchConfig;
 import io.muster.gateway.config.GatewayConfig;
 import io.muster.gateway.config.UpstreamConfig;
@@ -228,8 +229,8 @@ class ChangingBrokersTest {
     private Gateway gateway(Duration retention, List<String> bootstrap) {
         return new Gateway(
                 GatewayConfig.of("127.0.0.1", "127.0.0.1", basePort),
-                new UpstreamConfig(bootstrap, "test", Map.of())
-                        .with(new BrokerWatchConfig(Duration.ofMillis(50), retention, Optional.of(file))),
+                new BrokerClient(new UpstreamConfig(bootstrap, "test", Map.of())
+                        .with(new BrokerWatchConfig(Duration.ofMillis(50), retention, Optional.of(file)))),
                 new NoGroups(),
                 CoordinatorConfig.defaults("test"));
     }

@@ -6,7 +6,7 @@ import io.micrometer.core.instrument.MeterRegistry;
 import io.micrometer.core.instrument.search.MeterNotFoundException;
 import io.micrometer.core.instrument.simple.SimpleMeterRegistry;
 import io.muster.core.value.CoordinatorConfig;
-import io.muster.gateway.broker.KnownBrokers;
+import io.muster.gateway.broker.BrokerClient;
 import io.muster.gateway.config.GatewayConfig;
 import io.muster.gateway.config.UpstreamConfig;
 import io.muster.gateway.coordinator.Coordinator;
@@ -49,8 +49,7 @@ public final class OpenGateway implements AutoCloseable {
         UpstreamConfig upstream = new UpstreamConfig(List.of("127.0.0.1:" + broker.port()), "test", Map.of());
         Gateway gateway = new Gateway(
                 changed.apply(GatewayConfig.of("127.0.0.1", "127.0.0.1", basePort)),
-                upstream,
-                new KnownBrokers(upstream),
+                new BrokerClient(upstream),
                 groups,
                 CoordinatorConfig.defaults("test"),
                 loopNanos::get);

@@ -4,6 +4,7 @@ import io.muster.core.message.ClaimOperation;
 import io.muster.core.message.ClaimOutcome;
 import io.muster.core.value.ClaimIdentity;
 import io.muster.core.value.ClaimMarks;
+import io.muster.gateway.broker.BrokerClient;
 import io.muster.gateway.broker.claim.BrokerClaimExecutor;
 import io.muster.gateway.config.UpstreamConfig;
 import io.muster.gateway.coordinator.ClaimExecutor;
@@ -24,6 +25,7 @@ final class Claims implements AutoCloseable {
     private static final int JOIN_CONNECTIONS = 200;
     private static final Duration LIMIT = Duration.ofSeconds(60);
 
+    private final BrokerClient client;
     private final BrokerClaimExecutor executor;
     private final ClaimMarks marks;
 
@@ -33,8 +35,8 @@ final class Claims implements AutoCloseable {
 
     Claims(String bootstrap, String clusterName, ClaimMarks marks) {
         this.marks = marks;
-        this.executor = new BrokerClaimExecutor(
-                new UpstreamConfig(List.of(bootstrap.split(",")), clusterName, Map.of()), JOIN_CONNECTIONS);
+        this.client = new BrokerClient(new UpstreamConfig(List.of(bootstrap.split(",")), clusterName, Map.of()));
+        this.executor = new BrokerClaimExecutor(client, JOIN_CONNECTIONS);
     }
 
     /** How an operation ended, and whether the lock was reported before. */
@@ -113,6 +115,7 @@ final class Claims implements AutoCloseable {
 
     @Override
     public void close() {
+        client.close();
         executor.close();
     }
 }

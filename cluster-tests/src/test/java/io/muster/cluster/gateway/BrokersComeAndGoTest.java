@@ -10,6 +10,7 @@ import io.muster.cluster.kafka.RawKafka;
 import io.muster.cluster.kafka.Relay;
 import io.muster.core.value.CoordinatorConfig;
 import io.muster.gateway.Gateway;
+import io.muster.gateway.broker.BrokerClient;
 import io.muster.gateway.config.BrokerWatchConfig;
 import io.muster.gateway.config.GatewayConfig;
 import io.muster.gateway.config.UpstreamConfig;
@@ -102,8 +103,8 @@ class BrokersComeAndGoTest {
     private Gateway before(KafkaBrokers brokers) {
         return new Gateway(
                 GatewayConfig.of("127.0.0.1", "127.0.0.1", basePort),
-                new UpstreamConfig(List.of(brokers.bootstrap().split(",")), "test", Map.of())
-                        .with(new BrokerWatchConfig(Duration.ofMillis(500), Duration.ofSeconds(1), Optional.empty())),
+                new BrokerClient(new UpstreamConfig(List.of(brokers.bootstrap().split(",")), "test", Map.of())
+                        .with(new BrokerWatchConfig(Duration.ofMillis(500), Duration.ofSeconds(1), Optional.empty()))),
                 new ScriptedGroups(),
                 CoordinatorConfig.defaults("test"));
     }

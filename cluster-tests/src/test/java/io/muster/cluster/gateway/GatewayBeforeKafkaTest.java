@@ -7,6 +7,7 @@ import io.muster.cluster.kafka.KafkaVersion;
 import io.muster.cluster.kafka.SharedKafka;
 import io.muster.core.value.CoordinatorConfig;
 import io.muster.gateway.Gateway;
+import io.muster.gateway.broker.BrokerClient;
 import io.muster.gateway.config.GatewayConfig;
 import io.muster.gateway.config.UpstreamConfig;
 import io.muster.testing.TestPorts;
@@ -58,7 +59,8 @@ class GatewayBeforeKafkaTest {
         port = TestPorts.findOne();
         gateway = new Gateway(
                 GatewayConfig.of("127.0.0.1", "127.0.0.1", port),
-                new UpstreamConfig(List.of(KAFKA.brokers().bootstrap().split(",")), "test", Map.of()),
+                new BrokerClient(
+                        new UpstreamConfig(List.of(KAFKA.brokers().bootstrap().split(",")), "test", Map.of())),
                 groups,
                 CoordinatorConfig.defaults("test"));
         gateway.start().get(30, TimeUnit.SECONDS);

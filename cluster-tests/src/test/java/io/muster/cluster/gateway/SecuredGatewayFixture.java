@@ -8,6 +8,7 @@ import io.muster.cluster.gateway.SecuredKafka.Listener;
 import io.muster.cluster.kafka.RawKafka;
 import io.muster.core.value.CoordinatorConfig;
 import io.muster.gateway.Gateway;
+import io.muster.gateway.broker.BrokerClient;
 import io.muster.gateway.config.GatewayConfig;
 import io.muster.gateway.config.TlsConfig;
 import io.muster.gateway.config.TlsConfig.ClientCertificates;
@@ -82,7 +83,7 @@ abstract class SecuredGatewayFixture {
                 GatewayConfig.of("127.0.0.1", host, port)
                         .withTls(Optional.of(tls))
                         .withPermissionRefresh(Duration.ofHours(1)),
-                upstream,
+                new BrokerClient(upstream),
                 new ScriptedGroups(),
                 CoordinatorConfig.defaults("test"));
         gateway.start().get(LIMIT.toSeconds(), TimeUnit.SECONDS);

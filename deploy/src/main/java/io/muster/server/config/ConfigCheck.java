@@ -7,7 +7,6 @@ import io.muster.gateway.config.GatewayLocation;
 import io.muster.node.data.StartException;
 import io.muster.server.config.MusterConfig.Role;
 import io.muster.server.config.yaml.InvalidConfigException;
-import io.muster.support.DaemonThreads;
 import java.nio.file.Path;
 import java.util.ArrayList;
 import java.util.Collection;
@@ -15,9 +14,6 @@ import java.util.List;
 import java.util.Map;
 import java.util.Optional;
 import java.util.TreeMap;
-import java.util.concurrent.CompletableFuture;
-import java.util.concurrent.CompletionException;
-import java.util.concurrent.Executor;
 
 /**
  * The verdict on a configuration file.
@@ -133,22 +129,12 @@ public record ConfigCheck(
         return ports;
     }
 
-    /** Asks them side by side, so that silent ones cost one timeout. */
     private static List<BrokerAnswer> askAll(MusterConfig config, Collection<String> addresses)
             throws InvalidConfigException {
-        Executor threads =
-                task -> DaemonThreads.named("upstream-probe").newThread(task).start();
-        List<CompletableFuture<BrokerAnswer>> asked = addresses.stream()
-                .map(address -> CompletableFuture.supplyAsync(
-                        () -> UpstreamProbe.ask(config.upstreamConfig(), address), threads))
-                .toList();
         try {
-            return asked.stream().map(CompletableFuture::join).toList();
-        } catch (CompletionException e) {
-            if (e.getCause() instanceof IllegalArgumentException refused) {
-                throw new InvalidConfigException(String.valueOf(refused.getMessage()));
-            }
-            throw e;
+            return UpstreamProbe.ask(config.upstreamConfig(), addresses);
+        } catch (IllegalArgumentException unusable) {
+            throw new InvalidConfigException(String.valueOf(unusable.getMessage()));
         }
     }
 }

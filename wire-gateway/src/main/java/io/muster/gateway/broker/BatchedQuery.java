@@ -1,5 +1,6 @@
 package io.muster.gateway.broker;
 
+import io.muster.support.Futures;
 import java.util.ArrayDeque;
 import java.util.ArrayList;
 import java.util.Deque;
@@ -55,7 +56,7 @@ public final class BatchedQuery<T> {
                     if (failure == null) {
                         batch.forEach((groupId, answer) -> complete(answer, groupId, answers.get(groupId)));
                     } else {
-                        onFailure(batch, UpstreamException.unwrap(failure));
+                        onFailure(batch, Futures.unwrap(failure));
                     }
                     inFlight = false;
                     sendSoon();

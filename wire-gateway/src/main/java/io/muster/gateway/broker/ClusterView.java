@@ -5,13 +5,12 @@ import java.util.Collections;
 import java.util.List;
 import java.util.Map;
 import java.util.TreeMap;
+import java.util.concurrent.CompletableFuture;
 import java.util.stream.Collectors;
 import org.apache.kafka.common.Node;
 import org.apache.kafka.common.message.ApiVersionsResponseData;
-import org.apache.kafka.common.message.MetadataRequestData;
 import org.apache.kafka.common.requests.ApiVersionsRequest;
 import org.apache.kafka.common.requests.ApiVersionsResponse;
-import org.apache.kafka.common.requests.MetadataRequest;
 import org.apache.kafka.common.requests.MetadataResponse;
 import org.jspecify.annotations.Nullable;
 
@@ -41,13 +40,19 @@ public record ClusterView(
         this(clusterId, brokers, Map.of(), versions);
     }
 
-    /** Asks the broker, which needs no permission. */
-    public static ClusterView of(Node broker, BrokerSession session) throws UpstreamException {
-        MetadataRequestData noTopics =
-                new MetadataRequestData().setTopics(List.of()).setAllowAutoTopicCreation(false);
-        MetadataResponse metadata = session.metadata(broker, new MetadataRequest.Builder(noTopics), TIMEOUT_MILLIS);
-        ApiVersionsResponse supported =
-                (ApiVersionsResponse) session.call(broker, new ApiVersionsRequest.Builder(), TIMEOUT_MILLIS);
+    /** Asks the broker on a new connection, which needs no permission. */
+    public static CompletableFuture<ClusterView> of(BrokerClient client, Node broker) {
+        return client.onNewConnection(broker, TIMEOUT_MILLIS, connection -> of(connection, broker));
+    }
+
+    public static CompletableFuture<ClusterView> of(BrokerConnection connection, Node broker) {
+        return BrokerCalls.metadata(connection, broker, List.of(), TIMEOUT_MILLIS)
+                .thenCompose(metadata -> connection
+                        .call(new ApiVersionsRequest.Builder(), TIMEOUT_MILLIS)
+                        .thenApply(supported -> of(metadata, (ApiVersionsResponse) supported)));
+    }
+
+    private static ClusterView of(MetadataResponse metadata, ApiVersionsResponse supported) {
         return new ClusterView(
                 metadata.clusterId(),
                 metadata.brokers().stream()

@@ -23,7 +23,7 @@ public final class ConnectionPool {
     public static final int TIMEOUT_MILLIS = 10_000;
 
     private static final int CONNECT_TIMEOUT_MILLIS = 5_000;
-    private static final Duration IDLE = Duration.ofSeconds(30);
+    static final Duration IDLE = Duration.ofSeconds(30);
 
     /** A broker's listen backlog is 50 by default, and clients need it too. */
     private static final int MAX_OPENING = 8;
@@ -31,11 +31,11 @@ public final class ConnectionPool {
     private final BrokerNetwork network;
     private final Node broker;
     private final int limit;
+    private final int connectTimeoutMillis;
     private final Duration idleTimeout;
-    private final Queue<CompletableFuture<Node>> waiting = new ArrayDeque<>();
-    private final NavigableMap<Long, CompletableFuture<Node>> deferred = new TreeMap<>();
+    private final Queue<CompletableFuture<BrokerConnection>> waiting = new ArrayDeque<>();
+    private final NavigableMap<Long, CompletableFuture<BrokerConnection>> deferred = new TreeMap<>();
     private final Deque<Idle> idle = new ArrayDeque<>();
-    private final Deque<Node> closed = new ArrayDeque<>();
     private long lastTicket;
     private int opening;
     private int inUse;
@@ -44,28 +44,34 @@ public final class ConnectionPool {
     /** Set after a failure until the other attempts end. New attempts would keep the users of a silent broker waiting for ever. */
     private boolean openingPaused;
 
-    private record Idle(Node connection, long sinceNanos) {}
+    private record Idle(BrokerConnection connection, long sinceNanos) {}
 
     public ConnectionPool(BrokerNetwork network, Node broker, int limit) {
-        this(network, broker, limit, IDLE);
+        this(network, broker, limit, CONNECT_TIMEOUT_MILLIS, IDLE);
     }
 
     /** @param idleTimeout an unused connection is closed after one to two times this */
-    ConnectionPool(BrokerNetwork network, Node broker, int limit, Duration idleTimeout) {
+    ConnectionPool(BrokerNetwork network, Node broker, int limit, int connectTimeoutMillis, Duration idleTimeout) {
         this.network = network;
         this.broker = broker;
         this.limit = limit;
+        this.connectTimeoutMillis = connectTimeoutMillis;
         this.idleTimeout = idleTimeout;
+    }
+
+    /** Whether another user would have to wait for one before it. */
+    boolean isFull() {
+        return inUse + waiting.size() >= limit;
     }
 
     /** Sends one request on the next free connection. */
     public CompletableFuture<AbstractResponse> call(AbstractRequest.Builder<?> request, int timeoutMillis) {
-        return use(connection -> network.call(connection, request, timeoutMillis));
+        return use(connection -> connection.call(request, timeoutMillis));
     }
 
     /** Lends an open connection to {@code user} until its future completes. Fails if the broker cannot be reached. */
-    public <T> CompletableFuture<T> use(Function<Node, CompletableFuture<T>> user) {
-        CompletableFuture<Node> turn = new CompletableFuture<>();
+    public <T> CompletableFuture<T> use(Function<BrokerConnection, CompletableFuture<T>> user) {
+        CompletableFuture<BrokerConnection> turn = new CompletableFuture<>();
         waiting.add(turn);
         return lend(turn, user);
     }
@@ -75,8 +81,8 @@ public final class ConnectionPool {
      * others need not wait for one.
      */
     public <T> CompletableFuture<T> useLater(
-            CompletableFuture<?> prioritized, Function<Node, CompletableFuture<T>> user) {
-        CompletableFuture<Node> turn = new CompletableFuture<>();
+            CompletableFuture<?> prioritized, Function<BrokerConnection, CompletableFuture<T>> user) {
+        CompletableFuture<BrokerConnection> turn = new CompletableFuture<>();
         long ticket = ++lastTicket;
         deferred.put(ticket, turn);
         CompletableFuture<T> result = lend(turn, user);
@@ -89,7 +95,8 @@ public final class ConnectionPool {
         return result;
     }
 
-    private <T> CompletableFuture<T> lend(CompletableFuture<Node> turn, Function<Node, CompletableFuture<T>> user) {
+    private <T> CompletableFuture<T> lend(
+            CompletableFuture<BrokerConnection> turn, Function<BrokerConnection, CompletableFuture<T>> user) {
         CompletableFuture<T> result = turn.thenCompose(user);
         // The release is a task of its own: thousands of users that end at once would otherwise overflow the stack.
         var unused = turn.thenCompose(
@@ -100,16 +107,16 @@ public final class ConnectionPool {
 
     private void dispatch() {
         while (usersDue() > 0 && !idle.isEmpty()) {
-            Node connection = idle.removeLast().connection();
-            if (network.isOpen(connection)) {
+            BrokerConnection connection = idle.removeLast().connection();
+            if (connection.isOpen()) {
                 inUse++;
                 nextUser().complete(connection);
             } else {
-                closed.add(connection);
+                connection.close();
             }
         }
         while (!openingPaused && opening < Math.min(MAX_OPENING, usersDue()) && opening + inUse < limit) {
-            open(closed.isEmpty() ? network.newConnection(broker) : closed.removeLast());
+            open();
         }
     }
 
@@ -118,19 +125,18 @@ public final class ConnectionPool {
         return waiting.size() + Math.min(deferred.size(), freeForDeferred);
     }
 
-    private CompletableFuture<Node> nextUser() {
+    private CompletableFuture<BrokerConnection> nextUser() {
         return waiting.isEmpty() ? deferred.pollFirstEntry().getValue() : waiting.remove();
     }
 
-    private void open(Node connection) {
+    private void open() {
         opening++;
-        var unused = network.open(connection, CONNECT_TIMEOUT_MILLIS).whenComplete((opened, failure) -> {
+        var unused = network.connect(broker, connectTimeoutMillis).whenComplete((connection, failure) -> {
             opening--;
             openingPaused = failure != null && inUse == 0 && opening > 0;
             if (failure == null) {
                 offer(connection);
             } else {
-                closed.add(connection);
                 onOpenFailed(failure);
             }
         });
@@ -139,7 +145,7 @@ public final class ConnectionPool {
     /** A broker may limit connections: users go on waiting while others are open or opening. */
     private void onOpenFailed(Throwable failure) {
         if (inUse == 0 && opening == 0) {
-            List<CompletableFuture<Node>> failed = new ArrayList<>(waiting);
+            List<CompletableFuture<BrokerConnection>> failed = new ArrayList<>(waiting);
             failed.addAll(deferred.values());
             waiting.clear();
             deferred.clear();
@@ -147,13 +153,13 @@ public final class ConnectionPool {
         }
     }
 
-    private void release(Node connection) {
+    private void release(BrokerConnection connection) {
         inUse--;
         offer(connection);
     }
 
-    private void offer(Node connection) {
-        idle.add(new Idle(connection, System.nanoTime()));
+    private void offer(BrokerConnection connection) {
+        idle.add(new Idle(connection, network.nanoTime()));
         dispatch();
         scheduleSweep();
     }
@@ -167,10 +173,8 @@ public final class ConnectionPool {
 
     private void sweep() {
         sweepScheduled = false;
-        while (!idle.isEmpty() && System.nanoTime() - idle.getFirst().sinceNanos() >= idleTimeout.toNanos()) {
-            Node connection = idle.removeFirst().connection();
-            network.disconnect(connection);
-            closed.add(connection);
+        while (!idle.isEmpty() && network.nanoTime() - idle.getFirst().sinceNanos() >= idleTimeout.toNanos()) {
+            idle.removeFirst().connection().close();
         }
         scheduleSweep();
     }

@@ -1,7 +1,6 @@
 package io.muster.gateway.broker;
 
 import java.util.HashMap;
-import java.util.Iterator;
 import java.util.List;
 import java.util.Map;
 import java.util.concurrent.CompletableFuture;
@@ -11,7 +10,6 @@ import org.apache.kafka.common.message.FindCoordinatorRequestData;
 import org.apache.kafka.common.message.FindCoordinatorResponseData.Coordinator;
 import org.apache.kafka.common.protocol.Errors;
 import org.apache.kafka.common.requests.FindCoordinatorRequest;
-import org.apache.kafka.common.requests.FindCoordinatorRequest.CoordinatorType;
 import org.apache.kafka.common.requests.FindCoordinatorResponse;
 
 /** Finds and remembers which upstream broker coordinates which group. Confined to the network's thread. */
@@ -29,10 +27,7 @@ public final class CoordinatorLookup {
     public CoordinatorLookup(BrokerNetwork network, KnownBrokers brokers) {
         this.network = network;
         this.brokers = brokers;
-        this.query = new BatchedQuery<>(
-                network,
-                GROUPS_PER_REQUEST,
-                groupIds -> ask(groupIds, brokers.candidates(turn).iterator()));
+        this.query = new BatchedQuery<>(network, GROUPS_PER_REQUEST, this::ask);
     }
 
     /** The group's coordinator; fails with {@link UpstreamException} if no broker can be asked or upstream has none. */
@@ -47,29 +42,20 @@ public final class CoordinatorLookup {
         known.remove(groupId);
     }
 
-    private CompletableFuture<Map<String, Coordinator>> ask(List<String> groupIds, Iterator<Node> candidates) {
-        Node broker = candidates.next();
-        FindCoordinatorRequestData data = new FindCoordinatorRequestData()
-                .setKeyType(CoordinatorType.GROUP.id())
-                .setCoordinatorKeys(groupIds);
-        return pools.computeIfAbsent(broker, added -> new ConnectionPool(network, added, 1))
-                .call(new FindCoordinatorRequest.Builder(data), TIMEOUT_MILLIS)
-                .thenApply(response -> onAnswer(broker, byGroup((FindCoordinatorResponse) response, groupIds)))
-                .exceptionallyCompose(failure -> {
-                    if (!(UpstreamException.unwrap(failure) instanceof UpstreamException)) {
-                        return CompletableFuture.failedFuture(failure);
-                    }
-                    brokers.onFailure(broker);
-                    return candidates.hasNext() ? ask(groupIds, candidates) : CompletableFuture.failedFuture(failure);
-                });
+    private CompletableFuture<Map<String, Coordinator>> ask(List<String> groupIds) {
+        FindCoordinatorRequestData data = new FindCoordinatorRequestData().setCoordinatorKeys(groupIds);
+        return brokers.askAny(
+                        brokers.candidates(turn),
+                        broker -> pools.computeIfAbsent(broker, added -> new ConnectionPool(network, added, 1))
+                                .call(new FindCoordinatorRequest.Builder(data), TIMEOUT_MILLIS))
+                .thenApply(response -> onAnswer(byGroup((FindCoordinatorResponse) response, groupIds)));
     }
 
     /** A broker that is starting or lags knows no coordinator, so the retry goes to another. */
-    private Map<String, Coordinator> onAnswer(Node broker, Map<String, Coordinator> answer) {
+    private Map<String, Coordinator> onAnswer(Map<String, Coordinator> answer) {
         if (answer.values().stream().allMatch(one -> one.errorCode() == Errors.COORDINATOR_NOT_AVAILABLE.code())) {
             turn++;
         }
-        brokers.onAnswer(broker);
         return answer;
     }
 
@@ -86,7 +72,7 @@ public final class CoordinatorLookup {
             return CompletableFuture.failedFuture(
                     new UpstreamException("upstream has no coordinator of group " + groupId + ": " + error.message()));
         }
-        Node broker = new Node(found.nodeId(), found.host(), found.port());
+        Node broker = BrokerCalls.nodeOf(found);
         known.put(groupId, broker);
         return CompletableFuture.completedFuture(broker);
     }

@@ -3,15 +3,16 @@ package io.muster.gateway.broker;
 import io.muster.gateway.channel.FailureOrder;
 import io.muster.gateway.config.UpstreamConfig;
 import io.muster.gateway.kafka.BrokerAddress;
+import io.muster.support.Futures;
 import java.util.ArrayList;
 import java.util.Collections;
 import java.util.List;
 import java.util.Map;
+import java.util.concurrent.CompletableFuture;
+import java.util.function.Function;
 import java.util.function.Predicate;
 import java.util.stream.Stream;
 import org.apache.kafka.common.Node;
-import org.apache.kafka.common.requests.MetadataRequest;
-import org.apache.kafka.common.requests.MetadataResponse;
 import org.apache.kafka.common.utils.Utils;
 import org.jspecify.annotations.Nullable;
 
@@ -26,11 +27,6 @@ public final class KnownBrokers {
 
     /** @param absent those that the cluster does not list now, and that may come back */
     private record Cluster(@Nullable String id, List<Node> listed, List<Node> absent) {}
-
-    /** A call that any broker can answer. */
-    public interface Call<T> {
-        T to(Node broker) throws UpstreamException;
-    }
 
     /** Begins with the bootstrap servers, and the brokers that the process knew before its restart. */
     public KnownBrokers(UpstreamConfig config) {
@@ -99,57 +95,52 @@ public final class KnownBrokers {
                         .toList());
     }
 
-    /** Returns the first answer of the {@link #candidates}, or throws the first failure. */
-    public <T> T askAny(Call<T> call) throws UpstreamException {
+    /** Whether an answer with this cluster id comes from another cluster. Answers of old versions have no id. */
+    boolean isForeign(@Nullable String clusterId) {
+        String own = cluster.id();
+        return own != null && clusterId != null && !own.equals(clusterId);
+    }
+
+    /** The first answer of the {@link #candidates}, or else the first failure. */
+    public <T> CompletableFuture<T> askAny(Function<Node, CompletableFuture<T>> call) {
         return askAny(candidates(), call);
     }
 
     /** Tries these brokers in order. */
-    public <T> T askAny(List<Node> brokers, Call<T> call) throws UpstreamException {
+    public <T> CompletableFuture<T> askAny(List<Node> brokers, Function<Node, CompletableFuture<T>> call) {
         return askUntil(brokers, call, answer -> true);
     }
 
-    /** Returns the first useful answer, or else the last one. A broker with a useless answer has not failed. */
-    public <T> T askUntil(List<Node> brokers, Call<T> call, Predicate<T> useful) throws UpstreamException {
-        UpstreamException first = null;
-        T last = null;
-        for (Node broker : brokers) {
-            try {
-                last = ask(broker, call);
-                if (useful.test(last)) {
-                    break;
-                }
-            } catch (UpstreamException e) {
-                first = first == null ? e : first;
-            }
-        }
-        if (last != null) {
-            return last;
-        }
-        throw first == null ? new UpstreamException("there is no broker to ask") : first;
+    /**
+     * The first useful answer, or else the last one. A broker with a useless answer has not failed. A failure other than
+     * {@link UpstreamException} is not the broker's, and ends the search.
+     *
+     * @param brokers at least one
+     */
+    public <T> CompletableFuture<T> askUntil(
+            List<Node> brokers, Function<Node, CompletableFuture<T>> call, Predicate<T> useful) {
+        CompletableFuture<T> first = ask(brokers.get(0), call);
+        return first.handle((answer, failure) -> failure == null ? useful.test(answer) : !isUnanswered(failure))
+                .thenCompose(decided -> decided || brokers.size() == 1
+                        ? first
+                        : askUntil(brokers.subList(1, brokers.size()), call, useful)
+                                .exceptionallyCompose(
+                                        later -> isUnanswered(later) ? first : CompletableFuture.failedFuture(later)));
     }
 
     /** Asks one broker, and notes whether it answers. */
-    public <T> T ask(Node broker, Call<T> call) throws UpstreamException {
-        try {
-            T answer = call.to(broker);
-            onAnswer(broker);
-            return answer;
-        } catch (UpstreamException e) {
-            onFailure(broker);
-            throw e;
-        }
+    public <T> CompletableFuture<T> ask(Node broker, Function<Node, CompletableFuture<T>> call) {
+        return call.apply(broker).whenComplete((answer, failure) -> {
+            if (failure == null) {
+                onAnswer(broker);
+            } else if (isUnanswered(failure)) {
+                onFailure(broker);
+            }
+        });
     }
 
-    /** As {@link BrokerSession#metadata}, but an answer from another cluster is a failure too. */
-    public MetadataResponse metadata(BrokerSession session, Node broker, List<String> topics, int timeoutMillis)
-            throws UpstreamException {
-        MetadataResponse answer = session.metadata(broker, new MetadataRequest.Builder(topics, false), timeoutMillis);
-        String own = cluster.id();
-        if (own != null && answer.clusterId() != null && !own.equals(answer.clusterId())) {
-            throw session.giveUp(broker, "broker " + broker + " belongs to another cluster");
-        }
-        return answer;
+    private static boolean isUnanswered(Throwable failure) {
+        return Futures.unwrap(failure) instanceof UpstreamException;
     }
 
     void onAnswer(Node broker) {

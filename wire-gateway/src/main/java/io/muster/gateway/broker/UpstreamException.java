@@ -1,6 +1,12 @@
 package io.muster.gateway.broker;
 
+import io.muster.support.Futures;
+import java.util.concurrent.CompletableFuture;
 import java.util.concurrent.CompletionException;
+import java.util.concurrent.ExecutionException;
+import org.apache.kafka.common.KafkaException;
+import org.apache.kafka.common.Node;
+import org.apache.kafka.common.errors.AuthenticationException;
 
 /** The upstream cluster could not be asked, or did not answer in time; whether it did what was asked is unknown. */
 public final class UpstreamException extends Exception {
@@ -10,12 +16,43 @@ public final class UpstreamException extends Exception {
         super(message);
     }
 
-    UpstreamException(String message, Throwable cause) {
+    private UpstreamException(String message, Throwable cause) {
         super(message, cause);
     }
 
-    /** The failure of a future, without the wrapper that dependent futures add. */
-    public static Throwable unwrap(Throwable failure) {
-        return failure instanceof CompletionException && failure.getCause() != null ? failure.getCause() : failure;
+    /** @param what the rest of a sentence about the broker */
+    static UpstreamException at(Node broker, String what) {
+        return new UpstreamException(nameOf(broker) + " " + what);
+    }
+
+    static UpstreamException refusedLogin(Node broker, AuthenticationException refusal) {
+        return new UpstreamException(nameOf(broker) + " refused Muster's principal: " + refusal.getMessage(), refusal);
+    }
+
+    /** Whether a broker has rejected the credentials, or the TLS handshake has failed. */
+    public static boolean isRefusedLogin(Throwable failure) {
+        return Futures.unwrap(failure).getCause() instanceof AuthenticationException;
+    }
+
+    /** Waits for the result of a call. Never on the client's thread. */
+    public static <T> T await(CompletableFuture<T> call) throws UpstreamException {
+        try {
+            return call.get();
+        } catch (InterruptedException e) {
+            Thread.currentThread().interrupt();
+            throw new UpstreamException("interrupted while waiting for a broker", e);
+        } catch (ExecutionException e) {
+            if (e.getCause() instanceof KafkaException failure) {
+                throw new UpstreamException(String.valueOf(failure.getMessage()), failure);
+            }
+            if (e.getCause() instanceof UpstreamException failure) {
+                throw failure;
+            }
+            throw new CompletionException(e.getCause());
+        }
+    }
+
+    private static String nameOf(Node broker) {
+        return "the broker at " + broker.host() + ":" + broker.port();
     }
 }

@@ -2,18 +2,19 @@ package io.muster.gateway.broker;
 
 import io.muster.gateway.config.PluginClasses;
 import io.muster.gateway.config.UpstreamConfig;
-import io.muster.gateway.kafka.BrokerAddress;
+import io.muster.support.DaemonThreads;
+import io.muster.support.Futures;
 import java.io.IOException;
 import java.net.InetAddress;
 import java.net.InetSocketAddress;
 import java.net.Socket;
 import java.net.UnknownHostException;
-import java.util.HashMap;
+import java.util.Collection;
 import java.util.List;
 import java.util.Map;
 import java.util.Objects;
 import java.util.TreeMap;
-import org.apache.kafka.clients.admin.AdminClientConfig;
+import java.util.concurrent.CompletableFuture;
 import org.apache.kafka.common.KafkaException;
 import org.apache.kafka.common.Node;
 import org.apache.kafka.common.errors.AuthenticationException;
@@ -45,37 +46,46 @@ public final class UpstreamProbe {
      */
     public static void checkProperties(UpstreamConfig config) {
         PluginClasses.check(config);
-        Map<String, Object> properties = new HashMap<>(config.clientProperties());
-        properties.put(AdminClientConfig.BOOTSTRAP_SERVERS_CONFIG, config.bootstrapServers());
         try {
-            var unused = new AdminClientConfig(properties);
+            var unused = config.adminConfig();
         } catch (KafkaException e) {
-            throw BrokerSession.unusable(e);
+            throw PluginClasses.unusable(e);
         }
     }
 
     /**
-     * Asks one address for its cluster, as Muster's own principal. Blocks for up to ten seconds per IP address.
+     * Asks each address for its cluster, as Muster's own principal. They are asked side by side, so silent ones cost one timeout: ten
+     * seconds per IP address.
      *
-     * @param address {@code host:port}
+     * @param addresses {@code host:port}
      * @throws IllegalArgumentException with one line, if no client can be made with the properties
      */
-    public static BrokerAnswer ask(UpstreamConfig config, String address) {
-        UpstreamConfig only =
-                new UpstreamConfig(List.of(address), config.clusterName(), config.clientProperties(), config.shared());
-        try (BrokerSession session = new BrokerSession(only)) {
-            Node broker = new KnownBrokers(only).bootstrap().get(0);
-            ClusterView view = ClusterView.of(broker, session);
-            Map<Integer, String> brokers = new TreeMap<>();
-            view.brokers().forEach((id, each) -> brokers.put(id, addressOf(each)));
-            return new BrokerAnswer(address, Objects.requireNonNullElse(view.clusterId(), ""), brokers, "");
-        } catch (UpstreamException e) {
-            return new BrokerAnswer(address, "", Map.of(), failureOf(e.getCause(), address));
+    public static List<BrokerAnswer> ask(UpstreamConfig config, Collection<String> addresses) {
+        try (BrokerClient client = new BrokerClient(config)) {
+            client.logIn();
+            return Futures.all(addresses.stream()
+                            .map(address -> ask(client, address))
+                            .toList())
+                    .join();
         }
     }
 
-    private static String addressOf(BrokerAddress broker) {
-        return Utils.formatAddress(broker.host(), broker.port());
+    private static CompletableFuture<BrokerAnswer> ask(BrokerClient client, String address) {
+        return ClusterView.of(client, new Node(-1, Utils.getHost(address), Utils.getPort(address)))
+                .thenApply(view -> answerOf(address, view))
+                .exceptionallyAsync(
+                        failure -> new BrokerAnswer(
+                                address,
+                                "",
+                                Map.of(),
+                                failureOf(Futures.unwrap(failure).getCause(), address)),
+                        task -> DaemonThreads.start("upstream-probe", task));
+    }
+
+    private static BrokerAnswer answerOf(String address, ClusterView view) {
+        Map<Integer, String> brokers = new TreeMap<>();
+        view.brokers().forEach((id, each) -> brokers.put(id, Utils.formatAddress(each.host(), each.port())));
+        return new BrokerAnswer(address, Objects.requireNonNullElse(view.clusterId(), ""), brokers, "");
     }
 
     /** Kafka's client reports most failures with one message, so a plain connection distinguishes them. */

@@ -1,5 +1,6 @@
 package io.muster.gateway.check;
 
+import io.muster.gateway.broker.BrokerClient;
 import io.muster.gateway.broker.UpstreamProbe;
 import io.muster.gateway.broker.UpstreamProbe.BrokerAnswer;
 import io.muster.gateway.check.BrokerReport.Finding;
@@ -48,12 +49,14 @@ public final class BrokerCheck {
                 .distinct()
                 .toList();
         UpstreamConfig reachable = new UpstreamConfig(servers, config.clusterName(), config.clientProperties());
-        try (ScratchGroup group = new ScratchGroup(reachable, scratchName)) {
+        try (BrokerClient client = new BrokerClient(reachable);
+                ScratchGroup group = new ScratchGroup(client, scratchName)) {
             ScratchResources resources = new ScratchResources(group);
             create(resources);
             List<Finding> findings = new ArrayList<>();
-            try (ScratchClaims claims = new ScratchClaims(reachable, scratchName)) {
-                for (Requirement requirement : new ClaimRequirements(claims, group).all()) {
+            try {
+                for (Requirement requirement :
+                        new ClaimRequirements(new ScratchClaims(client, scratchName), group).all()) {
                     findings.add(
                             cancelled.getAsBoolean()
                                     ? skipped(requirement, "The run was cancelled", "")
@@ -70,7 +73,8 @@ public final class BrokerCheck {
         List<String> failures = new ArrayList<>();
         try {
             for (String address : config.bootstrapServers()) {
-                BrokerAnswer answer = UpstreamProbe.ask(config, address);
+                BrokerAnswer answer =
+                        UpstreamProbe.ask(config, List.of(address)).get(0);
                 if (answer.answered()) {
                     return answer;
                 }

@@ -1,6 +1,7 @@
 package io.muster.gateway.check;
 
 import java.time.Duration;
+import java.util.Objects;
 import java.util.concurrent.ExecutionException;
 import java.util.concurrent.Future;
 import java.util.function.Predicate;
@@ -39,7 +40,8 @@ final class Retries {
         } catch (InterruptedException e) {
             throw new InterruptException(e);
         } catch (ExecutionException e) {
-            throw e.getCause() instanceof KafkaException failure ? failure : new KafkaException(e);
+            Throwable cause = Objects.requireNonNullElse(e.getCause(), e);
+            throw cause instanceof KafkaException failure ? failure : new KafkaException(cause.getMessage(), cause);
         }
     }
 }

@@ -5,8 +5,8 @@ import io.muster.core.message.ClaimOutcome;
 import io.muster.core.value.ClaimIdentity;
 import io.muster.core.value.ClaimMarks;
 import io.muster.core.value.CoordinatorConfig;
+import io.muster.gateway.broker.BrokerClient;
 import io.muster.gateway.broker.claim.BrokerClaimExecutor;
-import io.muster.gateway.config.UpstreamConfig;
 import io.muster.gateway.coordinator.ClaimExecutor;
 import java.util.List;
 import java.util.Map;
@@ -14,7 +14,7 @@ import java.util.TreeMap;
 import java.util.concurrent.CompletableFuture;
 
 /** Runs a gateway's claim operations on the scratch group, one after the other. An unexpected outcome is a {@link Violation}. */
-final class ScratchClaims implements AutoCloseable {
+final class ScratchClaims {
     static final ClaimMarks MARKS = new ClaimMarks("first", List.of("first"), false);
 
     /** The claim's own and the placeholder's. */
@@ -24,11 +24,12 @@ final class ScratchClaims implements AutoCloseable {
     private final String groupId;
     private int sessionTimeoutMillis;
 
-    ScratchClaims(UpstreamConfig config, String groupId) {
-        this.executor = new BrokerClaimExecutor(config, JOIN_CONNECTIONS);
+    ScratchClaims(BrokerClient client, String groupId) {
+        this.executor = new BrokerClaimExecutor(client, JOIN_CONNECTIONS);
         this.groupId = groupId;
-        this.sessionTimeoutMillis =
-                CoordinatorConfig.defaults(config.clusterName()).retention().claimSessionTimeoutMillis();
+        this.sessionTimeoutMillis = CoordinatorConfig.defaults(client.config().clusterName())
+                .retention()
+                .claimSessionTimeoutMillis();
     }
 
     /** The longest that the brokers have accepted. */
@@ -75,10 +76,5 @@ final class ScratchClaims implements AutoCloseable {
             }
         });
         return Retries.await(end);
-    }
-
-    @Override
-    public void close() {
-        executor.close();
     }
 }

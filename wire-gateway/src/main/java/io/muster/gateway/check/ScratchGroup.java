@@ -2,7 +2,9 @@ package io.muster.gateway.check;
 
 import io.muster.core.message.ClassicCommand;
 import io.muster.core.value.ClaimIdentity;
-import io.muster.gateway.broker.CoordinatorCalls;
+import io.muster.gateway.broker.BrokerCalls;
+import io.muster.gateway.broker.BrokerClient;
+import io.muster.gateway.broker.ConnectionPool;
 import io.muster.gateway.config.UpstreamConfig;
 import java.util.EnumSet;
 import java.util.HashMap;
@@ -19,9 +21,12 @@ import org.apache.kafka.clients.consumer.ConsumerGroupMetadata;
 import org.apache.kafka.clients.consumer.OffsetAndMetadata;
 import org.apache.kafka.clients.producer.KafkaProducer;
 import org.apache.kafka.clients.producer.ProducerConfig;
+import org.apache.kafka.common.Node;
 import org.apache.kafka.common.TopicPartition;
+import org.apache.kafka.common.errors.UnsupportedVersionException;
 import org.apache.kafka.common.message.ConsumerGroupHeartbeatRequestData;
 import org.apache.kafka.common.message.DeleteGroupsRequestData;
+import org.apache.kafka.common.message.FindCoordinatorResponseData.Coordinator;
 import org.apache.kafka.common.message.JoinGroupRequestData;
 import org.apache.kafka.common.message.OffsetCommitRequestData;
 import org.apache.kafka.common.message.OffsetCommitRequestData.OffsetCommitRequestPartition;
@@ -31,6 +36,7 @@ import org.apache.kafka.common.message.OffsetDeleteRequestData.OffsetDeleteReque
 import org.apache.kafka.common.message.OffsetDeleteRequestData.OffsetDeleteRequestTopic;
 import org.apache.kafka.common.protocol.Errors;
 import org.apache.kafka.common.requests.AbstractRequest;
+import org.apache.kafka.common.requests.AbstractResponse;
 import org.apache.kafka.common.requests.ConsumerGroupHeartbeatRequest;
 import org.apache.kafka.common.requests.DeleteGroupsRequest;
 import org.apache.kafka.common.requests.JoinGroupRequest;
@@ -49,17 +55,21 @@ final class ScratchGroup implements AutoCloseable {
 
     private final String name;
     private final Map<String, Object> properties;
-    private final CoordinatorCalls coordinator;
+    private final BrokerCalls calls;
+    private final Node bootstrap;
     private final Admin admin;
 
-    ScratchGroup(UpstreamConfig config, String name) {
+    /** @param client its first bootstrap server is asked for the coordinator */
+    ScratchGroup(BrokerClient client, String name) {
+        UpstreamConfig config = client.config();
         this.name = name;
         this.properties = new HashMap<>(config.clientProperties());
         properties.put(CommonClientConfigs.BOOTSTRAP_SERVERS_CONFIG, config.bootstrapServers());
         properties.put(CommonClientConfigs.REQUEST_TIMEOUT_MS_CONFIG, TIMEOUT_MILLIS);
         properties.put(CommonClientConfigs.DEFAULT_API_TIMEOUT_MS_CONFIG, TIMEOUT_MILLIS);
         properties.put(CommonClientConfigs.RETRIES_CONFIG, Integer.MAX_VALUE);
-        this.coordinator = new CoordinatorCalls(config);
+        this.calls = new BrokerCalls(client, ConnectionPool.TIMEOUT_MILLIS);
+        this.bootstrap = client.brokers().bootstrap().get(0);
         this.admin = Admin.create(properties);
     }
 
@@ -170,12 +180,35 @@ final class ScratchGroup implements AutoCloseable {
     }
 
     private Errors call(AbstractRequest.Builder<?> request) {
-        return Retries.repeat(() -> coordinator.call(name, request), COORDINATOR_ERRORS::contains);
+        return Retries.repeat(() -> callOnce(request), COORDINATOR_ERRORS::contains);
+    }
+
+    /**
+     * An error of the response or of the search for the coordinator; NONE if there is none.
+     *
+     * @throws org.apache.kafka.common.KafkaException if a broker does not answer
+     */
+    private Errors callOnce(AbstractRequest.Builder<?> request) {
+        try {
+            Coordinator found = Retries.await(calls.findCoordinators(bootstrap, List.of(name)))
+                    .get(0);
+            if (found.errorCode() != Errors.NONE.code()) {
+                return Errors.forCode(found.errorCode());
+            }
+            return Retries.await(calls.call(BrokerCalls.nodeOf(found), request, AbstractResponse.class))
+                    .errorCounts()
+                    .keySet()
+                    .stream()
+                    .filter(error -> error != Errors.NONE)
+                    .findFirst()
+                    .orElse(Errors.NONE);
+        } catch (UnsupportedVersionException e) {
+            return Errors.UNSUPPORTED_VERSION;
+        }
     }
 
     @Override
     public void close() {
-        coordinator.close();
         admin.close(Retries.TIMEOUT);
     }
 }

@@ -23,8 +23,18 @@ public final class PluginClasses {
         }
     }
 
-    /** The message for a class that was not found. */
-    public static String missing(String name) {
+    /** One line about client properties that Kafka's client refuses. It wraps the reason several times. */
+    public static IllegalArgumentException unusable(Throwable failure) {
+        Throwable root = failure;
+        while (root.getCause() != null) {
+            root = root.getCause();
+        }
+        String reason =
+                root instanceof ClassNotFoundException ? missing(String.valueOf(root.getMessage())) : root.getMessage();
+        return new IllegalArgumentException("upstream.properties: " + reason, failure);
+    }
+
+    private static String missing(String name) {
         return "there is no class " + name.replace('/', '.') + "; put its jar in "
                 + System.getProperty("muster.plugins", "the directory plugins");
     }

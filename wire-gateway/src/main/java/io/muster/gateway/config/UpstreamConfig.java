@@ -2,12 +2,14 @@ package io.muster.gateway.config;
 
 import io.muster.core.collection.SafeCopies;
 import io.muster.gateway.kafka.MusterMembers;
+import java.util.HashMap;
 import java.util.List;
 import java.util.Locale;
 import java.util.Map;
 import java.util.Set;
 import java.util.stream.Stream;
 import org.apache.kafka.clients.CommonClientConfigs;
+import org.apache.kafka.clients.admin.AdminClientConfig;
 import org.apache.kafka.common.config.SecurityConfig;
 import org.apache.kafka.common.config.SslConfigs;
 
@@ -84,6 +86,13 @@ public record UpstreamConfig(
                                 SslConfigs.SSL_ENGINE_FACTORY_CLASS_CONFIG,
                                 SecurityConfig.SECURITY_PROVIDERS_CONFIG)
                         .anyMatch(clientProperties::containsKey);
+    }
+
+    /** @throws org.apache.kafka.common.KafkaException if Kafka's admin client refuses the client properties */
+    public AdminClientConfig adminConfig() {
+        Map<String, Object> properties = new HashMap<>(clientProperties);
+        properties.put(AdminClientConfig.BOOTSTRAP_SERVERS_CONFIG, bootstrapServers);
+        return new AdminClientConfig(properties);
     }
 
     private String protocol() {

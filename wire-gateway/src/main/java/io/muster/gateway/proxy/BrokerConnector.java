@@ -1,8 +1,8 @@
 package io.muster.gateway.proxy;
 
-import io.muster.gateway.broker.UpstreamException;
 import io.muster.gateway.channel.HostNames;
 import io.muster.gateway.kafka.BrokerAddress;
+import io.muster.support.Futures;
 import io.netty.bootstrap.Bootstrap;
 import io.netty.channel.Channel;
 import io.netty.channel.ChannelFuture;
@@ -50,7 +50,7 @@ public record BrokerConnector(
                             if (unknown == null) {
                                 connect(sockets, addresses.iterator(), ended);
                             } else {
-                                fail(sockets, UpstreamException.unwrap(unknown), ended);
+                                fail(sockets, Futures.unwrap(unknown), ended);
                             }
                         },
                         loop);

@@ -29,9 +29,7 @@ public final class UpstreamTls implements AutoCloseable {
     private long warnedNanos = System.nanoTime() - WARNING_INTERVAL_NANOS;
 
     private UpstreamTls(UpstreamConfig config) {
-        Map<String, Object> properties = new HashMap<>(config.clientProperties());
-        properties.put(AdminClientConfig.BOOTSTRAP_SERVERS_CONFIG, config.bootstrapServers());
-        AdminClientConfig parsed = new AdminClientConfig(properties);
+        AdminClientConfig parsed = config.adminConfig();
         Map<String, Object> values = new HashMap<>(parsed.originals());
         values.putAll(parsed.values());
         engines.configure(values);

@@ -28,13 +28,14 @@ class ConnectionPoolTest {
     private static final Duration TIMEOUT = Duration.ofSeconds(20);
 
     private final StandInBroker broker;
-    private final BrokerNetwork network;
+    private final BrokerClient network;
     private final ConnectionPool pool;
 
     ConnectionPoolTest() throws IOException {
         broker = new StandInBroker();
-        network = new BrokerNetwork(new UpstreamConfig(List.of("127.0.0.1:1"), "test", Map.of()));
-        pool = new ConnectionPool(network, new Node(0, "127.0.0.1", broker.port()), 1, Duration.ofMillis(20));
+        network = new BrokerClient(new UpstreamConfig(List.of("127.0.0.1:1"), "test", Map.of()));
+        pool = new ConnectionPool(network, new Node(0, "127.0.0.1", broker.port()), 1, 20_000, Duration.ofMillis(20));
+        network.logIn();
         answerHeartbeats();
     }
 
@@ -74,7 +75,7 @@ class ConnectionPoolTest {
     void refusedConnection_ofAColdPool_failsNobodyWhileAnotherIsOpening() throws Exception {
         // Given
         ConnectionPool cold = new ConnectionPool(network, new Node(0, "127.0.0.1", broker.port()), 4);
-        List<CompletableFuture<Node>> users = refuseOneOfTwo(cold);
+        List<CompletableFuture<BrokerConnection>> users = refuseOneOfTwo(cold);
 
         // When
         broker.speak();
@@ -87,7 +88,7 @@ class ConnectionPoolTest {
     void lastConnection_thatFailsToOpen_failsAllUsers_howeverManyCameMeanwhile() throws Exception {
         // Given
         ConnectionPool cold = new ConnectionPool(network, new Node(0, "127.0.0.1", broker.port()), 4);
-        List<CompletableFuture<Node>> users = new ArrayList<>(refuseOneOfTwo(cold));
+        List<CompletableFuture<BrokerConnection>> users = new ArrayList<>(refuseOneOfTwo(cold));
         users.add(use(cold));
 
         // When
@@ -101,17 +102,17 @@ class ConnectionPoolTest {
                         .withMessageContaining("cannot be reached"));
     }
 
-    private List<CompletableFuture<Node>> refuseOneOfTwo(ConnectionPool cold) throws IOException {
+    private List<CompletableFuture<BrokerConnection>> refuseOneOfTwo(ConnectionPool cold) throws IOException {
         broker.silence();
-        List<CompletableFuture<Node>> users = List.of(use(cold), use(cold));
+        List<CompletableFuture<BrokerConnection>> users = List.of(use(cold), use(cold));
         Awaitility.await().until(() -> broker.connections() == 2);
         broker.dropOneConnection();
         awaitPoll();
         return users;
     }
 
-    private CompletableFuture<Node> use(ConnectionPool from) {
-        CompletableFuture<Node> user = CompletableFuture.completedFuture(from)
+    private CompletableFuture<BrokerConnection> use(ConnectionPool from) {
+        CompletableFuture<BrokerConnection> user = CompletableFuture.completedFuture(from)
                 .thenComposeAsync(same -> same.use(CompletableFuture::completedFuture), network);
         awaitPoll();
         return user;

@@ -76,6 +76,7 @@ class KnownBrokersTest {
     private final List<Boolean> answered = new CopyOnWriteArrayList<>();
     private final Path file;
     private final UpstreamConfig config;
+    private final BrokerClient client;
     private final KnownBrokers known;
     private volatile Set<Integer> unreachable = Set.of();
 
@@ -83,7 +84,8 @@ class KnownBrokersTest {
         file = directory.resolve("brokers");
         config = new UpstreamConfig(List.of("127.0.0.1:" + first.port()), "test", Map.of())
                 .with(new BrokerWatchConfig(Duration.ofMillis(50), Duration.ofHours(1), Optional.of(file)));
-        known = new KnownBrokers(config);
+        client = new BrokerClient(config);
+        known = client.brokers();
         for (StandInBroker broker : List.of(first, second)) {
             teach(broker, ApiKeys.METADATA, () -> metadata(topic()));
             teach(broker, ApiKeys.FIND_COORDINATOR, () -> coordinator(Errors.NONE));
@@ -105,6 +107,7 @@ class KnownBrokersTest {
 
     @AfterEach
     void stop() throws IOException {
+        client.close();
         first.close();
         second.close();
     }
@@ -118,10 +121,13 @@ class KnownBrokersTest {
         first.close();
 
         // Then
-        assertEveryCallWorks(known);
-        assertEveryCallWorks(new KnownBrokers(config));
+        assertEveryCallWorks(client);
+        try (BrokerClient restarted = new BrokerClient(config)) {
+            assertEveryCallWorks(restarted);
+        }
         answered.clear();
-        try (BrokerWatch watch = watch(new KnownBrokers(config))) {
+        try (BrokerClient restarted = new BrokerClient(config);
+                BrokerWatch watch = watch(restarted)) {
             await().atMost(LIMIT).until(watch.start()::isDone);
             assertThat(answered).containsOnly(true);
         }
@@ -130,7 +136,7 @@ class KnownBrokersTest {
     @Test
     void processWithoutAGateway_learnsTheBrokersToo() throws Exception {
         // Given
-        BrokerRefresh refresh = new BrokerRefresh(config, known);
+        BrokerRefresh refresh = new BrokerRefresh(client);
         try (refresh) {
             until(() -> Files.exists(file));
         }
@@ -139,7 +145,7 @@ class KnownBrokersTest {
         first.close();
 
         // Then
-        assertEveryCallWorks(known);
+        assertEveryCallWorks(client);
     }
 
     @Test
@@ -155,7 +161,7 @@ class KnownBrokersTest {
         });
 
         // Then
-        assertEveryCallWorks(known);
+        assertEveryCallWorks(client);
     }
 
     @Test
@@ -167,7 +173,7 @@ class KnownBrokersTest {
                 ApiKeys.METADATA,
                 () -> metadata(topic().setTopicId(new Uuid(9, 9))).setClusterId("red"));
 
-        assertThat(firstReport(known).present()).extracting(TopicInfo::id).containsExactly(new UUID(1, 1));
+        assertThat(firstReport(client).present()).extracting(TopicInfo::id).containsExactly(new UUID(1, 1));
     }
 
     @Test
@@ -179,7 +185,7 @@ class KnownBrokersTest {
         teach(first, ApiKeys.METADATA, () -> metadata(denied()));
 
         // Then
-        TopicReport report = firstReport(known);
+        TopicReport report = firstReport(client);
         assertThat(report.absent()).isEmpty();
         assertThat(report.present()).hasSize(1);
 
@@ -187,9 +193,9 @@ class KnownBrokersTest {
         teach(second, ApiKeys.METADATA, () -> metadata(denied()));
 
         // Then
-        assertThat(firstReport(known).absent()).containsExactly("t");
+        assertThat(firstReport(client).absent()).containsExactly("t");
         second.close();
-        assertThat(firstReport(known).absent()).containsExactly("t");
+        assertThat(firstReport(client).absent()).containsExactly("t");
     }
 
     @Test
@@ -197,7 +203,7 @@ class KnownBrokersTest {
         learnTheBrokers();
         teach(first, ApiKeys.FIND_COORDINATOR, () -> coordinator(Errors.COORDINATOR_NOT_AVAILABLE));
 
-        try (BrokerClaimExecutor claims = new BrokerClaimExecutor(config, known, 1)) {
+        try (BrokerClaimExecutor claims = new BrokerClaimExecutor(client, 1)) {
             assertThat(heartbeat(claims)).isInstanceOf(ClaimOutcome.Unavailable.class);
             assertThat(heartbeat(claims)).isInstanceOf(ClaimOutcome.HeartbeatOk.class);
         }
@@ -206,19 +212,18 @@ class KnownBrokersTest {
     @Test
     void lagOfAGroupWithoutCoordinator_marksNoBrokerAsFailed() throws Exception {
         learnTheBrokers();
-        try (GroupOffsetReader lag = new GroupOffsetReader(config, known)) {
-            teach(first, ApiKeys.FIND_COORDINATOR, () -> coordinator(Errors.COORDINATOR_NOT_AVAILABLE));
-            assertThat(lag.read("g", PARTITION).get(30, TimeUnit.SECONDS).partitions())
-                    .hasSize(1);
+        GroupOffsetReader lag = new GroupOffsetReader(client);
+        teach(first, ApiKeys.FIND_COORDINATOR, () -> coordinator(Errors.COORDINATOR_NOT_AVAILABLE));
+        assertThat(lag.read("g", PARTITION).get(30, TimeUnit.SECONDS).partitions())
+                .hasSize(1);
 
-            for (Errors error : List.of(Errors.COORDINATOR_NOT_AVAILABLE, Errors.GROUP_AUTHORIZATION_FAILED)) {
-                teach(second, ApiKeys.FIND_COORDINATOR, () -> coordinator(error));
-                assertThat(lag.read("g", PARTITION))
-                        .failsWithin(LIMIT)
-                        .withThrowableThat()
-                        .withMessageContaining(error.name());
-                assertThat(known.answering()).hasSize(2);
-            }
+        for (Errors error : List.of(Errors.COORDINATOR_NOT_AVAILABLE, Errors.GROUP_AUTHORIZATION_FAILED)) {
+            teach(second, ApiKeys.FIND_COORDINATOR, () -> coordinator(error));
+            assertThat(lag.read("g", PARTITION))
+                    .failsWithin(LIMIT)
+                    .withThrowableThat()
+                    .withMessageContaining(error.name());
+            assertThat(known.answering()).hasSize(2);
         }
     }
 
@@ -240,7 +245,7 @@ class KnownBrokersTest {
         second.close();
         listed.remove(0);
 
-        try (BrokerWatch watch = watch(known)) {
+        try (BrokerWatch watch = watch(client)) {
             // When
             watch.start().get(30, TimeUnit.SECONDS);
 
@@ -253,7 +258,7 @@ class KnownBrokersTest {
 
     @Test
     void listedBroker_thatDoesNotAnswer_isReported_untilTheClusterDropsIt() throws Exception {
-        try (BrokerWatch watch = watch(known)) {
+        try (BrokerWatch watch = watch(client)) {
             watch.start().get(30, TimeUnit.SECONDS);
 
             second.close();
@@ -264,12 +269,12 @@ class KnownBrokersTest {
         }
     }
 
-    private void assertEveryCallWorks(KnownBrokers brokers) throws Exception {
+    private void assertEveryCallWorks(BrokerClient brokers) throws Exception {
         assertThat(firstReport(brokers).present()).extracting(TopicInfo::name).containsExactly("t");
-        try (BrokerClaimExecutor claims = new BrokerClaimExecutor(config, brokers, 1);
-                EndOffsetReader ends = new EndOffsetReader(config, brokers);
-                GroupOffsetReader lag = new GroupOffsetReader(config, brokers);
-                ControllerTopicCreator controller = new ControllerTopicCreator(config, brokers)) {
+        try (BrokerClaimExecutor claims = new BrokerClaimExecutor(brokers, 1)) {
+            EndOffsetReader ends = new EndOffsetReader(brokers);
+            GroupOffsetReader lag = new GroupOffsetReader(brokers);
+            ControllerTopicCreator controller = new ControllerTopicCreator(brokers);
             assertThat(heartbeat(claims)).isInstanceOf(ClaimOutcome.HeartbeatOk.class);
             assertThat(ends.read(PARTITION).get(30, TimeUnit.SECONDS))
                     .extracting("offset")
@@ -280,9 +285,9 @@ class KnownBrokersTest {
         }
     }
 
-    private TopicReport firstReport(KnownBrokers brokers) throws InterruptedException {
+    private TopicReport firstReport(BrokerClient brokers) throws InterruptedException {
         BlockingQueue<TopicReport> reports = new LinkedBlockingQueue<>();
-        try (TopicPoller poller = new TopicPoller(config, brokers, TimeUnit.DAYS.toMillis(1))) {
+        try (TopicPoller poller = new TopicPoller(brokers, TimeUnit.DAYS.toMillis(1))) {
             poller.watch(new TopicLease("node1", 0, 1), Set.of("t"), reports::add);
             return Optional.ofNullable(reports.poll(30, TimeUnit.SECONDS)).orElseThrow();
         }
@@ -297,17 +302,17 @@ class KnownBrokersTest {
 
     /** Closing the watch can fail a call, which would change the order of the brokers. */
     private void learnTheBrokers() throws Exception {
-        try (BrokerWatch watch = watch(known)) {
+        try (BrokerWatch watch = watch(client)) {
             watch.start().get(30, TimeUnit.SECONDS);
             until(() -> Files.exists(file));
         }
         known.candidates().forEach(known::onAnswer);
     }
 
-    private BrokerWatch watch(KnownBrokers brokers) {
+    private BrokerWatch watch(BrokerClient brokers) {
         VirtualBrokers ports =
                 new VirtualBrokers("127.0.0.1", 1, id -> CompletableFuture.completedFuture(null), troubles -> {});
-        return new BrokerWatch(config, brokers, ports, new UpstreamVersions(), new BrokerWatch.Listener() {
+        return new BrokerWatch(brokers, ports, new UpstreamVersions(), new BrokerWatch.Listener() {
             @Override
             public void onUpstreamReachable(boolean now) {
                 answered.add(now);

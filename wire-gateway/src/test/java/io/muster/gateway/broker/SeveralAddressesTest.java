@@ -26,7 +26,8 @@ import java.util.Optional;
 import java.util.concurrent.CompletableFuture;
 import java.util.concurrent.TimeUnit;
 import org.apache.kafka.common.Node;
-import org.apache.kafka.common.requests.MetadataRequest;
+import org.apache.kafka.common.message.MetadataResponseData;
+import org.apache.kafka.common.protocol.ApiKeys;
 import org.junit.jupiter.api.AfterEach;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.condition.EnabledOnOs;
@@ -44,13 +45,14 @@ class SeveralAddressesTest {
     private final Socket refusing = new Socket();
     private final ServerSocket silent = new ServerSocket();
     private final HostNames names = new HostNames(this::lookUp);
+    private final BrokerClient client = new BrokerClient(config, names);
     private final EventLoopGroup loops = new MultiThreadIoEventLoopGroup(1, NioIoHandler.newFactory());
 
     SeveralAddressesTest() throws IOException {}
 
     @AfterEach
     void stop() throws Exception {
-        names.close();
+        client.close();
         loops.shutdownGracefully(0, 10, TimeUnit.SECONDS).sync();
         refusing.close();
         silent.close();
@@ -60,37 +62,33 @@ class SeveralAddressesTest {
     @Test
     void ownCall_passesAnAddressThatRefuses() throws Exception {
         refuse();
-        try (BrokerSession session = new BrokerSession(config, this::lookUp)) {
-            assertThat(ClusterView.of(node, session).brokers()).containsKey(0);
-        }
+        assertThat(ClusterView.of(client, node).get().brokers()).containsKey(0);
     }
 
     @Test
     void ownCall_passesASilentAddress_andAvoidsItAfterwards() throws Exception {
         silent.bind(wrong);
-        try (BrokerSession session = new BrokerSession(config, this::lookUp)) {
-            // Given that the client's classes are loaded
-            var unusedView = ClusterView.of(new Node(1, "127.0.0.1", broker.port()), session);
-            MetadataRequest.Builder request = new MetadataRequest.Builder(List.of(), false);
+        // Given that the client's classes are loaded
+        assertThat(ClusterView.of(client, new Node(1, "127.0.0.1", broker.port())))
+                .succeedsWithin(LIMIT);
 
-            // Then
-            assertThat(session.metadata(node, request, 1_000).brokers()).hasSize(1);
-            session.forget(node);
-            long begin = System.nanoTime();
-            assertThat(session.metadata(node, request, 60_000).brokers()).hasSize(1);
-            assertThat(Duration.ofNanos(System.nanoTime() - begin)).isLessThan(Duration.ofSeconds(9));
-        }
+        // Then
+        assertThat(new BrokerCalls(client, 1_000).metadata(node, List.of())).succeedsWithin(LIMIT);
+        assertThat(new BrokerCalls(client, 60_000).metadata(node, List.of())).succeedsWithin(Duration.ofSeconds(9));
     }
 
     @Test
-    void claimsConnection_passesAnAddressThatRefuses() throws Exception {
+    void ownCall_avoidsAnAddress_atWhichTheBrokerHadNoMetadata() throws IOException {
         refuse();
-        try (BrokerNetwork network = new BrokerNetwork(config, names)) {
-            CompletableFuture<Node> opened = CompletableFuture.supplyAsync(() -> network.newConnection(node), network)
-                    .thenComposeAsync(connection -> network.open(connection, 20_000), network);
+        broker.answers(ApiKeys.METADATA, request -> Optional.of(new MetadataResponseData()));
+        InetSocketAddress right = new InetSocketAddress(InetAddress.getLoopbackAddress(), broker.port());
 
-            assertThat(opened).succeedsWithin(LIMIT);
-        }
+        assertThat(ClusterView.of(client, node))
+                .failsWithin(LIMIT)
+                .withThrowableThat()
+                .withMessageContaining("has no metadata yet");
+
+        assertThat(names.find("reversed.test", node.port()).join()).containsExactly(wrong, right);
     }
 
     @Test
@@ -130,6 +128,7 @@ class SeveralAddressesTest {
         return switch (host) {
             case "kafka.test" -> new InetAddress[] {wrong.getAddress(), InetAddress.getLoopbackAddress()};
             case "127.0.0.1" -> new InetAddress[] {InetAddress.getLoopbackAddress()};
+            case "reversed.test" -> new InetAddress[] {InetAddress.getLoopbackAddress(), wrong.getAddress()};
             default -> throw new UnknownHostException(host);
         };
     }

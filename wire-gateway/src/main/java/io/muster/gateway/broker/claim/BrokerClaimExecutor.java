@@ -2,10 +2,10 @@ package io.muster.gateway.broker.claim;
 
 import io.muster.core.message.ClaimOperation;
 import io.muster.core.message.ClaimOutcome;
+import io.muster.gateway.broker.BrokerClient;
 import io.muster.gateway.broker.BrokerNetwork;
 import io.muster.gateway.broker.CoordinatorLookup;
 import io.muster.gateway.broker.KnownBrokers;
-import io.muster.gateway.config.UpstreamConfig;
 import io.muster.gateway.coordinator.ClaimExecutor;
 import java.util.HashMap;
 import java.util.Map;
@@ -30,21 +30,15 @@ public final class BrokerClaimExecutor implements ClaimExecutor, AutoCloseable {
     private final Map<String, ClaimTask> latestJoins = new HashMap<>();
     private volatile boolean closed;
 
-    /**
-     * Opens no connection yet.
-     *
-     * @param joinConnections the most connections for first joins, per broker; at least 1
-     * @throws IllegalArgumentException if the client properties are unusable
-     */
-    public BrokerClaimExecutor(UpstreamConfig config, KnownBrokers known, int joinConnections) {
-        this.network = new BrokerNetwork(config);
-        this.shared = new BrokerClaims.Shared(network, config.claimName(), new SessionTimeouts(), joinConnections);
+    /** @param joinConnections the most connections for first joins, per broker; at least 1 */
+    public BrokerClaimExecutor(BrokerNetwork network, KnownBrokers known, String claimName, int joinConnections) {
+        this.network = network;
+        this.shared = new BrokerClaims.Shared(network, claimName, new SessionTimeouts(), joinConnections);
         this.coordinators = new CoordinatorLookup(network, known);
     }
 
-    /** For a short run, in which nothing follows the brokers. */
-    public BrokerClaimExecutor(UpstreamConfig config, int joinConnections) {
-        this(config, new KnownBrokers(config), joinConnections);
+    public BrokerClaimExecutor(BrokerClient client, int joinConnections) {
+        this(client, client.brokers(), client.config().claimName(), joinConnections);
     }
 
     @Override
@@ -62,10 +56,10 @@ public final class BrokerClaimExecutor implements ClaimExecutor, AutoCloseable {
         }
     }
 
+    /** Reports all operations as unavailable. The network must be closed first, so that they send nothing afterwards. */
     @Override
     public void close() {
         closed = true;
-        network.close();
         running.forEach(task -> end(task, STOPPING));
     }
 

@@ -9,6 +9,7 @@ import io.muster.core.message.GroupCommand.MemberKey;
 import io.muster.core.value.ClaimLineage;
 import io.muster.core.value.ClaimMarks;
 import io.muster.core.value.OffsetsDigest;
+import io.muster.gateway.broker.BrokerConnection;
 import io.muster.gateway.broker.BrokerNetwork;
 import io.muster.gateway.broker.ConnectionPool;
 import java.util.ArrayList;
@@ -224,7 +225,7 @@ final class BrokerClaims {
 
     /** The first description may be minutes old. A member of our name that came since is a later leader's or another cluster's, and must stay. */
     private CompletableFuture<ClaimOutcome> joinUnlessOvertaken(
-            Node connection, ClaimTask task, ClaimOperation.Join join) {
+            BrokerConnection connection, ClaimTask task, ClaimOperation.Join join) {
         return inspector
                 .describe(task.groupId())
                 .thenCompose(group -> hasOurMember(group)
@@ -287,7 +288,7 @@ final class BrokerClaims {
         return GroupInspector.isDead(group) ? new ClaimOutcome.Absent() : new ClaimOutcome.Present();
     }
 
-    private ClaimCalls calls(Node connection, ClaimTask task) {
+    private ClaimCalls calls(BrokerConnection connection, ClaimTask task) {
         return new ClaimCalls(shared, connection, inspector, task);
     }
 }

@@ -8,7 +8,7 @@ import io.muster.core.message.ClaimOutcome.Occupants;
 import io.muster.core.message.ClassicCommand;
 import io.muster.core.message.GroupCommand.MemberKey;
 import io.muster.core.value.ClaimIdentity;
-import io.muster.gateway.broker.BrokerNetwork;
+import io.muster.gateway.broker.BrokerConnection;
 import io.muster.gateway.broker.ConnectionPool;
 import io.muster.gateway.broker.UpstreamException;
 import io.muster.gateway.kafka.MusterMembers;
@@ -18,7 +18,6 @@ import java.util.Optional;
 import java.util.OptionalInt;
 import java.util.SortedMap;
 import java.util.concurrent.CompletableFuture;
-import org.apache.kafka.common.Node;
 import org.apache.kafka.common.message.DescribeGroupsResponseData.DescribedGroup;
 import org.apache.kafka.common.message.HeartbeatRequestData;
 import org.apache.kafka.common.message.JoinGroupRequestData;
@@ -47,16 +46,14 @@ final class ClaimCalls {
     private static final ClaimOutcome KEEPS_REBALANCING =
             new ClaimOutcome.Unavailable("the group keeps rebalancing upstream");
 
-    private final BrokerNetwork network;
     private final SessionTimeouts timeouts;
     private final String claimName;
-    private final Node connection;
+    private final BrokerConnection connection;
     private final GroupInspector inspector;
     private final ClaimTask task;
     private final String groupId;
 
-    ClaimCalls(BrokerClaims.Shared shared, Node connection, GroupInspector inspector, ClaimTask task) {
-        this.network = shared.network();
+    ClaimCalls(BrokerClaims.Shared shared, BrokerConnection connection, GroupInspector inspector, ClaimTask task) {
         this.timeouts = shared.timeouts();
         this.claimName = shared.claimName();
         this.connection = connection;
@@ -307,7 +304,7 @@ final class ClaimCalls {
 
     private CompletableFuture<AbstractResponse> call(AbstractRequest.Builder<?> request, int timeoutMillis) {
         return task.begin()
-                ? network.call(connection, request, timeoutMillis)
+                ? connection.call(request, timeoutMillis)
                 : CompletableFuture.failedFuture(new UpstreamException("the operation was given up"));
     }
 

@@ -5,6 +5,7 @@ import io.muster.core.message.ClaimOutcome;
 import io.muster.core.value.ClaimMarks;
 import io.muster.gateway.broker.UpstreamException;
 import io.muster.gateway.coordinator.ClaimExecutor;
+import io.muster.support.Futures;
 import java.util.concurrent.CompletableFuture;
 import java.util.function.BooleanSupplier;
 import java.util.function.Consumer;
@@ -75,7 +76,7 @@ final class ClaimTask {
 
     /** The outcome after a failure; logs the failure if it is a defect. */
     synchronized ClaimOutcome outcomeOf(Throwable failure) {
-        Throwable cause = UpstreamException.unwrap(failure);
+        Throwable cause = Futures.unwrap(failure);
         if (cause instanceof UpstreamException || cause instanceof KafkaException) {
             return !begun && givenUp.getAsBoolean()
                     ? GIVEN_UP

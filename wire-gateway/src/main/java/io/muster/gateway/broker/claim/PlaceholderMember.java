@@ -3,6 +3,7 @@ package io.muster.gateway.broker.claim;
 import static java.util.concurrent.CompletableFuture.completedFuture;
 
 import io.muster.core.message.GroupCommand.MemberKey;
+import io.muster.gateway.broker.BrokerConnection;
 import io.muster.gateway.kafka.MusterMembers;
 import java.util.HashSet;
 import java.util.List;
@@ -12,7 +13,6 @@ import java.util.concurrent.CompletableFuture;
 import java.util.concurrent.TimeUnit;
 import org.apache.kafka.clients.consumer.ConsumerPartitionAssignor.Subscription;
 import org.apache.kafka.clients.consumer.internals.ConsumerProtocol;
-import org.apache.kafka.common.Node;
 import org.apache.kafka.common.message.DescribeGroupsResponseData.DescribedGroup;
 import org.apache.kafka.common.message.JoinGroupRequestData.JoinGroupRequestProtocol;
 import org.apache.kafka.common.protocol.Errors;
@@ -70,13 +70,13 @@ final class PlaceholderMember {
 
     /** Leaves once the group has this many other members or a new claim, and after three seconds at the latest. */
     CompletableFuture<Void> leaveFor(int successors) {
-        long deadlineNanos = System.nanoTime() + SUCCESSORS_NANOS;
+        long deadlineNanos = shared.network().nanoTime() + SUCCESSORS_NANOS;
         return connections
                 .inspector()
                 .await(
                         task.groupId(),
                         group -> group.members().size() > successors || GroupInspector.lists(group, shared.claimName()),
-                        () -> System.nanoTime() - deadlineNanos > 0)
+                        () -> shared.network().nanoTime() - deadlineNanos > 0)
                 .thenCompose(complete -> leave());
     }
 
@@ -118,7 +118,7 @@ final class PlaceholderMember {
                 .toList();
     }
 
-    private ClaimCalls calls(Node connection) {
+    private ClaimCalls calls(BrokerConnection connection) {
         return new ClaimCalls(shared, connection, connections.inspector(), task);
     }
 }

@@ -1,8 +1,7 @@
 package io.muster.gateway.broker.metadata;
 
+import io.muster.gateway.broker.BrokerClient;
 import io.muster.gateway.broker.BrokerFile;
-import io.muster.gateway.broker.BrokerNetwork;
-import io.muster.gateway.broker.BrokerSession;
 import io.muster.gateway.broker.ClusterView;
 import io.muster.gateway.broker.KnownBrokers;
 import io.muster.gateway.broker.UpstreamException;
@@ -10,7 +9,7 @@ import io.muster.gateway.config.UpstreamConfig;
 import io.muster.gateway.kafka.BrokerAddress;
 import io.muster.gateway.kafka.UpstreamVersions;
 import io.muster.gateway.kafka.VirtualBrokers;
-import io.muster.support.DaemonThreads;
+import io.muster.support.Scheduler;
 import java.util.List;
 import java.util.Map;
 import java.util.Optional;
@@ -18,14 +17,15 @@ import java.util.Set;
 import java.util.TreeMap;
 import java.util.TreeSet;
 import java.util.concurrent.CompletableFuture;
-import java.util.concurrent.Executors;
-import java.util.concurrent.ScheduledExecutorService;
 import java.util.concurrent.TimeUnit;
 import org.apache.kafka.common.Node;
 import org.slf4j.Logger;
 import org.slf4j.LoggerFactory;
 
-/** Learns which brokers upstream has, with Muster's own principal: soon after the start, and from time to time. */
+/**
+ * Learns which brokers upstream has, with Muster's own principal: soon after the start, and from time to time. A thread of its own
+ * waits for each answer, because it also writes the file of brokers.
+ */
 public final class BrokerWatch implements AutoCloseable {
     private static final Logger LOG = LoggerFactory.getLogger(BrokerWatch.class);
 
@@ -35,7 +35,7 @@ public final class BrokerWatch implements AutoCloseable {
     private final VirtualBrokers brokers;
     private final KnownBrokers known;
     private final UpstreamVersions versions;
-    private final BrokerSession session;
+    private final BrokerClient client;
     private final BrokerIdentityCheck identities;
     private final BrokerAbsences absences;
 
@@ -45,7 +45,7 @@ public final class BrokerWatch implements AutoCloseable {
     private final Optional<BrokerFile> file;
     private final OutageLog outages;
     private final long periodMillis;
-    private final ScheduledExecutorService thread;
+    private final Scheduler thread = new Scheduler("broker-watch");
     private final CompletableFuture<Void> started = new CompletableFuture<>();
     private final Listener listener;
     private long answeredNanos = System.nanoTime();
@@ -61,25 +61,20 @@ public final class BrokerWatch implements AutoCloseable {
         void onBrokersUnreachable(Map<Integer, BrokerAddress> addresses);
     }
 
-    /** @param known is kept current */
-    public BrokerWatch(
-            UpstreamConfig config,
-            KnownBrokers known,
-            VirtualBrokers brokers,
-            UpstreamVersions versions,
-            Listener listener) {
-        this.known = known;
+    /** Keeps the client's known brokers current. */
+    public BrokerWatch(BrokerClient client, VirtualBrokers brokers, UpstreamVersions versions, Listener listener) {
+        UpstreamConfig config = client.config();
+        this.client = client;
+        this.known = client.brokers();
         this.listener = listener;
         this.unanswered = new BrokerAbsences(config.watch().period());
         this.brokers = brokers;
         this.versions = versions;
-        this.session = new BrokerSession(config);
-        this.identities = new BrokerIdentityCheck(session, versions);
+        this.identities = new BrokerIdentityCheck(client, versions);
         this.absences = new BrokerAbsences(config.watch().retention());
         this.file = BrokerFile.of(config);
         this.outages = new OutageLog(config.bootstrapServers());
         this.periodMillis = config.watch().period().toMillis();
-        this.thread = Executors.newSingleThreadScheduledExecutor(DaemonThreads.named("broker-watch"));
     }
 
     /** Starts; completes when the first brokers are known, exceptionally if none of them can be shown to clients. */
@@ -97,11 +92,7 @@ public final class BrokerWatch implements AutoCloseable {
 
     @Override
     public void close() {
-        thread.shutdownNow();
-        session.interrupt();
-        if (BrokerNetwork.ends(thread)) {
-            session.close();
-        }
+        thread.closeAndWait();
     }
 
     private void refresh() {
@@ -120,10 +111,7 @@ public final class BrokerWatch implements AutoCloseable {
         } catch (RuntimeException e) {
             LOG.error("a refresh of the brokers failed", e);
         }
-        if (!thread.isShutdown()) {
-            var unused = thread.schedule(
-                    this::refresh, view.isPresent() ? periodMillis : RETRY_MILLIS, TimeUnit.MILLISECONDS);
-        }
+        thread.after(view.isPresent() ? periodMillis : RETRY_MILLIS, this::refresh);
     }
 
     private void completeStart() {
@@ -186,13 +174,12 @@ public final class BrokerWatch implements AutoCloseable {
             return Optional.empty();
         }
         try {
-            return Optional.of(new Answer(broker, known.ask(broker, one -> ClusterView.of(one, session))));
+            return Optional.of(new Answer(
+                    broker, UpstreamException.await(known.ask(broker, one -> ClusterView.of(client, one)))));
         } catch (UpstreamException e) {
             LOG.debug("a broker did not answer", e);
             outages.onFailure(e);
             return Optional.empty();
-        } finally {
-            session.forget(broker); // The next refresh must resolve the name again.
         }
     }
 
@@ -254,7 +241,8 @@ public final class BrokerWatch implements AutoCloseable {
     /** Returns whether anybody answers at the address. */
     private boolean check(Node broker, String clusterId, boolean listed) {
         try {
-            Optional<String> mismatch = known.ask(broker, one -> identities.mismatch(one, clusterId));
+            Optional<String> mismatch =
+                    UpstreamException.await(known.ask(broker, one -> identities.mismatch(one, clusterId)));
             if (mismatch.isEmpty()) {
                 brokers.unblock(broker.id());
             } else if (!served().contains(broker)) {

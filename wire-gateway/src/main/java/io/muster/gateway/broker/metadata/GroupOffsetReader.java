@@ -1,123 +1,93 @@
 package io.muster.gateway.broker.metadata;
 
 import io.muster.core.collection.Partitions;
-import io.muster.core.message.StreamsCommand.PartitionEnd;
-import io.muster.gateway.broker.BrokerSession;
+import io.muster.gateway.broker.BrokerCalls;
+import io.muster.gateway.broker.BrokerClient;
 import io.muster.gateway.broker.KnownBrokers;
-import io.muster.gateway.broker.SessionPool;
 import io.muster.gateway.broker.UpstreamException;
-import io.muster.gateway.config.UpstreamConfig;
 import io.muster.session.BrokerOffsets;
 import java.util.ArrayList;
 import java.util.HashMap;
 import java.util.List;
 import java.util.Map;
+import java.util.Optional;
 import java.util.OptionalLong;
+import java.util.Queue;
 import java.util.concurrent.CompletableFuture;
-import java.util.concurrent.RejectedExecutionException;
-import java.util.concurrent.TimeUnit;
+import java.util.concurrent.CompletionException;
+import java.util.concurrent.ConcurrentLinkedQueue;
+import java.util.stream.Collectors;
 import org.apache.kafka.common.Node;
 import org.apache.kafka.common.TopicPartition;
-import org.apache.kafka.common.message.FindCoordinatorRequestData;
-import org.apache.kafka.common.message.FindCoordinatorResponseData.Coordinator;
 import org.apache.kafka.common.message.OffsetFetchRequestData;
 import org.apache.kafka.common.message.OffsetFetchRequestData.OffsetFetchRequestGroup;
 import org.apache.kafka.common.message.OffsetFetchResponseData.OffsetFetchResponseGroup;
 import org.apache.kafka.common.protocol.Errors;
-import org.apache.kafka.common.requests.FindCoordinatorRequest;
-import org.apache.kafka.common.requests.FindCoordinatorRequest.CoordinatorType;
-import org.apache.kafka.common.requests.FindCoordinatorResponse;
 import org.apache.kafka.common.requests.OffsetFetchRequest;
 import org.apache.kafka.common.requests.OffsetFetchResponse;
 import org.jspecify.annotations.Nullable;
 
-/** Reads a group's committed offsets and the ends of its partitions, as Muster's own principal. It connects only when it is asked. */
-public final class GroupOffsetReader implements BrokerOffsets, AutoCloseable {
-    private static final int CONNECTIONS = 2;
+/** Reads a group's committed offsets and the ends of its partitions, as Muster's own principal. */
+public final class GroupOffsetReader implements BrokerOffsets {
     private static final int TIMEOUT_MILLIS = 3_000;
-
-    /** A request that has queued for this long is dropped, so that requests do not pile up while the brokers are silent. */
-    private static final long QUEUE_NANOS = TimeUnit.SECONDS.toNanos(5);
+    private static final long MAX_QUEUED_MILLIS = 5_000;
 
     private final KnownBrokers brokers;
-    private final SessionPool sessions;
+    private final BrokerCalls calls;
 
-    public GroupOffsetReader(UpstreamConfig config, KnownBrokers brokers) {
-        this.brokers = brokers;
-        this.sessions = new SessionPool(config, "lag", CONNECTIONS);
-    }
-
-    @Override
-    public CompletableFuture<Reading> read(String groupId, Partitions<String> assigned) {
-        CompletableFuture<Reading> answer = new CompletableFuture<>();
-        long begin = System.nanoTime();
-        try {
-            sessions.execute(
-                    session -> {
-                        try {
-                            requireTimely(begin);
-                            answer.complete(read(session, committed(session, groupId), assigned));
-                        } catch (UpstreamException e) {
-                            answer.completeExceptionally(e);
-                        }
-                    },
-                    answer::completeExceptionally);
-        } catch (RejectedExecutionException e) {
-            answer.completeExceptionally(new UpstreamException("the node is stopping"));
-        }
-        return answer;
-    }
-
-    @Override
-    public void close() {
-        sessions.close();
-    }
-
-    private static void requireTimely(long begin) throws UpstreamException {
-        if (System.nanoTime() - begin > QUEUE_NANOS) {
-            throw new UpstreamException("the brokers have not yet answered earlier requests");
-        }
+    public GroupOffsetReader(BrokerClient client) {
+        this.brokers = client.brokers();
+        this.calls = new BrokerCalls(client, TIMEOUT_MILLIS, MAX_QUEUED_MILLIS);
     }
 
     /** The ends are read after the commits, so that no commit is ahead of its end. */
-    private Reading read(BrokerSession session, Map<TopicPartition, Long> committed, Partitions<String> assigned) {
-        Map<String, List<Integer>> byTopic = new HashMap<>();
-        committed
-                .keySet()
-                .forEach(key -> byTopic.computeIfAbsent(key.topic(), topic -> new ArrayList<>())
-                        .add(key.partition()));
+    @Override
+    public CompletableFuture<Reading> read(String groupId, Partitions<String> assigned) {
+        return coordinator(groupId)
+                .thenCompose(coordinator -> committed(coordinator, groupId))
+                .thenCompose(committed -> withEnds(committed, assigned));
+    }
+
+    private CompletableFuture<Reading> withEnds(Map<TopicPartition, Long> committed, Partitions<String> assigned) {
+        Map<String, List<Integer>> byTopic = committed.keySet().stream()
+                .collect(Collectors.groupingBy(
+                        TopicPartition::topic, Collectors.mapping(TopicPartition::partition, Collectors.toList())));
         Partitions<String> all = assigned.plus(Partitions.copyOf(byTopic));
-        List<String> failures = new ArrayList<>();
-        Map<TopicPartition, Long> ends = new HashMap<>();
-        if (!all.isEmpty()) {
-            for (PartitionEnd end : EndOffsetReader.ends(brokers, session, all, System.nanoTime(), failures::add)) {
-                ends.put(new TopicPartition(end.topic(), end.partition()), end.offset());
+        if (all.isEmpty()) {
+            return CompletableFuture.completedFuture(new Reading(List.of(), Optional.empty()));
+        }
+        Queue<String> failures = new ConcurrentLinkedQueue<>();
+        return EndOffsetReader.ends(calls, all, failures::add).thenApply(found -> {
+            Map<TopicPartition, Long> ends = new HashMap<>();
+            found.forEach(end -> ends.put(new TopicPartition(end.topic(), end.partition()), end.offset()));
+            if (ends.size() < all.size()) {
+                failures.add("a partition has no leader, or its topic is gone, or Muster may not describe it");
             }
-        }
-        if (ends.size() < all.size()) {
-            failures.add("a partition has no leader, or its topic is gone, or Muster may not describe it");
-        }
-        List<Position> positions = new ArrayList<>();
-        all.forEach((topic, number) -> {
-            TopicPartition key = new TopicPartition(topic, number);
-            positions.add(new Position(topic, number, optional(committed.get(key)), optional(ends.get(key))));
+            List<Position> positions = new ArrayList<>();
+            all.forEach((topic, number) -> {
+                TopicPartition key = new TopicPartition(topic, number);
+                positions.add(new Position(topic, number, optional(committed.get(key)), optional(ends.get(key))));
+            });
+            return new Reading(positions, failures.stream().findFirst());
         });
-        return new Reading(positions, failures.stream().findFirst());
     }
 
     private static OptionalLong optional(@Nullable Long offset) {
         return offset == null ? OptionalLong.empty() : OptionalLong.of(offset);
     }
 
-    private Map<TopicPartition, Long> committed(BrokerSession session, String groupId) throws UpstreamException {
+    private CompletableFuture<Map<TopicPartition, Long>> committed(Node coordinator, String groupId) {
         OffsetFetchRequestData allTopics = new OffsetFetchRequestData()
                 .setGroups(List.of(
                         new OffsetFetchRequestGroup().setGroupId(groupId).setTopics(null)));
-        OffsetFetchResponseGroup group = ((OffsetFetchResponse) session.call(
-                        coordinator(session, groupId),
+        return calls.call(
+                        coordinator,
                         OffsetFetchRequest.Builder.forTopicNames(allTopics, false),
-                        TIMEOUT_MILLIS))
-                .group(groupId);
+                        OffsetFetchResponse.class)
+                .thenApply(response -> offsetsOf(response.group(groupId)));
+    }
+
+    private static Map<TopicPartition, Long> offsetsOf(OffsetFetchResponseGroup group) {
         requireNoError(group.errorCode());
         Map<TopicPartition, Long> committed = new HashMap<>();
         group.topics()
@@ -130,25 +100,21 @@ public final class GroupOffsetReader implements BrokerOffsets, AutoCloseable {
     }
 
     /** A broker that lags knows no coordinator. Other errors are the same at all brokers. */
-    private Node coordinator(BrokerSession session, String groupId) throws UpstreamException {
-        FindCoordinatorRequestData request = new FindCoordinatorRequestData()
-                .setKeyType(CoordinatorType.GROUP.id())
-                .setCoordinatorKeys(List.of(groupId));
-        Coordinator found = brokers.askUntil(
-                brokers.candidates(),
-                broker -> ((FindCoordinatorResponse) session.call(
-                                broker, new FindCoordinatorRequest.Builder(request.duplicate()), TIMEOUT_MILLIS))
-                        .coordinators()
-                        .get(0),
-                answer -> answer.errorCode() != Errors.COORDINATOR_NOT_AVAILABLE.code());
-        requireNoError(found.errorCode());
-        return new Node(found.nodeId(), found.host(), found.port());
+    private CompletableFuture<Node> coordinator(String groupId) {
+        return brokers.askUntil(
+                        brokers.candidates(),
+                        broker -> calls.findCoordinators(broker, List.of(groupId)),
+                        found -> found.get(0).errorCode() != Errors.COORDINATOR_NOT_AVAILABLE.code())
+                .thenApply(found -> {
+                    requireNoError(found.get(0).errorCode());
+                    return BrokerCalls.nodeOf(found.get(0));
+                });
     }
 
-    private static void requireNoError(short code) throws UpstreamException {
+    private static void requireNoError(short code) {
         if (code != Errors.NONE.code()) {
-            throw new UpstreamException(
-                    "the broker answers " + Errors.forCode(code).name());
+            throw new CompletionException(new UpstreamException(
+                    "the broker answers " + Errors.forCode(code).name()));
         }
     }
 }

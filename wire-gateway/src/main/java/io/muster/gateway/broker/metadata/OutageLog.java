@@ -4,7 +4,6 @@ import io.muster.gateway.broker.UpstreamException;
 import io.muster.session.ConnectedGateways;
 import java.util.List;
 import java.util.concurrent.TimeUnit;
-import org.apache.kafka.common.errors.AuthenticationException;
 import org.jspecify.annotations.Nullable;
 import org.slf4j.Logger;
 import org.slf4j.LoggerFactory;
@@ -31,7 +30,7 @@ final class OutageLog {
 
     /** Notes why one broker did not answer during the current refresh. A refused login says more than a broker that is down. */
     void onFailure(UpstreamException cause) {
-        if (failure == null || isRefusal(cause)) {
+        if (failure == null || UpstreamException.isRefusedLogin(cause)) {
             failure = cause;
         }
     }
@@ -60,7 +59,8 @@ final class OutageLog {
 
     /** Brokers that come back and refuse the login get a second line: waiting will not end that outage. */
     private void onUnreachable(@Nullable UpstreamException cause) {
-        State next = (cause != null && isRefusal(cause)) ? State.LOGIN_REFUSED : State.UNREACHABLE;
+        State next =
+                (cause != null && UpstreamException.isRefusedLogin(cause)) ? State.LOGIN_REFUSED : State.UNREACHABLE;
         if (state == next || state == State.LOGIN_REFUSED) {
             return;
         }
@@ -72,9 +72,5 @@ final class OutageLog {
                 .addKeyValue("bootstrapServers", bootstrapServers)
                 .addKeyValue("reason", cause == null ? "another cluster answers" : cause.getMessage())
                 .log(ConnectedGateways.UPSTREAM_UNREACHABLE + "; the gateway keeps trying");
-    }
-
-    private static boolean isRefusal(UpstreamException cause) {
-        return cause.getCause() instanceof AuthenticationException;
     }
 }

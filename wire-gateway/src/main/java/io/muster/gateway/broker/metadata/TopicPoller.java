@@ -2,15 +2,15 @@ package io.muster.gateway.broker.metadata;
 
 import io.muster.core.collection.NameSet;
 import io.muster.core.value.TopicInfo;
-import io.muster.gateway.broker.BrokerNetwork;
-import io.muster.gateway.broker.BrokerSession;
+import io.muster.gateway.broker.BrokerCalls;
+import io.muster.gateway.broker.BrokerClient;
 import io.muster.gateway.broker.KnownBrokers;
 import io.muster.gateway.broker.UpstreamException;
-import io.muster.gateway.config.UpstreamConfig;
 import io.muster.gateway.coordinator.TopicLease;
 import io.muster.gateway.coordinator.TopicWatcher;
 import io.muster.runtime.port.TopicReport;
-import io.muster.support.DaemonThreads;
+import io.muster.support.RepeatFilter;
+import io.muster.support.Scheduler;
 import java.util.ArrayDeque;
 import java.util.ArrayList;
 import java.util.Collection;
@@ -20,10 +20,7 @@ import java.util.Map;
 import java.util.Queue;
 import java.util.Set;
 import java.util.TreeSet;
-import java.util.concurrent.Executors;
-import java.util.concurrent.RejectedExecutionException;
-import java.util.concurrent.ScheduledExecutorService;
-import java.util.concurrent.TimeUnit;
+import java.util.concurrent.CompletableFuture;
 import java.util.function.Consumer;
 import java.util.stream.Collectors;
 import org.apache.kafka.common.Node;
@@ -32,7 +29,8 @@ import org.slf4j.LoggerFactory;
 
 /**
  * Polls upstream metadata for the topics leased to this gateway, rotating through the brokers. Reports what has changed; the shard
- * decides how many answers must agree.
+ * decides how many answers must agree. A thread of its own waits for each answer, so reports keep their order, and the work on many
+ * names holds up no claim.
  */
 public final class TopicPoller implements TopicWatcher, AutoCloseable {
     private static final Logger LOG = LoggerFactory.getLogger(TopicPoller.class);
@@ -51,17 +49,16 @@ public final class TopicPoller implements TopicWatcher, AutoCloseable {
     /** Brokers learn of a change one by one, so poll after each of these delays, in milliseconds. */
     private static final long[] POLL_DELAYS_MILLIS = {0, 50, 150, 400, 1_000};
 
-    private final ScheduledExecutorService thread =
-            Executors.newSingleThreadScheduledExecutor(DaemonThreads.named("topic-poller"));
+    private final Scheduler thread = new Scheduler("topic-poller");
     private final Map<TopicLease, Watch> watches = new HashMap<>();
     /** The portions that the current poll of all topics has yet to ask about. */
     private final Queue<List<String>> round = new ArrayDeque<>();
 
-    private final BrokerSession session;
+    private final BrokerCalls calls;
     private final BrokerRacks racks = new BrokerRacks();
     private final KnownBrokers brokers;
+    private final RepeatFilter outage = new RepeatFilter();
     private int turn;
-    private boolean warned;
 
     /** The names and the receiver of one lease. */
     private record Watch(NameSet names, Consumer<TopicReport> report, ReportedTopics reported) {
@@ -78,64 +75,38 @@ public final class TopicPoller implements TopicWatcher, AutoCloseable {
     }
 
     /** @param pollIntervalMillis time between two polls of all topics, milliseconds */
-    public TopicPoller(UpstreamConfig config, KnownBrokers brokers, long pollIntervalMillis) {
-        this.session = new BrokerSession(config);
-        this.brokers = brokers;
-        var unused = thread.scheduleWithFixedDelay(
-                guarded(this::pollAll), pollIntervalMillis, pollIntervalMillis, TimeUnit.MILLISECONDS);
+    public TopicPoller(BrokerClient client, long pollIntervalMillis) {
+        this.calls = new BrokerCalls(client, TIMEOUT_MILLIS);
+        this.brokers = client.brokers();
+        thread.every(pollIntervalMillis, this::pollAll);
     }
 
     @Override
     public void watch(TopicLease lease, Set<String> names, Consumer<TopicReport> report) {
-        run(
-                () -> {
-                    Watch before = watches.getOrDefault(lease, new Watch(NameSet.EMPTY, report, new ReportedTopics()));
-                    NameSet now = NameSet.copyOf(names);
-                    before.reported().forget(before.names().notIn(now));
-                    watches.put(lease, new Watch(now, report, before.reported()));
-                    pollInPortions(lease, now.notIn(before.names()), Set.of());
-                },
-                0);
+        thread.after(0, () -> {
+            Watch before = watches.getOrDefault(lease, new Watch(NameSet.EMPTY, report, new ReportedTopics()));
+            NameSet now = NameSet.copyOf(names);
+            before.reported().forget(before.names().notIn(now));
+            watches.put(lease, new Watch(now, report, before.reported()));
+            pollInPortions(lease, now.notIn(before.names()), Set.of());
+        });
     }
 
     @Override
     public void refresh(TopicLease lease, Set<String> names, Set<String> deleted) {
         for (long delay : POLL_DELAYS_MILLIS) {
-            run(() -> pollInPortions(lease, names, deleted), delay);
+            thread.after(delay, () -> pollInPortions(lease, names, deleted));
         }
     }
 
     @Override
     public void end(TopicLease lease) {
-        run(() -> watches.remove(lease), 0);
+        thread.after(0, () -> watches.remove(lease));
     }
 
     @Override
     public void close() {
-        thread.shutdown();
-        session.interrupt();
-        if (BrokerNetwork.ends(thread)) {
-            session.close();
-        }
-    }
-
-    private void run(Runnable task, long delayMillis) {
-        try {
-            var unused = thread.schedule(guarded(task), delayMillis, TimeUnit.MILLISECONDS);
-        } catch (RejectedExecutionException e) {
-            LOG.debug("the topic poller is stopping", e);
-        }
-    }
-
-    /** A bug in one poll must not end the polling. */
-    private static Runnable guarded(Runnable task) {
-        return () -> {
-            try {
-                task.run();
-            } catch (RuntimeException e) {
-                LOG.error("a poll of upstream topics failed", e);
-            }
-        };
+        thread.closeAndWait();
     }
 
     private void pollAll() {
@@ -154,20 +125,27 @@ public final class TopicPoller implements TopicWatcher, AutoCloseable {
             return;
         }
         if (!round.isEmpty()) {
-            run(this::continueRound, 0);
+            thread.after(0, this::continueRound);
         }
         try {
             TopicFindings findings = ask(names, Set.of());
-            watches.values()
-                    .forEach(watch ->
-                            guarded(() -> watch.reportChanges(names, findings)).run());
+            watches.values().forEach(watch -> report(watch, names, findings));
         } catch (UpstreamException e) {
             warnOnce(e);
         }
     }
 
+    /** One lease's failure must not cost the others their reports. */
+    private static void report(Watch watch, List<String> names, TopicFindings findings) {
+        try {
+            watch.reportChanges(names, findings);
+        } catch (RuntimeException e) {
+            LOG.error("a report of upstream topics failed", e);
+        }
+    }
+
     private void pollInPortions(TopicLease lease, Collection<String> names, Set<String> deleted) {
-        portions(names).forEach(portion -> run(() -> poll(lease, portion, deleted), 0));
+        portions(names).forEach(portion -> thread.after(0, () -> poll(lease, portion, deleted)));
     }
 
     private void poll(TopicLease lease, List<String> portion, Set<String> deleted) {
@@ -181,7 +159,7 @@ public final class TopicPoller implements TopicWatcher, AutoCloseable {
             watch.report().accept(ask(names, deleted).about(names, deleted));
         } catch (UpstreamException e) {
             warnOnce(e);
-            run(() -> poll(lease, names, deleted), RETRY_MILLIS);
+            thread.after(RETRY_MILLIS, () -> poll(lease, names, deleted));
         }
     }
 
@@ -202,47 +180,50 @@ public final class TopicPoller implements TopicWatcher, AutoCloseable {
     /** An illegal name is absent without asking: it may not even fit into a request, which would then fail for all names. */
     private TopicFindings ask(List<String> names, Set<String> deleted) throws UpstreamException {
         Map<Boolean, List<String>> legal = names.stream().collect(Collectors.partitioningBy(TopicInfo::isLegalName));
-        TopicFindings findings = brokers.askAny(brokers.candidates(turn++), broker -> {
-            TopicFindings first = ask(broker, legal.getOrDefault(true, List.of()));
-            confirmAbsences(first, broker, deleted);
-            return first;
-        });
+        TopicFindings findings = UpstreamException.await(brokers.askAny(
+                brokers.candidates(turn++),
+                broker -> ask(broker, legal.getOrDefault(true, List.of()))
+                        .thenCompose(first -> confirmAbsences(first, broker, deleted))));
         findings.absent().addAll(legal.getOrDefault(false, List.of()));
-        warned = false;
+        outage.reset();
         return findings;
     }
 
     /** A broker that lags denies topics that exist, and groups would lose their partitions. So a second one is asked, if one answers. */
-    private void confirmAbsences(TopicFindings findings, Node asked, Set<String> deleted) {
+    private CompletableFuture<TopicFindings> confirmAbsences(TopicFindings findings, Node asked, Set<String> deleted) {
         List<String> denied = findings.absent().stream()
                 .filter(name -> !deleted.contains(name))
                 .toList();
         List<Node> others =
                 brokers.answering().stream().filter(one -> !one.equals(asked)).toList();
         if (denied.isEmpty() || others.isEmpty()) {
-            return;
+            return CompletableFuture.completedFuture(findings);
         }
-        try {
-            TopicFindings second = brokers.askAny(others, broker -> ask(broker, denied));
-            denied.stream().filter(name -> !second.absent().contains(name)).forEach(findings.absent()::remove);
-            findings.present().putAll(second.present());
-        } catch (UpstreamException e) {
-            LOG.debug("no second broker answers", e);
-        }
+        return brokers.askAny(others, broker -> ask(broker, denied)).handle((second, failure) -> {
+            if (failure == null) {
+                denied.stream().filter(name -> !second.absent().contains(name)).forEach(findings.absent()::remove);
+                findings.present().putAll(second.present());
+            } else {
+                LOG.debug("no second broker answers", failure);
+            }
+            return findings;
+        });
     }
 
-    private TopicFindings ask(Node broker, List<String> names) throws UpstreamException {
+    /** Sends one request after the other. */
+    private CompletableFuture<TopicFindings> ask(Node broker, List<String> names) {
         TopicFindings findings = TopicFindings.none();
+        CompletableFuture<Void> added = CompletableFuture.completedFuture(null);
         for (int first = 0; first < names.size(); first += NAMES_PER_REQUEST) {
             List<String> some = names.subList(first, Math.min(names.size(), first + NAMES_PER_REQUEST));
-            findings.add(brokers.metadata(session, broker, some, TIMEOUT_MILLIS), racks);
+            added = added.thenCompose(before -> calls.metadata(broker, some))
+                    .thenAccept(response -> findings.add(response, racks));
         }
-        return findings;
+        return added.thenApply(all -> findings);
     }
 
     private void warnOnce(UpstreamException failure) {
-        if (!warned) {
-            warned = true;
+        if (!thread.isShutdown() && outage.isNew("unanswered")) {
             LOG.atWarn()
                     .addKeyValue("reason", failure.getMessage())
                     .log("topic metadata cannot be fetched from the brokers");

@@ -1,7 +1,6 @@
 package io.muster.gateway.broker.claim;
 
 import static org.assertj.core.api.Assertions.assertThat;
-import static org.assertj.core.api.Assertions.assertThatThrownBy;
 
 import io.muster.core.message.ClaimOperation;
 import io.muster.core.message.ClaimOutcome;
@@ -9,6 +8,7 @@ import io.muster.core.value.ClaimIdentity;
 import io.muster.core.value.ClaimMarks;
 import io.muster.core.value.OffsetsDigest;
 import io.muster.gateway.StandInBroker;
+import io.muster.gateway.broker.BrokerClient;
 import io.muster.gateway.config.UpstreamConfig;
 import io.muster.gateway.coordinator.ClaimExecutor;
 import io.muster.gateway.kafka.message.KafkaRequest;
@@ -55,9 +55,13 @@ class BrokerClaimExecutorTest {
     private final AtomicInteger describes = new AtomicInteger();
     private final AtomicBoolean givenUp = new AtomicBoolean();
     private final StandInBroker broker;
+    private final BrokerClient client;
 
     BrokerClaimExecutorTest() throws IOException {
         broker = new StandInBroker();
+        // The first bootstrap server is dead.
+        client = new BrokerClient(
+                new UpstreamConfig(List.of("127.0.0.1:1", "127.0.0.1:" + broker.port()), "test", Map.of()));
         coordinatorIs(1, broker.port());
         heartbeats(broker, Errors.NONE);
         broker.answers(ApiKeys.DESCRIBE_GROUPS, request -> {
@@ -76,18 +80,9 @@ class BrokerClaimExecutorTest {
 
     @AfterEach
     void stop() throws IOException {
+        client.close();
         joinAnswers.release(1_000);
         broker.close();
-    }
-
-    @Test
-    void unusableProperties_areRefusedAtOnce() {
-        UpstreamConfig unusable =
-                new UpstreamConfig(List.of("127.0.0.1:1"), "test", Map.of("security.protocol", "nonsense"));
-
-        assertThatThrownBy(() -> new BrokerClaimExecutor(unusable, 1))
-                .isInstanceOf(IllegalArgumentException.class)
-                .hasMessageContaining("security.protocol");
     }
 
     @Test
@@ -252,10 +247,8 @@ class BrokerClaimExecutorTest {
         assertThat(outcomes).hasSize(2).hasOnlyElementsOfType(ClaimOutcome.Unavailable.class);
     }
 
-    /** The first bootstrap server is dead. */
     private BrokerClaimExecutor claims(int joinConnections) {
-        List<String> bootstrap = List.of("127.0.0.1:1", "127.0.0.1:" + broker.port());
-        return new BrokerClaimExecutor(new UpstreamConfig(bootstrap, "test", Map.of()), joinConnections);
+        return new BrokerClaimExecutor(client, joinConnections);
     }
 
     private void start(BrokerClaimExecutor claims, String groupId, ClaimOperation operation) {

@@ -5,7 +5,7 @@ import static org.assertj.core.api.Assertions.assertThat;
 import io.muster.core.collection.Partitions;
 import io.muster.core.message.StreamsCommand.PartitionEnd;
 import io.muster.gateway.StandInBroker;
-import io.muster.gateway.broker.KnownBrokers;
+import io.muster.gateway.broker.BrokerClient;
 import io.muster.gateway.config.UpstreamConfig;
 import io.muster.gateway.kafka.message.KafkaRequest;
 import io.muster.gateway.kafka.message.MalformedRequestException;
@@ -35,12 +35,13 @@ class EndOffsetReaderTest {
     void leaderThatFails_costsItsOwnPartitionsOnly() throws Exception {
         // Given
         try (StandInBroker broker = new StandInBroker();
-                EndOffsetReader reader = reader(broker)) {
+                BrokerClient client = client(broker)) {
             broker.answers(ApiKeys.METADATA, request -> Optional.of(metadata(broker.port())));
             broker.answers(ApiKeys.LIST_OFFSETS, EndOffsetReaderTest::ends);
 
             // When
-            List<PartitionEnd> ends = reader.read(Partitions.copyOf(Map.of("log", List.of(0, 1, 2))))
+            List<PartitionEnd> ends = new EndOffsetReader(client)
+                    .read(Partitions.copyOf(Map.of("log", List.of(0, 1, 2))))
                     .get(30, TimeUnit.SECONDS);
 
             // Then
@@ -48,9 +49,9 @@ class EndOffsetReaderTest {
         }
     }
 
-    private static EndOffsetReader reader(StandInBroker broker) {
+    private static BrokerClient client(StandInBroker broker) {
         UpstreamConfig config = new UpstreamConfig(List.of("127.0.0.1:" + broker.port()), "test", Map.of());
-        return new EndOffsetReader(config, new KnownBrokers(config));
+        return new BrokerClient(config);
     }
 
     /** The broker with the lower id, which is asked first, leads partition 0 and refuses connections. */

@@ -4,7 +4,7 @@ import static org.assertj.core.api.Assertions.assertThat;
 
 import io.muster.core.value.TopicInfo;
 import io.muster.gateway.StandInBroker;
-import io.muster.gateway.broker.KnownBrokers;
+import io.muster.gateway.broker.BrokerClient;
 import io.muster.gateway.config.UpstreamConfig;
 import io.muster.gateway.coordinator.TopicLease;
 import io.muster.gateway.kafka.message.KafkaRequest;
@@ -44,15 +44,18 @@ class TopicPollerTest {
     private final AtomicInteger failures = new AtomicInteger();
     private final BlockingQueue<TopicReport> reports = new LinkedBlockingQueue<>();
     private StandInBroker broker;
+    private BrokerClient client;
 
     @BeforeEach
     void start() throws Exception {
         broker = new StandInBroker();
         broker.answers(ApiKeys.METADATA, this::metadata);
+        client = new BrokerClient(new UpstreamConfig(List.of("127.0.0.1:" + broker.port()), "test", Map.of()));
     }
 
     @AfterEach
     void stop() throws Exception {
+        client.close();
         broker.close();
     }
 
@@ -186,8 +189,7 @@ class TopicPollerTest {
     }
 
     private TopicPoller poller(long intervalMillis) {
-        UpstreamConfig config = new UpstreamConfig(List.of("127.0.0.1:" + broker.port()), "test", Map.of());
-        return new TopicPoller(config, new KnownBrokers(config), intervalMillis);
+        return new TopicPoller(client, intervalMillis);
     }
 
     private Optional<ApiMessage> metadata(KafkaRequest request) throws IOException {
