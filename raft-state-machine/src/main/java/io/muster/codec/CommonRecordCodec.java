@@ -16,7 +16,10 @@ import java.util.SortedMap;
 import java.util.TreeMap;
 
 /** Translates the records that groups of every type share. */
-final class CommonRecordCodec implements CommonRecord.Handler<StoreBatch> {
+public final class CommonRecordCodec implements CommonRecord.Handler<StoreBatch> {
+    /** A suspended claim is stored as a lost one with this detail. Earlier releases compare it, so it must never change. */
+    private static final String SUSPENDED_CLAIM = "stepped aside while offsets are deleted";
+
     private final StoreBatch writes;
 
     /** @param writes receives a record's writes, with keys relative to its group */
@@ -182,15 +185,16 @@ final class CommonRecordCodec implements CommonRecord.Handler<StoreBatch> {
         return message.build();
     }
 
-    private static Records.ClaimSet encode(Claim claim) {
+    static Records.ClaimSet encode(Claim claim) {
         Records.ClaimSet.Builder message = Records.ClaimSet.newBuilder();
         if (claim instanceof Claim.Held held) {
             message.setHeld(Records.ClaimHeld.newBuilder()
                     .setIdentity(ValueCodec.encode(held.identity()))
                     .setSessionTimeoutMillis(held.sessionTimeoutMillis()));
         } else if (claim instanceof Claim.Lost lost) {
-            message.setLost(
-                    Records.ClaimLost.newBuilder().setDetail(lost.detail()).setOpen(lost.open()));
+            message.setLost(Records.ClaimLost.newBuilder()
+                    .setDetail(lost.kind() == Claim.Lost.Kind.SUSPENDED ? SUSPENDED_CLAIM : lost.detail())
+                    .setOpen(lost.open()));
         } else {
             message.setNone(Records.NotClaimed.getDefaultInstance());
         }
@@ -206,10 +210,15 @@ final class CommonRecordCodec implements CommonRecord.Handler<StoreBatch> {
                                 ValueCodec.decode(message.getHeld().getIdentity()),
                                 message.getHeld().getSessionTimeoutMillis());
                     case LOST ->
-                        new Claim.Lost(
+                        lostClaim(
                                 message.getLost().getDetail(), message.getLost().getOpen());
                     case CLAIM_NOT_SET -> throw new UnknownRecordException("a claim of a kind that is not known here");
                 });
+    }
+
+    /** The claim that a stored loss stands for, in any data format. */
+    public static Claim lostClaim(String detail, boolean open) {
+        return !open && detail.equals(SUSPENDED_CLAIM) ? Claim.Lost.SUSPENDED : new Claim.Lost(detail, open);
     }
 
     static CommonRecord decode(Records.TopicBasisSet message) {

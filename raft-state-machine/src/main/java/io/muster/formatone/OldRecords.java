@@ -1,5 +1,6 @@
 package io.muster.formatone;
 
+import io.muster.codec.CommonRecordCodec;
 import io.muster.codec.UnknownRecordException;
 import io.muster.codec.ValueCodec;
 import io.muster.codec.proto.Records;
@@ -89,7 +90,9 @@ final class OldRecords {
                         new ClaimIdentity(
                                 old.getHeld().getMemberId(), old.getHeld().getGeneration()),
                         old.getHeld().getSessionTimeoutMillis());
-            case LOST -> new Claim.Lost(old.getLost().getDetail(), old.getLost().getOpen());
+            case LOST ->
+                CommonRecordCodec.lostClaim(
+                        old.getLost().getDetail(), old.getLost().getOpen());
             case CLAIM_NOT_SET -> throw new UnknownRecordException("a claim is of no kind that format 1 has");
         };
     }

@@ -151,45 +151,84 @@ public final class ClaimCodec {
     /** The message of an outcome. */
     public static Wire.ClaimOutcome encode(ClaimOutcome outcome) {
         Wire.ClaimOutcome.Builder message = Wire.ClaimOutcome.newBuilder();
-        if (outcome instanceof ClaimOutcome.Locked) {
+        outcome.accept(new OutcomeEncoder(message));
+        return message.build();
+    }
+
+    private record OutcomeEncoder(Wire.ClaimOutcome.Builder message) implements ClaimOutcome.Handler {
+        @Override
+        public void on(ClaimOutcome.Locked outcome) {
             message.setLocked(NOTHING);
-        } else if (outcome instanceof ClaimOutcome.Vacant vacant) {
+        }
+
+        @Override
+        public void on(ClaimOutcome.Vacant vacant) {
             message.setVacant(vacant.offsets().value());
-        } else if (outcome instanceof ClaimOutcome.Joined joined) {
+        }
+
+        @Override
+        public void on(ClaimOutcome.Joined joined) {
             message.setJoined(Wire.ClaimOutcome.Joined.newBuilder()
                     .setIdentity(ValueCodec.encode(joined.identity()))
                     .setSessionTimeoutMillis(joined.sessionTimeoutMillis())
                     .setInPlace(joined.inPlace())
                     .setOffsetsDigest(joined.offsets().value()));
-        } else if (outcome instanceof ClaimOutcome.Fenced fenced) {
+        }
+
+        @Override
+        public void on(ClaimOutcome.Fenced fenced) {
             message.setFenced(Wire.ClaimOutcome.Fenced.newBuilder()
                     .setIdentity(ValueCodec.encode(fenced.identity()))
                     .setInPlace(fenced.inPlace())
                     .setOwnRebalances(fenced.ownRebalances())
                     .setAssigned(fenced.assigned()));
-        } else if (outcome instanceof ClaimOutcome.HeartbeatOk) {
+        }
+
+        @Override
+        public void on(ClaimOutcome.HeartbeatOk outcome) {
             message.setHeartbeatOk(NOTHING);
-        } else if (outcome instanceof ClaimOutcome.Left) {
+        }
+
+        @Override
+        public void on(ClaimOutcome.Left outcome) {
             message.setLeft(NOTHING);
-        } else if (outcome instanceof ClaimOutcome.Absent) {
+        }
+
+        @Override
+        public void on(ClaimOutcome.Absent outcome) {
             message.setAbsent(NOTHING);
-        } else if (outcome instanceof ClaimOutcome.Present) {
+        }
+
+        @Override
+        public void on(ClaimOutcome.Present outcome) {
             message.setPresent(NOTHING);
-        } else if (outcome instanceof ClaimOutcome.OwnedElsewhere elsewhere) {
+        }
+
+        @Override
+        public void on(ClaimOutcome.OwnedElsewhere elsewhere) {
             message.setOwnedElsewhere(elsewhere.detail()).setOccupants(encode(elsewhere.occupants()));
-        } else if (outcome instanceof ClaimOutcome.Lost lost) {
+        }
+
+        @Override
+        public void on(ClaimOutcome.Lost lost) {
             message.setLost(
                     Wire.ClaimOutcome.Lost.newBuilder().setDetail(lost.detail()).setGone(lost.gone()));
-        } else if (outcome instanceof ClaimOutcome.Observed observed) {
-            message.setObserved(ClassicCodec.encode(observed.group()));
-        } else if (outcome instanceof ClaimOutcome.Convertible convertible) {
-            message.setConvertible(ClassicCodec.encode(convertible.group()));
-        } else if (outcome instanceof ClaimOutcome.Unavailable unavailable) {
-            message.setUnavailable(unavailable.detail());
-        } else {
-            throw new IllegalArgumentException("no message for " + outcome);
         }
-        return message.build();
+
+        @Override
+        public void on(ClaimOutcome.Observed observed) {
+            message.setObserved(ClassicCodec.encode(observed.group()));
+        }
+
+        @Override
+        public void on(ClaimOutcome.Convertible convertible) {
+            message.setConvertible(ClassicCodec.encode(convertible.group()));
+        }
+
+        @Override
+        public void on(ClaimOutcome.Unavailable unavailable) {
+            message.setUnavailable(unavailable.detail());
+        }
     }
 
     /** The outcome of a message; {@link InvalidFrameException} if it is none that this version knows. */

@@ -250,14 +250,7 @@ record WaitFindings(GroupFacts facts) {
                         + " will get the new assignment with the next heartbeat. Members send one every "
                         + Durations.text(facts.heartbeatIntervalMillis()) + ".")
                 .addAllMemberIds(FindingKind.ids(behind));
-        boolean fencing = facts.leader()
-                .snapshot()
-                .context()
-                .memory()
-                .claim()
-                .operation()
-                .filter(ClaimOperation.Fence.class::isInstance)
-                .isPresent();
+        boolean fencing = facts.leader().snapshot().context().memory().claim().isRunning(ClaimOperation.Fence.class);
         return fencing && facts.members().stream().anyMatch(awaitsFree)
                 ? Stream.of(
                         FindingKind.HAND_OVER.info(

@@ -1,7 +1,6 @@
 package io.muster.core.claim;
 
 import io.muster.core.message.ClaimOperation;
-import io.muster.core.message.ClaimOutcome;
 import io.muster.core.message.Effect;
 import io.muster.core.state.GroupDraft;
 import io.muster.core.state.LeaderMemory.ClaimFailures;
@@ -9,15 +8,14 @@ import io.muster.core.state.LeaderMemory.ClaimProgress;
 import io.muster.core.state.LeaderMemory.ClaimProgress.Wanted;
 import io.muster.core.value.Claim;
 import io.muster.core.value.TimerKey;
-import java.util.Optional;
+import io.muster.support.Backoff;
 import java.util.function.UnaryOperator;
 
 /** Reads and moves what a draft remembers of the claim's operations, and keeps the claim's timers in step with it. */
 final class ClaimDraft {
-    private static final TimerKey HEARTBEAT = new TimerKey(TimerKey.Kind.CLAIM_HEARTBEAT, "");
+    static final TimerKey HEARTBEAT = new TimerKey(TimerKey.Kind.CLAIM_HEARTBEAT, "");
     private static final TimerKey RETRY = new TimerKey(TimerKey.Kind.CLAIM_RETRY, "");
-    private static final long FIRST_BACK_OFF_MILLIS = 100;
-    private static final int MAX_DOUBLINGS = 6;
+    private static final Backoff BACKOFF = new Backoff(100, 6_400);
 
     /** Fibonacci hashing: ids that differ in one digit get hashes far apart. */
     private static final int HASH_SPREAD = 0x9E3779B9;
@@ -40,16 +38,17 @@ final class ClaimDraft {
     /** Wants this next; giving the group up goes before all else. */
     static void want(GroupDraft draft, Wanted next) {
         if (of(draft).wanted() != Wanted.LEAVE) {
-            change(draft, progress -> progress.wanting(next));
+            wantOnly(draft, next);
         }
     }
 
-    static void wantNothing(GroupDraft draft) {
-        change(draft, progress -> progress.wanting(Wanted.NOTHING));
+    /** Wants this next, even in place of giving the group up. */
+    static void wantOnly(GroupDraft draft, Wanted next) {
+        change(draft, progress -> progress.wanting(next));
     }
 
     static void onSuccess(GroupDraft draft) {
-        change(draft, progress -> progress.withFailures(progress.failures().withCount(0, "")));
+        setFailures(draft, of(draft).failures().withCount(0, ""));
         disarmRetry(draft);
     }
 
@@ -66,15 +65,12 @@ final class ClaimDraft {
     private static long noteFailure(GroupDraft draft, String detail) {
         ClaimFailures before = of(draft).failures();
         int failures = before.count() + 1;
-        change(draft, progress -> progress.withFailures(before.withCount(failures, detail)));
-        return FIRST_BACK_OFF_MILLIS << Math.min(failures - 1, MAX_DOUBLINGS);
+        setFailures(draft, before.withCount(failures, detail));
+        return BACKOFF.delayMillis(failures);
     }
 
-    static void onOccupied(GroupDraft draft, ClaimOutcome.OwnedElsewhere answer, long atMillis) {
-        change(
-                draft,
-                progress -> progress.withFailures(new ClaimFailures(
-                        progress.failures().count(), answer.detail(), atMillis, Optional.of(answer.occupants()))));
+    static void setFailures(GroupDraft draft, ClaimFailures next) {
+        change(draft, progress -> progress.withFailures(next));
     }
 
     static void armRetry(GroupDraft draft, long delayMillis) {
@@ -87,10 +83,6 @@ final class ClaimDraft {
             draft.cancel(RETRY);
             change(draft, progress -> progress.withRetryArmed(false));
         }
-    }
-
-    static void onRetryTimer(GroupDraft draft) {
-        change(draft, progress -> progress.withRetryArmed(false));
     }
 
     /** After a quarter to a third of the session timeout, so that groups that were claimed or fenced together do not beat together. */
@@ -106,14 +98,6 @@ final class ClaimDraft {
      */
     static void armFirstHeartbeat(GroupDraft draft, Claim.Held held, long delayMillis) {
         draft.arm(HEARTBEAT, delayMillis % (held.sessionTimeoutMillis() / 10 + 1), 0);
-    }
-
-    static void armHeartbeatIn(GroupDraft draft, long delayMillis) {
-        draft.arm(HEARTBEAT, delayMillis, 0);
-    }
-
-    static void cancelHeartbeat(GroupDraft draft) {
-        draft.cancel(HEARTBEAT);
     }
 
     /** Runs the timer of an empty group exactly while {@code idle} holds. */
@@ -133,9 +117,5 @@ final class ClaimDraft {
             draft.cancel(TimerKey.RELEASE);
         }
         change(draft, progress -> progress.withReleaseArmed(idle));
-    }
-
-    static void onReleaseTimer(GroupDraft draft) {
-        change(draft, progress -> progress.withReleaseArmed(false));
     }
 }

@@ -8,6 +8,7 @@ import io.muster.core.message.CommitCommand.TopicPartition;
 import io.muster.core.message.ConsumerHeartbeat;
 import io.muster.core.message.InternalCommand;
 import io.muster.core.message.Response;
+import io.muster.core.migration.Downgrade;
 import io.muster.core.migration.Upgrade;
 import io.muster.core.state.ClaimRules;
 import io.muster.core.state.Group;
@@ -26,26 +27,24 @@ import java.util.Optional;
 import java.util.OptionalLong;
 
 /**
- * The claim as a state machine. The log keeps whether a group is claimed and as whom; the leader's memory keeps the one operation
- * that is under way upstream, what is wanted next, and the commits in flight.
+ * Decides by the {@link ClaimPhase} what a group admits, and which operation its claim needs next. The log keeps whether a group is
+ * claimed and as whom. The leader's memory keeps the one operation under way, what is wanted next, and the commits in flight.
  */
 public final class ClaimLogic implements ClaimRules {
     @Override
     public boolean allowsJoin(GroupDraft draft, int index, Arrival arrival) {
-        if (isHandingBack(draft)) {
+        if (Downgrade.isUnderWay(draft)) {
             // A classic member waits, so that it reaches the brokers before a join of the new protocol claims the group
             // again.
             boolean waits = arrival.mayWait() && arrival.command() instanceof ClassicCommand;
             waitOrRefuse(draft, index, waits, "The group is on its way back to the brokers.");
             return false;
         }
-        if (isHeld(draft) && !isLeaving(draft)) {
+        ClaimPhase phase = ClaimPhase.of(draft);
+        if (phase.allowsJoins()) {
             return true;
         }
         ClaimProgress progress = ClaimDraft.of(draft);
-        if (servesBeforeClaim(draft)) {
-            return true;
-        }
         // The occupants of a group that is being upgraded are on their way out. A classic member waits in any case,
         // because its gateway would pass a refused join to the brokers, where it would keep the claim out.
         boolean occupied = progress.operation().isEmpty()
@@ -57,7 +56,7 @@ public final class ClaimLogic implements ClaimRules {
         } else if (occupied) {
             draft.refuse(index, GroupError.GROUP_ID_NOT_FOUND, ClaimMessages.occupied(draft, arrival.command()));
             return false;
-        } else if (!isHeld(draft)) {
+        } else if (phase != ClaimPhase.LEAVING) {
             ClaimDraft.want(draft, Wanted.JOIN);
         }
         waitOrRefuse(draft, index, arrival.mayWait(), ClaimMessages.notClaimedYet(draft));
@@ -89,7 +88,7 @@ public final class ClaimLogic implements ClaimRules {
         if (handOversKnown(draft) && !Admissions.hasCommitOfAnother(draft, partition, newOwner)) {
             return true;
         }
-        if (isHeld(draft)) {
+        if (ClaimPhase.of(draft).hasIdentity()) {
             ClaimDraft.want(draft, Wanted.FENCE);
         }
         return false;
@@ -97,18 +96,18 @@ public final class ClaimLogic implements ClaimRules {
 
     @Override
     public boolean handOversKnown(GroupDraft draft) {
-        boolean claimed = isHeld(draft) ? !isLeaving(draft) : servesBeforeClaim(draft);
-        return claimed && draft.memory().commits().known();
+        return ClaimPhase.of(draft).allowsHandOvers();
     }
 
     @Override
     public boolean mayKeep(GroupDraft draft) {
-        return !(draft.group().claim() instanceof Claim.Lost lost && lost.open());
+        return ClaimPhase.of(draft) != ClaimPhase.EXPOSED;
     }
 
     @Override
     public boolean allowsOffsetDelete(GroupDraft draft, int index, Arrival arrival, CommitCommand.AdmitDelete delete) {
-        if (!isHeld(draft) && ClaimDraft.of(draft).operation().isEmpty()) {
+        if (!ClaimPhase.of(draft).hasIdentity()
+                && ClaimDraft.of(draft).operation().isEmpty()) {
             ClaimDraft.change(draft, progress -> progress.withDeletion(Optional.of(delete.admissionId())));
             ClaimDraft.armRetry(draft, ClaimReports.DELETION_WINDOW_MILLIS);
             return true;
@@ -146,13 +145,13 @@ public final class ClaimLogic implements ClaimRules {
 
     @Override
     public void conclude(GroupDraft draft) {
-        if (isHeld(draft) && Admissions.hasAdmissionOfRemovedMember(draft)) {
+        if (ClaimPhase.of(draft).hasIdentity() && Admissions.hasAdmissionOfRemovedMember(draft)) {
             // Its gateway may reuse the admission; the fence recalls it (ADR 4).
             ClaimDraft.want(draft, Wanted.FENCE);
         }
         DeferredClaim.endIfOver(draft);
         ClaimProgress progress = ClaimDraft.of(draft);
-        if (progress.operation().isEmpty() && isHandingBack(draft) && !hasMembers(draft)) {
+        if (progress.operation().isEmpty() && Downgrade.isUnderWay(draft) && !hasMembers(draft)) {
             finishHandingBack(draft);
         }
         if (progress.operation().isEmpty() && !progress.retryArmed()) {
@@ -169,8 +168,8 @@ public final class ClaimLogic implements ClaimRules {
     }
 
     /**
-     * A new leader does not know which commits are in flight, so it fences. The fence also shows whether the claim still
-     * stands. Afterwards, and for an empty group, a heartbeat is enough, unless the claim's assignment is out of date.
+     * A new leader does not know which commits are in flight, so it fences. The fence also shows whether the claim is
+     * still held. Afterwards, and for an empty group, a heartbeat is enough, unless the claim's assignment is out of date.
      */
     private static void renew(GroupDraft draft, Claim.Held held) {
         if (hasMembers(draft) && !draft.memory().commits().known()) {
@@ -188,8 +187,8 @@ public final class ClaimLogic implements ClaimRules {
      */
     private static void finishHandingBack(GroupDraft draft) {
         if (draft.group().claim() instanceof Claim.Lost) {
-            ClaimDraft.change(draft, progress -> progress.wanting(Wanted.JOIN));
-        } else if (!isHeld(draft)) {
+            ClaimDraft.wantOnly(draft, Wanted.JOIN);
+        } else if (!ClaimPhase.of(draft).hasIdentity()) {
             long tookMillis = draft.clock().wallMillis()
                     - draft.group().typed().migration().sinceMillis();
             draft.delete("given back to the brokers in " + Durations.text(tookMillis));
@@ -212,7 +211,7 @@ public final class ClaimLogic implements ClaimRules {
                                 draft.context().config().retention().claimSessionTimeoutMillis(),
                                 draft.group().claim() instanceof Claim.None));
             } else {
-                ClaimDraft.wantNothing(draft);
+                ClaimDraft.wantOnly(draft, Wanted.NOTHING);
             }
             return;
         }
@@ -231,33 +230,41 @@ public final class ClaimLogic implements ClaimRules {
 
     @Override
     public void admitCommit(GroupDraft draft, int index, Arrival arrival, CommitCommand.Admit admit) {
+        ClaimPhase phase = ClaimPhase.of(draft);
         if (!draft.group().exists() && !admit.memberId().isEmpty()) {
             // The member may be a classic one on the brokers. They refuse it if they do not know it, whoever holds the
             // group.
-            draft.reply(index, new Response.CommitRefused(GroupError.UNKNOWN_MEMBER_ID, isHeld(draft)));
-        } else if (!isClaimed(draft) && !hasMembers(draft)) {
+            draft.reply(index, new Response.CommitRefused(GroupError.UNKNOWN_MEMBER_ID, phase.hasIdentity()));
+        } else if (phase == ClaimPhase.UNCLAIMED) {
             admitUnclaimed(draft, index, arrival, admit);
         } else if (MemberConnections.isSuperseded(draft, admit, arrival.arrivedAtMillis())) {
             draft.reply(index, new Response.CommitRefused(GroupError.CONNECTION_SUPERSEDED, true));
-        } else if (draft.group().claim() instanceof Claim.Held && needsFenceFirst(draft, admit)) {
+        } else if (phase.hasIdentity() && needsFenceFirst(draft, admit)) {
             ClaimDraft.want(draft, Wanted.FENCE);
             waitForClaim(draft, index, arrival);
-        } else if (draft.group().claim() instanceof Claim.Held held && takesCommits(draft)) {
-            OptionalLong contested = Admissions.contestedAt(draft, admit);
-            if (contested.isEmpty()) {
-                MemberConnections.record(draft, admit);
-                AdmissionTimeouts.armIfFirst(draft);
-                Admissions.add(draft, admit);
-                draft.reply(index, new Response.CommitAdmitted(held.identity()));
-                return;
-            }
-            if (AdmissionTimeouts.isGraceOver(draft, contested.getAsLong())) {
-                ClaimDraft.want(draft, Wanted.FENCE);
-            }
-            waitForClaim(draft, index, arrival);
+        } else if (phase == ClaimPhase.HELD) {
+            admitHeld(draft, index, arrival, admit);
         } else {
             waitForClaim(draft, index, arrival);
         }
+    }
+
+    /** A commit waits while its member has one of the same partition in flight on another connection. */
+    private static void admitHeld(GroupDraft draft, int index, Arrival arrival, CommitCommand.Admit admit) {
+        OptionalLong contested = Admissions.contestedAt(draft, admit);
+        if (contested.isEmpty()) {
+            MemberConnections.record(draft, admit);
+            AdmissionTimeouts.armIfFirst(draft);
+            Admissions.add(draft, admit);
+            draft.reply(
+                    index,
+                    new Response.CommitAdmitted(((Claim.Held) draft.group().claim()).identity()));
+            return;
+        }
+        if (AdmissionTimeouts.isGraceOver(draft, contested.getAsLong())) {
+            ClaimDraft.want(draft, Wanted.FENCE);
+        }
+        waitForClaim(draft, index, arrival);
     }
 
     /** The brokers decide on such a commit, unless it must first restart their offset retention. */
@@ -286,7 +293,7 @@ public final class ClaimLogic implements ClaimRules {
             ClaimDraft.disarmRetry(draft);
         }
         boolean counted = Admissions.remove(draft, settled.admissionId());
-        if (counted && settled.claimRefused() && isHeld(draft)) {
+        if (counted && settled.claimRefused() && ClaimPhase.of(draft).hasIdentity()) {
             ClaimDraft.want(draft, Wanted.FENCE);
         }
         draft.reply(index, new Response.Done());
@@ -304,7 +311,8 @@ public final class ClaimLogic implements ClaimRules {
     private static void giveUp(GroupDraft draft, int index, Arrival arrival, String reason) {
         if (hasMembers(draft)) {
             draft.refuse(index, GroupError.NON_EMPTY_GROUP, "The group is not empty.");
-        } else if (isHeld(draft) || ClaimDraft.of(draft).operation().isPresent()) {
+        } else if (ClaimPhase.of(draft).hasIdentity()
+                || ClaimDraft.of(draft).operation().isPresent()) {
             leaveFor(draft, index, arrival);
         } else {
             draft.delete(reason);
@@ -316,15 +324,16 @@ public final class ClaimLogic implements ClaimRules {
     private static void leaveFor(GroupDraft draft, int index, Arrival arrival) {
         DeferredClaim.prioritize(draft);
         if (arrival.mayWait()) {
-            if (isHeld(draft) && !isOperating(draft, ClaimOperation.Leave.class)) {
+            if (ClaimPhase.of(draft).hasIdentity() && !ClaimDraft.of(draft).isRunning(ClaimOperation.Leave.class)) {
                 ClaimDraft.want(draft, Wanted.LEAVE);
             }
             draft.await(index);
             return;
         }
         // A commit that nobody will ever settle must not keep the claim for ever.
-        Wanted instead = isHeld(draft) && !Admissions.isEmpty(draft) ? Wanted.FENCE : Wanted.NOTHING;
-        ClaimDraft.change(draft, progress -> progress.wanting(instead));
+        Wanted instead =
+                ClaimPhase.of(draft).hasIdentity() && !Admissions.isEmpty(draft) ? Wanted.FENCE : Wanted.NOTHING;
+        ClaimDraft.wantOnly(draft, instead);
         if (arrival.command() instanceof CommitCommand) {
             draft.reply(index, new Response.CommitRefused(GroupError.COORDINATOR_NOT_AVAILABLE, true));
         } else {
@@ -336,13 +345,13 @@ public final class ClaimLogic implements ClaimRules {
     public void onTimer(GroupDraft draft, TimerKey.Kind kind) {
         switch (kind) {
             case CLAIM_HEARTBEAT -> beat(draft);
-            case CLAIM_RETRY -> {
-                ClaimDraft.change(draft, progress -> progress.withDeletion(Optional.empty()));
-                ClaimDraft.onRetryTimer(draft);
-            }
+            case CLAIM_RETRY ->
+                ClaimDraft.change(
+                        draft,
+                        progress -> progress.withDeletion(Optional.empty()).withRetryArmed(false));
             case CLAIM_SETTLE -> AdmissionTimeouts.onTimer(draft);
             case CLAIM_RELEASE -> {
-                ClaimDraft.onReleaseTimer(draft);
+                ClaimDraft.change(draft, progress -> progress.withReleaseArmed(false));
                 if (isIdle(draft)) {
                     giveUpIdle(draft);
                 }
@@ -357,7 +366,7 @@ public final class ClaimLogic implements ClaimRules {
 
     /** The claim leaves an empty group first, so that upstream's retention runs; when that is over, the group goes too. */
     private static void giveUpIdle(GroupDraft draft) {
-        if (!isHeld(draft)) {
+        if (!ClaimPhase.of(draft).hasIdentity()) {
             ClaimDraft.start(
                     draft, new ClaimOperation.CheckExistence(draft.clock().nowMillis()));
         } else if (Admissions.isEmpty(draft)) {
@@ -371,12 +380,14 @@ public final class ClaimLogic implements ClaimRules {
         if (hasMembers(draft) || draft.group().typed().migration().isUnderWay()) {
             return false;
         }
-        return isHeld(draft)
-                ? !isLeaving(draft)
-                : draft.group().exists()
-                        && progress.operation().isEmpty()
-                        && progress.wanted() == Wanted.NOTHING
+        return switch (ClaimPhase.of(draft)) {
+            case INHERITED, HELD, FENCING -> true;
+            case UNCLAIMED ->
+                draft.group().exists()
+                        && progress.isQuiet()
                         && progress.deletion().isEmpty();
+            case JOINING, DEFERRED, LOCKED, LEAVING, SUSPENDED, LOST, EXPOSED -> false;
+        };
     }
 
     private static void beat(GroupDraft draft) {
@@ -384,9 +395,7 @@ public final class ClaimLogic implements ClaimRules {
             return;
         }
         // A pending operation also renews the session, and a heartbeat must not displace it.
-        boolean idle = ClaimDraft.of(draft).operation().isEmpty()
-                && ClaimDraft.of(draft).wanted() == Wanted.NOTHING;
-        if (idle) {
+        if (ClaimDraft.of(draft).isQuiet()) {
             renew(draft, held);
         } else {
             ClaimDraft.armHeartbeat(draft, held);
@@ -400,43 +409,6 @@ public final class ClaimLogic implements ClaimRules {
     private static boolean needsFenceFirst(GroupDraft draft, CommitCommand.Admit admit) {
         return !draft.memory().commits().known()
                 || (admit.memberId().isEmpty() && Admissions.hasAdmissionOfRemovedMember(draft));
-    }
-
-    private static boolean takesCommits(GroupDraft draft) {
-        Wanted wanted = ClaimDraft.of(draft).wanted();
-        return wanted != Wanted.FENCE
-                && wanted != Wanted.LEAVE
-                && (ClaimDraft.of(draft).operation().isEmpty()
-                        || isOperating(draft, ClaimOperation.Heartbeat.class)
-                        || ListedPartitions.areBeingUpdated(draft));
-    }
-
-    private static boolean servesBeforeClaim(GroupDraft draft) {
-        return ClaimDraft.of(draft).locked() || DeferredClaim.isServing(draft);
-    }
-
-    private static boolean isLeaving(GroupDraft draft) {
-        return ClaimDraft.of(draft).wanted() == Wanted.LEAVE || isOperating(draft, ClaimOperation.Leave.class);
-    }
-
-    private static boolean isOperating(GroupDraft draft, Class<? extends ClaimOperation> kind) {
-        return ClaimDraft.of(draft).operation().filter(kind::isInstance).isPresent();
-    }
-
-    private static boolean isHeld(GroupDraft draft) {
-        return draft.group().claim() instanceof Claim.Held;
-    }
-
-    private static boolean isHandingBack(GroupDraft draft) {
-        return draft.group().typed().migration().isAt(Migration.Stage.HANDING_BACK);
-    }
-
-    /** Held, or being taken. */
-    private static boolean isClaimed(GroupDraft draft) {
-        return isHeld(draft)
-                || Upgrade.isUnderWay(draft)
-                || (ClaimDraft.of(draft).operation().isPresent()
-                        && !isOperating(draft, ClaimOperation.CheckExistence.class));
     }
 
     private static boolean hasMembers(GroupDraft draft) {

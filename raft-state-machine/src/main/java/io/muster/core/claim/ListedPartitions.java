@@ -43,7 +43,7 @@ final class ListedPartitions {
                 draft,
                 new ClaimListing(listing.partitionCounts(), group.topicBasis(), outdated ? Update.DUE : Update.IDLE));
         if (outdated) {
-            ClaimDraft.armHeartbeatIn(draft, DELAY_MILLIS);
+            draft.arm(ClaimDraft.HEARTBEAT, DELAY_MILLIS, 0);
         }
     }
 
@@ -55,11 +55,6 @@ final class ListedPartitions {
     static void update(GroupDraft draft, Claim.Held held) {
         ClaimDraft.start(draft, fence(draft, held));
         set(draft, listing(draft).at(Update.SENT));
-    }
-
-    /** Nobody waits for such a fence, so commits go on. One that the fence overtakes is refused by the broker and admitted again. */
-    static boolean areBeingUpdated(GroupDraft draft) {
-        return listing(draft).update() == Update.SENT;
     }
 
     /** An update that did not take effect, as through a gateway of an older release, is repeated in place of the next heartbeat. */

@@ -27,7 +27,9 @@ record ClassicMembership(ClaimRules claims, ConsumerMembership membership) {
             return;
         }
         TypedGroup group = draft.group().typed();
-        if (!draft.group().exists() && command instanceof ClassicCommand.Heartbeat && isBeingClaimed(draft)) {
+        if (!draft.group().exists()
+                && command instanceof ClassicCommand.Heartbeat
+                && draft.memory().claim().isRunning(ClaimOperation.Join.class)) {
             // A gateway asks in this way whether the claim may be why the broker has refused a join.
             draft.refuse(index, GroupError.COORDINATOR_NOT_AVAILABLE, "The group is being claimed.");
         } else if (!draft.group().exists()) {
@@ -49,14 +51,6 @@ record ClassicMembership(ClaimRules claims, ConsumerMembership membership) {
                 ? MemberLimits.classicRefusal(
                         draft, asHeartbeat(join, false), join.subscription().profile())
                 : Optional.empty();
-    }
-
-    private static boolean isBeingClaimed(GroupDraft draft) {
-        return draft.memory()
-                .claim()
-                .operation()
-                .filter(ClaimOperation.Join.class::isInstance)
-                .isPresent();
     }
 
     private void take(GroupDraft draft, int index, Arrival arrival, ClassicCommand command) {

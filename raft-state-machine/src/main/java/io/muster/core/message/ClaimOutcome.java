@@ -6,16 +6,58 @@ import io.muster.core.value.OffsetsDigest;
 
 /** The upstream cluster's answer to a {@link ClaimOperation}. */
 public sealed interface ClaimOutcome {
+    /** One method per outcome, so that an unhandled outcome is a compile error. */
+    interface Handler {
+        void on(Vacant outcome);
+
+        void on(Locked outcome);
+
+        void on(Joined outcome);
+
+        void on(Fenced outcome);
+
+        void on(HeartbeatOk outcome);
+
+        void on(Left outcome);
+
+        void on(Absent outcome);
+
+        void on(Present outcome);
+
+        void on(OwnedElsewhere outcome);
+
+        void on(Observed outcome);
+
+        void on(Convertible outcome);
+
+        void on(Lost outcome);
+
+        void on(Unavailable outcome);
+    }
+
+    /** Calls the handler's method for this outcome. */
+    void accept(Handler handler);
+
     /** Whether the operation is over; if not, another outcome follows. */
     default boolean isFinal() {
         return !(this instanceof Vacant || this instanceof Locked);
     }
 
     /** The group is empty upstream and has these offsets. The join is deferred, so other clients can still join. */
-    record Vacant(OffsetsDigest offsets) implements ClaimOutcome {}
+    record Vacant(OffsetsDigest offsets) implements ClaimOutcome {
+        @Override
+        public void accept(Handler handler) {
+            handler.on(this);
+        }
+    }
 
     /** Upstream lists our member but has not answered the join yet. Other clients can no longer join. */
-    record Locked() implements ClaimOutcome {}
+    record Locked() implements ClaimOutcome {
+        @Override
+        public void accept(Handler handler) {
+            handler.on(this);
+        }
+    }
 
     /**
      * Our member has joined and synced, so the claim is durable.
@@ -38,6 +80,11 @@ public sealed interface ClaimOutcome {
 
         public Joined withOffsets(OffsetsDigest read) {
             return new Joined(identity, sessionTimeoutMillis, inPlace, read);
+        }
+
+        @Override
+        public void accept(Handler handler) {
+            handler.on(this);
         }
     }
 
@@ -68,26 +115,66 @@ public sealed interface ClaimOutcome {
             int rebalances = identity.generation() - earlier.generation();
             return inPlace && rebalances >= 0 && rebalances <= ownRebalances;
         }
+
+        @Override
+        public void accept(Handler handler) {
+            handler.on(this);
+        }
     }
 
-    record HeartbeatOk() implements ClaimOutcome {}
+    record HeartbeatOk() implements ClaimOutcome {
+        @Override
+        public void accept(Handler handler) {
+            handler.on(this);
+        }
+    }
 
-    record Left() implements ClaimOutcome {}
+    record Left() implements ClaimOutcome {
+        @Override
+        public void accept(Handler handler) {
+            handler.on(this);
+        }
+    }
 
     /** Neither the group nor its offsets exist upstream. */
-    record Absent() implements ClaimOutcome {}
+    record Absent() implements ClaimOutcome {
+        @Override
+        public void accept(Handler handler) {
+            handler.on(this);
+        }
+    }
 
     /** The group or its offsets still exist upstream. */
-    record Present() implements ClaimOutcome {}
+    record Present() implements ClaimOutcome {
+        @Override
+        public void accept(Handler handler) {
+            handler.on(this);
+        }
+    }
 
     /** The group has other members upstream, or another Muster cluster claims it. */
-    record OwnedElsewhere(Occupants occupants, String detail) implements ClaimOutcome {}
+    record OwnedElsewhere(Occupants occupants, String detail) implements ClaimOutcome {
+        @Override
+        public void accept(Handler handler) {
+            handler.on(this);
+        }
+    }
 
     /** What gateways have seen of a classic group. */
-    record Observed(ObservedGroup group) implements ClaimOutcome {}
+    record Observed(ObservedGroup group) implements ClaimOutcome {
+        @Override
+        public void accept(Handler handler) {
+            handler.on(this);
+        }
+    }
 
     /** The classic group can be upgraded. */
-    record Convertible(ClassicGroup group) implements ClaimOutcome {}
+    record Convertible(ClassicGroup group) implements ClaimOutcome {
+        @Override
+        public void accept(Handler handler) {
+            handler.on(this);
+        }
+    }
 
     /** The kind of members that a group has upstream. It determines the error message for a refused join. */
     enum Occupants {
@@ -113,8 +200,18 @@ public sealed interface ClaimOutcome {
         public Lost(String detail) {
             this(detail, false);
         }
+
+        @Override
+        public void accept(Handler handler) {
+            handler.on(this);
+        }
     }
 
     /** Upstream's coordinator could not be reached or answered with a retriable error; the operation may have happened. */
-    record Unavailable(String detail) implements ClaimOutcome {}
+    record Unavailable(String detail) implements ClaimOutcome {
+        @Override
+        public void accept(Handler handler) {
+            handler.on(this);
+        }
+    }
 }

@@ -55,7 +55,7 @@ public final class Upgrade {
     }
 
     public static boolean isUnderWay(GroupDraft draft) {
-        return migration(draft).isAt(Stage.INTERCEPTING) || migration(draft).isAt(Stage.TAKING_OVER);
+        return migration(draft).isUpgrading();
     }
 
     /** The operation that the stored stage needs; empty while its topics are being looked up. */

@@ -60,8 +60,7 @@ public record LeaderMemory(
     public boolean awaitsOnlyRelease() {
         return claim.releaseArmed()
                 && !claim.retryArmed()
-                && claim.operation().isEmpty()
-                && claim.wanted() == ClaimProgress.Wanted.NOTHING
+                && claim.isQuiet()
                 && claim.deletion().isEmpty()
                 && largeTarget.computingEpoch() == 0
                 && !streams.creation().inFlight();
@@ -121,7 +120,7 @@ public record LeaderMemory(
      * @param operation what was asked of upstream and not heard back
      * @param wanted what to ask of upstream next, once it can be asked
      * @param firstJoin how far the first join has come
-     * @param deletion admission id of the offset deletion for which the claim stepped aside
+     * @param deletion admission id of the offset deletion for which the claim is suspended
      * @param retryArmed whether nothing is asked of upstream before the retry timer fires
      * @param release how giving up an empty group stands
      * @param listing what the brokers show as the claim's partitions
@@ -167,6 +166,16 @@ public record LeaderMemory(
 
         public ClaimProgress wanting(Wanted next) {
             return new ClaimProgress(operation, next, firstJoin, deletion, retryArmed, release, listing, failures);
+        }
+
+        /** Whether the operation under way is of this kind. */
+        public boolean isRunning(Class<? extends ClaimOperation> kind) {
+            return kind.isInstance(operation.orElse(null));
+        }
+
+        /** Whether no operation is under way or wanted. */
+        public boolean isQuiet() {
+            return operation.isEmpty() && wanted == Wanted.NOTHING;
         }
 
         public boolean locked() {
@@ -275,7 +284,7 @@ public record LeaderMemory(
     /**
      * What went wrong with the claim lately.
      *
-     * @param failures tries in a row that did not succeed, for back-off
+     * @param count tries in a row that did not succeed, for back-off
      * @param detail why the last one failed; empty if it did not
      * @param occupiedAtMillis when upstream last said that others live in the group: joins that arrived before are refused
      * @param occupants who lived there then; empty if upstream never said so

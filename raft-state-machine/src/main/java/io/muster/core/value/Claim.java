@@ -13,10 +13,30 @@ public sealed interface Claim {
     record Held(ClaimIdentity identity, int sessionTimeoutMillis) implements Claim {}
 
     /**
-     * Upstream does not know us any more: hand-outs stop until it is held again.
+     * The broker no longer has our member. No partition is handed out until the claim is held again.
      *
-     * @param open whether others may have had the group meanwhile: members give up what they have, and nobody keeps anything once
-     *     the claim is held again
+     * @param detail for operators; no decision reads it
      */
-    record Lost(String detail, boolean open) implements Claim {}
+    record Lost(String detail, Kind kind) implements Claim {
+        public static final Lost SUSPENDED = new Lost("suspended while offsets are deleted", Kind.SUSPENDED);
+
+        /** What the loss means for the members. */
+        public enum Kind {
+            /** The claim has left on purpose, and returns at once. */
+            SUSPENDED,
+            /** The next join shows whether other clients could have used the group. */
+            UNCONFIRMED,
+            /** Other clients may have used it. Members give up their partitions, and are removed once the claim is back. */
+            OPEN
+        }
+
+        /** A loss that was not on purpose. */
+        public Lost(String detail, boolean open) {
+            this(detail, open ? Kind.OPEN : Kind.UNCONFIRMED);
+        }
+
+        public boolean open() {
+            return kind == Kind.OPEN;
+        }
+    }
 }

@@ -34,6 +34,10 @@ public record Migration(Stage stage, long sinceMillis, int generation, List<Stri
         HANDING_BACK
     }
 
+    public boolean isUpgrading() {
+        return stage == Stage.INTERCEPTING || stage == Stage.TAKING_OVER;
+    }
+
     public boolean isUnderWay() {
         return stage != Stage.NONE;
     }
