@@ -28,7 +28,7 @@ import io.muster.gateway.frame.DecodedRequestMemory;
 import io.muster.gateway.frame.KafkaFrameDecoder;
 import io.muster.gateway.frame.ReplyMemory;
 import io.muster.gateway.frame.RequestMemory;
-import io.muster.gateway.kafka.ApiDispatcher;
+import io.muster.gateway.kafka.LiveBrokers;
 import io.muster.gateway.kafka.UpstreamVersions;
 import io.muster.gateway.kafka.VirtualBrokers;
 import io.muster.gateway.kafka.api.ApiRegistry;
@@ -129,15 +129,14 @@ public final class Gateway implements AutoCloseable {
         this.sharedPort = new SharedPort(config.location().addresses(), brokers, bootstrap);
         this.quota = new ConnectionQuota(config.limits().connections());
         this.services = new GatewayServices(
-                new ApiDispatcher(ApiRegistry.all(new ApiRegistry.Parts(
+                ApiRegistry.all(
                         coordinator,
-                        brokers,
+                        new LiveBrokers(brokers, health::isSilent),
                         versions,
                         new EndOffsetReader(client),
                         new ControllerTopicCreator(client),
                         new BrokerGroupReader(client, brokers),
-                        defaults,
-                        health::isSilent))),
+                        defaults),
                 new UpstreamBrokers(brokers, versions, health, connectors, !upstream.usesSasl()),
                 new ClientMemory(
                         config.limits(),

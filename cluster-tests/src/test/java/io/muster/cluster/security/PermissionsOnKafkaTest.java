@@ -11,7 +11,8 @@ import io.muster.cluster.kafka.Users;
 import io.muster.cluster.nodes.MusterCluster;
 import io.muster.cluster.nodes.MusterNode;
 import io.muster.core.value.CoordinatorConfig;
-import io.muster.gateway.kafka.Api;
+import io.muster.gateway.kafka.ApiDispatcher;
+import io.muster.gateway.kafka.LiveBrokers;
 import io.muster.gateway.kafka.VirtualBrokers;
 import io.muster.gateway.kafka.api.ApiRegistry;
 import io.muster.rpc.proto.AdminWire;
@@ -163,13 +164,13 @@ class PermissionsOnKafkaTest {
     @Test
     void eachApiOfTheGateway_hasARowOrIsPassed() {
         // Given
-        VirtualBrokers unused =
-                new VirtualBrokers("gateway", 19_092, id -> CompletableFuture.completedFuture(null), warnings -> {});
-        ApiRegistry.Parts none =
-                new ApiRegistry.Parts(null, unused, null, null, null, null, CoordinatorConfig.defaults("blue"), null);
+        LiveBrokers unused = new LiveBrokers(
+                new VirtualBrokers("gateway", 19_092, id -> CompletableFuture.completedFuture(null), warnings -> {}),
+                id -> false);
+        ApiDispatcher apis = ApiRegistry.all(null, unused, null, null, null, null, CoordinatorConfig.defaults("blue"));
 
         // Then
-        assertThat(ApiRegistry.all(none).stream().map(Api::key).filter(api -> !ApiTable.PASSED.contains(api)))
+        assertThat(apis.registered().stream().filter(api -> !ApiTable.PASSED.contains(api)))
                 .containsExactlyInAnyOrderElementsOf(
                         ApiTable.rows().stream().map(ApiTable.Row::api).toList());
     }

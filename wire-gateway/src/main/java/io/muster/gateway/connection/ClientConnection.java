@@ -271,7 +271,8 @@ public final class ClientConnection extends ChannelInboundHandlerAdapter impleme
     }
 
     private void stream(LargeFrame frame, KafkaRequest request) throws MalformedRequestException {
-        if (request.api() != ApiKeys.PRODUCE || !(dispatcher.route(request, this) instanceof Route.Forward forward)) {
+        if (request.api() != ApiKeys.PRODUCE
+                || !(dispatcher.apiOf(request).route(request, this) instanceof Route.Forward forward)) {
             return;
         }
         sasl.onRequest(request.api());
@@ -290,7 +291,7 @@ public final class ClientConnection extends ChannelInboundHandlerAdapter impleme
         try {
             calls.clientId(request.clientId());
             sasl.onRequest(request.api());
-            OrderingKey orderingKey = dispatcher.orderingKey(request);
+            OrderingKey orderingKey = dispatcher.apiOf(request).orderingKey(request);
             if (orderingKey.kind() == OrderingKey.Kind.NONE) {
                 route(frame.retain(), request, () -> reserveResponse(request));
             } else {
@@ -390,7 +391,7 @@ public final class ClientConnection extends ChannelInboundHandlerAdapter impleme
     private RequestOrder.Begun route(ByteBuf frame, KafkaRequest request, Supplier<PendingResponse> pending)
             throws MalformedRequestException {
         try {
-            Route route = dispatcher.route(request, this);
+            Route route = dispatcher.apiOf(request).route(request, this);
             return route instanceof Route.Forward forward
                     ? new RequestOrder.Begun(true, forwarded.forward(frame.retain(), request, forward, pending))
                     : new RequestOrder.Begun(false, answered.answer(request, (Route.Answer) route, pending.get()));
@@ -536,7 +537,7 @@ public final class ClientConnection extends ChannelInboundHandlerAdapter impleme
         }
 
         private boolean refuseIfLate() throws MalformedRequestException {
-            Optional<ApiMessage> refusal = dispatcher.responseIfLate(request);
+            Optional<ApiMessage> refusal = dispatcher.apiOf(request).responseIfLate(request);
             refusal.ifPresent(body -> {
                 refusals.onResponse(request, body);
                 pending.slot().complete(ResponseFrames.frame(request, body, channel.alloc()), Optional.empty());

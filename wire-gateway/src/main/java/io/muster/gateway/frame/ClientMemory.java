@@ -2,7 +2,6 @@ package io.muster.gateway.frame;
 
 import io.muster.core.limit.ClientLimit;
 import io.muster.gateway.config.ConnectionLimits;
-import io.muster.gateway.kafka.api.ApiRegistry;
 import io.muster.gateway.kafka.message.KafkaFrames;
 import io.muster.gateway.kafka.message.RequestBytes;
 import io.muster.gateway.kafka.permissions.PermissionMemory;
@@ -11,6 +10,8 @@ import io.netty.channel.Channel;
 import java.util.Set;
 import java.util.function.BooleanSupplier;
 import java.util.stream.Collectors;
+import java.util.stream.Stream;
+import org.apache.kafka.common.protocol.ApiKeys;
 
 /** The size and memory limits for clients' requests, permissions and replies. */
 public record ClientMemory(
@@ -25,8 +26,26 @@ public record ClientMemory(
     /** One client's replies may take this part of the memory for them. */
     private static final int REPLY_MEMORY_PARTS = 4;
 
-    private static final Set<Short> GROUP_REQUESTS =
-            ApiRegistry.groupRequests().stream().map(api -> api.id).collect(Collectors.toSet());
+    /** The APIs with the smaller limit for group requests. JoinGroup and SyncGroup have it only if the group is Muster's. */
+    private static final Set<Short> GROUP_REQUESTS = Stream.of(
+                    ApiKeys.CONSUMER_GROUP_HEARTBEAT,
+                    ApiKeys.CONSUMER_GROUP_DESCRIBE,
+                    ApiKeys.STREAMS_GROUP_HEARTBEAT,
+                    ApiKeys.STREAMS_GROUP_DESCRIBE,
+                    ApiKeys.STREAMS_GROUP_TOPOLOGY_DESCRIPTION_UPDATE,
+                    ApiKeys.LIST_GROUPS,
+                    ApiKeys.DESCRIBE_GROUPS,
+                    ApiKeys.DELETE_GROUPS,
+                    ApiKeys.LEAVE_GROUP,
+                    ApiKeys.HEARTBEAT,
+                    ApiKeys.OFFSET_COMMIT,
+                    ApiKeys.OFFSET_FETCH,
+                    ApiKeys.OFFSET_DELETE,
+                    ApiKeys.TXN_OFFSET_COMMIT,
+                    ApiKeys.FIND_COORDINATOR,
+                    ApiKeys.API_VERSIONS)
+            .map(api -> api.id)
+            .collect(Collectors.toSet());
 
     /** Before the login, a client gets no more memory than a broker gives it ({@code sasl.server.max.receive.size}). */
     public KafkaFrameDecoder requestsOf(Channel client, BooleanSupplier isLoggedIn) {

@@ -4,12 +4,12 @@ import io.muster.gateway.kafka.message.KafkaRequest;
 import io.muster.gateway.kafka.message.MalformedRequestException;
 import io.muster.gateway.kafka.order.OrderingKey;
 import java.util.Optional;
-import org.apache.kafka.common.protocol.ApiKeys;
 import org.apache.kafka.common.protocol.ApiMessage;
 
 /** One Kafka API that is not simply passed through. Shared by all connections. */
 public interface Api {
-    ApiKeys key();
+    /** Forwards every request without reading it. */
+    Api UNREAD = (request, session) -> Route.Forward.UNREAD;
 
     /**
      * Classifies a request for ordering. Called on the connection's event loop when the request arrives; must not block.

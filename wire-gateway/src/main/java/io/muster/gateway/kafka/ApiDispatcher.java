@@ -1,43 +1,33 @@
 package io.muster.gateway.kafka;
 
 import io.muster.gateway.kafka.message.KafkaRequest;
-import io.muster.gateway.kafka.message.MalformedRequestException;
-import io.muster.gateway.kafka.order.OrderingKey;
+import io.muster.gateway.kafka.message.PinnedVersions;
+import java.util.Collections;
 import java.util.EnumMap;
-import java.util.List;
 import java.util.Map;
-import java.util.Optional;
+import java.util.Set;
 import org.apache.kafka.common.protocol.ApiKeys;
-import org.apache.kafka.common.protocol.ApiMessage;
 
-/** Finds the API for a request. Requests without one are forwarded unread. */
+/** Finds the API for a request. All APIs are registered before the first connection is served; any thread may then read it. */
 public final class ApiDispatcher {
     private final Map<ApiKeys, Api> apis = new EnumMap<>(ApiKeys.class);
 
-    /** @param apis at most one for each key */
-    public ApiDispatcher(List<Api> apis) {
-        for (Api api : apis) {
-            if (this.apis.put(api.key(), api) != null) {
-                throw new IllegalArgumentException("two classes for " + api.key());
-            }
+    /** @throws IllegalArgumentException if the key is taken, or has no entry in {@link PinnedVersions} */
+    public void register(ApiKeys key, Api api) {
+        if (!PinnedVersions.isPinned(key)) {
+            throw new IllegalArgumentException(key + " needs an entry in PinnedVersions");
+        }
+        if (apis.putIfAbsent(key, api) != null) {
+            throw new IllegalArgumentException(key + " is registered twice");
         }
     }
 
-    /** Classifies a request for ordering; throws if the connection must be closed. */
-    public OrderingKey orderingKey(KafkaRequest request) throws MalformedRequestException {
-        Api api = apis.get(request.api());
-        return api == null ? OrderingKey.NONE : api.orderingKey(request);
+    /** {@link Api#UNREAD} if none is registered. */
+    public Api apiOf(KafkaRequest request) {
+        return apis.getOrDefault(request.api(), Api.UNREAD);
     }
 
-    /** The answer to a request that waited past its deadline, unless it should run anyway; throws if the connection must be closed. */
-    public Optional<ApiMessage> responseIfLate(KafkaRequest request) throws MalformedRequestException {
-        Api api = apis.get(request.api());
-        return api == null ? Optional.empty() : api.responseIfLate(request);
-    }
-
-    /** @throws MalformedRequestException if the connection must be closed */
-    public Route route(KafkaRequest request, ClientSession session) throws MalformedRequestException {
-        Api api = apis.get(request.api());
-        return api == null ? Route.Forward.UNREAD : api.route(request, session);
+    public Set<ApiKeys> registered() {
+        return Collections.unmodifiableSet(apis.keySet());
     }
 }

@@ -20,12 +20,10 @@ public interface ClientSession {
     ClientInfo client(KafkaRequest request);
 
     /** The library that the client has named, if any. */
-    default ClientSoftware software() {
-        return ClientSoftware.OTHER;
-    }
+    ClientSoftware software();
 
     /** Notes the library that the client names in ApiVersions. */
-    default void onSoftware(ClientSoftware software) {}
+    void onSoftware(ClientSoftware software);
 
     /** Whether the brokers require no authentication. */
     boolean isAnonymous();
@@ -34,9 +32,7 @@ public interface ClientSession {
     boolean isBrokerSilent();
 
     /** Whether the client's requests may still take effect. Otherwise it may have repeated them elsewhere (ADR 20). Any thread. */
-    default boolean isFresh() {
-        return true;
-    }
+    boolean isFresh();
 
     /** Reports the broker's answer to an authentication step. */
     void onSaslResponse(SaslAuthenticateResponseData answer);

@@ -66,7 +66,7 @@ class FailedRequestsTest {
     private final List<ByteBuf> frames = new ArrayList<>();
     private final HostNames names = new HostNames();
     private final ListAppender<ILoggingEvent> log = new ListAppender<>();
-    private final Logger logger = (Logger) LoggerFactory.getLogger(ConnectionCloser.class.getPackageName());
+    private final Logger logger = (Logger) LoggerFactory.getLogger("io.muster.gateway");
     private final ScriptedApi api = new ScriptedApi();
     private final EmbeddedChannel channel = new SocketStandIn();
     private final LoopClock clock = new LoopClock(() -> 0, TIMEOUT);
@@ -224,8 +224,10 @@ class FailedRequestsTest {
                 },
                 brokers::upstreamOf,
                 System::nanoTime);
+        ApiDispatcher apis = new ApiDispatcher();
+        apis.register(ApiKeys.PRODUCE, api);
         return new GatewayServices(
-                new ApiDispatcher(List.of(api)),
+                apis,
                 new UpstreamBrokers(
                         brokers,
                         new UpstreamVersions(),
@@ -264,11 +266,6 @@ class FailedRequestsTest {
 
         static OrderingKey write() {
             return OrderingKey.of(OrderingKey.Kind.WRITE, "g", false);
-        }
-
-        @Override
-        public ApiKeys key() {
-            return ApiKeys.PRODUCE;
         }
 
         @Override

@@ -7,9 +7,9 @@ import io.muster.core.message.Response;
 import io.muster.core.value.CoordinatorConfig;
 import io.muster.gateway.coordinator.Coordinator;
 import io.muster.gateway.kafka.ApiDispatcher;
+import io.muster.gateway.kafka.LiveBrokers;
 import io.muster.gateway.kafka.Route;
 import io.muster.gateway.kafka.UpstreamVersions;
-import io.muster.gateway.kafka.VirtualBrokers;
 import io.muster.gateway.kafka.message.KafkaFrames;
 import io.muster.gateway.kafka.message.KafkaRequest;
 import io.muster.gateway.kafka.message.MalformedRequestException;
@@ -61,15 +61,14 @@ public class HeartbeatBenchmark {
     private final Owner coordinator = new Owner();
     private final Session session = new Session(coordinator);
     private final RequestOrder order = new RequestOrder(session.connection(), Duration.ofSeconds(5), () -> {});
-    private final ApiDispatcher dispatcher = new ApiDispatcher(ApiRegistry.all(new ApiRegistry.Parts(
+    private final ApiDispatcher dispatcher = ApiRegistry.all(
             coordinator,
-            new VirtualBrokers("gateway", 19_092, id -> CompletableFuture.completedFuture(null), troubles -> {}),
+            new LiveBrokers(OpenSession.brokers(0), broker -> false),
             new UpstreamVersions(),
             partitions -> CompletableFuture.completedFuture(List.of()),
             request -> new CompletableFuture<>(),
             (groupIds, brokerId) -> CompletableFuture.completedFuture(Set.of()),
-            CoordinatorConfig.defaults("bench"),
-            broker -> false)));
+            CoordinatorConfig.defaults("bench"));
     private ByteBuffer frame = ByteBuffer.allocate(0);
 
     /** A connection that was allowed to read the group before. */
@@ -105,9 +104,9 @@ public class HeartbeatBenchmark {
     public ByteBuffer heartbeat() throws MalformedRequestException {
         KafkaRequest request =
                 KafkaRequest.parse(frame.duplicate(), session.connection().nanoTime() + 1_000_000_000L);
-        OrderingKey concern = dispatcher.orderingKey(request);
+        OrderingKey key = dispatcher.apiOf(request).orderingKey(request);
         Handled handled = new Handled(request);
-        order.enter(concern, request.deadlineNanos(), handled);
+        order.enter(key, request.deadlineNanos(), handled);
         coordinator.answer();
         return handled.answer.join();
     }
@@ -123,7 +122,7 @@ public class HeartbeatBenchmark {
         @Override
         public RequestOrder.Begun begin() {
             try {
-                Route.Answer route = (Route.Answer) dispatcher.route(request, session);
+                Route.Answer route = (Route.Answer) dispatcher.apiOf(request).route(request, session);
                 return new RequestOrder.Begun(
                         false,
                         route.message()

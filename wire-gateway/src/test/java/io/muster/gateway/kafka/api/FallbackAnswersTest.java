@@ -9,8 +9,6 @@ import io.muster.gateway.kafka.Api;
 import io.muster.gateway.kafka.ClientSoftware;
 import io.muster.gateway.kafka.LiveBrokers;
 import io.muster.gateway.kafka.Route;
-import io.muster.gateway.kafka.api.offsets.OffsetFetchApi;
-import io.muster.gateway.kafka.api.proxy.AddressRewrites;
 import io.muster.gateway.kafka.message.ErrorResponses;
 import io.muster.gateway.kafka.message.KafkaFrames;
 import io.muster.gateway.kafka.message.KafkaRequest;
@@ -58,9 +56,8 @@ class FallbackAnswersTest {
     void fetch_withoutASession_hasAnErrorAndEmptyRecordsInEveryPartition() throws MalformedRequestException {
         for (short version : ApiKeys.FETCH.allVersions()) {
             // When
-            FetchResponseData answer =
-                    (FetchResponseData) whenSilent(AddressRewrites.fetch(twoBrokers), version, fetch(-1))
-                            .orElseThrow();
+            FetchResponseData answer = (FetchResponseData)
+                    whenSilent(api(twoBrokers), version, fetch(-1)).orElseThrow();
 
             // Then
             assertThat(answer.errorCode()).isZero();
@@ -81,12 +78,9 @@ class FallbackAnswersTest {
         for (short version = 7; version <= ApiKeys.FETCH.latestVersion(); version++) {
             Optional<ApiMessage> expected = version < 13 ? Optional.empty() : Optional.of(refusal);
 
-            assertThat(whenSilent(AddressRewrites.fetch(twoBrokers), version, fetch(0)))
-                    .isEqualTo(expected);
-            assertThat(whenSilent(AddressRewrites.fetch(twoBrokers), version, fetch(5)))
-                    .isEqualTo(expected);
-            assertThat(whenSilent(AddressRewrites.fetch(oneBroker), version, fetch(-1)))
-                    .isEqualTo(expected);
+            assertThat(whenSilent(api(twoBrokers), version, fetch(0))).isEqualTo(expected);
+            assertThat(whenSilent(api(twoBrokers), version, fetch(5))).isEqualTo(expected);
+            assertThat(whenSilent(api(oneBroker), version, fetch(-1))).isEqualTo(expected);
         }
     }
 
@@ -97,7 +91,7 @@ class FallbackAnswersTest {
         KafkaRequest request = OpenSession.request(ApiKeys.FETCH, 13, fetch(-1));
 
         // When
-        var unused = AddressRewrites.fetch(twoBrokers).route(request, session);
+        var unused = api(twoBrokers).route(request, session);
 
         // Then
         assertThat(request.decodedBody()).isEmpty();
@@ -129,10 +123,8 @@ class FallbackAnswersTest {
         session.software = ClientSoftware.LIBRDKAFKA;
 
         // When
-        Route alone = AddressRewrites.metadata(oneBroker)
-                .route(OpenSession.request(ApiKeys.METADATA, 12, metadata()), session);
-        Route withAnother = AddressRewrites.metadata(twoBrokers)
-                .route(OpenSession.request(ApiKeys.METADATA, 12, metadata()), session);
+        Route alone = api(oneBroker).route(OpenSession.request(ApiKeys.METADATA, 12, metadata()), session);
+        Route withAnother = api(twoBrokers).route(OpenSession.request(ApiKeys.METADATA, 12, metadata()), session);
 
         // Then
         assertThat(((Route.Answer) alone).message()).isCompletedWithValue(new MetadataResponseData());
@@ -158,14 +150,14 @@ class FallbackAnswersTest {
 
         for (short version : ApiKeys.LIST_OFFSETS.allVersions()) {
             var answer = (ListOffsetsResponseData)
-                    whenSilent(AddressRewrites.listOffsets(), version, offsets).orElseThrow();
+                    whenSilent(api(twoBrokers), version, offsets).orElseThrow();
             assertThat(answer.topics().get(0).partitions())
                     .extracting(each -> each.partitionIndex(), each -> each.errorCode())
                     .containsExactly(tuple(7, Errors.LEADER_NOT_AVAILABLE.code()));
         }
         for (short version : ApiKeys.OFFSET_FOR_LEADER_EPOCH.allVersions()) {
             var answer = (OffsetForLeaderEpochResponseData)
-                    whenSilent(AddressRewrites.leaderEpochs(), version, epochs).orElseThrow();
+                    whenSilent(api(twoBrokers), version, epochs).orElseThrow();
             assertThat(answer.topics().find("t").partitions())
                     .extracting(each -> each.partition(), each -> each.errorCode())
                     .containsExactly(tuple(7, Errors.LEADER_NOT_AVAILABLE.code()));
@@ -201,7 +193,7 @@ class FallbackAnswersTest {
     @Test
     void offsetFetch_thatTheBrokerRefuses_hasUnstablePartitions_whoeverOwnsTheGroup() throws MalformedRequestException {
         // Given
-        OffsetFetchApi api = new OffsetFetchApi(new Owner());
+        Api api = api(twoBrokers);
         session.answer = refusedByBroker("g");
         short version = 9;
 
@@ -252,10 +244,14 @@ class FallbackAnswersTest {
         }
     }
 
+    private static Api api(LiveBrokers live) {
+        return OpenSession.allApis(new Owner(), live);
+    }
+
     private MetadataResponseData metadata(short version, String softwareName) throws MalformedRequestException {
         session.software = ClientSoftware.of(softwareName, "1");
-        return (MetadataResponseData) whenSilent(AddressRewrites.metadata(oneBroker), version, metadata())
-                .orElseThrow();
+        return (MetadataResponseData)
+                whenSilent(api(oneBroker), version, metadata()).orElseThrow();
     }
 
     private static MetadataRequestData metadata() {
@@ -264,7 +260,8 @@ class FallbackAnswersTest {
     }
 
     private Optional<ApiMessage> whenSilent(Api api, short version, ApiMessage body) throws MalformedRequestException {
-        Route.Forward pass = (Route.Forward) api.route(OpenSession.request(api.key(), version, body), session);
+        Route.Forward pass =
+                (Route.Forward) api.route(OpenSession.request(ApiKeys.forId(body.apiKey()), version, body), session);
         return pass.whenSilent().flatMap(Route.WhenSilent::answer).map(answer -> decoded(answer, version));
     }
 

@@ -9,16 +9,11 @@ import io.muster.core.message.Response;
 import io.muster.core.value.GroupError;
 import io.muster.gateway.coordinator.Coordinator;
 import io.muster.gateway.kafka.Api;
+import io.muster.gateway.kafka.LiveBrokers;
 import io.muster.gateway.kafka.Route;
-import io.muster.gateway.kafka.api.classic.HeartbeatApi;
-import io.muster.gateway.kafka.api.classic.JoinGroupApi;
-import io.muster.gateway.kafka.api.classic.LeaveGroupApi;
-import io.muster.gateway.kafka.api.classic.SyncGroupApi;
-import io.muster.gateway.kafka.api.heartbeat.ConsumerGroupHeartbeatApi;
 import io.muster.gateway.kafka.message.KafkaFrames;
 import io.muster.gateway.kafka.message.KafkaRequest;
 import io.muster.gateway.kafka.message.MalformedRequestException;
-import io.muster.gateway.kafka.permissions.RememberedMembers;
 import java.nio.ByteBuffer;
 import java.time.Duration;
 import java.util.ArrayList;
@@ -97,16 +92,7 @@ class MemberRequestsTest {
 
     private CompletableFuture<ApiMessage> send(ApiMessage request, Session on) throws MalformedRequestException {
         ApiKeys key = ApiKeys.forId(request.apiKey());
-        Api api = List.of(
-                        new ConsumerGroupHeartbeatApi(coordinator, new RememberedMembers(10, Long.MAX_VALUE, () -> 0L)),
-                        new JoinGroupApi(coordinator),
-                        new SyncGroupApi(coordinator),
-                        new HeartbeatApi(coordinator),
-                        new LeaveGroupApi(coordinator))
-                .stream()
-                .filter(each -> each.key() == key)
-                .findFirst()
-                .orElseThrow();
+        Api api = OpenSession.allApis(coordinator, new LiveBrokers(OpenSession.brokers(1), broker -> false));
         short version = (short) Math.max(VERSION, key.oldestVersion());
         ByteBuffer frame = KafkaFrames.request(key, version, "client", 1, request);
         return ((Route.Answer) api.route(KafkaRequest.parse(frame.position(KafkaFrames.LENGTH_BYTES)), on)).message();

@@ -1,9 +1,15 @@
 package io.muster.gateway.kafka.api;
 
 import io.muster.core.value.ClientInfo;
+import io.muster.core.value.CoordinatorConfig;
 import io.muster.gateway.coordinator.Coordinator;
+import io.muster.gateway.kafka.Api;
+import io.muster.gateway.kafka.ApiDispatcher;
 import io.muster.gateway.kafka.CachedCoordinators;
 import io.muster.gateway.kafka.ClientSession;
+import io.muster.gateway.kafka.ClientSoftware;
+import io.muster.gateway.kafka.LiveBrokers;
+import io.muster.gateway.kafka.UpstreamVersions;
 import io.muster.gateway.kafka.VirtualBrokers;
 import io.muster.gateway.kafka.message.KafkaFrames;
 import io.muster.gateway.kafka.message.KafkaRequest;
@@ -50,6 +56,19 @@ public abstract class OpenSession implements ClientSession, ClientUpstream {
         return brokers;
     }
 
+    /** Routes each request as a gateway does. Muster's own requests to the brokers are never answered. */
+    public static Api allApis(Coordinator coordinator, LiveBrokers live) {
+        ApiDispatcher apis = ApiRegistry.all(
+                coordinator,
+                live,
+                new UpstreamVersions(),
+                partitions -> new CompletableFuture<>(),
+                request -> new CompletableFuture<>(),
+                (groupIds, brokerId) -> new CompletableFuture<>(),
+                CoordinatorConfig.defaults("blue"));
+        return (request, session) -> apis.apiOf(request).route(request, session);
+    }
+
     @Override
     public short maxVersion(ApiKeys api) {
         return api.latestVersion();
@@ -63,6 +82,19 @@ public abstract class OpenSession implements ClientSession, ClientUpstream {
     @Override
     public ClientInfo client(KafkaRequest request) {
         return new ClientInfo("client", "/127.0.0.1");
+    }
+
+    @Override
+    public ClientSoftware software() {
+        return ClientSoftware.OTHER;
+    }
+
+    @Override
+    public void onSoftware(ClientSoftware software) {}
+
+    @Override
+    public boolean isFresh() {
+        return true;
     }
 
     @Override

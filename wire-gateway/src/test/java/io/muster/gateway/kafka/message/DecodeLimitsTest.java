@@ -274,10 +274,10 @@ class DecodeLimitsTest {
                         .setResourceType(ConfigResource.Type.TOPIC.id()));
         ByteBuffer frame = KafkaFrames.request(ApiKeys.DESCRIBE_CONFIGS, (short) 4, "client", 0, asked);
         RequestBytes bytes = RequestBytes.of(frame.position(KafkaFrames.LENGTH_BYTES));
+        KafkaRequest request = KafkaRequest.parse(bytes, 0, (heapBytes, need) -> false);
 
         // Then
-        assertThat(session.dispatcher().route(KafkaRequest.parse(bytes, 0, (heapBytes, need) -> false), session))
-                .isInstanceOf(Route.Forward.class);
+        assertThat(session.dispatcher().apiOf(request).route(request, session)).isInstanceOf(Route.Forward.class);
     }
 
     @Test
@@ -337,7 +337,7 @@ class DecodeLimitsTest {
         short version = api.latestVersion();
         LargeMessages.Shape shape = new LargeMessages.Shape("/group_ids", count, LargeMessages.Names.SAME, 0);
         KafkaRequest request = KafkaRequest.parse(ByteBuffer.wrap(MESSAGES.request(api, version, shape)));
-        ApiMessage answer = ((Route.Answer) session.dispatcher().route(request, session))
+        ApiMessage answer = ((Route.Answer) session.dispatcher().apiOf(request).route(request, session))
                 .message()
                 .getNow(null);
         Struct fields = api.messageType.responseSchemas()[version].read(
@@ -348,7 +348,7 @@ class DecodeLimitsTest {
     private boolean isInvalid(ApiKeys api, LargeMessages.Shape shape) throws MalformedRequestException {
         short version = api.latestVersion();
         KafkaRequest request = KafkaRequest.parse(ByteBuffer.wrap(MESSAGES.request(api, version, shape)));
-        ApiMessage answer = ((Route.Answer) session.dispatcher().route(request, session))
+        ApiMessage answer = ((Route.Answer) session.dispatcher().apiOf(request).route(request, session))
                 .message()
                 .getNow(null);
         return answer != null

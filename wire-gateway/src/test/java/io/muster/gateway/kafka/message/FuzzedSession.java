@@ -5,27 +5,24 @@ import static org.assertj.core.api.Assertions.assertThat;
 import io.muster.core.collection.Partitions;
 import io.muster.core.message.StreamsCommand.PartitionEnd;
 import io.muster.core.value.CoordinatorConfig;
-import io.muster.gateway.kafka.Api;
 import io.muster.gateway.kafka.ApiDispatcher;
+import io.muster.gateway.kafka.LiveBrokers;
 import io.muster.gateway.kafka.Route;
 import io.muster.gateway.kafka.UpstreamVersions;
 import io.muster.gateway.kafka.VirtualBrokers;
 import io.muster.gateway.kafka.api.ApiRegistry;
 import io.muster.gateway.kafka.api.OpenSession;
 import java.nio.ByteBuffer;
-import java.util.EnumSet;
 import java.util.List;
 import java.util.Optional;
 import java.util.Set;
 import java.util.concurrent.CompletableFuture;
-import java.util.stream.Collectors;
 import org.apache.kafka.common.protocol.ApiKeys;
 import org.apache.kafka.common.protocol.ApiMessage;
 
 /** A connection through which anything may come, before a broker that answers everything with an empty message. */
 final class FuzzedSession extends OpenSession {
     private final ApiDispatcher dispatcher;
-    private final Set<ApiKeys> apis;
 
     FuzzedSession(FuzzedGroups groups) {
         super(groups);
@@ -33,17 +30,14 @@ final class FuzzedSession extends OpenSession {
                 new VirtualBrokers("gateway", 19_092, id -> CompletableFuture.completedFuture(null), hidden -> {});
         brokers.learn(0, "broker", 9092);
         UpstreamVersions versions = new UpstreamVersions();
-        List<Api> all = ApiRegistry.all(new ApiRegistry.Parts(
+        this.dispatcher = ApiRegistry.all(
                 groups,
-                brokers,
+                new LiveBrokers(brokers, broker -> false),
                 versions,
                 FuzzedSession::noEnds,
                 request -> new CompletableFuture<>(),
                 (groupIds, brokerId) -> CompletableFuture.completedFuture(Set.of()),
-                CoordinatorConfig.defaults("fuzz"),
-                broker -> false));
-        this.dispatcher = new ApiDispatcher(all);
-        this.apis = EnumSet.copyOf(all.stream().map(Api::key).collect(Collectors.toSet()));
+                CoordinatorConfig.defaults("fuzz"));
     }
 
     ApiDispatcher dispatcher() {
@@ -54,10 +48,10 @@ final class FuzzedSession extends OpenSession {
     String outcomeOf(byte[] frame) {
         try {
             KafkaRequest request = KafkaRequest.parse(ByteBuffer.wrap(frame));
-            dispatcher.orderingKey(request);
-            Optional<ApiMessage> late = dispatcher.responseIfLate(request);
+            dispatcher.apiOf(request).orderingKey(request);
+            Optional<ApiMessage> late = dispatcher.apiOf(request).responseIfLate(request);
             late.ifPresent(answer -> write(request, answer));
-            Route route = dispatcher.route(request, this);
+            Route route = dispatcher.apiOf(request).route(request, this);
             if (!(route instanceof Route.Answer answer)) {
                 return "passed";
             }
@@ -80,7 +74,7 @@ final class FuzzedSession extends OpenSession {
     }
 
     Set<ApiKeys> apis() {
-        return apis;
+        return dispatcher.registered();
     }
 
     @Override

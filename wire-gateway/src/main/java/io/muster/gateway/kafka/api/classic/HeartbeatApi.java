@@ -14,21 +14,15 @@ import io.muster.gateway.kafka.order.OrderingKey;
 import java.util.concurrent.CompletableFuture;
 import org.apache.kafka.common.message.HeartbeatRequestData;
 import org.apache.kafka.common.message.HeartbeatResponseData;
-import org.apache.kafka.common.protocol.ApiKeys;
 import org.apache.kafka.common.protocol.ApiMessage;
 import org.apache.kafka.common.protocol.Errors;
 
 /** Heartbeat of the classic protocol: answered for the classic members of an owned group, and passed for any other group. */
-public final class HeartbeatApi implements Api {
+final class HeartbeatApi implements Api {
     private final ClassicTraffic traffic;
 
-    public HeartbeatApi(Coordinator coordinator) {
+    HeartbeatApi(Coordinator coordinator) {
         this.traffic = new ClassicTraffic(coordinator);
-    }
-
-    @Override
-    public ApiKeys key() {
-        return ApiKeys.HEARTBEAT;
     }
 
     @Override

@@ -27,7 +27,7 @@ import org.apache.kafka.common.protocol.Errors;
  * group is released to the brokers, just as Kafka converts it to a classic group. Joins of any other group are passed,
  * at any size.
  */
-public final class JoinGroupApi implements Api {
+final class JoinGroupApi implements Api {
     private static final short FIRST_THAT_LEARNS_ID = 4;
 
     /** Errors that concern the group rather than the request or the client. */
@@ -36,13 +36,8 @@ public final class JoinGroupApi implements Api {
 
     private final ClassicTraffic traffic;
 
-    public JoinGroupApi(Coordinator coordinator) {
+    JoinGroupApi(Coordinator coordinator) {
         this.traffic = new ClassicTraffic(coordinator);
-    }
-
-    @Override
-    public ApiKeys key() {
-        return ApiKeys.JOIN_GROUP;
     }
 
     @Override

@@ -26,18 +26,13 @@ import org.apache.kafka.common.protocol.ApiKeys;
 import org.apache.kafka.common.protocol.ApiMessage;
 
 /** LeaveGroup: removes members of an owned group. Requests for other groups are forwarded. */
-public final class LeaveGroupApi implements Api {
+final class LeaveGroupApi implements Api {
     private static final short FIRST_WITH_MEMBERS = 3;
 
     private final Coordinator coordinator;
 
-    public LeaveGroupApi(Coordinator coordinator) {
+    LeaveGroupApi(Coordinator coordinator) {
         this.coordinator = coordinator;
-    }
-
-    @Override
-    public ApiKeys key() {
-        return ApiKeys.LEAVE_GROUP;
     }
 
     @Override
@@ -61,7 +56,7 @@ public final class LeaveGroupApi implements Api {
                 asked.groupId(),
                 () -> MemberRequests.ask(command, session, request.deadlineNanos())
                         .thenCompose(response -> Answers.isNotFound(response)
-                                ? session.upstream().call(key(), request.version(), asked)
+                                ? session.upstream().call(ApiKeys.LEAVE_GROUP, request.version(), asked)
                                 : CompletableFuture.completedFuture(answer(response, request.version()))),
                 error -> new LeaveGroupResponseData().setErrorCode(error.code())));
     }

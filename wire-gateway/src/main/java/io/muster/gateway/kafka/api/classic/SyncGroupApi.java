@@ -15,23 +15,17 @@ import io.muster.gateway.kafka.order.OrderingKey;
 import java.util.concurrent.CompletableFuture;
 import org.apache.kafka.common.message.SyncGroupRequestData;
 import org.apache.kafka.common.message.SyncGroupResponseData;
-import org.apache.kafka.common.protocol.ApiKeys;
 import org.apache.kafka.common.protocol.ApiMessage;
 import org.apache.kafka.common.protocol.Errors;
 
 /** SyncGroup: gives a classic member of an owned group its assignment, and is passed for any other group. */
-public final class SyncGroupApi implements Api {
+final class SyncGroupApi implements Api {
     private static final short FIRST_WITH_PROTOCOL = 5;
 
     private final ClassicTraffic traffic;
 
-    public SyncGroupApi(Coordinator coordinator) {
+    SyncGroupApi(Coordinator coordinator) {
         this.traffic = new ClassicTraffic(coordinator);
-    }
-
-    @Override
-    public ApiKeys key() {
-        return ApiKeys.SYNC_GROUP;
     }
 
     @Override

@@ -3,7 +3,9 @@ package io.muster.gateway.kafka.api.common;
 import io.muster.gateway.kafka.Route;
 import io.muster.gateway.kafka.message.KafkaFrames;
 import io.muster.gateway.kafka.message.KafkaRequest;
+import java.nio.ByteBuffer;
 import java.util.ArrayList;
+import java.util.Arrays;
 import java.util.EnumSet;
 import java.util.HashSet;
 import java.util.List;
@@ -105,10 +107,18 @@ public final class GroupErrors {
             KafkaRequest request, ApiMessage asked, UnaryOperator<ApiMessage> change) {
         ApiKeys api = request.api();
         short version = request.version();
-        return Route.Forward.rewritten(RewritingApi.unlessLarge(
-                MAX_SEARCHED_BYTES,
-                body -> ifRefusal(asked, KafkaFrames.readResponse(body, api, version))
-                        .map(change)));
+        return Route.Forward.rewritten(new Route.ResponseRewrite() {
+            @Override
+            public boolean appliesTo(ByteBuffer[] frame) {
+                return Arrays.stream(frame).mapToInt(ByteBuffer::remaining).sum() <= MAX_SEARCHED_BYTES;
+            }
+
+            @Override
+            public Optional<ApiMessage> rewrite(ByteBuffer body) {
+                return ifRefusal(asked, KafkaFrames.readResponse(body, api, version))
+                        .map(change);
+            }
+        });
     }
 
     private static boolean isRefusal(short code) {

@@ -8,7 +8,6 @@ import io.muster.gateway.kafka.message.KafkaRequest;
 import io.muster.gateway.kafka.message.MalformedRequestException;
 import io.muster.gateway.kafka.order.OrderingKey;
 import java.util.Optional;
-import org.apache.kafka.common.protocol.ApiKeys;
 import org.apache.kafka.common.protocol.ApiMessage;
 
 /**
@@ -18,10 +17,6 @@ import org.apache.kafka.common.protocol.ApiMessage;
  * @param api handles all other versions
  */
 public record RemovedVersions(Api api, UpstreamVersions versions) implements Api {
-    @Override
-    public ApiKeys key() {
-        return api.key();
-    }
 
     @Override
     public OrderingKey orderingKey(KafkaRequest request) throws MalformedRequestException {
@@ -30,7 +25,7 @@ public record RemovedVersions(Api api, UpstreamVersions versions) implements Api
 
     @Override
     public Route route(KafkaRequest request, ClientSession session) throws MalformedRequestException {
-        return isRemoved(request) && request.version() >= versions.min(session.brokerId(), key())
+        return isRemoved(request) && request.version() >= versions.min(session.brokerId(), request.api())
                 ? Route.Forward.UNREAD
                 : api.route(request, session);
     }
@@ -41,6 +36,6 @@ public record RemovedVersions(Api api, UpstreamVersions versions) implements Api
     }
 
     private boolean isRemoved(KafkaRequest request) {
-        return request.version() < key().oldestVersion();
+        return request.version() < request.api().oldestVersion();
     }
 }

@@ -17,20 +17,14 @@ import org.apache.kafka.common.message.AlterConfigsRequestData.AlterConfigsResou
 import org.apache.kafka.common.message.AlterConfigsRequestData.AlterableConfig;
 import org.apache.kafka.common.message.AlterConfigsResponseData;
 import org.apache.kafka.common.message.AlterConfigsResponseData.AlterConfigsResourceResponse;
-import org.apache.kafka.common.protocol.ApiKeys;
 import org.apache.kafka.common.protocol.ApiMessage;
 
 /** Legacy AlterConfigs, which replaces all configs of a resource. Muster's group configs go to Raft, the others upstream. */
-public final class AlterConfigsApi implements Api {
+final class AlterConfigsApi implements Api {
     private final GroupConfigOwners owners;
 
-    public AlterConfigsApi(GroupConfigOwners owners) {
+    AlterConfigsApi(GroupConfigOwners owners) {
         this.owners = owners;
-    }
-
-    @Override
-    public ApiKeys key() {
-        return ApiKeys.ALTER_CONFIGS;
     }
 
     @Override

@@ -35,21 +35,16 @@ import org.apache.kafka.common.protocol.Errors;
 import org.jspecify.annotations.Nullable;
 
 /** DescribeConfigs: merges Muster's group configs into upstream's answer. */
-public final class DescribeConfigsApi implements Api {
+final class DescribeConfigsApi implements Api {
     private static final byte DEFAULT_CONFIG = 5;
     private static final byte GROUP_CONFIG = 8;
 
     private final CoordinatorConfig defaults;
     private final GroupConfigOwners owners;
 
-    public DescribeConfigsApi(CoordinatorConfig defaults, GroupConfigOwners owners) {
+    DescribeConfigsApi(CoordinatorConfig defaults, GroupConfigOwners owners) {
         this.owners = owners;
         this.defaults = defaults;
-    }
-
-    @Override
-    public ApiKeys key() {
-        return ApiKeys.DESCRIBE_CONFIGS;
     }
 
     @Override
@@ -76,7 +71,7 @@ public final class DescribeConfigsApi implements Api {
             return refusal.get();
         }
         return Route.Answer.of(session.upstream()
-                .call(key(), request.version(), asked)
+                .call(ApiKeys.DESCRIBE_CONFIGS, request.version(), asked)
                 .thenCompose(answer -> authorized((DescribeConfigsResponseData) answer, session))
                 .thenCompose(answer -> withOwnConfigs(groups, session)
                         .thenCompose(own -> merged(own, answer, asked.includeSynonyms(), request, session))));

@@ -11,7 +11,7 @@ import java.util.stream.Collectors;
 import java.util.stream.Stream;
 
 /** Who keeps a group's consumer and Streams configs: the brokers while the group has members there, and Muster at any other time. */
-public record GroupConfigOwners(Coordinator coordinator, BrokerGroups brokerGroups) {
+record GroupConfigOwners(Coordinator coordinator, BrokerGroups brokerGroups) {
     /** Those of the groups whose configs are all the brokers'. Completes on the connection's thread. */
     CompletableFuture<Set<String>> ofBrokers(Stream<String> groupIds, ClientSession session) {
         Set<String> unowned =

@@ -17,22 +17,16 @@ import org.apache.kafka.common.message.IncrementalAlterConfigsRequestData.AlterC
 import org.apache.kafka.common.message.IncrementalAlterConfigsRequestData.AlterableConfig;
 import org.apache.kafka.common.message.IncrementalAlterConfigsResponseData;
 import org.apache.kafka.common.message.IncrementalAlterConfigsResponseData.AlterConfigsResourceResponse;
-import org.apache.kafka.common.protocol.ApiKeys;
 import org.apache.kafka.common.protocol.ApiMessage;
 import org.apache.kafka.common.protocol.Errors;
 import org.jspecify.annotations.Nullable;
 
 /** IncrementalAlterConfigs: Muster's group configs go to Raft, everything else upstream. One result per resource. */
-public final class IncrementalAlterConfigsApi implements Api {
+final class IncrementalAlterConfigsApi implements Api {
     private final GroupConfigOwners owners;
 
-    public IncrementalAlterConfigsApi(GroupConfigOwners owners) {
+    IncrementalAlterConfigsApi(GroupConfigOwners owners) {
         this.owners = owners;
-    }
-
-    @Override
-    public ApiKeys key() {
-        return ApiKeys.INCREMENTAL_ALTER_CONFIGS;
     }
 
     @Override

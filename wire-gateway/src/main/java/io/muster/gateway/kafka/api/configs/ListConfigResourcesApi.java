@@ -22,7 +22,7 @@ import org.apache.kafka.common.protocol.ApiMessage;
 import org.apache.kafka.common.protocol.Errors;
 
 /** ListConfigResources: upstream's resources and the groups whose configs Muster keeps. */
-public final class ListConfigResourcesApi implements Api {
+final class ListConfigResourcesApi implements Api {
     private static final short FIRST_WITH_TYPES = 1;
     private static final ListConfigResourcesResponseData UNAVAILABLE =
             new ListConfigResourcesResponseData().setErrorCode(Errors.COORDINATOR_NOT_AVAILABLE.code());
@@ -33,19 +33,15 @@ public final class ListConfigResourcesApi implements Api {
 
     private final Coordinator coordinator;
 
-    public ListConfigResourcesApi(Coordinator coordinator) {
+    ListConfigResourcesApi(Coordinator coordinator) {
         this.coordinator = coordinator;
-    }
-
-    @Override
-    public ApiKeys key() {
-        return ApiKeys.LIST_CONFIG_RESOURCES;
     }
 
     @Override
     public Route route(KafkaRequest request, ClientSession session) throws MalformedRequestException {
         ListConfigResourcesRequestData asked = request.body(ListConfigResourcesRequestData.class);
-        short lowered = (short) Math.min(request.version(), session.upstream().maxVersion(key()));
+        short lowered =
+                (short) Math.min(request.version(), session.upstream().maxVersion(ApiKeys.LIST_CONFIG_RESOURCES));
         boolean groups = request.version() >= FIRST_WITH_TYPES
                 && (asked.resourceTypes().isEmpty() || asked.resourceTypes().contains(GroupConfigChanges.GROUP));
         if (!groups && lowered == request.version()) {
@@ -76,7 +72,9 @@ public final class ListConfigResourcesApi implements Api {
         }
         ListConfigResourcesRequestData some =
                 version >= FIRST_WITH_TYPES ? asked : new ListConfigResourcesRequestData();
-        return session.upstream().call(key(), version, some).thenApply(ListConfigResourcesResponseData.class::cast);
+        return session.upstream()
+                .call(ApiKeys.LIST_CONFIG_RESOURCES, version, some)
+                .thenApply(ListConfigResourcesResponseData.class::cast);
     }
 
     private CompletableFuture<ApiMessage> withOwn(

@@ -28,25 +28,19 @@ import org.apache.kafka.common.message.ConsumerGroupDescribeResponseData.Assignm
 import org.apache.kafka.common.message.ConsumerGroupDescribeResponseData.DescribedGroup;
 import org.apache.kafka.common.message.ConsumerGroupDescribeResponseData.Member;
 import org.apache.kafka.common.message.ConsumerGroupDescribeResponseData.TopicPartitions;
-import org.apache.kafka.common.protocol.ApiKeys;
 import org.apache.kafka.common.protocol.ApiMessage;
 import org.apache.kafka.common.protocol.Errors;
 
 /** ConsumerGroupDescribe (KIP-848), for Muster's groups and for those that run on the brokers. */
-public final class ConsumerGroupDescribeApi implements Api {
+final class ConsumerGroupDescribeApi implements Api {
     private static final byte CLASSIC_MEMBER = 0;
     private static final byte MODERN_MEMBER = 1;
 
     private final DescribePipeline<GroupDescription.Consumer> pipeline;
 
-    public ConsumerGroupDescribeApi(Coordinator coordinator) {
+    ConsumerGroupDescribeApi(Coordinator coordinator) {
         this.pipeline = new DescribePipeline<>(
                 coordinator, GroupType.CONSUMER, GroupDescription.Consumer.class, ConsumerGroupDescribeApi::topics);
-    }
-
-    @Override
-    public ApiKeys key() {
-        return ApiKeys.CONSUMER_GROUP_DESCRIBE;
     }
 
     @Override

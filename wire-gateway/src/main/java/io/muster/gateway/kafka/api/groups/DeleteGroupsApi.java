@@ -31,16 +31,11 @@ import org.apache.kafka.common.protocol.ApiMessage;
 import org.apache.kafka.common.protocol.Errors;
 
 /** DeleteGroups: a group of Muster's is deleted there, its claim leaves, and then its offsets are deleted upstream. */
-public final class DeleteGroupsApi implements Api {
+final class DeleteGroupsApi implements Api {
     private final Coordinator coordinator;
 
-    public DeleteGroupsApi(Coordinator coordinator) {
+    DeleteGroupsApi(Coordinator coordinator) {
         this.coordinator = coordinator;
-    }
-
-    @Override
-    public ApiKeys key() {
-        return ApiKeys.DELETE_GROUPS;
     }
 
     @Override
@@ -115,7 +110,7 @@ public final class DeleteGroupsApi implements Api {
         if (some.groupsNames().isEmpty()) {
             return CompletableFuture.completedFuture(merged(new DeleteGroupsResponseData(), asked, owned, refused));
         }
-        return upstream.call(key(), upstream.maxVersion(key()), some)
+        return upstream.call(ApiKeys.DELETE_GROUPS, upstream.maxVersion(ApiKeys.DELETE_GROUPS), some)
                 .thenApply(answer -> merged((DeleteGroupsResponseData) answer, asked, owned, refused));
     }
 

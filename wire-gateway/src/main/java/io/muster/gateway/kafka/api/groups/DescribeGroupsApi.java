@@ -43,20 +43,15 @@ import org.apache.kafka.common.protocol.Errors;
  * DescribeGroups: the broker authorizes the client and describes its own groups. Muster's groups appear as classic ones, unless both the
  * client and the broker are of Kafka 4, which answers that they are of another type (ADR 16).
  */
-public final class DescribeGroupsApi implements Api {
+final class DescribeGroupsApi implements Api {
     private static final short FIRST_WITH_NOT_FOUND = BrokerRelease.DESCRIBE_GROUPS_OF_KAFKA_4;
 
     private final Coordinator coordinator;
     private final HiddenMembers hidden;
 
-    public DescribeGroupsApi(Coordinator coordinator, HiddenMembers hidden) {
+    DescribeGroupsApi(Coordinator coordinator, HiddenMembers hidden) {
         this.coordinator = coordinator;
         this.hidden = hidden;
-    }
-
-    @Override
-    public ApiKeys key() {
-        return ApiKeys.DESCRIBE_GROUPS;
     }
 
     @Override
@@ -71,15 +66,16 @@ public final class DescribeGroupsApi implements Api {
     public Route route(KafkaRequest request, ClientSession session) throws MalformedRequestException {
         DescribeGroupsRequestData asked = request.body(DescribeGroupsRequestData.class);
         short upstreamVersion =
-                (short) Math.min(request.version(), session.upstream().maxVersion(key()));
+                (short) Math.min(request.version(), session.upstream().maxVersion(ApiKeys.DESCRIBE_GROUPS));
         Merge merge = new Merge(session, request.version(), upstreamVersion);
         if (upstreamVersion == request.version() && asked.groups().stream().noneMatch(this::isForCoordinator)) {
             return Route.Forward.rewritten(merge);
         }
         DescribeGroupsRequestData limited =
                 asked.duplicate().setGroups(GroupListLimits.toDescribe(request, asked.groups()));
-        return Route.Answer.of(
-                session.upstream().call(key(), upstreamVersion, limited).thenCompose(merge::review));
+        return Route.Answer.of(session.upstream()
+                .call(ApiKeys.DESCRIBE_GROUPS, upstreamVersion, limited)
+                .thenCompose(merge::review));
     }
 
     private boolean isForCoordinator(String groupId) {
@@ -129,7 +125,7 @@ public final class DescribeGroupsApi implements Api {
 
         @Override
         public Optional<ApiMessage> rewrite(ByteBuffer body) {
-            return KafkaFrames.readResponseIfAffordable(body, key(), version);
+            return KafkaFrames.readResponseIfAffordable(body, ApiKeys.DESCRIBE_GROUPS, version);
         }
 
         @Override

@@ -35,7 +35,7 @@ import org.apache.kafka.common.protocol.ApiMessage;
 import org.apache.kafka.common.protocol.Errors;
 
 /** ListGroups: upstream's groups without Muster's claims, plus Muster's own groups, each on the port of its upstream coordinator. */
-public final class ListGroupsApi implements Api {
+final class ListGroupsApi implements Api {
     private static final short FIRST_WITH_TYPES = 5;
     private static final short FIRST_WITH_STATES = 4;
 
@@ -46,14 +46,9 @@ public final class ListGroupsApi implements Api {
     private final Coordinator coordinator;
     private final VirtualBrokers brokers;
 
-    public ListGroupsApi(Coordinator coordinator, VirtualBrokers brokers) {
+    ListGroupsApi(Coordinator coordinator, VirtualBrokers brokers) {
         this.coordinator = coordinator;
         this.brokers = brokers;
-    }
-
-    @Override
-    public ApiKeys key() {
-        return ApiKeys.LIST_GROUPS;
     }
 
     @Override
@@ -111,7 +106,7 @@ public final class ListGroupsApi implements Api {
     /** An older upstream knows no types: all of its groups are classic ones then. */
     private CompletableFuture<ListGroupsResponseData> upstream(
             ListGroupsRequestData asked, short version, ClientUpstream upstream) {
-        short lowered = (short) Math.min(version, upstream.maxVersion(key()));
+        short lowered = (short) Math.min(version, upstream.maxVersion(ApiKeys.LIST_GROUPS));
         ListGroupsRequestData some = asked.duplicate();
         if (lowered < FIRST_WITH_TYPES) {
             some.setTypesFilter(List.of());
@@ -122,7 +117,7 @@ public final class ListGroupsApi implements Api {
         boolean noClassic = lowered < FIRST_WITH_TYPES
                 && !asked.typesFilter().isEmpty()
                 && asked.typesFilter().stream().noneMatch("classic"::equalsIgnoreCase);
-        return upstream.call(key(), lowered, some).thenApply(answer -> {
+        return upstream.call(ApiKeys.LIST_GROUPS, lowered, some).thenApply(answer -> {
             ListGroupsResponseData data = (ListGroupsResponseData) answer;
             if (lowered < FIRST_WITH_TYPES && version >= FIRST_WITH_TYPES) {
                 data.groups().forEach(group -> group.setGroupType("classic"));

@@ -20,27 +20,21 @@ import java.util.Optional;
 import org.apache.kafka.common.message.StreamsGroupDescribeRequestData;
 import org.apache.kafka.common.message.StreamsGroupDescribeResponseData;
 import org.apache.kafka.common.message.StreamsGroupDescribeResponseData.DescribedGroup;
-import org.apache.kafka.common.protocol.ApiKeys;
 import org.apache.kafka.common.protocol.ApiMessage;
 import org.apache.kafka.common.protocol.Errors;
 
 /** StreamsGroupDescribe (KIP-1071), for Muster's groups and for those that run on the brokers. */
-public final class StreamsGroupDescribeApi implements Api {
+final class StreamsGroupDescribeApi implements Api {
     private static final byte NOT_REQUESTED = 0;
 
     private final DescribePipeline<GroupDescription.Streams> pipeline;
 
-    public StreamsGroupDescribeApi(Coordinator coordinator) {
+    StreamsGroupDescribeApi(Coordinator coordinator) {
         this.pipeline = new DescribePipeline<>(
                 coordinator,
                 GroupType.STREAMS,
                 GroupDescription.Streams.class,
                 group -> StreamsRequests.topics(group.topology()));
-    }
-
-    @Override
-    public ApiKeys key() {
-        return ApiKeys.STREAMS_GROUP_DESCRIBE;
     }
 
     @Override

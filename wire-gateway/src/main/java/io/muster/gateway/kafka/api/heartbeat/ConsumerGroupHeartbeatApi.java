@@ -28,23 +28,17 @@ import org.apache.kafka.common.message.ConsumerGroupHeartbeatRequestData;
 import org.apache.kafka.common.message.ConsumerGroupHeartbeatResponseData;
 import org.apache.kafka.common.message.ConsumerGroupHeartbeatResponseData.Assignment;
 import org.apache.kafka.common.message.ConsumerGroupHeartbeatResponseData.TopicPartitions;
-import org.apache.kafka.common.protocol.ApiKeys;
 import org.apache.kafka.common.protocol.ApiMessage;
 import org.apache.kafka.common.protocol.Errors;
 
 /** ConsumerGroupHeartbeat (KIP-848), decided in Raft on arrival; patterns are looked up on the client's connection. */
-public final class ConsumerGroupHeartbeatApi implements Api {
+final class ConsumerGroupHeartbeatApi implements Api {
     private final HeartbeatPipeline pipeline;
     private final PatternLookup patterns;
 
-    public ConsumerGroupHeartbeatApi(Coordinator coordinator, RememberedMembers remembered) {
+    ConsumerGroupHeartbeatApi(Coordinator coordinator, RememberedMembers remembered) {
         this.pipeline = new HeartbeatPipeline(coordinator, remembered);
         this.patterns = new PatternLookup(coordinator);
-    }
-
-    @Override
-    public ApiKeys key() {
-        return ApiKeys.CONSUMER_GROUP_HEARTBEAT;
     }
 
     @Override

@@ -8,12 +8,11 @@ import io.muster.gateway.kafka.api.common.UpstreamCoordinators;
 import io.muster.gateway.kafka.message.KafkaRequest;
 import io.muster.gateway.kafka.message.MalformedRequestException;
 import io.muster.gateway.kafka.order.OrderingKey;
+import java.time.Duration;
 import java.util.List;
 import java.util.concurrent.CompletableFuture;
-import java.util.concurrent.TimeUnit;
 import org.apache.kafka.common.message.ConsumerGroupHeartbeatRequestData;
 import org.apache.kafka.common.message.ConsumerGroupHeartbeatResponseData;
-import org.apache.kafka.common.protocol.ApiKeys;
 import org.apache.kafka.common.protocol.ApiMessage;
 import org.apache.kafka.common.protocol.Errors;
 
@@ -21,14 +20,9 @@ import org.apache.kafka.common.protocol.Errors;
  * Answers a consumer's heartbeat with NOT_COORDINATOR once another live broker has its group's offsets (ADR 6). The heartbeat is decided
  * first, so the session is renewed; to the member, the real response is lost.
  */
-public record MovedCoordinators(ConsumerGroupHeartbeatApi api, LiveBrokers live) implements Api {
+record MovedCoordinators(ConsumerGroupHeartbeatApi api, LiveBrokers live) implements Api {
     /** A response waits this long for the broker to name the coordinator. */
-    private static final long LOOKUP_MILLIS = 500;
-
-    @Override
-    public ApiKeys key() {
-        return api.key();
-    }
+    private static final Duration LOOKUP_TIMEOUT = Duration.ofMillis(500);
 
     @Override
     public OrderingKey orderingKey(KafkaRequest request) throws MalformedRequestException {
@@ -54,10 +48,11 @@ public record MovedCoordinators(ConsumerGroupHeartbeatApi api, LiveBrokers live)
                 || live.otherThan(session.brokerId()).isEmpty()) {
             return CompletableFuture.completedFuture(answer);
         }
-        return UpstreamCoordinators.of(List.of(asked.groupId()), session.upstream())
-                .thenApply(results -> results.values().stream().anyMatch(result -> isElsewhere(result, session)))
+        CompletableFuture<Boolean> lookup = UpstreamCoordinators.of(List.of(asked.groupId()), session.upstream())
+                .thenApply(results -> results.values().stream().anyMatch(result -> isElsewhere(result, session)));
+        return session.thread()
+                .orTimeout(lookup, LOOKUP_TIMEOUT)
                 .exceptionally(unknown -> false)
-                .completeOnTimeout(false, LOOKUP_MILLIS, TimeUnit.MILLISECONDS)
                 .thenApply(moved -> moved
                         ? new ConsumerGroupHeartbeatResponseData().setErrorCode(Errors.NOT_COORDINATOR.code())
                         : answer);

@@ -1,13 +1,16 @@
 package io.muster.gateway.kafka.api.heartbeat;
 
 import io.muster.core.message.Response;
+import io.muster.core.message.StreamsCommand;
 import io.muster.core.message.StreamsHeartbeat;
 import io.muster.core.message.StreamsLimits;
 import io.muster.core.value.GroupError;
 import io.muster.gateway.coordinator.Coordinator;
 import io.muster.gateway.kafka.Api;
 import io.muster.gateway.kafka.ClientSession;
+import io.muster.gateway.kafka.PartitionEnds;
 import io.muster.gateway.kafka.Route;
+import io.muster.gateway.kafka.TopicCreator;
 import io.muster.gateway.kafka.message.KafkaRequest;
 import io.muster.gateway.kafka.message.MalformedRequestException;
 import io.muster.gateway.kafka.order.OrderingKey;
@@ -17,7 +20,6 @@ import java.util.Set;
 import java.util.concurrent.CompletableFuture;
 import org.apache.kafka.common.message.StreamsGroupHeartbeatRequestData;
 import org.apache.kafka.common.message.StreamsGroupHeartbeatResponseData;
-import org.apache.kafka.common.protocol.ApiKeys;
 import org.apache.kafka.common.protocol.ApiMessage;
 import org.apache.kafka.common.protocol.Errors;
 
@@ -25,18 +27,18 @@ import org.apache.kafka.common.protocol.Errors;
  * StreamsGroupHeartbeat (KIP-1071), decided in Raft on arrival; missing internal topics are created on the client's connection, and
  * ends of changelogs that a decision needs are read.
  */
-public final class StreamsGroupHeartbeatApi implements Api {
+final class StreamsGroupHeartbeatApi implements Api {
     private final HeartbeatPipeline pipeline;
-    private final StreamsFollowUps followUps;
+    private final Coordinator coordinator;
+    private final PartitionEnds endOffsets;
+    private final InternalTopicCreation creation;
 
-    public StreamsGroupHeartbeatApi(Coordinator coordinator, StreamsFollowUps followUps, RememberedMembers remembered) {
+    StreamsGroupHeartbeatApi(
+            Coordinator coordinator, RememberedMembers remembered, PartitionEnds endOffsets, TopicCreator controller) {
         this.pipeline = new HeartbeatPipeline(coordinator, remembered);
-        this.followUps = followUps;
-    }
-
-    @Override
-    public ApiKeys key() {
-        return ApiKeys.STREAMS_GROUP_HEARTBEAT;
+        this.coordinator = coordinator;
+        this.endOffsets = endOffsets;
+        this.creation = new InternalTopicCreation(coordinator, controller);
     }
 
     @Override
@@ -66,11 +68,24 @@ public final class StreamsGroupHeartbeatApi implements Api {
         if (excess.isPresent()) {
             return Route.Answer.of(StreamsResponses.heartbeat(excess.get(), request.version()));
         }
-        return pipeline.route(new Received(command, followUps, session), session, request.deadlineNanos());
+        return pipeline.route(new Received(command, this, session), session, request.deadlineNanos());
+    }
+
+    /** Starts the requested work, and adds any authorization failure to the answer. */
+    private CompletableFuture<Response> followUp(
+            String groupId, Response.StreamsHeartbeatResponse answer, ClientSession session) {
+        if (!answer.followUps().endOffsetsToRead().isEmpty()) {
+            var unused = endOffsets
+                    .read(answer.followUps().endOffsetsToRead())
+                    .thenCompose(ends -> coordinator.submit(new StreamsCommand.EndOffsetsRead(groupId, ends)));
+        }
+        return answer.followUps().topicsToCreate().isEmpty()
+                ? CompletableFuture.completedFuture(answer)
+                : creation.create(groupId, answer, session);
     }
 
     /** One heartbeat, and what follows from its answer. */
-    private record Received(StreamsHeartbeat command, StreamsFollowUps followUps, ClientSession session)
+    private record Received(StreamsHeartbeat command, StreamsGroupHeartbeatApi api, ClientSession session)
             implements GroupHeartbeat {
         @Override
         public Set<String> topics() {
@@ -92,7 +107,7 @@ public final class StreamsGroupHeartbeatApi implements Api {
         @Override
         public CompletableFuture<Response> followUp(Response answer) {
             return answer instanceof Response.StreamsHeartbeatResponse member
-                    ? followUps.follow(command.groupId(), member, session)
+                    ? api.followUp(command.groupId(), member, session)
                     : CompletableFuture.completedFuture(answer);
         }
 

@@ -15,20 +15,14 @@ import io.muster.gateway.kafka.order.OrderingKey;
 import org.apache.kafka.common.message.StreamsGroupTopologyDescriptionUpdateRequestData;
 import org.apache.kafka.common.message.StreamsGroupTopologyDescriptionUpdateRequestData.TopologyDescription;
 import org.apache.kafka.common.message.StreamsGroupTopologyDescriptionUpdateResponseData;
-import org.apache.kafka.common.protocol.ApiKeys;
 import org.apache.kafka.common.protocol.MessageUtil;
 
 /** StreamsGroupTopologyDescriptionUpdate (KIP-1331). */
-public final class StreamsGroupTopologyDescriptionUpdateApi implements Api {
+final class StreamsGroupTopologyDescriptionUpdateApi implements Api {
     private final Coordinator coordinator;
 
-    public StreamsGroupTopologyDescriptionUpdateApi(Coordinator coordinator) {
+    StreamsGroupTopologyDescriptionUpdateApi(Coordinator coordinator) {
         this.coordinator = coordinator;
-    }
-
-    @Override
-    public ApiKeys key() {
-        return ApiKeys.STREAMS_GROUP_TOPOLOGY_DESCRIPTION_UPDATE;
     }
 
     @Override

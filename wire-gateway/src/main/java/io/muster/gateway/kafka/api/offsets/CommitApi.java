@@ -33,13 +33,13 @@ abstract class CommitApi<M extends ApiMessage> implements Api {
             Errors.FENCED_MEMBER_EPOCH);
 
     private final Coordinator coordinator;
-    private final ApiKeys key;
+
     private final OrderingKey.Kind kind;
     private final Class<M> type;
 
-    CommitApi(Coordinator coordinator, ApiKeys key, OrderingKey.Kind kind, Class<M> type) {
+    CommitApi(Coordinator coordinator, OrderingKey.Kind kind, Class<M> type) {
         this.coordinator = coordinator;
-        this.key = key;
+
         this.kind = kind;
         this.type = type;
     }
@@ -61,11 +61,6 @@ abstract class CommitApi<M extends ApiMessage> implements Api {
     abstract ApiMessage asRetriable(ApiMessage answer);
 
     @Override
-    public final ApiKeys key() {
-        return key;
-    }
-
-    @Override
     public final OrderingKey orderingKey(KafkaRequest request) throws MalformedRequestException {
         String groupId = groupId(request.body(type));
         return OrderingKey.of(kind, groupId, !Ownership.mayBeOwned(coordinator, groupId));
@@ -80,14 +75,14 @@ abstract class CommitApi<M extends ApiMessage> implements Api {
         if (Ownership.mayBeOwned(coordinator, groupId(commit))) {
             return Route.Answer.of(answerOwned(session, commit, request));
         }
-        boolean passable = request.version() <= session.upstream().maxVersion(key);
+        boolean passable = request.version() <= session.upstream().maxVersion(request.api());
         return passable ? forward(commit, request.version()) : Route.Answer.of(commit(session, commit, request, false));
     }
 
     /** A commit may reach the broker after Muster has taken its group over and removed its member there. The client then tries again. */
     private Route forward(M commit, short version) {
         return Route.Forward.rewritten(body -> {
-            ApiMessage answer = KafkaFrames.readResponse(body, key, version);
+            ApiMessage answer = KafkaFrames.readResponse(body, ApiKeys.forId(commit.apiKey()), version);
             return coordinator.owns(groupId(commit))
                     ? Optional.of(asRetriable(answer))
                     : GroupErrors.ifRefusal(commit, answer);

@@ -7,13 +7,12 @@ import io.muster.gateway.kafka.order.OrderingKey;
 import java.util.concurrent.CompletableFuture;
 import org.apache.kafka.common.message.OffsetCommitRequestData;
 import org.apache.kafka.common.message.OffsetCommitResponseData;
-import org.apache.kafka.common.protocol.ApiKeys;
 import org.apache.kafka.common.protocol.ApiMessage;
 
 /** OffsetCommit. */
-public final class OffsetCommitApi extends CommitApi<OffsetCommitRequestData> {
-    public OffsetCommitApi(Coordinator coordinator) {
-        super(coordinator, ApiKeys.OFFSET_COMMIT, OrderingKey.Kind.COMMIT, OffsetCommitRequestData.class);
+final class OffsetCommitApi extends CommitApi<OffsetCommitRequestData> {
+    OffsetCommitApi(Coordinator coordinator) {
+        super(coordinator, OrderingKey.Kind.COMMIT, OffsetCommitRequestData.class);
     }
 
     @Override

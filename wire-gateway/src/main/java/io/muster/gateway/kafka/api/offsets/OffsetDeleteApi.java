@@ -34,18 +34,13 @@ import org.apache.kafka.common.protocol.Errors;
  * OffsetDelete for a group that Muster owns: topics that its members consume are refused; for the others the claim is released,
  * since upstream deletes no offset under it, and is taken again afterwards.
  */
-public final class OffsetDeleteApi implements Api {
+final class OffsetDeleteApi implements Api {
     private static final short VERSION = 0;
 
     private final Coordinator coordinator;
 
-    public OffsetDeleteApi(Coordinator coordinator) {
+    OffsetDeleteApi(Coordinator coordinator) {
         this.coordinator = coordinator;
-    }
-
-    @Override
-    public ApiKeys key() {
-        return ApiKeys.OFFSET_DELETE;
     }
 
     @Override

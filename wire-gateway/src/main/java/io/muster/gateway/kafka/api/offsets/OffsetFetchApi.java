@@ -37,7 +37,7 @@ import org.apache.kafka.common.protocol.Errors;
  * OffsetFetch that names a group which Muster owns: members are validated by the coordinator, then the offsets are read upstream without the
  * member, and only stable ones where the version can ask for that.
  */
-public final class OffsetFetchApi implements Api {
+final class OffsetFetchApi implements Api {
     private static final short FIRST_WITH_GROUPS = 8;
 
     private static final CompletableFuture<OffsetFetchResponseData> NOTHING_ASKED =
@@ -45,13 +45,8 @@ public final class OffsetFetchApi implements Api {
 
     private final Coordinator coordinator;
 
-    public OffsetFetchApi(Coordinator coordinator) {
+    OffsetFetchApi(Coordinator coordinator) {
         this.coordinator = coordinator;
-    }
-
-    @Override
-    public ApiKeys key() {
-        return ApiKeys.OFFSET_FETCH;
     }
 
     @Override
@@ -64,7 +59,7 @@ public final class OffsetFetchApi implements Api {
     public Route route(KafkaRequest request, ClientSession session) throws MalformedRequestException {
         OffsetFetchRequestData fetch = request.body(OffsetFetchRequestData.class);
         boolean anyOwned = groupIds(request).stream().anyMatch(this::isOwned);
-        boolean passable = request.version() <= session.upstream().maxVersion(key());
+        boolean passable = request.version() <= session.upstream().maxVersion(ApiKeys.OFFSET_FETCH);
         if (anyOwned || !passable) {
             return GroupListLimits.refusal(request, fetch, groupIds(request))
                     .orElseGet(() -> Route.Answer.of(answer(session, fetch, request)

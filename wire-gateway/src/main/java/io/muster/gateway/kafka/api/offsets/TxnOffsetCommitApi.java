@@ -7,17 +7,12 @@ import io.muster.gateway.kafka.order.OrderingKey;
 import java.util.concurrent.CompletableFuture;
 import org.apache.kafka.common.message.TxnOffsetCommitRequestData;
 import org.apache.kafka.common.message.TxnOffsetCommitResponseData;
-import org.apache.kafka.common.protocol.ApiKeys;
 import org.apache.kafka.common.protocol.ApiMessage;
 
 /** TxnOffsetCommit, which may name no member. */
-public final class TxnOffsetCommitApi extends CommitApi<TxnOffsetCommitRequestData> {
-    public TxnOffsetCommitApi(Coordinator coordinator) {
-        super(
-                coordinator,
-                ApiKeys.TXN_OFFSET_COMMIT,
-                OrderingKey.Kind.TRANSACTIONAL_COMMIT,
-                TxnOffsetCommitRequestData.class);
+final class TxnOffsetCommitApi extends CommitApi<TxnOffsetCommitRequestData> {
+    TxnOffsetCommitApi(Coordinator coordinator) {
+        super(coordinator, OrderingKey.Kind.TRANSACTIONAL_COMMIT, TxnOffsetCommitRequestData.class);
     }
 
     @Override

@@ -2,26 +2,29 @@ package io.muster.gateway.kafka.api.proxy;
 
 import io.muster.gateway.kafka.Api;
 import io.muster.gateway.kafka.BrokerAddress;
-import io.muster.gateway.kafka.LiveBrokers;
+import io.muster.gateway.kafka.Route;
 import io.muster.gateway.kafka.VirtualBrokers;
-import io.muster.gateway.kafka.api.common.RewritingApi;
+import io.muster.gateway.kafka.message.KafkaFrames;
 import java.util.Collection;
 import java.util.List;
 import java.util.Optional;
 import java.util.function.BiConsumer;
 import java.util.function.Function;
+import java.util.function.Predicate;
 import java.util.function.ToIntFunction;
 import org.apache.kafka.common.message.DescribeClusterResponseData;
 import org.apache.kafka.common.message.DescribeClusterResponseData.DescribeClusterBroker;
 import org.apache.kafka.common.message.FetchResponseData;
+import org.apache.kafka.common.message.MetadataResponseData;
 import org.apache.kafka.common.message.MetadataResponseData.MetadataResponseBroker;
 import org.apache.kafka.common.message.ProduceResponseData;
 import org.apache.kafka.common.message.ShareAcknowledgeResponseData;
 import org.apache.kafka.common.message.ShareFetchResponseData;
 import org.apache.kafka.common.protocol.ApiKeys;
+import org.apache.kafka.common.protocol.ApiMessage;
 
 /** Replaces broker addresses in responses with gateway addresses. */
-public final class AddressRewrites {
+final class AddressRewrites {
     private static final int FIRST_PRODUCE_WITH_ENDPOINTS = 10;
     private static final int FIRST_FETCH_WITH_ENDPOINTS = 16;
     private static final byte BROKERS = 1;
@@ -59,26 +62,28 @@ public final class AddressRewrites {
 
     private AddressRewrites() {}
 
-    public static Api metadata(LiveBrokers live) {
-        VirtualBrokers brokers = live.brokers();
-        MetadataRewrite rewriting = new MetadataRewrite(answer -> {
-            if (brokers.isForeign(answer.clusterId())) {
-                // Clients ignore an answer without brokers.
-                answer.brokers().clear();
-            }
-            METADATA.move(brokers, answer.brokers());
-            answer.setControllerId(controller(
-                    answer.controllerId(),
-                    answer.brokers().stream()
-                            .map(MetadataResponseBroker::nodeId)
-                            .toList()));
-        });
-        return SilentBrokerFallback.metadata(new MetadataApi(rewriting), live);
+    /** Changes the fields that precede the topics. */
+    static void rewriteMetadata(MetadataResponseData answer, VirtualBrokers brokers) {
+        if (brokers.isForeign(answer.clusterId())) {
+            // Clients ignore an answer without brokers.
+            answer.brokers().clear();
+        }
+        METADATA.move(brokers, answer.brokers());
+        answer.setControllerId(controller(
+                answer.controllerId(),
+                answer.brokers().stream().map(MetadataResponseBroker::nodeId).toList()));
+    }
+
+    static MetadataResponseBroker metadataBroker(int brokerId, BrokerAddress address) {
+        return new MetadataResponseBroker()
+                .setNodeId(brokerId)
+                .setHost(address.host())
+                .setPort(address.port());
     }
 
     /** Controllers, which version 1 can ask for, have no port at the gateway and are left out. */
-    public static Api describeCluster(VirtualBrokers brokers) {
-        return new RewritingApi(ApiKeys.DESCRIBE_CLUSTER, 0, response -> {
+    static Api describeCluster(VirtualBrokers brokers) {
+        return rewriting(response -> {
             DescribeClusterResponseData answer = (DescribeClusterResponseData) response;
             if (answer.endpointType() != BROKERS || brokers.isForeign(answer.clusterId())) {
                 answer.brokers().clear();
@@ -98,36 +103,19 @@ public final class AddressRewrites {
         });
     }
 
-    public static Api fetch(LiveBrokers live) {
-        return SilentBrokerFallback.fetch(
-                new EndpointRewritingApi(
-                        ApiKeys.FETCH,
-                        FIRST_FETCH_WITH_ENDPOINTS,
-                        response -> FETCH.move(live.brokers(), ((FetchResponseData) response).nodeEndpoints())),
-                live);
+    static Api fetch(VirtualBrokers brokers) {
+        return new EndpointRewritingApi(
+                ApiKeys.FETCH,
+                FIRST_FETCH_WITH_ENDPOINTS,
+                response -> FETCH.move(brokers, ((FetchResponseData) response).nodeEndpoints()));
     }
 
-    /** ListOffsets. */
-    public static Api listOffsets() {
-        return SilentBrokerFallback.ofLeaders(ApiKeys.LIST_OFFSETS);
+    static Api shareFetch(VirtualBrokers brokers) {
+        return rewriting(response -> SHARE_FETCH.move(brokers, ((ShareFetchResponseData) response).nodeEndpoints()));
     }
 
-    /** OffsetForLeaderEpoch. */
-    public static Api leaderEpochs() {
-        return SilentBrokerFallback.ofLeaders(ApiKeys.OFFSET_FOR_LEADER_EPOCH);
-    }
-
-    public static Api shareFetch(VirtualBrokers brokers) {
-        return new RewritingApi(
-                ApiKeys.SHARE_FETCH,
-                0,
-                response -> SHARE_FETCH.move(brokers, ((ShareFetchResponseData) response).nodeEndpoints()));
-    }
-
-    public static Api shareAcknowledge(VirtualBrokers brokers) {
-        return new RewritingApi(
-                ApiKeys.SHARE_ACKNOWLEDGE,
-                0,
+    static Api shareAcknowledge(VirtualBrokers brokers) {
+        return rewriting(
                 response -> SHARE_ACKNOWLEDGE.move(brokers, ((ShareAcknowledgeResponseData) response).nodeEndpoints()));
     }
 
@@ -136,6 +124,18 @@ public final class AddressRewrites {
                 ApiKeys.PRODUCE,
                 FIRST_PRODUCE_WITH_ENDPOINTS,
                 response -> PRODUCE.move(brokers, ((ProduceResponseData) response).nodeEndpoints()));
+    }
+
+    private static Api rewriting(Predicate<ApiMessage> change) {
+        return (request, session) -> Route.Forward.rewritten(rewrite(request.api(), request.version(), change));
+    }
+
+    /** @param change changes the response in place; false if nothing was to change */
+    static Route.ResponseRewrite rewrite(ApiKeys key, short version, Predicate<ApiMessage> change) {
+        return body -> {
+            ApiMessage response = KafkaFrames.readResponse(body, key, version);
+            return change.test(response) ? Optional.of(response) : Optional.empty();
+        };
     }
 
     /** With KRaft any broker accepts requests for the controller, so one that is left out can be replaced. */

@@ -25,7 +25,7 @@ import org.apache.kafka.common.protocol.Errors;
  * ApiVersions: forwards the request, limits the answer to the pinned versions, and adds Muster's own versions of the group APIs.
  * Features are left unchanged.
  */
-public final class ApiVersionsApi implements Api {
+final class ApiVersionsApi implements Api {
     /** Answered by Muster, whatever upstream has. */
     private static final Set<ApiKeys> ANSWERED = EnumSet.of(
             ApiKeys.CONSUMER_GROUP_HEARTBEAT,
@@ -52,23 +52,19 @@ public final class ApiVersionsApi implements Api {
 
     private final UpstreamVersions versions;
 
-    public ApiVersionsApi(UpstreamVersions versions) {
+    ApiVersionsApi(UpstreamVersions versions) {
         this.versions = versions;
     }
 
     @Override
-    public ApiKeys key() {
-        return ApiKeys.API_VERSIONS;
-    }
-
-    @Override
     public Route route(KafkaRequest request, ClientSession session) throws MalformedRequestException {
-        if (!PinnedVersions.isSupported(key(), request.version())) {
+        if (!PinnedVersions.isSupported(ApiKeys.API_VERSIONS, request.version())) {
             return Route.Answer.of(unsupported());
         }
         ApiVersionsRequestData asked = request.body(ApiVersionsRequestData.class);
         session.onSoftware(ClientSoftware.of(asked.clientSoftwareName(), asked.clientSoftwareVersion()));
-        if (CoordinatorAlias.mayBe(asked.nodeId()) && session.upstream().maxVersion(key()) >= request.version()) {
+        if (CoordinatorAlias.mayBe(asked.nodeId())
+                && session.upstream().maxVersion(ApiKeys.API_VERSIONS) >= request.version()) {
             return withoutAlias(asked, request.version(), session);
         }
         Route.Forward pass = Route.Forward.rewritten(
@@ -82,7 +78,7 @@ public final class ApiVersionsApi implements Api {
     /** A broker that is asked for another id than its own makes the client bootstrap again (KIP-1242). */
     private Route withoutAlias(ApiVersionsRequestData asked, short version, ClientSession session) {
         return Route.Answer.of(session.upstream()
-                .call(key(), version, asked.duplicate().setNodeId(session.brokerId()))
+                .call(ApiKeys.API_VERSIONS, version, asked.duplicate().setNodeId(session.brokerId()))
                 .thenApply(ApiVersionsResponseData.class::cast)
                 .thenApply(answer -> answer.errorCode() == Errors.NONE.code() ? shown(answer) : answer));
     }
@@ -90,7 +86,7 @@ public final class ApiVersionsApi implements Api {
     /** Kafka answers any version with an error in version 0 that names this API only. */
     private ApiVersionsResponseData unsupported() {
         ApiVersionsResponseData answer = new ApiVersionsResponseData().setErrorCode(Errors.UNSUPPORTED_VERSION.code());
-        answer.apiKeys().add(range(key()));
+        answer.apiKeys().add(range(ApiKeys.API_VERSIONS));
         return answer;
     }
 

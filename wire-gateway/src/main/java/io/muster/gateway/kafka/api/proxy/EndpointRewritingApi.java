@@ -3,7 +3,6 @@ package io.muster.gateway.kafka.api.proxy;
 import io.muster.gateway.kafka.Api;
 import io.muster.gateway.kafka.ClientSession;
 import io.muster.gateway.kafka.Route;
-import io.muster.gateway.kafka.api.common.RewritingApi;
 import io.muster.gateway.kafka.message.KafkaRequest;
 import java.nio.ByteBuffer;
 import java.util.List;
@@ -16,7 +15,7 @@ import org.apache.kafka.common.protocol.ApiMessage;
 
 /** An API whose responses name brokers only after a leader has moved (KIP-951). All other responses pass without being decoded. */
 final class EndpointRewritingApi implements Api {
-    private final ApiKeys key;
+
     private final List<Route.Forward> byVersion;
 
     /**
@@ -24,19 +23,14 @@ final class EndpointRewritingApi implements Api {
      * @param change changes the response in place; false if nothing was to change
      */
     EndpointRewritingApi(ApiKeys key, int firstVersion, Predicate<ApiMessage> change) {
-        this.key = key;
+
         this.byVersion = IntStream.rangeClosed(0, key.latestVersion())
                 .mapToObj(version -> version < firstVersion
                         ? Route.Forward.UNREAD
                         : Route.Forward.rewritten(new Walked(
                                 WalkSteps.of(key.messageType.responseSchemas()[version]),
-                                RewritingApi.rewrite(key, (short) version, change))))
+                                AddressRewrites.rewrite(key, (short) version, change))))
                 .toList();
-    }
-
-    @Override
-    public ApiKeys key() {
-        return key;
     }
 
     @Override

@@ -7,7 +7,6 @@ import io.muster.gateway.kafka.CoordinatorAlias;
 import io.muster.gateway.kafka.LiveBrokers;
 import io.muster.gateway.kafka.Route;
 import io.muster.gateway.kafka.VirtualBrokers;
-import io.muster.gateway.kafka.api.common.RewritingApi;
 import io.muster.gateway.kafka.message.KafkaRequest;
 import io.muster.gateway.kafka.message.MalformedRequestException;
 import java.util.Optional;
@@ -24,7 +23,7 @@ import org.apache.kafka.common.protocol.Errors;
  * fallback when upstream names no coordinator or cannot be asked. A silent coordinator is replaced with a live broker, if there is one.
  * {@link StuckClients} get an answer that makes them leave a lost gateway.
  */
-public final class FindCoordinatorApi implements Api {
+final class FindCoordinatorApi implements Api {
     private static final byte GROUP = 0;
     private static final byte TRANSACTION = 1;
     private static final short FIRST_WITH_KEYS = 4;
@@ -33,15 +32,10 @@ public final class FindCoordinatorApi implements Api {
     private final LiveBrokers live;
     private final StuckClients stuck;
 
-    public FindCoordinatorApi(LiveBrokers live) {
+    FindCoordinatorApi(LiveBrokers live) {
         this.brokers = live.brokers();
         this.live = live;
         this.stuck = new StuckClients(brokers.lostGateways());
-    }
-
-    @Override
-    public ApiKeys key() {
-        return ApiKeys.FIND_COORDINATOR;
     }
 
     @Override
@@ -52,8 +46,10 @@ public final class FindCoordinatorApi implements Api {
             rewrite(one, group, session);
             freeIfStuck(one, request, asked, session);
         };
-        Route.Forward pass = Route.Forward.rewritten(RewritingApi.rewrite(
-                key(), request.version(), answer -> changeEach((FindCoordinatorResponseData) answer, change)));
+        Route.Forward pass = Route.Forward.rewritten(AddressRewrites.rewrite(
+                ApiKeys.FIND_COORDINATOR,
+                request.version(),
+                answer -> changeEach((FindCoordinatorResponseData) answer, change)));
         return group ? pass.orWhenUnreachable(() -> here(asked, request.version(), session)) : pass;
     }
 

@@ -1,15 +1,21 @@
 package io.muster.gateway.kafka.api.proxy;
 
 import io.muster.gateway.kafka.Api;
+import io.muster.gateway.kafka.CachedCoordinators;
 import io.muster.gateway.kafka.ClientSession;
 import io.muster.gateway.kafka.Route;
+import io.muster.gateway.kafka.VirtualBrokers;
 import io.muster.gateway.kafka.message.HashCollisions;
 import io.muster.gateway.kafka.message.KafkaRequest;
 import io.muster.gateway.kafka.message.MalformedRequestException;
+import io.muster.gateway.kafka.message.MessageHead;
 import io.muster.gateway.kafka.message.TopicIds;
 import java.util.HashMap;
 import java.util.List;
 import java.util.Map;
+import java.util.Optional;
+import java.util.function.Consumer;
+import java.util.stream.Stream;
 import org.apache.kafka.common.Uuid;
 import org.apache.kafka.common.message.MetadataRequestData;
 import org.apache.kafka.common.message.MetadataRequestData.MetadataRequestTopic;
@@ -21,11 +27,10 @@ import org.apache.kafka.common.protocol.Errors;
 import org.apache.kafka.common.requests.MetadataResponse;
 
 /**
- * Metadata with topic ids for an upstream that cannot look topics up by id (before Kafka 3.1), and may have no ids at all.
- *
- * @param rewrite handles the requests that need no translation, and rewrites the addresses
+ * Metadata: changes the brokers in the response. The topics pass unread: the client chooses how many there are, and their names. They are
+ * decoded only to add topic ids for an upstream that cannot look topics up by id (before Kafka 3.1), and may have no ids at all.
  */
-record MetadataApi(MetadataRewrite rewrite) implements Api {
+record MetadataApi(VirtualBrokers brokers) implements Api {
     static final short FIRST_WITH_LOOKUP_BY_ID = 12;
 
     private static final short FIRST_WITH_OPERATIONS = 8;
@@ -36,32 +41,65 @@ record MetadataApi(MetadataRewrite rewrite) implements Api {
     private static final int MAX_UNKNOWN_IDS = 250;
 
     @Override
-    public ApiKeys key() {
-        return ApiKeys.METADATA;
-    }
-
-    @Override
     public Route route(KafkaRequest request, ClientSession session) throws MalformedRequestException {
-        MetadataRewrite rewriting = rewrite.forClient(request, session.cachedCoordinators());
-        short upstreamMax = session.upstream().maxVersion(key());
+        Consumer<MetadataResponseData> change = brokerChange(request, session.cachedCoordinators());
+        short upstreamMax = session.upstream().maxVersion(ApiKeys.METADATA);
         short version = (short) Math.min(request.version(), upstreamMax);
         if (upstreamMax >= FIRST_WITH_LOOKUP_BY_ID || (version == request.version() && version < FIRST_WITH_IDS)) {
-            return rewriting.forward(request.version());
+            return forward(request.version(), change);
         }
         MetadataRequestData asked = request.body(MetadataRequestData.class);
         List<Uuid> ids = request.version() < FIRST_WITH_LOOKUP_BY_ID ? List.of() : idsIn(asked);
         if (ids.isEmpty()) {
-            request.refuseIf(MetadataRewrite.collisionRefusal(asked));
+            request.refuseIf(collisionRefusal(asked));
         }
         MetadataRequestData lowered = lowered(asked, version);
         if (!ids.isEmpty()) {
             lowered.setTopics(null);
         }
-        return Route.Answer.of(session.upstream().call(key(), version, lowered).thenApply(response -> {
-            MetadataResponseData answer = raised((MetadataResponseData) response, asked, version);
-            rewriting.change().accept(answer);
-            return ids.isEmpty() ? answer : only(ids, answer);
-        }));
+        return Route.Answer.of(session.upstream()
+                .call(ApiKeys.METADATA, version, lowered)
+                .thenApply(response -> {
+                    MetadataResponseData answer = raised((MetadataResponseData) response, asked, version);
+                    change.accept(answer);
+                    return ids.isEmpty() ? answer : only(ids, answer);
+                }));
+    }
+
+    /** Rewrites the addresses, notes that the client gets them, and lists the alias that it may be looking for. */
+    private Consumer<MetadataResponseData> brokerChange(KafkaRequest request, CachedCoordinators cached) {
+        boolean brokersOnly = request.decodedBody()
+                .map(body -> ((MetadataRequestData) body).topics())
+                .filter(List::isEmpty)
+                .isPresent();
+        return answer -> {
+            AddressRewrites.rewriteMetadata(answer, brokers);
+            if (answer.brokers().isEmpty()) {
+                return;
+            }
+            long nowNanos = System.nanoTime();
+            cached.onMetadata(nowNanos);
+            cached.listedAlias(nowNanos)
+                    .filter(alias -> brokersOnly && answer.brokers().find(alias.id()) == null)
+                    .ifPresent(
+                            alias -> answer.brokers().add(AddressRewrites.metadataBroker(alias.id(), alias.address())));
+        };
+    }
+
+    private static Route forward(short version, Consumer<MetadataResponseData> change) {
+        return Route.Forward.rewritten(body -> {
+            MessageHead<MetadataResponseData> head =
+                    MessageHead.read(new MetadataResponseData(), version, "topics", body);
+            change.accept(head.fields());
+            return Optional.of(head.withRestOf(body));
+        });
+    }
+
+    /** The refusal, if a decoded answer to this request would take too long to fill. */
+    private static Optional<String> collisionRefusal(MetadataRequestData asked) {
+        return HashCollisions.refusalIfSized(Stream.ofNullable(asked.topics())
+                .flatMap(List::stream)
+                .map(topic -> new MetadataResponseTopic().setName(topic.name())));
     }
 
     /** Kafka ignores the names in a request that has any id. */

@@ -3,29 +3,16 @@ package io.muster.gateway.kafka.api.proxy;
 import io.muster.gateway.kafka.Api;
 import io.muster.gateway.kafka.ClientSession;
 import io.muster.gateway.kafka.Route;
-import io.muster.gateway.kafka.VirtualBrokers;
 import io.muster.gateway.kafka.message.KafkaRequest;
 import io.muster.gateway.kafka.message.MalformedRequestException;
 import java.nio.BufferUnderflowException;
 import java.nio.ByteBuffer;
-import org.apache.kafka.common.protocol.ApiKeys;
 import org.apache.kafka.common.utils.internals.ByteUtils;
 
 /** Forwards Produce. Reads only acks from the body, because acks=0 gets no response. */
-public final class ProduceApi implements Api {
+record ProduceApi(Api acknowledged) implements Api {
     private static final short FIRST_WITH_TRANSACTIONAL_ID = 3;
     private static final short FIRST_FLEXIBLE = 9;
-
-    private final Api acknowledged;
-
-    public ProduceApi(VirtualBrokers brokers) {
-        this.acknowledged = AddressRewrites.produce(brokers);
-    }
-
-    @Override
-    public ApiKeys key() {
-        return ApiKeys.PRODUCE;
-    }
 
     @Override
     public Route route(KafkaRequest request, ClientSession session) throws MalformedRequestException {

@@ -10,17 +10,13 @@ import org.apache.kafka.common.message.SaslAuthenticateResponseData;
 import org.apache.kafka.common.protocol.ApiKeys;
 
 /** Forwards SaslAuthenticate, and reports the broker's answer to the connection. */
-public final class SaslAuthenticateApi implements Api {
-    @Override
-    public ApiKeys key() {
-        return ApiKeys.SASL_AUTHENTICATE;
-    }
+final class SaslAuthenticateApi implements Api {
 
     @Override
     public Route route(KafkaRequest request, ClientSession session) {
         return Route.Forward.rewritten(body -> {
-            session.onSaslResponse(
-                    (SaslAuthenticateResponseData) KafkaFrames.readResponse(body, key(), request.version()));
+            session.onSaslResponse((SaslAuthenticateResponseData)
+                    KafkaFrames.readResponse(body, ApiKeys.SASL_AUTHENTICATE, request.version()));
             return Optional.empty();
         });
     }

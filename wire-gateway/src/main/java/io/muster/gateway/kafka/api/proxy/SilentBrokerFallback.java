@@ -16,7 +16,6 @@ import org.apache.kafka.common.message.FetchResponseData;
 import org.apache.kafka.common.message.FetchResponseData.FetchableTopicResponse;
 import org.apache.kafka.common.message.MetadataRequestData;
 import org.apache.kafka.common.message.MetadataResponseData;
-import org.apache.kafka.common.message.MetadataResponseData.MetadataResponseBroker;
 import org.apache.kafka.common.protocol.ApiKeys;
 import org.apache.kafka.common.protocol.ApiMessage;
 import org.apache.kafka.common.protocol.Errors;
@@ -42,7 +41,7 @@ record SilentBrokerFallback(Api api, Fallback fallback) implements Api {
      */
     static Api metadata(Api api, LiveBrokers live) {
         return new SilentBrokerFallback(
-                new Read(api),
+                decoding(api),
                 (request, session) ->
                         Optional.of(() -> live.otherThan(session.brokerId()).isPresent()
                                 ? Optional.empty()
@@ -64,12 +63,7 @@ record SilentBrokerFallback(Api api, Fallback fallback) implements Api {
 
     private static ApiMessage withBrokers(MetadataResponseData answer, VirtualBrokers brokers) {
         for (int id : brokers.listedIds()) {
-            brokers.advertised(id)
-                    .ifPresent(at -> answer.brokers()
-                            .add(new MetadataResponseBroker()
-                                    .setNodeId(id)
-                                    .setHost(at.host())
-                                    .setPort(at.port())));
+            brokers.advertised(id).ifPresent(at -> answer.brokers().add(AddressRewrites.metadataBroker(id, at)));
         }
         return answer;
     }
@@ -135,16 +129,11 @@ record SilentBrokerFallback(Api api, Fallback fallback) implements Api {
     }
 
     /** A request addressed to partition leaders. */
-    static Api ofLeaders(ApiKeys key) {
+    static Api ofLeaders() {
         return new SilentBrokerFallback(
-                new Read(new Unread(key)),
+                decoding(Api.UNREAD),
                 (request, session) -> request.decodedBody()
                         .map(body -> () -> Optional.of(ErrorResponses.of(request, body, Errors.LEADER_NOT_AVAILABLE))));
-    }
-
-    @Override
-    public ApiKeys key() {
-        return api.key();
     }
 
     @Override
@@ -171,27 +160,13 @@ record SilentBrokerFallback(Api api, Fallback fallback) implements Api {
                         : CompletableFuture.failedFuture(failure)));
     }
 
-    /** An API whose requests are passed as they are. */
-    private record Unread(ApiKeys key) implements Api {
-        @Override
-        public Route route(KafkaRequest request, ClientSession session) {
-            return Route.Forward.UNREAD;
-        }
-    }
-
-    /** An API whose requests are forwarded, and also decoded if their version is known and they are not too costly. */
-    private record Read(Api api) implements Api {
-        @Override
-        public ApiKeys key() {
-            return api.key();
-        }
-
-        @Override
-        public Route route(KafkaRequest request, ClientSession session) throws MalformedRequestException {
-            if (key().isVersionSupported(request.version())) {
+    /** Also decodes the requests, if their version is known and they are not too costly. */
+    private static Api decoding(Api api) {
+        return (request, session) -> {
+            if (request.api().isVersionSupported(request.version())) {
                 var unused = request.bodyIfAffordable(ApiMessage.class);
             }
             return api.route(request, session);
-        }
+        };
     }
 }

@@ -298,7 +298,7 @@ class GroupConfigApisTest {
 
     private CompletableFuture<ApiMessage> underWay(Api api, short version, ApiMessage request)
             throws MalformedRequestException {
-        ByteBuffer frame = KafkaFrames.request(api.key(), version, "client", 1, request);
+        ByteBuffer frame = KafkaFrames.request(ApiKeys.forId(request.apiKey()), version, "client", 1, request);
         Route route =
                 api.route(KafkaRequest.parse(frame.position(KafkaFrames.LENGTH_BYTES), TIMEOUT.toNanos()), upstream);
         return ((Route.Answer) route).message();

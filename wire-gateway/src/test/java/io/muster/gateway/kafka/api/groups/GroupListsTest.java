@@ -8,11 +8,11 @@ import io.muster.core.value.GroupState;
 import io.muster.core.value.GroupType;
 import io.muster.gateway.coordinator.Coordinator;
 import io.muster.gateway.kafka.Api;
+import io.muster.gateway.kafka.LiveBrokers;
 import io.muster.gateway.kafka.Route;
 import io.muster.gateway.kafka.VirtualBrokers;
 import io.muster.gateway.kafka.api.GroupOwner;
 import io.muster.gateway.kafka.api.OpenSession;
-import io.muster.gateway.kafka.api.configs.ListConfigResourcesApi;
 import io.muster.gateway.kafka.message.KafkaFrames;
 import io.muster.gateway.kafka.message.KafkaRequest;
 import io.muster.gateway.kafka.message.MalformedRequestException;
@@ -132,7 +132,10 @@ class GroupListsTest {
         var topics = new ListConfigResourcesRequestData().setResourceTypes(List.of(ConfigResource.Type.TOPIC.id()));
 
         // Then
-        assertThat(answer(new ListConfigResourcesApi(coordinator), (short) 1, topics))
+        assertThat(answer(
+                        OpenSession.allApis(coordinator, new LiveBrokers(OpenSession.brokers(1), broker -> false)),
+                        (short) 1,
+                        topics))
                 .isEqualTo(new ListConfigResourcesResponseData().setErrorCode(Errors.UNSUPPORTED_VERSION.code()));
     }
 
@@ -173,13 +176,15 @@ class GroupListsTest {
     }
 
     private Errors configResources() throws MalformedRequestException {
-        ListConfigResourcesResponseData answer = (ListConfigResourcesResponseData)
-                answer(new ListConfigResourcesApi(coordinator), (short) 1, new ListConfigResourcesRequestData());
+        ListConfigResourcesResponseData answer = (ListConfigResourcesResponseData) answer(
+                OpenSession.allApis(coordinator, new LiveBrokers(OpenSession.brokers(1), broker -> false)),
+                (short) 1,
+                new ListConfigResourcesRequestData());
         return Errors.forCode(answer.errorCode());
     }
 
     private ApiMessage answer(Api api, short version, ApiMessage request) throws MalformedRequestException {
-        ByteBuffer frame = KafkaFrames.request(api.key(), version, "client", 1, request);
+        ByteBuffer frame = KafkaFrames.request(ApiKeys.forId(request.apiKey()), version, "client", 1, request);
         Route route = api.route(KafkaRequest.parse(frame.position(KafkaFrames.LENGTH_BYTES)), session);
         return ((Route.Answer) route).message().join();
     }

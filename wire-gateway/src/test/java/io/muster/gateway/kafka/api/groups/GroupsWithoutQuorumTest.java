@@ -63,7 +63,7 @@ class GroupsWithoutQuorumTest {
         };
         Api api = new ConsumerGroupDescribeApi(coordinator);
         ByteBuffer frame = KafkaFrames.request(
-                api.key(),
+                ApiKeys.CONSUMER_GROUP_DESCRIBE,
                 (short) 1,
                 "client",
                 1,

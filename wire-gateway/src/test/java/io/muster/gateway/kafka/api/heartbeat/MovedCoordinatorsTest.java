@@ -11,7 +11,6 @@ import io.muster.gateway.kafka.LiveBrokers;
 import io.muster.gateway.kafka.Route;
 import io.muster.gateway.kafka.api.GroupOwner;
 import io.muster.gateway.kafka.api.OpenSession;
-import io.muster.gateway.kafka.api.common.HeartbeatErrors;
 import io.muster.gateway.kafka.message.MalformedRequestException;
 import io.muster.gateway.kafka.permissions.RememberedMembers;
 import java.time.Duration;
@@ -22,6 +21,7 @@ import java.util.List;
 import java.util.Set;
 import java.util.concurrent.CompletableFuture;
 import org.apache.kafka.common.message.ConsumerGroupHeartbeatRequestData;
+import org.apache.kafka.common.message.ConsumerGroupHeartbeatResponseData;
 import org.apache.kafka.common.message.FindCoordinatorResponseData;
 import org.apache.kafka.common.message.HeartbeatResponseData;
 import org.apache.kafka.common.protocol.ApiKeys;
@@ -126,7 +126,11 @@ class MovedCoordinatorsTest {
 
     private Errors send(ConsumerGroupHeartbeatRequestData heartbeat) throws MalformedRequestException {
         Route route = api.route(OpenSession.request(ApiKeys.CONSUMER_GROUP_HEARTBEAT, 1, heartbeat), session);
-        return HeartbeatErrors.of(((Route.Answer) route).message().join());
+        CompletableFuture<ApiMessage> answer = ((Route.Answer) route).message();
+        if (!answer.isDone()) {
+            session.advance(Duration.ofMillis(500));
+        }
+        return Errors.forCode(((ConsumerGroupHeartbeatResponseData) answer.join()).errorCode());
     }
 
     private static ConsumerGroupHeartbeatRequestData keepAlive() {

@@ -1,15 +1,17 @@
 package io.muster.gateway.kafka.api.proxy;
 
 import static org.assertj.core.api.Assertions.assertThat;
+import static org.assertj.core.api.Assertions.assertThatThrownBy;
 
 import io.muster.core.value.CoordinatorConfig;
 import io.muster.gateway.NoGroups;
 import io.muster.gateway.kafka.Api;
+import io.muster.gateway.kafka.ApiDispatcher;
+import io.muster.gateway.kafka.LiveBrokers;
 import io.muster.gateway.kafka.UpstreamVersions;
-import io.muster.gateway.kafka.VirtualBrokers;
 import io.muster.gateway.kafka.api.ApiRegistry;
+import io.muster.gateway.kafka.api.OpenSession;
 import io.muster.gateway.kafka.message.PinnedVersions;
-import java.util.List;
 import java.util.Set;
 import java.util.concurrent.CompletableFuture;
 import java.util.stream.Stream;
@@ -22,21 +24,26 @@ class ApiVersionsApiTest {
     @Test
     void everyApiOfTheGateway_isPinnedToAVersionThatKafkaClientsHas() {
         // Given
-        List<Api> apis = ApiRegistry.all(new ApiRegistry.Parts(
+        ApiDispatcher apis = ApiRegistry.all(
                 new NoGroups(),
-                new VirtualBrokers("gateway", 1, id -> CompletableFuture.completedFuture(null), hidden -> {}),
+                new LiveBrokers(OpenSession.brokers(0), broker -> false),
                 new UpstreamVersions(),
                 partitions -> new CompletableFuture<>(),
                 request -> new CompletableFuture<>(),
                 (groupIds, brokerId) -> CompletableFuture.completedFuture(Set.of()),
-                CoordinatorConfig.defaults("blue"),
-                broker -> false));
+                CoordinatorConfig.defaults("blue"));
 
         // Then
-        assertThat(apis)
-                .extracting(Api::key)
-                .allMatch(PinnedVersions::isPinned)
-                .allMatch(api -> api.isVersionSupported(PinnedVersions.latest(api)));
+        assertThat(apis.registered()).allMatch(api -> api.isVersionSupported(PinnedVersions.latest(api)));
+    }
+
+    @Test
+    void api_withoutAPinnedVersion_orRegisteredTwice_isRefused() {
+        ApiDispatcher apis = new ApiDispatcher();
+        apis.register(ApiKeys.FETCH, Api.UNREAD);
+
+        assertThatThrownBy(() -> apis.register(ApiKeys.FETCH, Api.UNREAD)).hasMessageContaining("twice");
+        assertThatThrownBy(() -> apis.register(ApiKeys.VOTE, Api.UNREAD)).hasMessageContaining("PinnedVersions");
     }
 
     @Test

@@ -1,0 +1,37 @@
+package io.muster.gateway.kafka.api.heartbeat;
+
+import io.muster.gateway.coordinator.Coordinator;
+import io.muster.gateway.kafka.ApiDispatcher;
+import io.muster.gateway.kafka.LiveBrokers;
+import io.muster.gateway.kafka.PartitionEnds;
+import io.muster.gateway.kafka.TopicCreator;
+import io.muster.gateway.kafka.permissions.RememberedMembers;
+import java.time.Duration;
+import org.apache.kafka.common.protocol.ApiKeys;
+
+/** Registers the APIs of consumer and Streams members. */
+public final class HeartbeatApis {
+    private static final long REMEMBERED_BYTES = Runtime.getRuntime().maxMemory() / 32;
+    private static final Duration REMEMBERED_FOR = Duration.ofMinutes(5);
+
+    private HeartbeatApis() {}
+
+    public static void register(
+            ApiDispatcher apis,
+            Coordinator coordinator,
+            LiveBrokers live,
+            PartitionEnds endOffsets,
+            TopicCreator controller) {
+        RememberedMembers remembered =
+                new RememberedMembers(REMEMBERED_BYTES, REMEMBERED_FOR.toNanos(), System::nanoTime);
+        apis.register(
+                ApiKeys.CONSUMER_GROUP_HEARTBEAT,
+                new MovedCoordinators(new ConsumerGroupHeartbeatApi(coordinator, remembered), live));
+        apis.register(
+                ApiKeys.STREAMS_GROUP_HEARTBEAT,
+                new StreamsGroupHeartbeatApi(coordinator, remembered, endOffsets, controller));
+        apis.register(
+                ApiKeys.STREAMS_GROUP_TOPOLOGY_DESCRIPTION_UPDATE,
+                new StreamsGroupTopologyDescriptionUpdateApi(coordinator));
+    }
+}
