@@ -1,6 +1,6 @@
 package io.muster.cluster.kafka;
 
-import io.muster.gateway.proxy.ScramCredentials;
+import io.muster.gateway.tls.ScramCredentials;
 import java.io.ByteArrayOutputStream;
 import java.io.DataInputStream;
 import java.io.IOException;

@@ -1,6 +1,7 @@
 package io.muster.gateway.broker;
 
 import io.muster.support.Futures;
+import io.muster.support.ThreadOwner;
 import java.util.ArrayDeque;
 import java.util.ArrayList;
 import java.util.Deque;
@@ -21,6 +22,7 @@ import org.jspecify.annotations.Nullable;
  */
 public final class BatchedQuery<T> {
     private final Executor thread;
+    private final ThreadOwner owner = new ThreadOwner();
     private final Function<List<String>, CompletableFuture<Map<String, T>>> request;
     private final Map<String, CompletableFuture<T>> waiting = new LinkedHashMap<>();
     private final Deque<Map<String, CompletableFuture<T>>> halves = new ArrayDeque<>();
@@ -36,6 +38,7 @@ public final class BatchedQuery<T> {
     }
 
     public CompletableFuture<T> ask(String groupId) {
+        assert owner.isCurrent();
         CompletableFuture<T> answer = waiting.computeIfAbsent(groupId, id -> new CompletableFuture<>());
         sendSoon();
         return answer;

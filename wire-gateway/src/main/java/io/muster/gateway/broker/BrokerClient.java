@@ -143,6 +143,7 @@ public final class BrokerClient implements BrokerNetwork, AutoCloseable {
 
     /** Waits for the sockets until the next task is due, and then queues itself behind the tasks that are. */
     private void poll(KafkaConnections polled) {
+        assert owner.isCurrent();
         long dueNanos =
                 thread.getQueue().peek() instanceof Delayed next ? next.getDelay(TimeUnit.NANOSECONDS) : Long.MAX_VALUE;
         try {

@@ -2,13 +2,13 @@ package io.muster.gateway.broker;
 
 import io.muster.gateway.config.UpstreamConfig;
 import io.muster.gateway.kafka.BrokerAddress;
+import io.muster.support.AtomicFile;
+import java.io.ByteArrayOutputStream;
 import java.io.IOException;
 import java.io.InputStream;
-import java.io.OutputStream;
 import java.nio.ByteBuffer;
 import java.nio.file.Files;
 import java.nio.file.Path;
-import java.nio.file.StandardCopyOption;
 import java.util.Base64;
 import java.util.List;
 import java.util.Map;
@@ -63,12 +63,10 @@ public final class BrokerFile {
         if (next.equals(written)) {
             return;
         }
-        Path unfinished = file.resolveSibling(file.getFileName() + ".new");
         try {
-            try (OutputStream out = Files.newOutputStream(unfinished)) {
-                next.store(out, "The brokers that this gateway knew last. This file may be deleted.");
-            }
-            Files.move(unfinished, file, StandardCopyOption.ATOMIC_MOVE);
+            ByteArrayOutputStream content = new ByteArrayOutputStream();
+            next.store(content, "The brokers that this gateway knew last. This file may be deleted.");
+            AtomicFile.write(file, content.toByteArray());
             written = next;
         } catch (IOException e) {
             LOG.atWarn().addKeyValue("file", file).addKeyValue("reason", e).log("the known brokers cannot be stored");

@@ -1,5 +1,6 @@
 package io.muster.gateway.broker;
 
+import io.muster.support.ThreadOwner;
 import java.time.Duration;
 import java.util.ArrayDeque;
 import java.util.ArrayList;
@@ -30,6 +31,7 @@ public final class ConnectionPool {
 
     private final BrokerNetwork network;
     private final Node broker;
+    private final ThreadOwner owner = new ThreadOwner();
     private final int limit;
     private final int connectTimeoutMillis;
     private final Duration idleTimeout;
@@ -106,6 +108,7 @@ public final class ConnectionPool {
     }
 
     private void dispatch() {
+        assert owner.isCurrent();
         while (usersDue() > 0 && !idle.isEmpty()) {
             BrokerConnection connection = idle.removeLast().connection();
             if (connection.isOpen()) {

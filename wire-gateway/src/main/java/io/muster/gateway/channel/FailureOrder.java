@@ -1,5 +1,6 @@
 package io.muster.gateway.channel;
 
+import com.google.errorprone.annotations.concurrent.GuardedBy;
 import java.util.ArrayList;
 import java.util.Collection;
 import java.util.LinkedHashSet;
@@ -12,6 +13,7 @@ public final class FailureOrder<T> {
     private static final int MAX_FAILURES = 1_000;
 
     /** Oldest first. */
+    @GuardedBy("this")
     private final Set<T> failures = new LinkedHashSet<>();
 
     /** Keeps the order, but moves those that have failed to the end, the latest last. */

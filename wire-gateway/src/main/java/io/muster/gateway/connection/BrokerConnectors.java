@@ -6,7 +6,7 @@ import io.muster.gateway.frame.FrameLimits;
 import io.muster.gateway.frame.KafkaFrameDecoder;
 import io.muster.gateway.frame.ReplyMemory;
 import io.muster.gateway.proxy.BrokerConnector;
-import io.muster.gateway.proxy.UpstreamTls;
+import io.muster.gateway.tls.UpstreamTls;
 import io.netty.channel.EventLoop;
 import java.util.Optional;
 

@@ -25,7 +25,7 @@ import io.muster.gateway.kafka.permissions.Permissions;
 import io.muster.gateway.proxy.ClientCalls;
 import io.muster.gateway.proxy.ProxyConnection;
 import io.muster.gateway.proxy.ProxyListener;
-import io.muster.gateway.proxy.ScramLogin;
+import io.muster.gateway.tls.ScramLogin;
 import io.netty.buffer.ByteBuf;
 import io.netty.buffer.Unpooled;
 import io.netty.channel.Channel;

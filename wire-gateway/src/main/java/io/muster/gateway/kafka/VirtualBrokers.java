@@ -2,6 +2,7 @@ package io.muster.gateway.kafka;
 
 import io.muster.core.collection.SafeCopies;
 import io.muster.session.AddressScheme;
+import io.muster.support.Futures;
 import java.util.Collections;
 import java.util.Comparator;
 import java.util.List;
@@ -13,7 +14,6 @@ import java.util.SortedMap;
 import java.util.TreeMap;
 import java.util.TreeSet;
 import java.util.concurrent.CompletableFuture;
-import java.util.concurrent.CompletionException;
 import java.util.concurrent.ConcurrentHashMap;
 import java.util.concurrent.ConcurrentSkipListMap;
 import java.util.function.Consumer;
@@ -73,7 +73,7 @@ public final class VirtualBrokers {
 
     /** A broker's port at the gateway. */
     private sealed interface BrokerPort {
-        /** @param failureOf why it could not be opened before */
+        /** @param lastFailure why it could not be opened before */
         record Opening(CompletableFuture<Void> opened, Optional<String> lastFailure) implements BrokerPort {}
 
         record Bound() implements BrokerPort {}
@@ -211,8 +211,7 @@ public final class VirtualBrokers {
 
     /** Logs a failure once, not on each retry. */
     private static BrokerPort failed(int brokerId, Throwable failure, Optional<String> before) {
-        Throwable cause =
-                failure instanceof CompletionException && failure.getCause() != null ? failure.getCause() : failure;
+        Throwable cause = Futures.unwrap(failure);
         BrokerPort.Failed failed = new BrokerPort.Failed(String.valueOf(cause.getMessage()));
         if (!before.equals(Optional.of(failed.reason()))) {
             logLeftOut(brokerId, failed.reason());

@@ -1,5 +1,6 @@
 package io.muster.gateway.proxy;
 
+import com.google.errorprone.annotations.concurrent.GuardedBy;
 import io.muster.gateway.kafka.BrokerAddress;
 import io.muster.gateway.kafka.message.KafkaFrames;
 import io.netty.buffer.ByteBuf;
@@ -103,7 +104,11 @@ public final class BrokerHealthProbe {
     private final class Health {
         private final int brokerId;
         private volatile long receivedNanos = nanoClock.getAsLong();
+
+        @GuardedBy("this")
         private long firstProbeNanos = receivedNanos;
+
+        @GuardedBy("this")
         private long lastProbeNanos = receivedNanos;
 
         Health(int brokerId) {

@@ -5,6 +5,7 @@ import io.muster.gateway.channel.ReadGate;
 import io.muster.gateway.channel.Sockets;
 import io.muster.gateway.kafka.BrokerAddress;
 import io.muster.gateway.kafka.message.KafkaFrames;
+import io.muster.gateway.tls.ScramLogin;
 import io.netty.buffer.ByteBuf;
 import io.netty.buffer.Unpooled;
 import io.netty.channel.Channel;
@@ -23,7 +24,10 @@ import java.util.Objects;
 import java.util.Optional;
 import java.util.OptionalLong;
 import java.util.Queue;
+import java.util.concurrent.CompletableFuture;
 import java.util.function.Supplier;
+import org.apache.kafka.common.protocol.ApiKeys;
+import org.apache.kafka.common.protocol.ApiMessage;
 import org.jspecify.annotations.Nullable;
 
 /**
@@ -36,6 +40,9 @@ public final class ProxyConnection {
     private static final int MAX_UNSENT = 256;
 
     private static final int MAX_UNSENT_BYTES = 256 * 1024;
+
+    /** Of both SaslHandshake and SaslAuthenticate; Kafka has them since 2.2. */
+    private static final short LOGIN_VERSION = 1;
 
     /** Receives the outcome of a request. */
     public interface Reply {
@@ -74,6 +81,14 @@ public final class ProxyConnection {
      */
     private record Outgoing(ByteBuf frame, Optional<Reply> reply, boolean token, long sinceNanos) {}
 
+    /** The client's SASL exchange. While one runs, other requests are held back. */
+    private enum Exchange {
+        NONE,
+        REQUESTS,
+        /** After SaslHandshake 0, both sides send bare tokens. */
+        TOKENS
+    }
+
     private record InFlight(int correlationId, Reply reply, long sinceNanos) {}
 
     /** A request of which some pieces are sent. Nothing else may be written before its last. */
@@ -90,8 +105,7 @@ public final class ProxyConnection {
     private State state = new State.Idle();
     private boolean reading = true;
     private boolean closing;
-    private boolean inExchange;
-    private boolean tokens;
+    private Exchange exchange = Exchange.NONE;
     private int nextCorrelationId;
 
     public ProxyConnection(
@@ -109,7 +123,7 @@ public final class ProxyConnection {
      */
     public void send(ByteBuf frame, Optional<Reply> reply) {
         Outgoing outgoing = new Outgoing(frame, reply, false, System.nanoTime());
-        if (inExchange || unfinished != null) {
+        if (exchange != Exchange.NONE || unfinished != null) {
             held.add(outgoing);
         } else if (login != null && (!awaitingLogin.isEmpty() || state instanceof State.Idle || login.isDue())) {
             sendAfter(login, outgoing);
@@ -121,7 +135,7 @@ public final class ProxyConnection {
     /** Whether a request can be sent piece by piece now: the connection is open, and waits for no authentication. */
     public boolean takesPieces() {
         return state instanceof State.Open
-                && !inExchange
+                && exchange == Exchange.NONE
                 && (login == null || (awaitingLogin.isEmpty() && !login.isDue()));
     }
 
@@ -167,10 +181,19 @@ public final class ProxyConnection {
     private void sendAfter(ScramLogin own, Outgoing outgoing) {
         awaitingLogin.add(outgoing);
         if (awaitingLogin.size() == 1) {
-            own.run(this, this::onLoginEnded);
+            own.run(this::callForLogin, this::abort, this::onLoginEnded);
         } else {
             pauseIfFull(awaitingLogin);
         }
+    }
+
+    private CompletableFuture<ApiMessage> callForLogin(ApiMessage request) {
+        ApiKeys api = ApiKeys.forId(request.apiKey());
+        CompletableFuture<ApiMessage> answer = new CompletableFuture<>();
+        sendInExchange(
+                Unpooled.wrappedBuffer(KafkaFrames.request(api, LOGIN_VERSION, "muster-login", 0, request)),
+                Optional.of(new ClientCalls.DecodingReply(api, LOGIN_VERSION, answer)));
+        return answer;
     }
 
     /** Stops the client while too much waits for the connection or its login. */
@@ -201,7 +224,7 @@ public final class ProxyConnection {
 
     /** Holds back everything except the client's SASL exchange, until {@link #endExchange}. */
     public void beginExchange() {
-        inExchange = true;
+        exchange = Exchange.REQUESTS;
     }
 
     /** Sends a request of the SASL exchange. */
@@ -211,14 +234,13 @@ public final class ProxyConnection {
 
     /** Sends a raw SASL token. The answer goes to the listener. */
     public void sendToken(ByteBuf frame) {
-        tokens = true;
+        exchange = Exchange.TOKENS;
         send(new Outgoing(frame, Optional.empty(), true, System.nanoTime()));
     }
 
     /** Ends the SASL exchange and sends the requests that were held back. */
     public void endExchange() {
-        inExchange = false;
-        tokens = false;
+        exchange = Exchange.NONE;
         if (unfinished == null) {
             takeHeld().forEach(this::send);
         }
@@ -231,6 +253,7 @@ public final class ProxyConnection {
     }
 
     private void send(Outgoing outgoing) {
+        assert connector.loop().inEventLoop();
         if (state instanceof State.Open open) {
             write(open, outgoing);
             open.channel().flush();
@@ -330,8 +353,7 @@ public final class ProxyConnection {
 
     /** Held-back requests must not be sent without the authentication that they waited for. */
     private void abortExchange(IOException reason) {
-        inExchange = false;
-        tokens = false;
+        exchange = Exchange.NONE;
         lose(takeHeld(), reason);
     }
 
@@ -428,7 +450,7 @@ public final class ProxyConnection {
         }
         listener.onReceived();
         InFlight first = open.inFlight().poll();
-        if (first == null && tokens) {
+        if (first == null && exchange == Exchange.TOKENS) {
             listener.onSaslToken(frame);
             return;
         }

@@ -1,8 +1,6 @@
 package io.muster.gateway.tls;
 
 import io.muster.gateway.channel.CloseReason;
-import io.muster.gateway.proxy.ScramCredentials;
-import io.muster.gateway.proxy.ScramLogin;
 import io.netty.channel.Channel;
 import io.netty.util.concurrent.DefaultThreadFactory;
 import java.nio.file.Path;

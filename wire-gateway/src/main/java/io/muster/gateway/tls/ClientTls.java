@@ -3,7 +3,6 @@ package io.muster.gateway.tls;
 import io.muster.gateway.channel.CloseReason;
 import io.muster.gateway.channel.TlsLayer;
 import io.muster.gateway.config.TlsConfig;
-import io.muster.gateway.proxy.ScramLogin;
 import io.netty.channel.Channel;
 import io.netty.channel.ChannelHandlerContext;
 import io.netty.channel.ChannelInboundHandlerAdapter;

@@ -1,6 +1,5 @@
 package io.muster.gateway.tls;
 
-import io.muster.gateway.proxy.ScramCredentials;
 import java.io.IOException;
 import java.io.Reader;
 import java.nio.file.DirectoryIteratorException;

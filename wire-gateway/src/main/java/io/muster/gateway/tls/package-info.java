@@ -1,4 +1,7 @@
-/** Terminates the clients' TLS, reloads certificates, and maps client certificates to credentials for the brokers. */
+/**
+ * TLS on both sides of a client's connection: terminates the client's, reloads certificates, secures the connection to the broker, and
+ * logs in there with the credentials of the client's certificate.
+ */
 @NullMarked
 package io.muster.gateway.tls;
 

@@ -12,6 +12,7 @@ import io.muster.gateway.kafka.message.KafkaFrames;
 import io.muster.gateway.kafka.message.KafkaRequest;
 import io.muster.gateway.kafka.message.MalformedRequestException;
 import io.muster.gateway.kafka.offsets.ClientUpstream;
+import io.muster.gateway.kafka.permissions.PermissionMemory;
 import io.muster.gateway.kafka.permissions.PermissionRefresh;
 import io.muster.gateway.kafka.permissions.Permissions;
 import io.muster.gateway.proxy.BrokerConnector;
@@ -43,8 +44,10 @@ import org.junit.jupiter.params.provider.ValueSource;
 class SaslStateTest {
     private final EventLoop loop = new DefaultEventLoop();
     private final HostNames names = new HostNames();
-    private final Permissions permissions =
-            new Permissions(new AllowingBroker(), new PermissionRefresh(Duration.ofMinutes(1), () -> 0L, () -> 0));
+    private final Permissions permissions = new Permissions(
+            new AllowingBroker(),
+            new PermissionRefresh(Duration.ofMinutes(1), () -> 0L, () -> 0),
+            PermissionMemory.ofHeap());
     private final ProxyConnection upstream = new ProxyConnection(
             new BrokerConnector(
                     loop,

@@ -2,7 +2,6 @@ package io.muster.gateway.tls;
 
 import static org.assertj.core.api.Assertions.assertThat;
 
-import io.muster.gateway.proxy.ScramCredentials;
 import java.io.IOException;
 import java.nio.file.Files;
 import java.nio.file.Path;

@@ -1,5 +1,6 @@
 package io.muster.gateway.kafka.offsets;
 
+import io.muster.support.Futures;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.concurrent.CompletableFuture;
@@ -20,7 +21,6 @@ public final class Batches {
         for (int from = 0; from == 0 || from < names.size(); from += NAMES_PER_REQUEST) {
             answers.add(call.apply(names.subList(from, Math.min(names.size(), from + NAMES_PER_REQUEST))));
         }
-        return CompletableFuture.allOf(answers.toArray(CompletableFuture[]::new))
-                .thenApply(done -> answers.stream().map(CompletableFuture::join).toList());
+        return Futures.all(answers);
     }
 }

@@ -1,5 +1,7 @@
 package io.muster.gateway.kafka.permissions;
 
+import com.google.errorprone.annotations.concurrent.GuardedBy;
+import java.util.ArrayList;
 import java.util.Collection;
 import java.util.LinkedHashMap;
 import java.util.List;
@@ -17,8 +19,14 @@ final class AllowedNames {
 
     private final PermissionRefresh refresh;
     private final PermissionMemory shared;
+
+    @GuardedBy("this")
     private final Map<String, Grant> grants = new LinkedHashMap<>(16, 0.75f, true);
+
+    @GuardedBy("this")
     private long bytes;
+
+    @GuardedBy("this")
     private long authentications;
 
     private record Grant(long atNanos, long refreshAtNanos) {}
@@ -65,7 +73,9 @@ final class AllowedNames {
 
     /** The names that are not cached as allowed. */
     synchronized List<String> missing(Collection<String> names) {
-        return names.stream().filter(name -> !grants.containsKey(name)).toList();
+        List<String> missing = new ArrayList<>(names);
+        missing.removeAll(grants.keySet());
+        return missing;
     }
 
     /** Takes the names that the caller must refresh now. They become due again soon in case that fails. */
@@ -96,6 +106,7 @@ final class AllowedNames {
     }
 
     /** Evicts the names that were checked longest ago, as far as needed. */
+    @GuardedBy("this")
     private boolean makeRoomFor(String name) {
         while (grants.size() >= MAX_NAMES || !resize(bytes + bytesOf(name))) {
             if (grants.isEmpty()) {
@@ -106,6 +117,7 @@ final class AllowedNames {
         return true;
     }
 
+    @GuardedBy("this")
     private void remove(String name) {
         if (grants.remove(name) != null) {
             resize(bytes - bytesOf(name));
@@ -113,6 +125,7 @@ final class AllowedNames {
     }
 
     /** False, with nothing changed, if the shared memory has no room. */
+    @GuardedBy("this")
     private boolean resize(long now) {
         long more = Math.max(0, now - OWN_BYTES) - Math.max(0, bytes - OWN_BYTES);
         if (more > 0 && !shared.tryReserve(more)) {

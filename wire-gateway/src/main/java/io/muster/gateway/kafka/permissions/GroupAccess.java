@@ -24,6 +24,6 @@ public record GroupAccess(Errors error, int operations) {
     }
 
     public boolean may(AclOperation operation) {
-        return operations != UNKNOWN && (operations & (1 << operation.code())) != 0;
+        return Permissions.has(operations, operation);
     }
 }

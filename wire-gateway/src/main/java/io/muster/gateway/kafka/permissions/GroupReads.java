@@ -74,9 +74,4 @@ final class GroupReads {
         }
         return refused;
     }
-
-    /** Clears the cache because the client is re-authenticating. */
-    void forget() {
-        allowed.clear();
-    }
 }

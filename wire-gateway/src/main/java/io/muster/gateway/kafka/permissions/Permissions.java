@@ -2,6 +2,7 @@ package io.muster.gateway.kafka.permissions;
 
 import io.muster.gateway.kafka.offsets.Batches;
 import io.muster.gateway.kafka.offsets.ClientUpstream;
+import io.muster.support.Futures;
 import java.util.Collection;
 import java.util.HashMap;
 import java.util.List;
@@ -41,22 +42,21 @@ public final class Permissions {
     private static final short FIRST_METADATA_WITH_OPERATIONS = 8;
 
     private final ClientUpstream upstream;
+    private final AllowedNames readableGroups;
+    private final AllowedNames describableTopics;
     private final GroupReads reads;
     private final OrderedReads ordered;
     private final TopicDescribes describes;
     private final PermissionProbes probes;
 
-    /** With memory of its own, and no bound on that. */
-    public Permissions(ClientUpstream upstream, PermissionRefresh refresh) {
-        this(upstream, refresh, new PermissionMemory(Long.MAX_VALUE));
-    }
-
     public Permissions(ClientUpstream upstream, PermissionRefresh refresh, PermissionMemory memory) {
         this.upstream = upstream;
-        this.reads = new GroupReads(upstream, new AllowedNames(refresh, memory));
+        this.readableGroups = new AllowedNames(refresh, memory);
+        this.describableTopics = new AllowedNames(refresh, memory);
+        this.reads = new GroupReads(upstream, readableGroups);
         this.probes = new PermissionProbes(upstream);
         this.ordered = new OrderedReads(reads);
-        this.describes = new TopicDescribes(upstream, new AllowedNames(refresh, memory));
+        this.describes = new TopicDescribes(upstream, describableTopics);
     }
 
     /** Asks the broker whether the client may READ the group. */
@@ -89,8 +89,8 @@ public final class Permissions {
 
     /** Clears the cache because the client is re-authenticating or gone. */
     public void clearCache() {
-        reads.forget();
-        describes.forget();
+        readableGroups.clear();
+        describableTopics.clear();
     }
 
     /** What it may do with each of these groups, whether they exist or not. */
@@ -107,14 +107,12 @@ public final class Permissions {
 
     /** Why the client may not delete each of these groups or its offsets; NONE if it may. */
     public CompletableFuture<Map<String, Errors>> deletionErrors(Collection<String> groupIds) {
-        return groups(groupIds).thenCompose(access -> {
-            Map<String, CompletableFuture<Errors>> errors = new HashMap<>();
-            groupIds.forEach(id -> errors.computeIfAbsent(id, absent -> deletionError(id, access.get(id))));
-            return CompletableFuture.allOf(errors.values().toArray(CompletableFuture[]::new))
-                    .thenApply(done -> errors.entrySet().stream()
-                            .collect(Collectors.toMap(
-                                    Map.Entry::getKey, one -> one.getValue().join())));
-        });
+        return groups(groupIds)
+                .thenCompose(access -> Futures.all(groupIds.stream()
+                        .distinct()
+                        .map(id -> deletionError(id, access.get(id)).thenApply(error -> Map.entry(id, error)))
+                        .toList()))
+                .thenApply(errors -> errors.stream().collect(Collectors.toMap(Map.Entry::getKey, Map.Entry::getValue)));
     }
 
     private CompletableFuture<Errors> deletionError(String groupId, @Nullable GroupAccess access) {
@@ -283,7 +281,7 @@ public final class Permissions {
         return !hidesTopic(topic.errorCode()) && has(topic.topicAuthorizedOperations(), operation);
     }
 
-    private static boolean has(int operations, AclOperation operation) {
+    static boolean has(int operations, AclOperation operation) {
         return operations != GroupAccess.UNKNOWN && (operations & (1 << operation.code())) != 0;
     }
 }

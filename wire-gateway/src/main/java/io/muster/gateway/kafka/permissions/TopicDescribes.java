@@ -73,11 +73,6 @@ final class TopicDescribes {
         return ask(unknown);
     }
 
-    /** Clears the cache because the client is re-authenticating. */
-    void forget() {
-        allowed.clear();
-    }
-
     private static ListOffsetsTopic firstPartitionOf(String topic) {
         return new ListOffsetsTopic()
                 .setName(topic)

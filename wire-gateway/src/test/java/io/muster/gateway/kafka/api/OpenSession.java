@@ -19,6 +19,7 @@ import io.muster.gateway.kafka.offsets.OffsetRequests;
 import io.muster.gateway.kafka.offsets.TopicNames;
 import io.muster.gateway.kafka.order.ConnectionThread;
 import io.muster.gateway.kafka.order.VirtualThread;
+import io.muster.gateway.kafka.permissions.PermissionMemory;
 import io.muster.gateway.kafka.permissions.PermissionRefresh;
 import io.muster.gateway.kafka.permissions.Permissions;
 import java.nio.ByteBuffer;
@@ -33,8 +34,8 @@ public abstract class OpenSession implements ClientSession, ClientUpstream {
     public final VirtualThread thread = new VirtualThread();
     private final OffsetRequests offsets;
     private final CachedCoordinators cachedCoordinators = new CachedCoordinators(System.nanoTime());
-    private final Permissions permissions =
-            new Permissions(this, new PermissionRefresh(Duration.ofMinutes(1), thread::nanoTime, () -> 0));
+    private final Permissions permissions = new Permissions(
+            this, new PermissionRefresh(Duration.ofMinutes(1), thread::nanoTime, () -> 0), PermissionMemory.ofHeap());
 
     protected OpenSession(Coordinator coordinator) {
         this.offsets = new OffsetRequests(coordinator::submit, this, new TopicNames(), thread);

@@ -42,8 +42,10 @@ class PermissionsTest {
     private final Broker broker = new Broker();
     private long nowNanos;
     private double random;
-    private final Permissions permissions =
-            new Permissions(broker, new PermissionRefresh(Duration.ofMinutes(1), () -> nowNanos, () -> random));
+    private final Permissions permissions = new Permissions(
+            broker,
+            new PermissionRefresh(Duration.ofMinutes(1), () -> nowNanos, () -> random),
+            PermissionMemory.ofHeap());
 
     @Test
     void read_asksABrokerByAHeartbeatOfNobody() {

@@ -10,6 +10,7 @@ import io.muster.gateway.kafka.ClientSession;
 import io.muster.gateway.kafka.TopicCreator;
 import io.muster.gateway.kafka.api.common.Answers;
 import io.muster.gateway.kafka.offsets.ClientUpstream;
+import io.muster.support.Futures;
 import java.util.ArrayList;
 import java.util.HashSet;
 import java.util.List;
@@ -19,7 +20,6 @@ import java.util.SortedSet;
 import java.util.TreeMap;
 import java.util.TreeSet;
 import java.util.concurrent.CompletableFuture;
-import java.util.concurrent.CompletionException;
 import java.util.concurrent.Executor;
 import java.util.stream.Collectors;
 import org.apache.kafka.common.message.CreateTopicsRequestData;
@@ -117,9 +117,7 @@ final class InternalTopicCreation {
         }
         var unused = done.whenComplete((last, failure) -> {
             if (failure != null) {
-                Throwable cause = failure instanceof CompletionException && failure.getCause() != null
-                        ? failure.getCause()
-                        : failure;
+                Throwable cause = Futures.unwrap(failure);
                 unanswered.forEach(name -> failures.put(name, String.valueOf(cause.getMessage())));
             }
             report(groupId, topics, failures);

@@ -1,8 +1,9 @@
-package io.muster.gateway.proxy;
+package io.muster.gateway.tls;
 
 import io.muster.gateway.channel.TlsLayer;
 import io.muster.gateway.config.UpstreamConfig;
 import io.muster.gateway.kafka.BrokerAddress;
+import io.muster.support.LogThrottle;
 import io.netty.channel.Channel;
 import io.netty.handler.ssl.SslHandler;
 import java.time.Duration;
@@ -16,6 +17,7 @@ import org.apache.kafka.common.network.ConnectionMode;
 import org.apache.kafka.common.security.ssl.SslFactory;
 import org.slf4j.Logger;
 import org.slf4j.LoggerFactory;
+import org.slf4j.event.Level;
 
 /**
  * TLS on the clients' connections to the brokers. Kafka's own factory reads the {@code ssl.*} properties, so they mean the same as on
@@ -23,10 +25,9 @@ import org.slf4j.LoggerFactory;
  */
 public final class UpstreamTls implements AutoCloseable {
     private static final Logger LOG = LoggerFactory.getLogger(UpstreamTls.class);
-    private static final long WARNING_INTERVAL_NANOS = Duration.ofSeconds(10).toNanos();
 
     private final SslFactory engines = new SslFactory(ConnectionMode.CLIENT);
-    private long warnedNanos = System.nanoTime() - WARNING_INTERVAL_NANOS;
+    private final LogThrottle warnings = LogThrottle.oncePer(Duration.ofSeconds(10));
 
     private UpstreamTls(UpstreamConfig config) {
         AdminClientConfig parsed = config.adminConfig();
@@ -49,25 +50,18 @@ public final class UpstreamTls implements AutoCloseable {
     }
 
     /** Requests wait for the handshake. It has no timeout, so that a silent broker is treated as it is without TLS (ADR 10). */
-    void secure(Channel channel, BrokerAddress broker) {
+    public void secure(Channel channel, BrokerAddress broker) {
         SslHandler tls = new SslHandler(engines.createSslEngine(broker.host(), broker.port()));
         tls.setHandshakeTimeoutMillis(0);
         var unused = tls.handshakeFuture().addListener(done -> {
             if (done.cause() instanceof SSLException failure && channel.isActive()) {
-                warn(broker, failure);
+                warnings.at(LOG, Level.WARN)
+                        .addKeyValue("broker", broker)
+                        .addKeyValue("reason", failure.getMessage())
+                        .log("a TLS handshake with a broker failed");
             }
         });
         TlsLayer.addTo(channel, tls);
-    }
-
-    private synchronized void warn(BrokerAddress broker, SSLException failure) {
-        if (System.nanoTime() - warnedNanos >= WARNING_INTERVAL_NANOS) {
-            warnedNanos = System.nanoTime();
-            LOG.atWarn()
-                    .addKeyValue("broker", broker)
-                    .addKeyValue("reason", failure.getMessage())
-                    .log("a TLS handshake with a broker failed");
-        }
     }
 
     @Override

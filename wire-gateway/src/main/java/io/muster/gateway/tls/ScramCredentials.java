@@ -1,4 +1,4 @@
-package io.muster.gateway.proxy;
+package io.muster.gateway.tls;
 
 import java.security.NoSuchAlgorithmException;
 import java.util.List;

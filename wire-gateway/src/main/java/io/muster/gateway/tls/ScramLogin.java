@@ -1,14 +1,13 @@
-package io.muster.gateway.proxy;
+package io.muster.gateway.tls;
 
-import io.muster.gateway.kafka.message.KafkaFrames;
-import io.netty.buffer.Unpooled;
+import io.muster.support.Futures;
 import java.io.IOException;
-import java.util.Objects;
 import java.util.Optional;
 import java.util.concurrent.CompletableFuture;
 import java.util.concurrent.Executor;
 import java.util.concurrent.TimeUnit;
 import java.util.function.Consumer;
+import java.util.function.Function;
 import javax.security.sasl.SaslClient;
 import javax.security.sasl.SaslException;
 import org.apache.kafka.common.errors.SaslAuthenticationException;
@@ -16,7 +15,6 @@ import org.apache.kafka.common.message.SaslAuthenticateRequestData;
 import org.apache.kafka.common.message.SaslAuthenticateResponseData;
 import org.apache.kafka.common.message.SaslHandshakeRequestData;
 import org.apache.kafka.common.message.SaslHandshakeResponseData;
-import org.apache.kafka.common.protocol.ApiKeys;
 import org.apache.kafka.common.protocol.ApiMessage;
 import org.apache.kafka.common.protocol.Errors;
 
@@ -25,10 +23,6 @@ import org.apache.kafka.common.protocol.Errors;
  * session is about to end (KIP-368). The client notices neither. Confined to the client's event loop.
  */
 public final class ScramLogin {
-    /** Of both SaslHandshake and SaslAuthenticate; Kafka has them since 2.2. */
-    private static final short VERSION = 1;
-
-    private static final String CLIENT_ID = "muster-login";
 
     /** The rest of a session is for requests that wait at the broker behind a long poll. */
     private static final double RENEW_AFTER = 0.75;
@@ -44,7 +38,7 @@ public final class ScramLogin {
      * @param hashing salts the password, which takes too long for an event loop
      * @param onRefused receives the reason if the broker rejects the credentials, or fails to prove that it knows them
      */
-    public ScramLogin(ScramCredentials credentials, Executor loop, Executor hashing, Consumer<String> onRefused) {
+    ScramLogin(ScramCredentials credentials, Executor loop, Executor hashing, Consumer<String> onRefused) {
         this.credentials = credentials;
         this.loop = loop;
         this.hashing = hashing;
@@ -52,16 +46,24 @@ public final class ScramLogin {
     }
 
     /** Whether the next request must wait for a new session. A broker renews even an expired one, so idle connections need no timer. */
-    boolean isDue() {
+    public boolean isDue() {
         return sessionNanos > 0 && System.nanoTime() - loggedInNanos > sessionNanos * RENEW_AFTER;
     }
 
-    /** Runs one exchange, and reports its failure or success later, on the event loop. A refusal closes the connection for good. */
-    void run(ProxyConnection connection, Consumer<Optional<IOException>> onEnded) {
-        var unused = call(connection, new SaslHandshakeRequestData().setMechanism(credentials.mechanism()))
+    /**
+     * Runs one exchange, and reports its failure or success later, on the event loop.
+     *
+     * @param call sends a request of the exchange
+     * @param abort closes the connection for good, after a refusal
+     */
+    public void run(
+            Function<ApiMessage, CompletableFuture<ApiMessage>> call,
+            Consumer<IOException> abort,
+            Consumer<Optional<IOException>> onEnded) {
+        var unused = call.apply(new SaslHandshakeRequestData().setMechanism(credentials.mechanism()))
                 .thenCompose(answer -> {
                     requireSuccess(((SaslHandshakeResponseData) answer).errorCode());
-                    return respond(connection, credentials.newClient(), new SaslAuthenticateResponseData());
+                    return respond(call, credentials.newClient(), new SaslAuthenticateResponseData());
                 })
                 .whenCompleteAsync(
                         (lifetimeMillis, failure) -> {
@@ -69,34 +71,35 @@ public final class ScramLogin {
                                 loggedInNanos = System.nanoTime();
                                 sessionNanos = TimeUnit.MILLISECONDS.toNanos(lifetimeMillis);
                             }
-                            onEnded.accept(Optional.ofNullable(failure).map(cause -> onFailure(connection, cause)));
+                            onEnded.accept(Optional.ofNullable(failure).map(cause -> onFailure(abort, cause)));
                         },
                         loop);
     }
 
     /** Answers challenges until the broker has proved itself. Completes with the session's lifetime in milliseconds, 0 if it has no end. */
     private CompletableFuture<Long> respond(
-            ProxyConnection connection, SaslClient sasl, SaslAuthenticateResponseData challenge) {
+            Function<ApiMessage, CompletableFuture<ApiMessage>> call,
+            SaslClient sasl,
+            SaslAuthenticateResponseData challenge) {
         requireSuccess(challenge.errorCode());
         return CompletableFuture.supplyAsync(() -> evaluate(sasl, challenge.authBytes()), hashing)
                 .thenComposeAsync(
                         response -> sasl.isComplete()
                                 ? CompletableFuture.completedFuture(challenge.sessionLifetimeMs())
-                                : call(connection, new SaslAuthenticateRequestData().setAuthBytes(response))
-                                        .thenCompose(
-                                                next -> respond(connection, sasl, (SaslAuthenticateResponseData) next)),
+                                : call.apply(new SaslAuthenticateRequestData().setAuthBytes(response))
+                                        .thenCompose(next -> respond(call, sasl, (SaslAuthenticateResponseData) next)),
                         loop);
     }
 
-    private IOException onFailure(ProxyConnection connection, Throwable failure) {
-        Throwable cause = Objects.requireNonNullElse(failure.getCause(), failure);
+    private IOException onFailure(Consumer<IOException> abort, Throwable failure) {
+        Throwable cause = Futures.unwrap(failure);
         if (cause instanceof IOException lost) {
             return lost;
         }
         String reason = "the login as " + credentials + " failed: " + cause.getMessage();
         onRefused.accept(reason);
         IOException refusal = new IOException(reason);
-        connection.abort(refusal);
+        abort.accept(refusal);
         return refusal;
     }
 
@@ -110,14 +113,5 @@ public final class ScramLogin {
 
     private static void requireSuccess(short errorCode) {
         Errors.forCode(errorCode).maybeThrow();
-    }
-
-    private static CompletableFuture<ApiMessage> call(ProxyConnection connection, ApiMessage request) {
-        ApiKeys api = ApiKeys.forId(request.apiKey());
-        CompletableFuture<ApiMessage> answer = new CompletableFuture<>();
-        connection.sendInExchange(
-                Unpooled.wrappedBuffer(KafkaFrames.request(api, VERSION, CLIENT_ID, 0, request)),
-                Optional.of(new ClientCalls.DecodingReply(api, VERSION, answer)));
-        return answer;
     }
 }
