@@ -1,5 +1,7 @@
 package io.muster.core;
 
+import io.muster.core.claim.ClaimLogic;
+import io.muster.core.consumer.ConsumerGroupLogic;
 import io.muster.core.group.GroupLogic;
 import io.muster.core.message.Arrival;
 import io.muster.core.message.Command;
@@ -19,6 +21,7 @@ import io.muster.core.state.DecisionContext;
 import io.muster.core.state.Group;
 import io.muster.core.state.GroupDraft;
 import io.muster.core.state.MemberConnections;
+import io.muster.core.streams.StreamsGroupLogic;
 import io.muster.core.value.GroupError;
 import io.muster.core.value.GroupType;
 import io.muster.core.value.HistoryEntry;
@@ -43,6 +46,12 @@ public final class GroupEngine {
             ClaimRules claims) {
         this.types = new GroupTypes(consumer, streams);
         this.claims = claims;
+    }
+
+    /** The engine with Muster's rules for consumer groups, Streams groups and claims. */
+    public static GroupEngine create() {
+        ClaimRules claims = new ClaimLogic();
+        return new GroupEngine(new ConsumerGroupLogic(claims), new StreamsGroupLogic(claims), claims);
     }
 
     /** Decides on all arrivals in order, computing at most one new target. */
@@ -97,6 +106,11 @@ public final class GroupEngine {
         return command instanceof GroupCommand.Inspect || command instanceof GroupCommand.History;
     }
 
+    /** Such a command is answered last, so that it never sees an intermediate state. Configs are read in order of arrival. */
+    private static boolean readsFinalState(Command command) {
+        return command instanceof GroupCommand.Describe || showsHistory(command);
+    }
+
     /** Commits are checked by the claim, after their group type has validated them. */
     private static boolean refuseIfLate(GroupDraft draft, int index, Arrival arrival) {
         boolean late = arrival.command() instanceof MemberRequest request
@@ -116,10 +130,10 @@ public final class GroupEngine {
             Map<GroupType, SortedMap<Integer, Arrival>> accepted) {
         for (int index = 0; index < arrivals.size(); index++) {
             Arrival arrival = arrivals.get(index);
-            if (FinalStateReads.includes(arrival.command()) == reading && !refuseIfLate(draft, index, arrival)) {
+            if (readsFinalState(arrival.command()) == reading && !refuseIfLate(draft, index, arrival)) {
                 int place = index;
                 arrival.command()
-                        .accept(new ArrivalDecision(types, claims, new DraftedArrival(draft, index, arrival)))
+                        .accept(new Dispatch(types, claims, draft, index, arrival))
                         .ifPresent(logic -> accepted.computeIfAbsent(logic.type(), type -> new TreeMap<>())
                                 .put(place, arrival));
             }

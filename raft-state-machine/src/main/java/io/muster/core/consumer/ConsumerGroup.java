@@ -82,6 +82,11 @@ record ConsumerGroup(GroupSet status, ConsumerMembers members, Migration migrati
     }
 
     @Override
+    public boolean consumes(String topic) {
+        return members.subscribeTo(topic);
+    }
+
+    @Override
     public List<GroupRecord> sharedRecords() {
         List<GroupRecord> records = new ArrayList<>(List.of(new MigrationSet(migration)));
         members.patterns().forEach((pattern, topics) -> records.add(new PatternResolved(pattern, topics)));

@@ -1,10 +1,8 @@
 package io.muster.core.consumer;
 
 import io.muster.core.group.MemberGroupLogic;
-import io.muster.core.group.OpenHeartbeats;
 import io.muster.core.message.Arrival;
 import io.muster.core.message.ClassicCommand;
-import io.muster.core.message.CommitCommand;
 import io.muster.core.message.ConsumerCommand;
 import io.muster.core.message.ConsumerGroupRecord;
 import io.muster.core.message.ConsumerHeartbeat;
@@ -23,8 +21,8 @@ import io.muster.core.value.GroupType;
 import io.muster.core.value.HypotheticalChange;
 import io.muster.core.value.Migration;
 import io.muster.core.value.TaskAssignment;
+import java.util.Collection;
 import java.util.List;
-import java.util.Optional;
 import java.util.SortedMap;
 
 /** Decides for consumer groups (KIP-848). */
@@ -114,9 +112,9 @@ public final class ConsumerGroupLogic extends MemberGroupLogic<ConsumerCommand, 
     }
 
     @Override
-    protected void answerOpen(GroupDraft draft, SortedMap<Integer, Arrival> accepted) {
+    protected void answerOpen(GroupDraft draft, SortedMap<Integer, Arrival> open, Collection<Arrival> accepted) {
         Downgrade.beginIfDue(draft);
-        SortedMap<Integer, Arrival> open = OpenHeartbeats.of(draft, accepted);
+
         if (needsTarget(draft, open)) {
             ConsumerGroupEpoch.raiseIfTopicsChanged(draft);
             ConsumerTargetAssignments.computeIfDue(draft);
@@ -157,15 +155,5 @@ public final class ConsumerGroupLogic extends MemberGroupLogic<ConsumerCommand, 
     @Override
     public GroupDescription describe(Group group, DecisionContext context) {
         return ConsumerDescriptions.describe(group, context.topics());
-    }
-
-    @Override
-    public Optional<GroupError> validateCommit(Group group, CommitCommand.Admit commit) {
-        return ConsumerCommitValidation.validate(group, commit);
-    }
-
-    @Override
-    public boolean consumes(Group group, String topic) {
-        return ConsumerGroup.of(group).members().subscribeTo(topic);
     }
 }

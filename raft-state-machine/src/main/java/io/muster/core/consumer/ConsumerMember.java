@@ -1,6 +1,7 @@
 package io.muster.core.consumer;
 
 import io.muster.core.collection.Partitions;
+import io.muster.core.message.CommitCommand.TopicPartition;
 import io.muster.core.message.ConsumerGroupRecord.CurrentSet;
 import io.muster.core.message.ConsumerGroupRecord.MemberRemoved;
 import io.muster.core.message.ConsumerGroupRecord.MemberSet;
@@ -13,10 +14,13 @@ import io.muster.core.state.GroupMember;
 import io.muster.core.state.HistoryMessages;
 import io.muster.core.value.ClassicProfile;
 import io.muster.core.value.MemberAssignments;
+import io.muster.core.value.TopicInfo;
+import java.util.Collection;
 import java.util.List;
 import java.util.Objects;
 import java.util.Optional;
 import java.util.UUID;
+import java.util.function.Predicate;
 
 /**
  * The state of one member.
@@ -59,6 +63,27 @@ record ConsumerMember(MemberSet profile, CurrentSet current, Partitions<UUID> ta
         return heartbeat instanceof ConsumerHeartbeat consumer
                 ? Optional.ofNullable(consumer.ownedPartitions())
                 : Optional.empty();
+    }
+
+    @Override
+    public Predicate<TopicPartition> heldOrUnread(Group group) {
+        return partition -> {
+            TopicInfo topic = group.topicBasis().get(partition.topic());
+            boolean holds = topic != null
+                    && (current.assigned().contains(topic.id(), partition.partition())
+                            || current.pendingRevocation().contains(topic.id(), partition.partition()));
+            return holds || !group.typed().consumes(partition.topic());
+        };
+    }
+
+    @Override
+    public Predicate<TopicPartition> heldSince(Group group, int epoch) {
+        Collection<Partitions<UUID>> held =
+                current.heldSince().headMap(epoch + 1).values();
+        return partition -> {
+            TopicInfo topic = group.topicBasis().get(partition.topic());
+            return topic != null && held.stream().anyMatch(some -> some.contains(topic.id(), partition.partition()));
+        };
     }
 
     @Override

@@ -3,11 +3,15 @@ package io.muster.core.group;
 import io.muster.core.message.CommitCommand.Admit;
 import io.muster.core.message.CommitCommand.AdmitFetch;
 import io.muster.core.message.CommitCommand.Kind;
+import io.muster.core.state.Group;
 import io.muster.core.state.GroupMember;
 import io.muster.core.state.TypedGroup;
 import io.muster.core.value.GroupError;
+import io.muster.core.value.Migration;
 import java.util.Optional;
-import java.util.function.BooleanSupplier;
+import java.util.Set;
+import java.util.SortedSet;
+import java.util.TreeSet;
 
 /** Whether members may commit and fetch offsets, by Kafka's rules. */
 public final class CommitValidation {
@@ -19,29 +23,40 @@ public final class CommitValidation {
 
     private CommitValidation() {}
 
-    /**
-     * Why a commit may not be admitted; empty if it may.
-     *
-     * @param isCurrent whether the member, which is known to exist, may commit these partitions at the request's epoch
-     */
-    public static Optional<GroupError> validate(TypedGroup group, Admit commit, BooleanSupplier isCurrent) {
-        if (commit.memberEpoch() < 0 && group.isEmpty()) {
+    /** Why a commit may not be admitted; empty if it may. */
+    public static Optional<GroupError> validate(Group group, Admit commit) {
+        TypedGroup typed = group.typed();
+        if (typed.migration().isAt(Migration.Stage.INTERCEPTING)) {
+            return Optional.empty(); // it waits for the claim, and is validated again once the members are known
+        }
+        if ((commit.memberEpoch() < 0 && typed.isEmpty())
+                || (commit.kind() == Kind.TRANSACTIONAL && isWithoutMember(commit))) {
             return Optional.empty();
         }
-        if (commit.kind() == Kind.TRANSACTIONAL && isWithoutMember(commit)) {
-            return Optional.empty();
-        }
-        Optional<GroupMember> member = group.find(commit.memberId());
-        if (member.isEmpty()) {
+        GroupMember member = typed.find(commit.memberId()).orElse(null);
+        if (member == null) {
             return Optional.of(GroupError.UNKNOWN_MEMBER_ID);
         }
-        if (member.get().isClassic()) {
-            return isCurrent.getAsBoolean() ? Optional.empty() : Optional.of(GroupError.ILLEGAL_GENERATION);
-        }
-        if (commit.kind() == Kind.PLAIN && commit.apiVersion() < MEMBER_EPOCH_VERSION) {
+        if (!member.isClassic() && commit.kind() == Kind.PLAIN && commit.apiVersion() < MEMBER_EPOCH_VERSION) {
             return Optional.of(GroupError.UNSUPPORTED_VERSION);
         }
-        return isCurrent.getAsBoolean() ? Optional.empty() : Optional.of(stale(commit));
+        return isCurrent(group, member, commit)
+                ? Optional.empty()
+                : Optional.of(member.isClassic() ? GroupError.ILLEGAL_GENERATION : stale(commit));
+    }
+
+    /**
+     * An earlier epoch is fine for partitions that the member has held since then (KIP-1251). With the current epoch this is stricter
+     * than Kafka: a reconciling member may have released partitions without changing its epoch, and a late commit for them on an old
+     * connection would overwrite the next owner's offset.
+     */
+    private static boolean isCurrent(Group group, GroupMember member, Admit commit) {
+        if (commit.memberEpoch() != member.epoch()) {
+            return commit.memberEpoch() < member.epoch()
+                    && commit.partitions().stream().allMatch(member.heldSince(group, commit.memberEpoch()));
+        }
+        return member.epoch() == group.typed().assignmentEpoch()
+                || commit.partitions().stream().allMatch(member.heldOrUnread(group));
     }
 
     /** Why a member may not fetch offsets; empty if it may. */
@@ -55,6 +70,15 @@ public final class CommitValidation {
                         : Optional.of(
                                 member.isClassic() ? GroupError.ILLEGAL_GENERATION : GroupError.STALE_MEMBER_EPOCH))
                 .orElse(Optional.of(GroupError.UNKNOWN_MEMBER_ID));
+    }
+
+    /** Those of the topics whose offsets may be deleted. */
+    public static SortedSet<String> deletable(TypedGroup group, Set<String> topics) {
+        boolean anyMayBeRead =
+                group.migration().hasMembersElsewhere(group.members().size());
+        SortedSet<String> allowed = new TreeSet<>(topics);
+        allowed.removeIf(topic -> anyMayBeRead || group.consumes(topic));
+        return allowed;
     }
 
     private static boolean isWithoutMember(Admit commit) {

@@ -32,7 +32,8 @@ public final class Freezes {
 
     private Freezes() {}
 
-    static void freeze(GroupDraft draft, int index, GroupCommand.Freeze command) {
+    /** Freezes the group or renews its freeze, and answers. */
+    public static void freeze(GroupDraft draft, int index, GroupCommand.Freeze command) {
         Optional<Response.Refused> refusal = refusal(draft, command);
         if (refusal.isPresent()) {
             draft.reply(index, refusal.get());

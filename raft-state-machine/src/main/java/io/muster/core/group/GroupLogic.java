@@ -2,7 +2,6 @@ package io.muster.core.group;
 
 import io.muster.core.message.Arrival;
 import io.muster.core.message.Command;
-import io.muster.core.message.CommitCommand;
 import io.muster.core.message.GroupCommand;
 import io.muster.core.message.GroupDescription;
 import io.muster.core.message.GroupRecord;
@@ -11,12 +10,10 @@ import io.muster.core.state.DecisionContext;
 import io.muster.core.state.Group;
 import io.muster.core.state.GroupDraft;
 import io.muster.core.state.TypedGroup;
-import io.muster.core.value.GroupError;
 import io.muster.core.value.GroupType;
 import io.muster.core.value.HypotheticalChange;
 import io.muster.core.value.TaskAssignment;
 import java.util.List;
-import java.util.Optional;
 import java.util.SortedMap;
 
 /**
@@ -43,12 +40,6 @@ public interface GroupLogic<C extends Command, R extends GroupRecord> {
         return false;
     }
 
-    /** Shortens the session of a member, and answers. */
-    void shortenSession(GroupDraft draft, int index, GroupCommand.ShortenSession command);
-
-    /** Freezes the group or renews its freeze, and answers. */
-    void freeze(GroupDraft draft, int index, GroupCommand.Freeze command);
-
     /** Ends the group's freeze if it has one, and answers. */
     void thaw(GroupDraft draft, int index);
 
@@ -66,9 +57,6 @@ public interface GroupLogic<C extends Command, R extends GroupRecord> {
 
     /** A new leader loaded the group: arms its timers. */
     void onLoaded(GroupDraft draft);
-
-    /** Records what is left of the member's session, if it has missed heartbeats. */
-    void onMemberSilent(GroupDraft draft, InternalCommand.MemberSilent silent);
 
     /**
      * Called once after all arrivals of a decision: computes a target if one is due, reconciles the members that sent heartbeats
@@ -89,13 +77,4 @@ public interface GroupLogic<C extends Command, R extends GroupRecord> {
     default List<String> describeWaits(Group group, DecisionContext context) {
         return List.of();
     }
-
-    /** Whether a commit of this group may be admitted, by Kafka's rules; empty if it may. */
-    Optional<GroupError> validateCommit(Group group, CommitCommand.Admit commit);
-
-    /** Whether a member may fetch offsets, by Kafka's rules; empty if it may. */
-    Optional<GroupError> validateFetch(Group group, CommitCommand.AdmitFetch fetch);
-
-    /** Whether the group's members consume this topic, so that its offsets must not be deleted. */
-    boolean consumes(Group group, String topic);
 }

@@ -6,7 +6,6 @@ import io.muster.core.message.Response.Refused;
 import io.muster.core.state.GroupDraft;
 import io.muster.core.state.GroupMember;
 import io.muster.core.state.GroupMembers;
-import io.muster.core.state.NoGroup;
 import io.muster.core.state.TypedGroup;
 import io.muster.core.value.GroupError;
 import io.muster.core.value.GroupType;
@@ -18,24 +17,17 @@ public final class GroupValidation {
     private GroupValidation() {}
 
     public static Optional<Refused> refusal(GroupDraft draft, MemberHeartbeat heartbeat) {
-        TypedGroup group = draft.group().typed();
         GroupType type = heartbeat.groupType();
-        if (group.type().filter(type::equals).isPresent()) {
+        if (draft.group().is(type)) {
             return heartbeat.joins()
                     ? joinRefusal(draft, heartbeat)
                     : memberRefusal(draft, heartbeat.memberId(), heartbeat.instanceId())
-                            .or(() -> epochRefusal(group, heartbeat));
+                            .or(() -> epochRefusal(draft.group().typed(), heartbeat));
         }
-        String id = draft.group().id();
-        if (!(group instanceof NoGroup)) {
-            return refused(GroupError.GROUP_ID_NOT_FOUND, "Group " + id + " is not a " + type.kafkaName() + " group.");
+        if (draft.group().exists() || heartbeat.leaves()) {
+            return Optional.of(notOfType(draft, type));
         }
-        if (heartbeat.joins()) {
-            return Optional.empty();
-        }
-        return heartbeat.leaves()
-                ? refused(GroupError.GROUP_ID_NOT_FOUND, "Group " + id + " not found.")
-                : Optional.of(notFound(draft, type));
+        return heartbeat.joins() ? Optional.empty() : Optional.of(notFound(draft, type));
     }
 
     /** Finds the sender of a keep-alive whose epoch and client are as recorded. Such a heartbeat is valid and changes no profile. */
@@ -58,6 +50,20 @@ public final class GroupValidation {
                 + type.kafkaName().substring(1);
         return new Refused(
                 GroupError.GROUP_ID_NOT_FOUND, kind + " group " + draft.group().id() + " not found.");
+    }
+
+    public static Refused notFound(GroupDraft draft) {
+        return new Refused(
+                GroupError.GROUP_ID_NOT_FOUND, "Group " + draft.group().id() + " not found.");
+    }
+
+    /** The refusal for a group that is of another type, or does not exist. */
+    public static Refused notOfType(GroupDraft draft, GroupType type) {
+        return draft.group().exists()
+                ? new Refused(
+                        GroupError.GROUP_ID_NOT_FOUND,
+                        "Group " + draft.group().id() + " is not a " + type.kafkaName() + " group.")
+                : notFound(draft);
     }
 
     public static Refused unknownMember(GroupDraft draft, String memberId) {

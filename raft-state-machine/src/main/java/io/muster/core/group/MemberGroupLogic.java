@@ -1,20 +1,17 @@
 package io.muster.core.group;
 
 import io.muster.core.message.Arrival;
+import io.muster.core.message.ClassicCommand;
 import io.muster.core.message.Command;
-import io.muster.core.message.CommitCommand.AdmitFetch;
-import io.muster.core.message.GroupCommand;
 import io.muster.core.message.GroupCommand.RemoveMembers;
-import io.muster.core.message.GroupCommand.ShortenSession;
 import io.muster.core.message.GroupRecord;
-import io.muster.core.message.InternalCommand.MemberSilent;
+import io.muster.core.message.MemberHeartbeat;
 import io.muster.core.message.Response;
-import io.muster.core.state.Group;
 import io.muster.core.state.GroupDraft;
-import io.muster.core.value.GroupError;
 import io.muster.core.value.GroupType;
-import java.util.Optional;
+import java.util.Collection;
 import java.util.SortedMap;
+import java.util.TreeMap;
 
 /** The member handling common to all group types. */
 public abstract class MemberGroupLogic<C extends Command, R extends GroupRecord> implements GroupLogic<C, R> {
@@ -27,8 +24,14 @@ public abstract class MemberGroupLogic<C extends Command, R extends GroupRecord>
         this.removal = removal;
     }
 
-    /** Answers the open heartbeats, after expired members have been removed. */
-    protected abstract void answerOpen(GroupDraft draft, SortedMap<Integer, Arrival> accepted);
+    /**
+     * Called after expired members have been removed.
+     *
+     * @param open the heartbeats and classic requests that are neither answered nor left to wait, by their index
+     * @param accepted all arrivals that this logic has handled in the decision
+     */
+    protected abstract void answerOpen(
+            GroupDraft draft, SortedMap<Integer, Arrival> open, Collection<Arrival> accepted);
 
     @Override
     public final GroupType type() {
@@ -41,19 +44,9 @@ public abstract class MemberGroupLogic<C extends Command, R extends GroupRecord>
     }
 
     @Override
-    public final void shortenSession(GroupDraft draft, int index, ShortenSession command) {
-        MemberTimers.shortenSession(draft, index, command);
-    }
-
-    @Override
     public void onLoaded(GroupDraft draft) {
         MemberTimers.armAll(draft);
         Freezes.onLoaded(draft);
-    }
-
-    @Override
-    public final void freeze(GroupDraft draft, int index, GroupCommand.Freeze command) {
-        Freezes.freeze(draft, index, command);
     }
 
     @Override
@@ -63,30 +56,25 @@ public abstract class MemberGroupLogic<C extends Command, R extends GroupRecord>
     }
 
     @Override
-    public final void onMemberSilent(GroupDraft draft, MemberSilent silent) {
-        MemberTimers.recordRemainder(draft, silent);
-    }
-
-    @Override
     public final void conclude(GroupDraft draft, SortedMap<Integer, Arrival> accepted) {
-        if (draft.group().typed().type().filter(type::equals).isPresent()) {
+        SortedMap<Integer, Arrival> open = new TreeMap<>();
+        accepted.forEach((index, arrival) -> {
+            if ((arrival.command() instanceof MemberHeartbeat || arrival.command() instanceof ClassicCommand)
+                    && draft.isOpen(index)) {
+                open.put(index, arrival);
+            }
+        });
+        if (draft.group().is(type)) {
             Freezes.thawIfDue(draft, removal.epoch(), accepted.values());
             removal.expire(draft, accepted);
-            answerOpen(draft, accepted);
+            answerOpen(draft, open, accepted.values());
         } else {
-            OpenHeartbeats.of(draft, accepted)
-                    .keySet()
-                    .forEach(index -> draft.reply(index, GroupValidation.notFound(draft, type)));
+            open.keySet().forEach(index -> draft.reply(index, GroupValidation.notFound(draft, type)));
         }
     }
 
     @Override
     public final void removeAll(GroupDraft draft, String detail) {
         removal.removeAll(draft, detail);
-    }
-
-    @Override
-    public final Optional<GroupError> validateFetch(Group group, AdmitFetch fetch) {
-        return CommitValidation.validate(group.typed(), fetch);
     }
 }

@@ -42,7 +42,7 @@ public final class MemberTimers {
      * Records what is left of the session of a member that has missed two heartbeats (ADR 9). It keeps at least three
      * heartbeat intervals, so that it can reach the next leader.
      */
-    static void recordRemainder(GroupDraft draft, MemberSilent silent) {
+    public static void recordRemainder(GroupDraft draft, MemberSilent silent) {
         if (draft.context().featureLevel() < FeatureLevel.SESSION_REMAINDERS
                 || draft.group()
                         .typed()

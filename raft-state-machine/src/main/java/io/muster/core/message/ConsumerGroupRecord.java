@@ -5,8 +5,6 @@ import io.muster.core.value.ClassicProfile;
 import io.muster.core.value.Migration;
 import java.util.Collections;
 import java.util.List;
-import java.util.Map;
-import java.util.OptionalInt;
 import java.util.SortedMap;
 import java.util.SortedSet;
 import java.util.TreeMap;
@@ -164,14 +162,6 @@ public sealed interface ConsumerGroupRecord extends GroupRecord {
                     assigned,
                     Partitions.none(),
                     heldSince);
-        }
-
-        /** The member epoch at which it got the partition; empty if it does not have it. */
-        public OptionalInt heldSince(UUID topicId, int partition) {
-            return heldSince.entrySet().stream()
-                    .filter(entry -> entry.getValue().contains(topicId, partition))
-                    .mapToInt(Map.Entry::getKey)
-                    .findFirst();
         }
 
         @Override

@@ -5,6 +5,7 @@ import io.muster.core.message.MemberHeartbeat;
 import io.muster.core.message.MemberProfile;
 import io.muster.core.value.Claim;
 import io.muster.core.value.FreezeState;
+import io.muster.core.value.GroupType;
 import io.muster.core.value.RecordedConnections;
 import io.muster.core.value.TopicInfo;
 import java.util.Collections;
@@ -62,6 +63,10 @@ public record Group(
 
     public boolean exists() {
         return typed.type().isPresent();
+    }
+
+    public boolean is(GroupType type) {
+        return typed.type().orElse(null) == type;
     }
 
     /** Whether the group has no members and holds no claim. It only waits for its offsets to expire at the brokers. */

@@ -1,19 +1,21 @@
 package io.muster.core.state;
 
+import io.muster.core.assignor.task.TaskAssignors;
 import io.muster.core.collection.SafeCopies;
 import io.muster.core.limit.ClientLimit;
 import io.muster.core.value.CoordinatorConfig;
 import io.muster.core.value.GroupType;
 import io.muster.core.value.MigrationPolicy;
-import java.util.Collections;
 import java.util.List;
 import java.util.Map;
+import java.util.Objects;
 import java.util.Optional;
 import java.util.Set;
 import java.util.SortedMap;
 import java.util.SortedSet;
 import java.util.TreeMap;
 import java.util.TreeSet;
+import java.util.function.ToLongFunction;
 import java.util.stream.Stream;
 
 /** The group configs of Kafka (resource type GROUP) that Muster honours: effective values and validation. */
@@ -38,36 +40,63 @@ public final class GroupConfigs {
     public static final String STREAMS_ASSIGNOR_OFFLOAD = "streams.assignor.offload.enable";
     public static final String STREAMS_RACK_AWARE_TAGS = "streams.rack.aware.assignment.tags";
 
-    /** The names of all task assignors. The first is the default, and the only one that Kafka also has. */
-    public static final List<String> TASK_ASSIGNORS = List.of("sticky", "highly_available");
+    /** The types of values, as Kafka names them. */
+    public enum ValueType {
+        INT,
+        LONG,
+        BOOLEAN,
+        STRING,
+        LIST
+    }
 
-    /** All names that Muster keeps itself and whose values are numbers. */
-    public static final Set<String> NAMES = Set.of(
-            CONSUMER_SESSION_TIMEOUT,
-            CONSUMER_HEARTBEAT_INTERVAL,
-            CONSUMER_ASSIGNMENT_INTERVAL,
-            STREAMS_SESSION_TIMEOUT,
-            STREAMS_HEARTBEAT_INTERVAL,
-            STREAMS_ASSIGNMENT_INTERVAL,
-            STREAMS_INITIAL_REBALANCE_DELAY,
-            STREAMS_NUM_STANDBY_REPLICAS,
-            STREAMS_NUM_WARMUP_REPLICAS,
-            STREAMS_TASK_OFFSET_INTERVAL,
-            STREAMS_ACCEPTABLE_RECOVERY_LAG);
+    /** The numbers that a config accepts, and Kafka's message for the others. */
+    private record Range(long min, long max, String message) {
 
-    /** All other names that Muster keeps itself, and their defaults. */
-    public static final SortedMap<String, String> TEXT_DEFAULTS =
-            Collections.unmodifiableSortedMap(new TreeMap<>(Map.of(
-                    STREAMS_ASSIGNOR_NAME,
-                    TASK_ASSIGNORS.get(0),
-                    CONSUMER_ASSIGNOR_OFFLOAD,
-                    "true",
-                    STREAMS_ASSIGNOR_OFFLOAD,
-                    "true",
-                    CONSUMER_MIGRATION_POLICY,
-                    MigrationPolicy.BIDIRECTIONAL.configValue(),
-                    STREAMS_RACK_AWARE_TAGS,
-                    "")));
+        static Range of(int min, int max) {
+            return new Range(min, max, " must be in the range " + min + " to " + max + " inclusive.");
+        }
+
+        static Range atLeast(int min) {
+            return new Range(min, Long.MAX_VALUE, " must be greater than or equal to " + min);
+        }
+
+        static Range atMost(int max) {
+            return new Range(0, max, " must be less than or equal to " + max);
+        }
+    }
+
+    /** The configs whose values are numbers, and their defaults. */
+    private static final Map<String, ToLongFunction<CoordinatorConfig>> NUMBER_DEFAULTS = Map.ofEntries(
+            Map.entry(CONSUMER_SESSION_TIMEOUT, config -> config.consumer().sessionTimeoutMillis()),
+            Map.entry(CONSUMER_HEARTBEAT_INTERVAL, config -> config.consumer().heartbeatIntervalMillis()),
+            Map.entry(CONSUMER_ASSIGNMENT_INTERVAL, config -> config.consumer().assignmentIntervalMillis()),
+            Map.entry(STREAMS_SESSION_TIMEOUT, config -> config.streams().sessionTimeoutMillis()),
+            Map.entry(STREAMS_HEARTBEAT_INTERVAL, config -> config.streams().heartbeatIntervalMillis()),
+            Map.entry(STREAMS_ASSIGNMENT_INTERVAL, config -> config.streams().assignmentIntervalMillis()),
+            Map.entry(
+                    STREAMS_INITIAL_REBALANCE_DELAY,
+                    config -> config.onlyStreams().initialRebalanceDelayMillis()),
+            Map.entry(
+                    STREAMS_NUM_STANDBY_REPLICAS, config -> config.onlyStreams().numStandbyReplicas()),
+            Map.entry(STREAMS_NUM_WARMUP_REPLICAS, config -> 2),
+            Map.entry(
+                    STREAMS_TASK_OFFSET_INTERVAL, config -> config.onlyStreams().taskOffsetIntervalMillis()),
+            Map.entry(
+                    STREAMS_ACCEPTABLE_RECOVERY_LAG,
+                    config -> config.onlyStreams().acceptableRecoveryLag()));
+
+    /** All other configs, and their defaults. */
+    private static final Map<String, String> TEXT_DEFAULTS = Map.of(
+            STREAMS_ASSIGNOR_NAME,
+            TaskAssignors.standard().name(),
+            CONSUMER_ASSIGNOR_OFFLOAD,
+            "true",
+            STREAMS_ASSIGNOR_OFFLOAD,
+            "true",
+            CONSUMER_MIGRATION_POLICY,
+            MigrationPolicy.BIDIRECTIONAL.configValue(),
+            STREAMS_RACK_AWARE_TAGS,
+            "");
 
     /** Configs that Kafka describes only when they are set. */
     private static final Set<String> INTERNAL = Set.of(
@@ -84,7 +113,6 @@ public final class GroupConfigs {
     /** Kafka's lower bound of the task offset interval, in milliseconds. */
     private static final int MIN_TASK_OFFSET_INTERVAL_MILLIS = 15_000;
 
-    private static final int WARMUP_REPLICAS = 2;
     private static final int MAX_WARMUP_REPLICAS = 20;
 
     private GroupConfigs() {}
@@ -114,15 +142,6 @@ public final class GroupConfigs {
         return Boolean.parseBoolean(text(group, name));
     }
 
-    /** The types of values, as Kafka names them. */
-    public enum ValueType {
-        INT,
-        LONG,
-        BOOLEAN,
-        STRING,
-        LIST
-    }
-
     /** Whether this name, known or not, belongs to Muster rather than to the brokers. */
     public static boolean isKept(String name) {
         return name.startsWith("consumer.") || name.startsWith("streams.");
@@ -130,7 +149,7 @@ public final class GroupConfigs {
 
     /** All names that Muster keeps itself. */
     public static SortedSet<String> all() {
-        TreeSet<String> names = new TreeSet<>(NAMES);
+        TreeSet<String> names = new TreeSet<>(NUMBER_DEFAULTS.keySet());
         names.addAll(TEXT_DEFAULTS.keySet());
         return names;
     }
@@ -191,7 +210,7 @@ public final class GroupConfigs {
         return values;
     }
 
-    /** The group's own value of a config of {@link #TEXT_DEFAULTS}, or its default. */
+    /** The group's own value of a config that is not a number, or its default. */
     public static String text(Group group, String name) {
         return group.configs().getOrDefault(name, TEXT_DEFAULTS.getOrDefault(name, ""));
     }
@@ -205,30 +224,28 @@ public final class GroupConfigs {
 
     /** The tags by which standby copies are to be spread; empty if none are configured. */
     public static List<String> rackAwareTags(Group group) {
-        return list(text(group, STREAMS_RACK_AWARE_TAGS));
+        return Stream.of(text(group, STREAMS_RACK_AWARE_TAGS).split(","))
+                .map(String::trim)
+                .filter(tag -> !tag.isEmpty())
+                .toList();
     }
 
     private static long defaultOf(String name, CoordinatorConfig config) {
-        return switch (name) {
-            case CONSUMER_SESSION_TIMEOUT -> config.consumer().sessionTimeoutMillis();
-            case CONSUMER_HEARTBEAT_INTERVAL -> config.consumer().heartbeatIntervalMillis();
-            case CONSUMER_ASSIGNMENT_INTERVAL -> config.consumer().assignmentIntervalMillis();
-            case STREAMS_SESSION_TIMEOUT -> config.streams().sessionTimeoutMillis();
-            case STREAMS_HEARTBEAT_INTERVAL -> config.streams().heartbeatIntervalMillis();
-            case STREAMS_ASSIGNMENT_INTERVAL -> config.streams().assignmentIntervalMillis();
-            case STREAMS_INITIAL_REBALANCE_DELAY -> config.onlyStreams().initialRebalanceDelayMillis();
-            case STREAMS_NUM_STANDBY_REPLICAS -> config.onlyStreams().numStandbyReplicas();
-            case STREAMS_NUM_WARMUP_REPLICAS -> WARMUP_REPLICAS;
-            case STREAMS_TASK_OFFSET_INTERVAL -> config.onlyStreams().taskOffsetIntervalMillis();
-            case STREAMS_ACCEPTABLE_RECOVERY_LAG -> config.onlyStreams().acceptableRecoveryLag();
-            default -> throw new IllegalArgumentException("unknown group config " + name);
-        };
+        return Objects.requireNonNull(NUMBER_DEFAULTS.get(name), name).applyAsLong(config);
+    }
+
+    /** The group's own configs after valid changes; an empty value removes one. */
+    public static SortedMap<String, String> changed(Group group, Map<String, Optional<String>> changes) {
+        SortedMap<String, String> next = new TreeMap<>(group.configs());
+        changes.forEach((name, value) ->
+                next.compute(name, (same, before) -> value.map(String::trim).orElse(null)));
+        return next;
     }
 
     /** Kafka's error message for invalid changes; empty if they are valid. */
     public static Optional<String> validate(Map<String, Optional<String>> changes, CoordinatorConfig config) {
         for (Map.Entry<String, Optional<String>> change : changes.entrySet()) {
-            if (!NAMES.contains(change.getKey()) && !TEXT_DEFAULTS.containsKey(change.getKey())) {
+            if (!NUMBER_DEFAULTS.containsKey(change.getKey()) && !TEXT_DEFAULTS.containsKey(change.getKey())) {
                 return Optional.of("Unknown group config name: " + change.getKey());
             }
             Optional<String> error = change.getValue().flatMap(value -> validate(change.getKey(), value, config));
@@ -251,19 +268,22 @@ public final class GroupConfigs {
 
     /** Uses Kafka's message, which lists only Kafka's own assignor. The documentation lists all of them. */
     private static Optional<String> validateAssignor(String value) {
-        return TASK_ASSIGNORS.contains(value.trim())
+        return TaskAssignors.find(value.trim()).isPresent()
                 ? Optional.empty()
                 : Optional.of(STREAMS_ASSIGNOR_NAME + " '" + value.trim()
-                        + "' is not a registered task assignor. Registered assignors are: [" + TASK_ASSIGNORS.get(0)
+                        + "' is not a registered task assignor. Registered assignors are: ["
+                        + TaskAssignors.standard().name()
                         + "].");
     }
 
     private static Optional<String> validatePolicy(String value) {
         return MigrationPolicy.named(value.trim()).isPresent()
                 ? Optional.empty()
-                : Optional.of("Invalid value " + value + " for configuration " + CONSUMER_MIGRATION_POLICY
-                        + ": String must be one of (case insensitive): "
-                        + String.join(", ", MigrationPolicy.configValues()));
+                : invalid(
+                        CONSUMER_MIGRATION_POLICY,
+                        value,
+                        "String must be one of (case insensitive): "
+                                + String.join(", ", MigrationPolicy.configValues()));
     }
 
     private static Optional<String> validateTags(String value) {
@@ -281,15 +301,7 @@ public final class GroupConfigs {
     private static Optional<String> validateBoolean(String name, String value) {
         return value.equalsIgnoreCase("true") || value.equalsIgnoreCase("false")
                 ? Optional.empty()
-                : Optional.of("Invalid value " + value + " for configuration " + name
-                        + ": Expected value to be either true or false");
-    }
-
-    private static List<String> list(String value) {
-        return Stream.of(value.split(","))
-                .map(String::trim)
-                .filter(entry -> !entry.isEmpty())
-                .toList();
+                : invalid(name, value, "Expected value to be either true or false");
     }
 
     private static Optional<String> validateNumber(String name, String value, CoordinatorConfig config) {
@@ -297,10 +309,13 @@ public final class GroupConfigs {
         try {
             number = typeOf(name) == ValueType.LONG ? Long.parseLong(value.trim()) : Integer.parseInt(value.trim());
         } catch (NumberFormatException e) {
-            return Optional.of(
-                    "Invalid value " + value + " for configuration " + name + ": Not a number of type " + typeOf(name));
+            return invalid(name, value, "Not a number of type " + typeOf(name));
         }
-        return below(name, number, lowest(name)).or(() -> unfit(name, number, config));
+        if (number < lowest(name)) {
+            return invalid(name, String.valueOf(number), "Value must be at least " + lowest(name));
+        }
+        Range range = rangeOf(name, config);
+        return number >= range.min() && number <= range.max() ? Optional.empty() : Optional.of(name + range.message());
     }
 
     /** The lowest value that Kafka's definition of the config allows, whatever the brokers' bounds. */
@@ -315,67 +330,25 @@ public final class GroupConfigs {
         };
     }
 
-    private static Optional<String> unfit(String name, long number, CoordinatorConfig config) {
+    private static Range rangeOf(String name, CoordinatorConfig config) {
+        CoordinatorConfig.TypeDefaults type = name.startsWith("consumer.") ? config.consumer() : config.streams();
+        CoordinatorConfig.StreamsDefaults streams = config.onlyStreams();
         return switch (name) {
-            case CONSUMER_SESSION_TIMEOUT ->
-                outside(
-                        name,
-                        number,
-                        config.consumer().minSessionTimeoutMillis(),
-                        config.consumer().maxSessionTimeoutMillis());
-            case STREAMS_SESSION_TIMEOUT ->
-                outside(
-                        name,
-                        number,
-                        config.streams().minSessionTimeoutMillis(),
-                        config.streams().maxSessionTimeoutMillis());
-            case CONSUMER_HEARTBEAT_INTERVAL ->
-                outside(
-                        name,
-                        number,
-                        config.consumer().minHeartbeatIntervalMillis(),
-                        config.consumer().maxHeartbeatIntervalMillis());
-            case STREAMS_HEARTBEAT_INTERVAL ->
-                outside(
-                        name,
-                        number,
-                        config.streams().minHeartbeatIntervalMillis(),
-                        config.streams().maxHeartbeatIntervalMillis());
-            case STREAMS_NUM_STANDBY_REPLICAS ->
-                above(name, number, config.onlyStreams().maxStandbyReplicas());
-            case STREAMS_NUM_WARMUP_REPLICAS -> above(name, number, MAX_WARMUP_REPLICAS);
-            case STREAMS_TASK_OFFSET_INTERVAL ->
-                under(
-                        name,
-                        number,
-                        Math.min(
-                                MIN_TASK_OFFSET_INTERVAL_MILLIS,
-                                config.onlyStreams().taskOffsetIntervalMillis()));
+            case CONSUMER_SESSION_TIMEOUT, STREAMS_SESSION_TIMEOUT ->
+                Range.of(type.minSessionTimeoutMillis(), type.maxSessionTimeoutMillis());
+            case CONSUMER_HEARTBEAT_INTERVAL, STREAMS_HEARTBEAT_INTERVAL ->
+                Range.of(type.minHeartbeatIntervalMillis(), type.maxHeartbeatIntervalMillis());
             case CONSUMER_ASSIGNMENT_INTERVAL, STREAMS_ASSIGNMENT_INTERVAL ->
-                outside(name, number, 0, MAX_ASSIGNMENT_INTERVAL_MILLIS);
-            default -> Optional.empty();
+                Range.of(0, MAX_ASSIGNMENT_INTERVAL_MILLIS);
+            case STREAMS_NUM_STANDBY_REPLICAS -> Range.atMost(streams.maxStandbyReplicas());
+            case STREAMS_NUM_WARMUP_REPLICAS -> Range.atMost(MAX_WARMUP_REPLICAS);
+            case STREAMS_TASK_OFFSET_INTERVAL ->
+                Range.atLeast(Math.min(MIN_TASK_OFFSET_INTERVAL_MILLIS, streams.taskOffsetIntervalMillis()));
+            default -> Range.atLeast(0);
         };
     }
 
-    private static Optional<String> below(String name, long value, int lowest) {
-        return value >= lowest
-                ? Optional.empty()
-                : Optional.of(
-                        "Invalid value " + value + " for configuration " + name + ": Value must be at least " + lowest);
-    }
-
-    private static Optional<String> under(String name, long value, int lowest) {
-        return value >= lowest ? Optional.empty() : Optional.of(name + " must be greater than or equal to " + lowest);
-    }
-
-    private static Optional<String> above(String name, long value, int highest) {
-        return value <= highest ? Optional.empty() : Optional.of(name + " must be less than or equal to " + highest);
-    }
-
-    private static Optional<String> outside(String name, long value, int lowest, int highest) {
-        if (value >= lowest && value <= highest) {
-            return Optional.empty();
-        }
-        return Optional.of(name + " must be in the range " + lowest + " to " + highest + " inclusive.");
+    private static Optional<String> invalid(String name, String value, String why) {
+        return Optional.of("Invalid value " + value + " for configuration " + name + ": " + why);
     }
 }

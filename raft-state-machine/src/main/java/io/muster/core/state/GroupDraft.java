@@ -9,6 +9,7 @@ import io.muster.core.message.GroupRecord;
 import io.muster.core.message.MemberHeartbeat;
 import io.muster.core.message.Response;
 import io.muster.core.state.Decision.Reply;
+import io.muster.core.value.Claim;
 import io.muster.core.value.GroupError;
 import io.muster.core.value.HistoryEntry;
 import io.muster.core.value.HistoryEntry.Ending;
@@ -233,6 +234,17 @@ public final class GroupDraft {
         }
         emit(new CommonRecord.GroupDeleted());
         remember(memory.withLargeTarget(LeaderMemory.LargeTarget.NONE));
+    }
+
+    /** Only the leader checks the retention of a deleted group's history against its clock; replicas just apply the record. */
+    public void forgetHistoryIfExpired() {
+        Optional<HistoryEntry> last = group.history().last();
+        if (!group.exists()
+                && group.claim() instanceof Claim.None
+                && last.isPresent()
+                && last.get().atMillis() + context.config().retention().historyMillis() <= clock.wallMillis()) {
+            emit(new CommonRecord.HistoryForgotten());
+        }
     }
 
     /**

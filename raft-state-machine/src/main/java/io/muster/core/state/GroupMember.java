@@ -1,5 +1,6 @@
 package io.muster.core.state;
 
+import io.muster.core.message.CommitCommand.TopicPartition;
 import io.muster.core.message.CurrentAssignment;
 import io.muster.core.message.GroupRecord;
 import io.muster.core.message.MemberHeartbeat;
@@ -9,6 +10,7 @@ import io.muster.core.value.MemberAssignments;
 import io.muster.core.value.MemberOrigin;
 import java.util.List;
 import java.util.Objects;
+import java.util.function.Predicate;
 
 /** The view of a member that is common to all group types. */
 public interface GroupMember {
@@ -43,6 +45,12 @@ public interface GroupMember {
 
     /** Whether the heartbeat acknowledges the member's pending revocation. */
     boolean acknowledgesRevocation(MemberHeartbeat heartbeat);
+
+    /** Tests whether it holds a partition, or the partition can have no next owner because the group does not read its topic. */
+    Predicate<TopicPartition> heldOrUnread(Group group);
+
+    /** Tests whether it has held a partition without a break since this member epoch. */
+    Predicate<TopicPartition> heldSince(Group group, int epoch);
 
     /** Describes the member's pending revocation, for the history. */
     String describePendingRevocation(Group group);

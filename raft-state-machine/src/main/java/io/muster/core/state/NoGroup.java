@@ -60,4 +60,9 @@ public record NoGroup() implements TypedGroup {
     public SortedSet<String> topicsOfInterest() {
         return Collections.emptySortedSet();
     }
+
+    @Override
+    public boolean consumes(String topic) {
+        return false;
+    }
 }

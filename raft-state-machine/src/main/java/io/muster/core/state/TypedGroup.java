@@ -78,4 +78,7 @@ public interface TypedGroup {
     default SortedSet<String> consumedTopics() {
         return topicsOfInterest();
     }
+
+    /** Whether the members consume this topic, so that its offsets must not be deleted. */
+    boolean consumes(String topic);
 }

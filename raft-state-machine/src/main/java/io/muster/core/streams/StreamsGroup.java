@@ -103,6 +103,13 @@ record StreamsGroup(GroupSet status, Topologies topologies, StreamsMembers membe
     }
 
     @Override
+    public boolean consumes(String topic) {
+        return !isEmpty()
+                && topologies.byEpoch().values().stream()
+                        .anyMatch(topology -> !topology.readers(topic).isEmpty());
+    }
+
+    @Override
     public List<GroupRecord> sharedRecords() {
         List<GroupRecord> records = new ArrayList<>(List.of(status));
         topologies.byEpoch().values().forEach(indexed -> records.add(new TopologySet(indexed.topology())));

@@ -1,9 +1,7 @@
 package io.muster.core.streams;
 
 import io.muster.core.group.MemberGroupLogic;
-import io.muster.core.group.OpenHeartbeats;
 import io.muster.core.message.Arrival;
-import io.muster.core.message.CommitCommand;
 import io.muster.core.message.GroupCommand.RemoveMembers;
 import io.muster.core.message.GroupDescription;
 import io.muster.core.message.InternalCommand.TargetComputed;
@@ -24,9 +22,9 @@ import io.muster.core.value.GroupType;
 import io.muster.core.value.HypotheticalChange;
 import io.muster.core.value.TaskAssignment;
 import io.muster.core.value.TimerKey;
+import java.util.Collection;
 import java.util.List;
 import java.util.Map;
-import java.util.Optional;
 import java.util.SortedMap;
 
 /** Decides for Streams groups (KIP-1071). */
@@ -103,10 +101,10 @@ public final class StreamsGroupLogic extends MemberGroupLogic<StreamsCommand, St
     }
 
     @Override
-    protected void answerOpen(GroupDraft draft, SortedMap<Integer, Arrival> accepted) {
+    protected void answerOpen(GroupDraft draft, SortedMap<Integer, Arrival> open, Collection<Arrival> accepted) {
         TopologyUpdates.forgetUnused(draft);
         PendingMoves.endIfEmpty(draft);
-        SortedMap<Integer, Arrival> open = OpenHeartbeats.of(draft, accepted);
+
         if (open.isEmpty() && !isDelayOver(draft, accepted)) {
             return;
         }
@@ -170,19 +168,6 @@ public final class StreamsGroupLogic extends MemberGroupLogic<StreamsCommand, St
                         .describeWaits(streams, context.memory());
     }
 
-    @Override
-    public Optional<GroupError> validateCommit(Group group, CommitCommand.Admit commit) {
-        return StreamsCommitValidation.validate(StreamsGroup.of(group), commit);
-    }
-
-    @Override
-    public boolean consumes(Group group, String topic) {
-        StreamsGroup streams = StreamsGroup.of(group);
-        return !streams.isEmpty()
-                && streams.topologies().byEpoch().values().stream()
-                        .anyMatch(topology -> !topology.readers(topic).isEmpty());
-    }
-
     private static void assign(GroupDraft draft, ConfiguredTopology configured) {
         if (StreamsTargetAssignments.isBehind(draft)
                 && !InitialDelay.isRunning(draft)
@@ -191,8 +176,8 @@ public final class StreamsGroupLogic extends MemberGroupLogic<StreamsCommand, St
         }
     }
 
-    private static boolean isDelayOver(GroupDraft draft, SortedMap<Integer, Arrival> accepted) {
-        boolean fired = accepted.values().stream()
+    private static boolean isDelayOver(GroupDraft draft, Collection<Arrival> accepted) {
+        boolean fired = accepted.stream()
                 .anyMatch(arrival -> arrival.command() instanceof TimerFired timer
                         && timer.timer().kind() == TimerKey.Kind.INITIAL_DELAY);
         return fired && !InitialDelay.isRunning(draft);

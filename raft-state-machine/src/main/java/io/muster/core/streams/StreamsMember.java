@@ -1,5 +1,6 @@
 package io.muster.core.streams;
 
+import io.muster.core.message.CommitCommand.TopicPartition;
 import io.muster.core.message.GroupRecord;
 import io.muster.core.message.MemberHeartbeat;
 import io.muster.core.message.StreamsGroupRecord.CurrentSet;
@@ -10,10 +11,12 @@ import io.muster.core.message.StreamsGroupRecord.TaskOffsetsSet;
 import io.muster.core.message.StreamsHeartbeat;
 import io.muster.core.state.Group;
 import io.muster.core.state.GroupMember;
+import io.muster.core.topology.IndexedTopology;
 import io.muster.core.value.MemberAssignments;
 import io.muster.core.value.TaskAssignment;
 import java.util.List;
 import java.util.Optional;
+import java.util.function.Predicate;
 
 /**
  * The state of one member.
@@ -53,6 +56,18 @@ record StreamsMember(MemberSet profile, CurrentSet current, TaskAssignment targe
 
     private static Optional<TaskAssignment> owned(MemberHeartbeat heartbeat) {
         return heartbeat instanceof StreamsHeartbeat streams ? streams.tasks().known() : Optional.empty();
+    }
+
+    @Override
+    public Predicate<TopicPartition> heldOrUnread(Group group) {
+        IndexedTopology topology = StreamsGroup.of(group).indexedTopologyOf(profile);
+        return topology.isReadBy(held().active())
+                .or(partition -> topology.readers(partition.topic()).isEmpty());
+    }
+
+    @Override
+    public Predicate<TopicPartition> heldSince(Group group, int epoch) {
+        return StreamsGroup.of(group).indexedTopologyOf(profile).isReadBy(TaskEpochs.heldSince(this, epoch));
     }
 
     @Override

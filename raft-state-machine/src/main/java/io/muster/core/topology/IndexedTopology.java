@@ -1,5 +1,7 @@
 package io.muster.core.topology;
 
+import io.muster.core.collection.Partitions;
+import io.muster.core.message.CommitCommand.TopicPartition;
 import io.muster.core.value.Topology;
 import io.muster.core.value.Topology.Subtopology;
 import java.util.ArrayList;
@@ -10,8 +12,12 @@ import java.util.List;
 import java.util.Map;
 import java.util.Optional;
 import java.util.Set;
+import java.util.SortedSet;
 import java.util.TreeSet;
+import java.util.function.Function;
+import java.util.function.Predicate;
 import java.util.stream.Collectors;
+import java.util.stream.Stream;
 
 /**
  * A topology with what follows from it alone, so that small requests need not walk through all of it.
@@ -49,5 +55,19 @@ public record IndexedTopology(
 
     public boolean reads(String subtopologyId, String topic) {
         return Collections.binarySearch(readers(topic), subtopologyId) >= 0;
+    }
+
+    /** Tests whether one of the tasks reads a partition. Visits each topic's readers once. */
+    public Predicate<TopicPartition> isReadBy(Partitions<String> tasks) {
+        Map<String, Set<Integer>> byTopic = new HashMap<>();
+        Function<String, Set<Integer>> held = topic -> {
+            List<SortedSet<Integer>> some = readers(topic).stream()
+                    .flatMap(id -> Stream.ofNullable(tasks.byKey().get(id)))
+                    .toList();
+            return some.size() == 1
+                    ? some.get(0)
+                    : some.stream().flatMap(Set::stream).collect(Collectors.toSet());
+        };
+        return partition -> byTopic.computeIfAbsent(partition.topic(), held).contains(partition.partition());
     }
 }

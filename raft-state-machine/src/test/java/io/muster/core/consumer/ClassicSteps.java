@@ -1,9 +1,9 @@
 package io.muster.core.consumer;
 
+import io.muster.core.GroupStory;
 import io.muster.core.collection.Partitions;
 import io.muster.core.message.ClassicCommand;
 import io.muster.core.message.Command;
-import io.muster.core.message.GroupStory;
 import io.muster.core.value.ClassicGroup;
 import io.muster.core.value.ClassicProfile;
 import io.muster.core.value.ClassicSubscription;

@@ -2,6 +2,7 @@ package io.muster.core.consumer;
 
 import static org.assertj.core.api.Assertions.assertThat;
 
+import io.muster.core.GroupStory;
 import io.muster.core.collection.Partitions;
 import io.muster.core.group.CommitValidation;
 import io.muster.core.message.CommitCommand;
@@ -12,7 +13,6 @@ import io.muster.core.message.CommitCommand.TopicPartition;
 import io.muster.core.message.ConsumerGroupRecord.CurrentSet;
 import io.muster.core.message.ConsumerGroupRecord.GroupSet;
 import io.muster.core.message.ConsumerGroupRecord.MemberSet;
-import io.muster.core.message.GroupStory;
 import io.muster.core.message.MemberProfile;
 import io.muster.core.message.MemberRequest;
 import io.muster.core.state.Group;
@@ -58,11 +58,11 @@ class ConsumerCommitValidationTest {
     void validate_withCurrentEpoch_ofAMemberOnItsWayToTheTarget_admitsWhatItHas() {
         Group behind = GROUP.withTyped(ConsumerGroup.of(GROUP).withStatus(new GroupSet(8, 8, 0)));
 
-        assertThat(ConsumerCommitValidation.validate(behind, commit("m", 7, Kind.PLAIN, 9, 0)))
+        assertThat(CommitValidation.validate(behind, commit("m", 7, Kind.PLAIN, 9, 0)))
                 .isEmpty();
-        assertThat(ConsumerCommitValidation.validate(behind, commit("m", 7, Kind.PLAIN, 9, 1)))
+        assertThat(CommitValidation.validate(behind, commit("m", 7, Kind.PLAIN, 9, 1)))
                 .isEmpty();
-        assertThat(ConsumerCommitValidation.validate(behind, commit("m", 7, Kind.PLAIN, 9, 2)))
+        assertThat(CommitValidation.validate(behind, commit("m", 7, Kind.PLAIN, 9, 2)))
                 .contains(GroupError.STALE_MEMBER_EPOCH);
     }
 
@@ -78,7 +78,7 @@ class ConsumerCommitValidationTest {
                 9,
                 Set.of(new TopicPartition("bar", 0)));
 
-        assertThat(ConsumerCommitValidation.validate(behind, unread)).isEmpty();
+        assertThat(CommitValidation.validate(behind, unread)).isEmpty();
     }
 
     @Test
@@ -105,7 +105,7 @@ class ConsumerCommitValidationTest {
     void validate_withoutMember_isUnknownUnlessTransactionalOrEmpty() {
         assertThat(validate("", -1, Kind.PLAIN, 9, 0)).contains(GroupError.UNKNOWN_MEMBER_ID);
         assertThat(validate("", -1, Kind.TRANSACTIONAL, 4, 0)).isEmpty();
-        assertThat(ConsumerCommitValidation.validate(
+        assertThat(CommitValidation.validate(
                         Group.absent("g").withTyped(ConsumerGroup.NEW), commit("", -1, Kind.PLAIN, 9, 0)))
                 .isEmpty();
     }
@@ -125,7 +125,7 @@ class ConsumerCommitValidationTest {
     }
 
     private static Optional<GroupError> validate(String memberId, int epoch, Kind kind, int version, int partition) {
-        return ConsumerCommitValidation.validate(GROUP, commit(memberId, epoch, kind, version, partition));
+        return CommitValidation.validate(GROUP, commit(memberId, epoch, kind, version, partition));
     }
 
     private static Admit commit(String memberId, int epoch, Kind kind, int version, int partition) {

@@ -39,7 +39,7 @@ class ConsumerGroupProperties {
         for (ConsumerMember member : group.members().all()) {
             member.held().forEach((topic, partition) -> {
                 held.add(topic + ":" + partition);
-                assertThat(member.current().heldSince(topic, partition)).isPresent();
+                assertThat(member.current().heldSince().values()).anyMatch(some -> some.contains(topic, partition));
                 assertThat(group.members().isHeldByOthers(topic, partition, member.id()))
                         .isFalse();
             });

@@ -1,13 +1,13 @@
 package io.muster.core.consumer;
 
+import io.muster.core.GroupStory;
+import io.muster.core.StoryText;
 import io.muster.core.collection.Partitions;
 import io.muster.core.message.Command;
 import io.muster.core.message.ConsumerGroupRecord;
 import io.muster.core.message.GroupDescription;
 import io.muster.core.message.GroupRecord;
-import io.muster.core.message.GroupStory;
 import io.muster.core.message.Response;
-import io.muster.core.message.StoryText;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.Optional;

@@ -1,12 +1,12 @@
 package io.muster.core.consumer;
 
+import io.muster.core.GroupStory;
+import io.muster.core.StoryScript;
 import io.muster.core.collection.Partitions;
 import io.muster.core.message.Command;
 import io.muster.core.message.ConsumerCommand;
 import io.muster.core.message.ConsumerHeartbeat;
-import io.muster.core.message.GroupStory;
 import io.muster.core.message.MemberHeartbeat.Sender;
-import io.muster.core.message.StoryScript;
 import io.muster.core.value.ClassicGroup;
 import io.muster.core.value.ClientInfo;
 import io.muster.core.value.GroupType;

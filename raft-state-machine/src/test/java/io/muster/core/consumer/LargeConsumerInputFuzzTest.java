@@ -7,13 +7,13 @@ import static io.muster.core.consumer.MeteredConsumers.sender;
 import static org.assertj.core.api.Assertions.assertThat;
 
 import io.muster.core.Cost;
+import io.muster.core.GroupStory;
 import io.muster.core.assignor.partition.PartitionAssignor;
 import io.muster.core.assignor.partition.PartitionAssignors;
 import io.muster.core.collection.PartitionNumbers;
 import io.muster.core.collection.Partitions;
 import io.muster.core.message.Command;
 import io.muster.core.message.ConsumerHeartbeat;
-import io.muster.core.message.GroupStory;
 import io.muster.core.message.Response;
 import io.muster.core.value.TopicInfo;
 import java.util.ArrayList;

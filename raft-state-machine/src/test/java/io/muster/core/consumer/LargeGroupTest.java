@@ -2,10 +2,10 @@ package io.muster.core.consumer;
 
 import static org.assertj.core.api.Assertions.assertThat;
 
+import io.muster.core.GroupStory;
 import io.muster.core.collection.Partitions;
 import io.muster.core.message.Command;
 import io.muster.core.message.ConsumerHeartbeat;
-import io.muster.core.message.GroupStory;
 import io.muster.core.message.MemberHeartbeat.Sender;
 import io.muster.core.state.Decision;
 import io.muster.core.value.ClientInfo;

@@ -2,6 +2,7 @@ package io.muster.core.consumer;
 
 import io.muster.core.Cost;
 import io.muster.core.GroupEngine;
+import io.muster.core.GroupStory;
 import io.muster.core.claim.ClaimLogic;
 import io.muster.core.collection.Partitions;
 import io.muster.core.message.Arrival;
@@ -11,7 +12,6 @@ import io.muster.core.message.ConsumerCommand;
 import io.muster.core.message.ConsumerHeartbeat;
 import io.muster.core.message.Effect;
 import io.muster.core.message.GroupRecord;
-import io.muster.core.message.GroupStory;
 import io.muster.core.message.InternalCommand;
 import io.muster.core.message.MemberHeartbeat;
 import io.muster.core.message.Response;

@@ -1,10 +1,10 @@
 package io.muster.core.consumer;
 
+import io.muster.core.GroupStory;
+import io.muster.core.RandomLife;
 import io.muster.core.collection.Partitions;
 import io.muster.core.message.ConsumerHeartbeat;
-import io.muster.core.message.GroupStory;
 import io.muster.core.message.MemberHeartbeat.Sender;
-import io.muster.core.message.RandomLife;
 import io.muster.core.message.Response;
 import io.muster.core.value.ClientInfo;
 import java.util.List;

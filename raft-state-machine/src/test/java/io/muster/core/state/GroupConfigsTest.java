@@ -63,8 +63,11 @@ class GroupConfigsTest {
     }
 
     @Test
-    void taskAssignors_areThoseOfTheRegistry() {
-        assertThat(GroupConfigs.TASK_ASSIGNORS).isEqualTo(TaskAssignors.names());
+    void validate_withAnyRegisteredAssignor_isEmpty() {
+        assertThat(TaskAssignors.names())
+                .allSatisfy(name -> assertThat(GroupConfigs.validate(
+                                Map.of(GroupConfigs.STREAMS_ASSIGNOR_NAME, Optional.of(name)), CONFIG))
+                        .isEmpty());
     }
 
     @Test

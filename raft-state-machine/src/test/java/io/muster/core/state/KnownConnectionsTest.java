@@ -2,11 +2,11 @@ package io.muster.core.state;
 
 import static org.assertj.core.api.Assertions.assertThat;
 
+import io.muster.core.GroupStory;
 import io.muster.core.collection.Partitions;
 import io.muster.core.message.Command;
 import io.muster.core.message.CommitCommand;
 import io.muster.core.message.ConsumerHeartbeat;
-import io.muster.core.message.GroupStory;
 import io.muster.core.message.MemberHeartbeat;
 import io.muster.core.message.MemberHeartbeat.Sender;
 import io.muster.core.message.Response;

@@ -2,7 +2,7 @@ package io.muster.core.streams;
 
 import static org.assertj.core.api.Assertions.assertThat;
 
-import io.muster.core.message.MeteredGroup;
+import io.muster.core.MeteredGroup;
 import java.util.Random;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.EnumSource;

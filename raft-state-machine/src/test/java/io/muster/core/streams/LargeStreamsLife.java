@@ -3,12 +3,12 @@ package io.muster.core.streams;
 import static org.assertj.core.api.Assertions.assertThat;
 
 import io.muster.admin.explain.WhatIf;
+import io.muster.core.MeteredGroup;
 import io.muster.core.limit.ClientLimit;
 import io.muster.core.message.CommitCommand;
 import io.muster.core.message.CommitCommand.TopicPartition;
 import io.muster.core.message.GroupCommand;
 import io.muster.core.message.MemberRequest;
-import io.muster.core.message.MeteredGroup;
 import io.muster.core.message.Response;
 import io.muster.core.message.StreamsCommand;
 import io.muster.core.message.StreamsHeartbeat;

@@ -3,9 +3,11 @@ package io.muster.core.streams;
 import static org.assertj.core.api.Assertions.assertThat;
 
 import io.muster.core.collection.Partitions;
+import io.muster.core.group.CommitValidation;
 import io.muster.core.message.CommitCommand;
 import io.muster.core.message.CommitCommand.TopicPartition;
 import io.muster.core.message.MemberRequest;
+import io.muster.core.state.Group;
 import io.muster.core.value.Topology;
 import java.util.HashMap;
 import java.util.Map;
@@ -80,6 +82,7 @@ final class PartitionTenures {
                 CommitCommand.Kind.PLAIN,
                 9,
                 Set.of(reading.partition()));
-        return StreamsCommitValidation.validate(group, commit).isEmpty();
+        return CommitValidation.validate(Group.absent("g").withTyped(group), commit)
+                .isEmpty();
     }
 }

@@ -1,9 +1,9 @@
 package io.muster.core.streams;
 
+import io.muster.core.GroupStory;
+import io.muster.core.RandomLife;
 import io.muster.core.collection.Partitions;
-import io.muster.core.message.GroupStory;
 import io.muster.core.message.MemberHeartbeat.Sender;
-import io.muster.core.message.RandomLife;
 import io.muster.core.message.Response;
 import io.muster.core.message.StreamsHeartbeat;
 import io.muster.core.message.StreamsHeartbeat.OwnedTasks;

@@ -1,8 +1,8 @@
 package io.muster.core.streams;
 
+import io.muster.core.MeteredGroup;
 import io.muster.core.collection.Partitions;
 import io.muster.core.message.MemberHeartbeat;
-import io.muster.core.message.MeteredGroup;
 import io.muster.core.message.Response;
 import io.muster.core.message.Response.StreamsHeartbeatResponse;
 import io.muster.core.message.StreamsHeartbeat;

@@ -16,6 +16,7 @@ import io.muster.core.message.MemberRequest;
 import io.muster.core.message.StreamsGroupRecord.CurrentSet;
 import io.muster.core.message.StreamsGroupRecord.GroupSet;
 import io.muster.core.message.StreamsGroupRecord.MemberSet;
+import io.muster.core.state.Group;
 import io.muster.core.topology.Topologies;
 import io.muster.core.value.ClientInfo;
 import io.muster.core.value.GroupError;
@@ -56,9 +57,9 @@ class StreamsCommitValidationTest {
     void validate_withCurrentEpoch_ofAMemberOnItsWayToTheTarget_admitsWhatItHas() {
         StreamsGroup behind = GROUP.withStatus(at(6).status());
 
-        assertThat(StreamsCommitValidation.validate(behind, commit("m", 5, Kind.PLAIN, 9, "foo")))
+        assertThat(CommitValidation.validate(Group.absent("g").withTyped(behind), commit("m", 5, Kind.PLAIN, 9, "foo")))
                 .isEmpty();
-        assertThat(StreamsCommitValidation.validate(behind, commit("m", 5, Kind.PLAIN, 9, "bar")))
+        assertThat(CommitValidation.validate(Group.absent("g").withTyped(behind), commit("m", 5, Kind.PLAIN, 9, "bar")))
                 .contains(GroupError.STALE_MEMBER_EPOCH);
     }
 
@@ -85,9 +86,9 @@ class StreamsCommitValidationTest {
         TopicPartition since2 = new TopicPartition("foo", 0);
         TopicPartition since4 = new TopicPartition("bar", 0);
         TopicPartition standby = new TopicPartition("bar", 1);
-        BiPredicate<Integer, Set<TopicPartition>> admits =
-                (epoch, partitions) -> StreamsCommitValidation.validate(group, commit("m", epoch, kind, 9, partitions))
-                        .isEmpty();
+        BiPredicate<Integer, Set<TopicPartition>> admits = (epoch, partitions) -> CommitValidation.validate(
+                        Group.absent("g").withTyped(group), commit("m", epoch, kind, 9, partitions))
+                .isEmpty();
 
         assertThat(admits.test(2, Set.of(since2))).isTrue();
         assertThat(admits.test(4, Set.of(since2, since4))).isTrue();
@@ -108,7 +109,8 @@ class StreamsCommitValidationTest {
     void validate_withoutMember_isUnknownUnlessTransactionalOrEmpty() {
         assertThat(validate("", -1, Kind.PLAIN, 9, "foo")).contains(GroupError.UNKNOWN_MEMBER_ID);
         assertThat(validate("", -1, Kind.TRANSACTIONAL, 4, "foo")).isEmpty();
-        assertThat(StreamsCommitValidation.validate(StreamsGroup.NEW, commit("", -1, Kind.PLAIN, 9, "foo")))
+        assertThat(CommitValidation.validate(
+                        Group.absent("g").withTyped(StreamsGroup.NEW), commit("", -1, Kind.PLAIN, 9, "foo")))
                 .isEmpty();
     }
 
@@ -131,7 +133,8 @@ class StreamsCommitValidationTest {
     }
 
     private static Optional<GroupError> validate(String memberId, int epoch, Kind kind, int version, String topic) {
-        return StreamsCommitValidation.validate(GROUP, commit(memberId, epoch, kind, version, topic));
+        return CommitValidation.validate(
+                Group.absent("g").withTyped(GROUP), commit(memberId, epoch, kind, version, topic));
     }
 
     private static Admit commit(String memberId, int epoch, Kind kind, int version, String topic) {

@@ -2,7 +2,7 @@ package io.muster.core.streams;
 
 import static org.assertj.core.api.Assertions.assertThat;
 
-import io.muster.core.message.GroupStory;
+import io.muster.core.GroupStory;
 import io.muster.core.message.StreamsGroupRecord;
 import io.muster.core.value.GroupState;
 import io.muster.core.value.TaskAssignment;

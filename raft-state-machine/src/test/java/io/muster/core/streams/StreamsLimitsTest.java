@@ -5,12 +5,12 @@ import static io.muster.core.streams.TopologyNotation.subtopology;
 import static io.muster.core.streams.TopologyNotation.topology;
 import static org.assertj.core.api.Assertions.assertThat;
 
+import io.muster.core.GroupStory;
+import io.muster.core.MeteredGroup;
 import io.muster.core.collection.PartitionNumbers;
 import io.muster.core.collection.Partitions;
 import io.muster.core.limit.ClientLimit;
 import io.muster.core.message.CommonRecord;
-import io.muster.core.message.GroupStory;
-import io.muster.core.message.MeteredGroup;
 import io.muster.core.message.Response;
 import io.muster.core.message.Response.Refused;
 import io.muster.core.message.Response.StreamsHeartbeatResponse;

@@ -4,9 +4,9 @@ import static io.muster.core.streams.TopologyNotation.subtopology;
 import static io.muster.core.streams.TopologyNotation.topology;
 import static org.assertj.core.api.Assertions.assertThat;
 
+import io.muster.core.MeteredGroup;
 import io.muster.core.collection.Partitions;
 import io.muster.core.limit.ClientLimit;
-import io.muster.core.message.MeteredGroup;
 import io.muster.core.message.StreamsGroupRecord.FormerProcessForgotten;
 import io.muster.core.message.StreamsGroupRecord.FormerProcessSet;
 import io.muster.core.message.StreamsHeartbeat;

@@ -1,12 +1,12 @@
 package io.muster.core.streams;
 
+import io.muster.core.StoryText;
 import io.muster.core.collection.Partitions;
 import io.muster.core.message.Command;
 import io.muster.core.message.GroupDescription;
 import io.muster.core.message.GroupInspection;
 import io.muster.core.message.GroupRecord;
 import io.muster.core.message.Response;
-import io.muster.core.message.StoryText;
 import io.muster.core.message.StreamsGroupRecord;
 import io.muster.core.message.StreamsHeartbeat;
 import io.muster.core.value.Bytes;

@@ -1,10 +1,10 @@
 package io.muster.core.streams;
 
+import io.muster.core.GroupStory;
+import io.muster.core.StoryScript;
 import io.muster.core.collection.Partitions;
 import io.muster.core.message.Command;
-import io.muster.core.message.GroupStory;
 import io.muster.core.message.MemberHeartbeat.Sender;
-import io.muster.core.message.StoryScript;
 import io.muster.core.message.StreamsCommand;
 import io.muster.core.message.StreamsHeartbeat;
 import io.muster.core.message.StreamsHeartbeat.OwnedTasks;

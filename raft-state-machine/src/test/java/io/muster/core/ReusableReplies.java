@@ -1,6 +1,7 @@
-package io.muster.core.message;
+package io.muster.core;
 
-import io.muster.core.GroupEngine;
+import io.muster.core.message.Arrival;
+import io.muster.core.message.MemberHeartbeat;
 import io.muster.core.state.Decision;
 import io.muster.core.state.DecisionContext;
 import io.muster.core.state.Group;

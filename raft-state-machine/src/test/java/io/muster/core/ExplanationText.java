@@ -1,4 +1,4 @@
-package io.muster.core.message;
+package io.muster.core;
 
 import io.muster.admin.explain.Explanations;
 import io.muster.admin.explain.WhatIf;

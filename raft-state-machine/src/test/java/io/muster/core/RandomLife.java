@@ -1,7 +1,14 @@
-package io.muster.core.message;
+package io.muster.core;
 
+import io.muster.core.GroupStory.Scene;
+import io.muster.core.message.Command;
+import io.muster.core.message.CommitCommand;
 import io.muster.core.message.CommitCommand.TopicPartition;
-import io.muster.core.message.GroupStory.Scene;
+import io.muster.core.message.GroupCommand;
+import io.muster.core.message.InternalCommand;
+import io.muster.core.message.MemberHeartbeat;
+import io.muster.core.message.MemberRequest;
+import io.muster.core.message.Response;
 import io.muster.core.state.Decision;
 import java.util.ArrayList;
 import java.util.List;

@@ -1,9 +1,16 @@
-package io.muster.core.message;
+package io.muster.core;
 
 import static org.assertj.core.api.Assertions.assertThat;
 
 import com.sun.management.ThreadMXBean;
 import io.muster.core.collection.Partitions;
+import io.muster.core.message.Command;
+import io.muster.core.message.ConsumerHeartbeat;
+import io.muster.core.message.GroupCommand;
+import io.muster.core.message.GroupDescription;
+import io.muster.core.message.MemberHeartbeat;
+import io.muster.core.message.Response;
+import io.muster.core.message.StreamsHeartbeat;
 import io.muster.core.state.GroupConfigs;
 import io.muster.core.value.ClientInfo;
 import io.muster.core.value.GroupState;

@@ -1,6 +1,16 @@
-package io.muster.core.message;
+package io.muster.core;
 
-import io.muster.core.message.GroupStory.Scene;
+import io.muster.core.GroupStory.Scene;
+import io.muster.core.message.ClaimOperation;
+import io.muster.core.message.ClassicCommand;
+import io.muster.core.message.Command;
+import io.muster.core.message.CommitCommand;
+import io.muster.core.message.CommonRecord;
+import io.muster.core.message.Effect;
+import io.muster.core.message.GroupRecord;
+import io.muster.core.message.InternalCommand;
+import io.muster.core.message.MemberHeartbeat;
+import io.muster.core.message.Response;
 import io.muster.core.state.Decision;
 import io.muster.core.value.ConnectionUse;
 import io.muster.core.value.HistoryEntry;

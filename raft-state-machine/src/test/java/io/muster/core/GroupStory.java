@@ -1,13 +1,23 @@
-package io.muster.core.message;
+package io.muster.core;
 
-import io.muster.core.GroupEngine;
-import io.muster.core.GroupSnapshot;
 import io.muster.core.claim.ClaimLogic;
 import io.muster.core.claim.ClaimStatus;
 import io.muster.core.consumer.ConsumerGroupLogic;
+import io.muster.core.message.Arrival;
+import io.muster.core.message.ClaimOperation;
+import io.muster.core.message.ClaimOutcome;
+import io.muster.core.message.Command;
+import io.muster.core.message.CommonRecord;
+import io.muster.core.message.Effect;
+import io.muster.core.message.FeatureLevel;
+import io.muster.core.message.GroupRecord;
+import io.muster.core.message.InternalCommand;
 import io.muster.core.message.InternalCommand.ClaimReported;
 import io.muster.core.message.InternalCommand.Loaded;
 import io.muster.core.message.InternalCommand.TimerFired;
+import io.muster.core.message.MemberRequest;
+import io.muster.core.message.ObservedGroup;
+import io.muster.core.message.TargetComputation;
 import io.muster.core.state.Decision;
 import io.muster.core.state.DecisionContext;
 import io.muster.core.state.Derivation;

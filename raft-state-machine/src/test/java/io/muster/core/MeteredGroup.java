@@ -1,11 +1,19 @@
-package io.muster.core.message;
+package io.muster.core;
 
 import com.sun.management.ThreadMXBean;
-import io.muster.core.GroupEngine;
-import io.muster.core.GroupSnapshot;
 import io.muster.core.claim.ClaimLogic;
 import io.muster.core.claim.ClaimStatus;
 import io.muster.core.consumer.ConsumerGroupLogic;
+import io.muster.core.message.Arrival;
+import io.muster.core.message.ClaimOperation;
+import io.muster.core.message.ClaimOutcome;
+import io.muster.core.message.Command;
+import io.muster.core.message.Effect;
+import io.muster.core.message.GroupCommand;
+import io.muster.core.message.GroupRecord;
+import io.muster.core.message.InternalCommand;
+import io.muster.core.message.ObservedGroup;
+import io.muster.core.message.Response;
 import io.muster.core.state.Decision;
 import io.muster.core.state.DecisionContext;
 import io.muster.core.state.Group;

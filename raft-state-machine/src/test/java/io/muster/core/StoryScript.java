@@ -1,7 +1,13 @@
-package io.muster.core.message;
+package io.muster.core;
 
+import io.muster.core.GroupStory.Scene;
+import io.muster.core.message.Command;
+import io.muster.core.message.CommitCommand;
 import io.muster.core.message.CommitCommand.TopicPartition;
-import io.muster.core.message.GroupStory.Scene;
+import io.muster.core.message.GroupCommand;
+import io.muster.core.message.InternalCommand;
+import io.muster.core.message.MemberHeartbeat;
+import io.muster.core.message.MemberRequest;
 import io.muster.core.value.GroupType;
 import io.muster.core.value.PartitionRacks;
 import java.util.HashMap;

@@ -1,0 +1,289 @@
+package io.muster.core;
+
+import io.muster.core.group.CommitValidation;
+import io.muster.core.group.Freezes;
+import io.muster.core.group.GroupLogic;
+import io.muster.core.group.GroupValidation;
+import io.muster.core.group.MemberTimers;
+import io.muster.core.message.Arrival;
+import io.muster.core.message.ClassicCommand;
+import io.muster.core.message.Command;
+import io.muster.core.message.CommitCommand;
+import io.muster.core.message.CommonRecord;
+import io.muster.core.message.ConsumerCommand;
+import io.muster.core.message.GatewayReport;
+import io.muster.core.message.GroupCommand;
+import io.muster.core.message.GroupInspection;
+import io.muster.core.message.InternalCommand;
+import io.muster.core.message.MemberHeartbeat;
+import io.muster.core.message.Response;
+import io.muster.core.message.Response.Refused;
+import io.muster.core.message.StreamsCommand;
+import io.muster.core.state.ClaimRules;
+import io.muster.core.state.GroupConfigs;
+import io.muster.core.state.GroupDraft;
+import io.muster.core.value.GroupError;
+import java.util.Optional;
+import java.util.SortedMap;
+import java.util.SortedSet;
+import java.util.function.Consumer;
+
+/**
+ * Passes one arrival to the rules that handle it, up to the point where it needs a new target. Each method returns the logic that must
+ * conclude the decision, if any.
+ */
+final class Dispatch implements Command.Handler<Optional<GroupLogic<?, ?>>> {
+    private final GroupTypes types;
+    private final ClaimRules claims;
+    private final GroupDraft draft;
+    private final int index;
+    private final Arrival arrival;
+
+    /** @param index the arrival's place in the decision */
+    Dispatch(GroupTypes types, ClaimRules claims, GroupDraft draft, int index, Arrival arrival) {
+        this.types = types;
+        this.claims = claims;
+        this.draft = draft;
+        this.index = index;
+        this.arrival = arrival;
+    }
+
+    @Override
+    public Optional<GroupLogic<?, ?>> on(ConsumerCommand command) {
+        return toType(types.consumer(), command);
+    }
+
+    @Override
+    public Optional<GroupLogic<?, ?>> on(StreamsCommand command) {
+        return toType(types.streams(), command);
+    }
+
+    @Override
+    public Optional<GroupLogic<?, ?>> on(GroupCommand command) {
+        return command.accept(new GroupCommands());
+    }
+
+    @Override
+    public Optional<GroupLogic<?, ?>> on(CommitCommand command) {
+        return command.accept(new CommitCommands());
+    }
+
+    @Override
+    public Optional<GroupLogic<?, ?>> on(InternalCommand command) {
+        Optional<GroupLogic<?, ?>> logic = command.accept(new InternalCommands());
+        draft.reply(index, new Response.Done());
+        return logic;
+    }
+
+    private <C extends Command> Optional<GroupLogic<?, ?>> toType(GroupLogic<C, ?> logic, C command) {
+        if (draft.group().is(logic.type()) || command instanceof MemberHeartbeat || command instanceof ClassicCommand) {
+            logic.accept(draft, index, arrival, command);
+            return Optional.of(logic);
+        }
+        return reply(
+                command instanceof GatewayReport
+                        ? new Response.Done()
+                        : GroupValidation.notOfType(draft, logic.type()));
+    }
+
+    private final class GroupCommands implements GroupCommand.Handler<Optional<GroupLogic<?, ?>>> {
+        @Override
+        public Optional<GroupLogic<?, ?>> on(GroupCommand.Describe describe) {
+            if (draft.group().id().isEmpty()) {
+                return reply(new Refused(GroupError.INVALID_GROUP_ID, "GroupId can't be empty."));
+            }
+            return reply(
+                    draft.group().is(describe.type())
+                            ? types.of(describe.type()).describe(draft.group(), draft.context())
+                            : GroupValidation.notOfType(draft, describe.type()));
+        }
+
+        @Override
+        public Optional<GroupLogic<?, ?>> on(GroupCommand.Inspect inspect) {
+            return answer(logic -> reply(new GroupInspection(
+                    logic.describe(draft.group(), draft.context()),
+                    claims.describe(draft.group(), draft.memory()),
+                    logic.describeWaits(draft.group(), draft.context()),
+                    draft.wholeHistory())));
+        }
+
+        @Override
+        public Optional<GroupLogic<?, ?>> on(GroupCommand.History command) {
+            boolean isKnown =
+                    draft.group().exists() || draft.group().history().last().isPresent();
+            return reply(isKnown ? new Response.GroupHistory(draft.wholeHistory()) : GroupValidation.notFound(draft));
+        }
+
+        @Override
+        public Optional<GroupLogic<?, ?>> on(GroupCommand.Delete delete) {
+            return answer(logic -> claims.delete(draft, index, arrival));
+        }
+
+        @Override
+        public Optional<GroupLogic<?, ?>> on(GroupCommand.Release release) {
+            return answer(logic -> {
+                if (logic.beginDowngrade(draft)) {
+                    reply(new Response.Done());
+                } else {
+                    claims.release(draft, index, arrival);
+                }
+            });
+        }
+
+        @Override
+        public Optional<GroupLogic<?, ?>> on(GroupCommand.RemoveMembers remove) {
+            return answerAndConclude(logic -> logic.removeMembers(draft, index, remove));
+        }
+
+        @Override
+        public Optional<GroupLogic<?, ?>> on(GroupCommand.ShortenSession shorten) {
+            return answerAndConclude(logic -> MemberTimers.shortenSession(draft, index, shorten));
+        }
+
+        @Override
+        public Optional<GroupLogic<?, ?>> on(GroupCommand.AlterConfigs alter) {
+            Optional<String> error =
+                    GroupConfigs.validate(alter.changes(), draft.context().config());
+            if (error.isPresent()) {
+                return reply(new Refused(GroupError.INVALID_CONFIG, error.get()));
+            }
+            SortedMap<String, String> next = GroupConfigs.changed(draft.group(), alter.changes());
+            reply(new Response.Done());
+            if (alter.validateOnly() || next.equals(draft.group().configs())) {
+                return Optional.empty();
+            }
+            draft.emit(new CommonRecord.ConfigsSet(next));
+            return ifExists(logic -> logic.onConfigsChanged(draft));
+        }
+
+        @Override
+        public Optional<GroupLogic<?, ?>> on(GroupCommand.DescribeConfigs describe) {
+            return reply(new Response.Configs(draft.group().configs()));
+        }
+
+        @Override
+        public Optional<GroupLogic<?, ?>> on(GroupCommand.Freeze freeze) {
+            return answer(logic -> Freezes.freeze(draft, index, freeze));
+        }
+
+        @Override
+        public Optional<GroupLogic<?, ?>> on(GroupCommand.Thaw thaw) {
+            return answer(logic -> logic.thaw(draft, index));
+        }
+    }
+
+    /** Offset requests are validated against the members, and then the claim admits them. */
+    private final class CommitCommands implements CommitCommand.Handler<Optional<GroupLogic<?, ?>>> {
+        @Override
+        public Optional<GroupLogic<?, ?>> on(CommitCommand.Admit admit) {
+            return ifValid(
+                    CommitValidation.validate(draft.group(), admit),
+                    () -> claims.admitCommit(draft, index, arrival, admit));
+        }
+
+        @Override
+        public Optional<GroupLogic<?, ?>> on(CommitCommand.AdmitFetch fetch) {
+            return ifValid(
+                    CommitValidation.validate(draft.group().typed(), fetch), () -> claims.admitFetch(draft, index));
+        }
+
+        @Override
+        public Optional<GroupLogic<?, ?>> on(CommitCommand.Settled settled) {
+            claims.onSettled(draft, index, settled);
+            return Optional.empty();
+        }
+
+        @Override
+        public Optional<GroupLogic<?, ?>> on(CommitCommand.AdmitDelete delete) {
+            if (!draft.group().exists()) {
+                return reply(new Response.CommitRefused(GroupError.GROUP_ID_NOT_FOUND, false));
+            }
+            SortedSet<String> allowed = CommitValidation.deletable(draft.group().typed(), delete.topics());
+            return allowed.isEmpty() || claims.allowsOffsetDelete(draft, index, arrival, delete)
+                    ? reply(new Response.TopicsAllowed(allowed))
+                    : Optional.empty();
+        }
+
+        /** A group that does not exist is left to the claim, whatever the error. */
+        private Optional<GroupLogic<?, ?>> ifValid(Optional<GroupError> error, Runnable admit) {
+            if (error.isPresent() && draft.group().exists()) {
+                return reply(new Response.CommitRefused(error.get(), true));
+            }
+            admit.run();
+            return Optional.empty();
+        }
+    }
+
+    private final class InternalCommands implements InternalCommand.Handler<Optional<GroupLogic<?, ?>>> {
+        @Override
+        public Optional<GroupLogic<?, ?>> on(InternalCommand.TimerFired fired) {
+            return switch (fired.timer().kind()) {
+                case CLAIM_HEARTBEAT, CLAIM_RETRY, CLAIM_RELEASE, CLAIM_EARLY_FENCE, CLAIM_SETTLE -> {
+                    claims.onTimer(draft, fired.timer().kind());
+                    yield Optional.empty();
+                }
+                case SESSION, REBALANCE, JOIN, SYNC, INITIAL_DELAY, INTERNAL_TOPICS, PENDING_MOVES, THAW ->
+                    ifExists(logic -> logic.onTimer(draft, fired));
+                case WAIT_DEADLINE -> Optional.empty();
+            };
+        }
+
+        @Override
+        public Optional<GroupLogic<?, ?>> on(InternalCommand.MemberSilent silent) {
+            return ifExists(logic -> MemberTimers.recordRemainder(draft, silent));
+        }
+
+        /** The heartbeats that wait for topics are decided on together with this. */
+        @Override
+        public Optional<GroupLogic<?, ?>> on(InternalCommand.TopicsChanged changed) {
+            return types.of(draft.group());
+        }
+
+        @Override
+        public Optional<GroupLogic<?, ?>> on(InternalCommand.ClaimReported reported) {
+            if (claims.onReport(draft, reported, arrival.arrivedAtMillis())) {
+                ifExists(logic -> logic.removeAll(draft, "others may have had the group upstream"));
+            }
+            return Optional.empty();
+        }
+
+        @Override
+        public Optional<GroupLogic<?, ?>> on(InternalCommand.TargetComputed computed) {
+            return ifExists(logic -> logic.onTargetComputed(draft, computed));
+        }
+
+        @Override
+        public Optional<GroupLogic<?, ?>> on(InternalCommand.Loaded loaded) {
+            claims.onLoaded(draft, loaded);
+            return ifExists(logic -> logic.onLoaded(draft));
+        }
+
+        @Override
+        public Optional<GroupLogic<?, ?>> on(InternalCommand.HistoryExpired expired) {
+            draft.forgetHistoryIfExpired();
+            return Optional.empty();
+        }
+    }
+
+    private Optional<GroupLogic<?, ?>> reply(Response response) {
+        draft.reply(index, response);
+        return Optional.empty();
+    }
+
+    private Optional<GroupLogic<?, ?>> ifExists(Consumer<GroupLogic<?, ?>> step) {
+        Optional<GroupLogic<?, ?>> logic = types.of(draft.group());
+        logic.ifPresent(step);
+        return logic;
+    }
+
+    /** Runs a step that answers the command, or refuses the command if the group does not exist. */
+    private Optional<GroupLogic<?, ?>> answerAndConclude(Consumer<GroupLogic<?, ?>> step) {
+        return draft.group().exists() ? ifExists(step) : reply(GroupValidation.notFound(draft));
+    }
+
+    /** Like {@link #answerAndConclude}, for a step that leaves nothing to conclude. */
+    private Optional<GroupLogic<?, ?>> answer(Consumer<GroupLogic<?, ?>> step) {
+        answerAndConclude(step);
+        return Optional.empty();
+    }
+}
