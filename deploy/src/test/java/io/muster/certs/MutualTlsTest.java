@@ -16,6 +16,7 @@ import io.grpc.stub.ClientCalls;
 import io.grpc.stub.MetadataUtils;
 import io.grpc.util.CertificateUtils;
 import io.muster.cli.CommandRun;
+import io.muster.cluster.KnownNodes;
 import io.muster.raft.RatisNode;
 import io.muster.raft.config.RaftConfig;
 import io.muster.raft.config.RaftMember;
@@ -123,11 +124,12 @@ class MutualTlsTest {
     void raftPort_acceptsNodesOnly(@TempDir Path data) throws Exception {
         int port = TestPorts.findOne();
         RaftConfig config = new RaftConfig(
-                new RaftConfig.Cluster("test", 1, tls("node"), List.of(new RaftMember("node", HOST + ":" + port))),
+                new RaftConfig.Cluster("test", 1, tls("node"), List.of(new RaftMember("node", HOST + ":" + port, ""))),
                 new RaftConfig.Self("node", data, ""),
                 new RaftConfig.Timing(300, 600, true, false, false, 1_000),
                 Set.of());
-        RatisNode node = RatisNode.start(config, (reason, cause) -> {});
+        RatisNode node = RatisNode.start(
+                config, KnownNodes.of(RaftMember.directoryOf(config.cluster().members())), (reason, cause) -> {});
         try (node) {
             for (String holder : List.of("reader/tls", "operator/tls", "gateway/tls")) {
                 ManagedChannel channel = channel(holder, port);

@@ -1,6 +1,8 @@
 package io.muster.capacity;
 
+import com.google.errorprone.annotations.concurrent.GuardedBy;
 import io.muster.support.ByteSizes;
+import io.muster.support.Scheduler;
 import java.io.IOException;
 import java.nio.file.FileStore;
 import java.nio.file.Files;
@@ -9,9 +11,6 @@ import java.util.List;
 import java.util.Objects;
 import java.util.Optional;
 import java.util.concurrent.CopyOnWriteArrayList;
-import java.util.concurrent.Executors;
-import java.util.concurrent.ScheduledExecutorService;
-import java.util.concurrent.TimeUnit;
 import java.util.function.Consumer;
 import java.util.regex.Pattern;
 import java.util.stream.Stream;
@@ -48,20 +47,18 @@ public final class DiskWatch implements AutoCloseable {
     /** The free space at which STOPPING ends. */
     private final long resumeBytes;
 
-    private final ScheduledExecutorService timer = Executors.newSingleThreadScheduledExecutor(task -> {
-        Thread thread = new Thread(task, "disk-watch");
-        thread.setDaemon(true);
-        return thread;
-    });
+    private final Scheduler timer = new Scheduler("disk-watch");
     private final List<Consumer<DiskState>> listeners = new CopyOnWriteArrayList<>();
     private volatile DiskReading reading;
 
     /** The message of the failed write that led to STOPPING; empty if none did. */
     private volatile String failedWrite = "";
 
+    @GuardedBy("this")
     private int pauseChecks;
 
     /** Since STOPPING last began or ended. */
+    @GuardedBy("this")
     private long checksSinceChange;
 
     /** Measures a file system, in bytes. */
@@ -111,7 +108,7 @@ public final class DiskWatch implements AutoCloseable {
         if (reading.state() != DiskState.OK) {
             log();
         }
-        var unused = timer.scheduleWithFixedDelay(this::check, PERIOD_MILLIS, PERIOD_MILLIS, TimeUnit.MILLISECONDS);
+        timer.every(PERIOD_MILLIS, this::check);
     }
 
     /** The latest reading. */
@@ -168,6 +165,7 @@ public final class DiskWatch implements AutoCloseable {
         update();
     }
 
+    @GuardedBy("this")
     private void update() {
         DiskReading before = reading;
         long freeBytes = before.freeBytes();
@@ -188,12 +186,14 @@ public final class DiskWatch implements AutoCloseable {
         }
     }
 
+    @GuardedBy("this")
     private boolean mustStop(DiskState before, long freeBytes) {
         return before == DiskState.STOPPING
                 ? checksSinceChange < pauseChecks || freeBytes < resumeBytes
                 : !failedWrite.isEmpty();
     }
 
+    @GuardedBy("this")
     private void onStateChange(DiskState before, DiskState state) {
         if (state == DiskState.STOPPING) {
             boolean recurs = checksSinceChange < MAX_PAUSE_CHECKS;
@@ -228,6 +228,6 @@ public final class DiskWatch implements AutoCloseable {
 
     @Override
     public void close() {
-        timer.shutdownNow();
+        timer.close();
     }
 }

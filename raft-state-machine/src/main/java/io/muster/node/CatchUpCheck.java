@@ -1,5 +1,6 @@
 package io.muster.node;
 
+import com.google.errorprone.annotations.concurrent.GuardedBy;
 import java.util.ArrayList;
 import java.util.Collections;
 import java.util.List;
@@ -13,6 +14,8 @@ final class CatchUpCheck {
     private static final long ATTEMPT_SECONDS = 15;
 
     private final IntFunction<CompletableFuture<Boolean>> confirm;
+
+    @GuardedBy("this")
     private final List<CompletableFuture<Boolean>> attempts;
 
     /** @param confirm completes with whether a shard has applied all that its leader had acknowledged when it was called */

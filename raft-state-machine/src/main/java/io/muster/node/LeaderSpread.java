@@ -1,12 +1,10 @@
 package io.muster.node;
 
 import io.muster.raft.RatisNode;
-import io.muster.support.DaemonThreads;
+import io.muster.support.Scheduler;
+import io.muster.support.ThreadOwner;
 import java.io.IOException;
 import java.time.Duration;
-import java.util.concurrent.Executors;
-import java.util.concurrent.ScheduledExecutorService;
-import java.util.concurrent.TimeUnit;
 import org.slf4j.Logger;
 import org.slf4j.LoggerFactory;
 
@@ -20,8 +18,8 @@ public final class LeaderSpread implements AutoCloseable {
     private final RatisNode raft;
     private final NodeShards shards;
     private final int[] passed;
-    private final ScheduledExecutorService timer =
-            Executors.newSingleThreadScheduledExecutor(DaemonThreads.named("leader-spread"));
+    private final Scheduler timer = new Scheduler("leader-spread");
+    private final ThreadOwner owner = new ThreadOwner();
 
     public LeaderSpread(RatisNode raft, NodeShards shards) {
         this.raft = raft;
@@ -35,14 +33,14 @@ public final class LeaderSpread implements AutoCloseable {
      * @param settleTime how long the preferred node must have kept up
      */
     public void start(Duration settleTime) {
-        long periodMillis = settleTime.toMillis() / CHECKS;
+
         if (shards.count() > 1) {
-            var unused =
-                    timer.scheduleWithFixedDelay(this::checkAll, periodMillis, periodMillis, TimeUnit.MILLISECONDS);
+            timer.every(settleTime.toMillis() / CHECKS, this::checkAll);
         }
     }
 
     private void checkAll() {
+        assert owner.isCurrent();
         for (int shard = 0; shard < shards.count() && !timer.isShutdown(); shard++) {
             try {
                 check(shard);

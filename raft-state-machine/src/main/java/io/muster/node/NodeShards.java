@@ -1,5 +1,6 @@
 package io.muster.node;
 
+import com.google.errorprone.annotations.concurrent.GuardedBy;
 import io.muster.admin.LocalNode;
 import io.muster.capacity.DiskReading;
 import io.muster.capacity.DiskState;
@@ -46,8 +47,6 @@ import java.util.List;
 import java.util.Optional;
 import java.util.concurrent.CompletableFuture;
 import java.util.concurrent.ExecutorService;
-import java.util.concurrent.Executors;
-import java.util.concurrent.ScheduledExecutorService;
 import java.util.concurrent.TimeUnit;
 import java.util.concurrent.atomic.AtomicReferenceArray;
 import java.util.concurrent.locks.LockSupport;
@@ -74,10 +73,9 @@ public final class NodeShards implements LocalShards, LocalNode, AutoCloseable {
 
     private final ShardRouter router;
     private final ConnectedGateways gateways;
-    private final ExecutorService background = Executors.newFixedThreadPool(2, DaemonThreads.named("shard-aside"));
+    private final ExecutorService background = DaemonThreads.pool("shard-background", 2);
     private final Scheduler timer = new Scheduler("rpc-timer");
-    private final ScheduledExecutorService ticker =
-            Executors.newSingleThreadScheduledExecutor(DaemonThreads.named("shard-ticker"));
+    private final Scheduler ticker = new Scheduler("shard-ticker");
     private final List<ShardThread> threads = new ArrayList<>();
     private final List<ShardLeader> leaders = new ArrayList<>();
     private final AtomicReferenceArray<ShardLeadership> leaderships;
@@ -130,7 +128,7 @@ public final class NodeShards implements LocalShards, LocalNode, AutoCloseable {
                             founding),
                     memory));
         }
-        var unused = timer.scheduleWithFixedDelay(this::weighStores, WEIGH_MILLIS, WEIGH_MILLIS, TimeUnit.MILLISECONDS);
+        timer.every(WEIGH_MILLIS, this::weighStores);
     }
 
     /** A store that is behind its log would look emptier than the shard is. */
@@ -210,7 +208,7 @@ public final class NodeShards implements LocalShards, LocalNode, AutoCloseable {
 
     @Override
     public void backup(boolean allowStale, OutputStream target) throws IOException {
-        new NodeBackup(nodeId, count(), raft()).write(allowStale, target);
+        raft().backup(allowStale, target);
     }
 
     @Override
@@ -247,13 +245,10 @@ public final class NodeShards implements LocalShards, LocalNode, AutoCloseable {
 
     /** The shards that this node leads now. */
     public List<Integer> led() {
-        List<Integer> led = new ArrayList<>();
-        for (int shard = 0; shard < count(); shard++) {
-            if (leaderships.get(shard).here()) {
-                led.add(shard);
-            }
-        }
-        return led;
+        return IntStream.range(0, count())
+                .filter(shard -> leaderships.get(shard).here())
+                .boxed()
+                .toList();
     }
 
     @Override
@@ -332,7 +327,7 @@ public final class NodeShards implements LocalShards, LocalNode, AutoCloseable {
 
     @Override
     public String storeDigest(int shard) {
-        return HexFormat.of().formatHex(raft().digest(shard));
+        return HexFormat.of().formatHex(raft().store(shard).digest());
     }
 
     /** Ratis fails all proposals during a transfer, so the shard is drained first, unless the transfer may take long. */
@@ -389,7 +384,7 @@ public final class NodeShards implements LocalShards, LocalNode, AutoCloseable {
     /** Calls the gateways back after a failed transfer or a stall. Twice, because a last redirect may arrive after the first call. */
     void resume(int shard) {
         gateways.announce(shard);
-        var unused = timer.schedule(() -> gateways.announce(shard), ANNOUNCE_AGAIN_MILLIS, TimeUnit.MILLISECONDS);
+        timer.after(ANNOUNCE_AGAIN_MILLIS, () -> gateways.announce(shard));
     }
 
     @Override
@@ -413,6 +408,8 @@ public final class NodeShards implements LocalShards, LocalNode, AutoCloseable {
     /** Passes leadership on: first to what the gateways see, then to the shard's thread. */
     private final class LeadershipRelay implements LeadershipListener {
         private final int shard;
+
+        @GuardedBy("this")
         private boolean ended;
 
         LeadershipRelay(int shard) {

@@ -1,9 +1,12 @@
 package io.muster.node;
 
+import com.google.errorprone.annotations.concurrent.GuardedBy;
 import io.muster.rpc.proto.Wire;
 import io.muster.session.RefusalTable;
 import io.muster.session.RefusalTally;
-import io.muster.support.DaemonThreads;
+import io.muster.support.AtomicFile;
+import io.muster.support.RepeatFilter;
+import io.muster.support.Scheduler;
 import io.muster.wire.RefusalCodec;
 import java.io.BufferedInputStream;
 import java.io.ByteArrayOutputStream;
@@ -11,11 +14,6 @@ import java.io.IOException;
 import java.io.InputStream;
 import java.nio.file.Files;
 import java.nio.file.Path;
-import java.nio.file.StandardCopyOption;
-import java.util.concurrent.Executors;
-import java.util.concurrent.RejectedExecutionException;
-import java.util.concurrent.ScheduledExecutorService;
-import java.util.concurrent.TimeUnit;
 import java.util.concurrent.atomic.AtomicBoolean;
 import org.slf4j.Logger;
 import org.slf4j.LoggerFactory;
@@ -31,11 +29,12 @@ public final class RefusalFile implements AutoCloseable {
 
     private final Path file;
     private final RefusalTable table;
-    private final ScheduledExecutorService writer =
-            Executors.newSingleThreadScheduledExecutor(DaemonThreads.named("refusal-file"));
+    private final Scheduler writer = new Scheduler("refusal-file");
     private final AtomicBoolean stale = new AtomicBoolean();
     private final AtomicBoolean busy = new AtomicBoolean();
-    private boolean failing;
+    private final RepeatFilter failures = new RepeatFilter();
+
+    @GuardedBy("this")
     private boolean closed;
 
     private RefusalFile(Path file, RefusalTable table) {
@@ -72,27 +71,17 @@ public final class RefusalFile implements AutoCloseable {
     private void onChange() {
         stale.set(true);
         if (busy.compareAndSet(false, true)) {
-            later(this::writeAndPause, 0);
+            writer.after(0, this::writeAndPause);
         }
     }
 
     private void writeAndPause() {
-        later(
-                () -> {
-                    busy.set(false);
-                    if (stale.get()) {
-                        onChange();
-                    }
-                },
-                Math.max(MIN_PAUSE_MILLIS, write() * 1_000 / BYTES_PER_SECOND));
-    }
-
-    private void later(Runnable step, long delayMillis) {
-        try {
-            var unused = writer.schedule(step, delayMillis, TimeUnit.MILLISECONDS);
-        } catch (RejectedExecutionException e) {
-            LOG.debug("the file of refusals is closed", e);
-        }
+        writer.after(Math.max(MIN_PAUSE_MILLIS, write() * 1_000 / BYTES_PER_SECOND), () -> {
+            busy.set(false);
+            if (stale.get()) {
+                onChange();
+            }
+        });
     }
 
     /** Returns the size in bytes. */
@@ -105,19 +94,16 @@ public final class RefusalFile implements AutoCloseable {
             for (RefusalTally tally : table.all(System.currentTimeMillis())) {
                 RefusalCodec.encode(tally).writeDelimitedTo(bytes);
             }
-            Files.move(
-                    Files.write(file.resolveSibling("refusals.new"), bytes.toByteArray()),
-                    file,
-                    StandardCopyOption.ATOMIC_MOVE);
-            failing = false;
+            AtomicFile.write(file, bytes.toByteArray());
+            failures.reset();
         } catch (IOException e) {
-            if (!failing) {
+            if (failures.isNew(e.toString())) {
                 LOG.atWarn()
                         .addKeyValue("file", file)
                         .addKeyValue("reason", e.toString())
                         .log("refusals cannot be stored");
             }
-            failing = true;
+
             stale.set(true);
         }
         return bytes.size();
@@ -128,6 +114,6 @@ public final class RefusalFile implements AutoCloseable {
     public synchronized void close() {
         write();
         closed = true;
-        writer.shutdownNow();
+        writer.close();
     }
 }

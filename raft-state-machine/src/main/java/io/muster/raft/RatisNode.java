@@ -8,16 +8,13 @@ import io.muster.raft.apply.EntryFilter;
 import io.muster.raft.apply.FatalHandler;
 import io.muster.raft.apply.RatisReplicatedLog;
 import io.muster.raft.apply.ShardStateMachine;
-import io.muster.raft.apply.StoredGroups;
 import io.muster.raft.config.RaftConfig;
-import io.muster.raft.config.RaftMember;
 import io.muster.raft.config.RaftSettings;
 import io.muster.raft.election.CandidacyGuard;
 import io.muster.raft.election.FastFailover;
 import io.muster.raft.election.LeaderStreamWatch;
 import io.muster.raft.election.LeaderTransfers;
 import io.muster.raft.files.LogTrimmer;
-import io.muster.raft.files.NodesFile;
 import io.muster.raft.files.ShardDirectories;
 import io.muster.raft.files.ShardFiles;
 import io.muster.raft.files.StoreFactory;
@@ -28,7 +25,6 @@ import io.muster.raft.join.NodeChanges;
 import io.muster.raft.join.ShardJoiner;
 import io.muster.raft.join.ShardRecovery;
 import io.muster.raft.join.ShardVoters;
-import io.muster.raft.peer.EntryMatch;
 import io.muster.raft.peer.JoinService;
 import io.muster.raft.peer.MemberGuard;
 import io.muster.raft.peer.MemberView;
@@ -36,15 +32,15 @@ import io.muster.raft.peer.NodesView;
 import io.muster.raft.peer.PeerState;
 import io.muster.raft.peer.RaftPeers;
 import io.muster.raft.peer.RaftPortGuard;
-import io.muster.raft.peer.RaftServices;
 import io.muster.raft.peer.RatisReplies;
-import io.muster.runtime.log.AppliedGroups;
+import io.muster.raft.proto.JoinWire.CompareReply.Agreement;
 import io.muster.runtime.log.LeadershipListener;
-import io.muster.runtime.log.ReplicatedLog;
 import io.muster.storage.AppliedIndex;
 import io.muster.storage.ShardStore;
 import io.muster.support.FileTrees;
+import io.muster.support.Scheduler;
 import java.io.IOException;
+import java.io.OutputStream;
 import java.nio.file.Path;
 import java.util.ArrayList;
 import java.util.List;
@@ -52,16 +48,11 @@ import java.util.Map;
 import java.util.Objects;
 import java.util.Optional;
 import java.util.Set;
-import java.util.TreeMap;
 import java.util.UUID;
 import java.util.concurrent.CompletableFuture;
 import java.util.concurrent.ConcurrentHashMap;
-import java.util.concurrent.Executors;
-import java.util.concurrent.ScheduledExecutorService;
-import java.util.concurrent.TimeUnit;
 import java.util.function.BooleanSupplier;
-import java.util.function.LongConsumer;
-import org.apache.ratis.conf.Parameters;
+import java.util.stream.IntStream;
 import org.apache.ratis.protocol.ClientId;
 import org.apache.ratis.protocol.GroupManagementRequest;
 import org.apache.ratis.protocol.RaftClientReply;
@@ -75,13 +66,11 @@ import org.apache.ratis.server.DivisionInfo;
 import org.apache.ratis.server.RaftServer;
 import org.apache.ratis.server.protocol.TermIndex;
 import org.apache.ratis.statemachine.SnapshotInfo;
+import org.apache.ratis.thirdparty.io.grpc.ServerInterceptor;
 import org.jspecify.annotations.Nullable;
-import org.slf4j.Logger;
-import org.slf4j.LoggerFactory;
 
 /** One node of the Raft cluster: one server, one Raft group per shard. */
 public final class RatisNode implements AutoCloseable {
-    private static final Logger LOG = LoggerFactory.getLogger(RatisNode.class);
     private static final long SNAPSHOT_TIMEOUT_MILLIS = 60_000;
 
     private static final long TRIM_PERIOD_MILLIS = 250;
@@ -92,7 +81,7 @@ public final class RatisNode implements AutoCloseable {
     private final KnownNodes nodes;
     private final ClientId clientId = ClientId.randomId();
     private final Map<RaftGroupId, ShardStateMachine> machines = new ConcurrentHashMap<>();
-    private final Map<Integer, RaftGroupId> groups = new TreeMap<>();
+    private final List<RaftGroupId> groups = new ArrayList<>();
     /** The shards whose start is complete. Until then Ratis shows a division without its role, term and vote. */
     private final Set<RaftGroupId> opened = ConcurrentHashMap.newKeySet();
 
@@ -103,15 +92,10 @@ public final class RatisNode implements AutoCloseable {
     private final RaftServer server;
     private volatile String incarnation = "";
     private volatile @Nullable NodeChanges changes;
-    private final ScheduledExecutorService trimming = Executors.newSingleThreadScheduledExecutor(task -> {
-        Thread thread = new Thread(task, "raft-trim");
-        thread.setDaemon(true);
-        return thread;
-    });
+    private final Scheduler trimming = new Scheduler("raft-trim");
     private volatile long logLimitBytes = Long.MAX_VALUE;
     private final List<CatchUpTrigger> catchUps = new ArrayList<>();
-    private final Map<Integer, ReplicatedLog> logs = new ConcurrentHashMap<>();
-    private final Map<Integer, LongConsumer> commitObservers = new ConcurrentHashMap<>();
+    private final Map<Integer, RatisReplicatedLog> logs = new ConcurrentHashMap<>();
     private final Map<RaftGroupId, FastFailover> failovers = new ConcurrentHashMap<>();
     private final CandidacyGuard candidacies = new CandidacyGuard();
     private final LeaderStreamWatch leaderStreams = new LeaderStreamWatch(
@@ -124,7 +108,7 @@ public final class RatisNode implements AutoCloseable {
         this.nodes = peers.nodes();
         this.memberId = new MemberIdResolver(config, peers).find();
         for (int shard = 0; shard < config.cluster().shards(); shard++) {
-            groups.put(shard, RaftConfig.groupId(config.cluster().name(), shard));
+            groups.add(RaftConfig.groupId(config.cluster().name(), shard));
         }
         String address = config.cluster().member(config.self().id()).address();
         int colon = address.lastIndexOf(':');
@@ -132,30 +116,29 @@ public final class RatisNode implements AutoCloseable {
                 ? address.substring(0, colon)
                 : config.self().listenHost();
         this.stores = stores;
+        peers.setIncarnationSource(this::presentedIncarnation);
         JoinService joins =
                 new JoinService(new LocalReplicas(), config.self().directory().resolve("copies"));
         this.server = RaftServer.newBuilder()
                 .setServerId(RaftPeerId.valueOf(memberId))
                 .setProperties(RaftSettings.of(config, host, Integer.parseInt(address.substring(colon + 1))))
-                .setParameters(parameters(joins))
-                .setStateMachineRegistry(groupId -> machine(groupId, fatalHandler))
+                .setParameters(peers.transport().serverParameters(joins.definition(), interceptors()))
+                .setStateMachineRegistry(group -> machines.computeIfAbsent(group, id -> newMachine(id, fatalHandler)))
                 .build();
         RaftSettings.setStorage(
                 server.getProperties(), ShardDirectories.raftOf(config.self().directory()));
         this.joiner = new ShardJoiner(memberId, peers);
         this.recovery = new ShardRecovery(stores, joiner);
-        this.divergenceCheck = new DivergenceCheck(joiner, fatalHandler);
+        this.divergenceCheck = new DivergenceCheck(peers, fatalHandler);
     }
 
-    private ShardStateMachine machine(RaftGroupId groupId, FatalHandler fatalHandler) {
-        return machines.computeIfAbsent(groupId, id -> {
-            ShardStateMachine machine =
-                    new ShardStateMachine(directoriesOf(groupId).store(), stores, entryFilter(groupId), fatalHandler);
-            machine.observeLeaders((leaderId, term) -> LOG.info(
-                    "node {} leads shard {} in term {}", NodeDirectory.nodeIdOf(leaderId), shardOf(groupId), term));
-            machine.observeNodes(nodes::offer, this::isLeaving);
-            return machine;
-        });
+    private ShardStateMachine newMachine(RaftGroupId group, FatalHandler fatalHandler) {
+        if (!groups.contains(group)) {
+            throw new IllegalStateException("no shard is kept in Raft group " + group);
+        }
+        EntryFilter filter = new EntryFilter(groups.indexOf(group), clientId, config.skippedEntries());
+        return new ShardStateMachine(
+                directoriesOf(group).store(), stores, filter, nodes::offer, this::isLeaving, fatalHandler);
     }
 
     private boolean isLeaving() {
@@ -165,26 +148,10 @@ public final class RatisNode implements AutoCloseable {
                 .isEmpty();
     }
 
-    private int shardOf(RaftGroupId groupId) {
-        return groups.entrySet().stream()
-                .filter(entry -> entry.getValue().equals(groupId))
-                .mapToInt(Map.Entry::getKey)
-                .findFirst()
-                .orElseThrow(() -> new IllegalStateException("no shard is kept in Raft group " + groupId));
-    }
-
-    private EntryFilter entryFilter(RaftGroupId groupId) {
-        return new EntryFilter(shardOf(groupId), clientId, config.skippedEntries());
-    }
-
-    private Parameters parameters(JoinService joins) {
-        peers.setIncarnationSource(this::presentedIncarnation);
+    private List<ServerInterceptor> interceptors() {
         RaftPortGuard guard =
                 new RaftPortGuard(config.cluster().credentials(), config.self().id(), this::presentedIncarnation);
-        return new RaftServices(
-                        List.of(candidacies, leaderStreams, new MemberGuard(memberId, nodes, opened::contains), guard),
-                        List.of(joins.definition()))
-                .parameters(peers.transport());
+        return List.of(candidacies, leaderStreams, new MemberGuard(memberId, nodes, opened::contains), guard);
     }
 
     /** After a crash the store may be empty until a leader has been elected, but the data directory knows its cluster. */
@@ -221,26 +188,13 @@ public final class RatisNode implements AutoCloseable {
         return start(config, nodes, StoreFactory.rocksDb(config.memory()), fatalHandler);
     }
 
-    /** Starts a node that keeps the directory of nodes by itself. */
-    public static RatisNode start(RaftConfig config, FatalHandler fatalHandler) throws IOException {
-        return start(config, StoreFactory.rocksDb(config.memory()), fatalHandler);
-    }
-
-    public static RatisNode start(RaftConfig config, StoreFactory stores, FatalHandler fatalHandler)
-            throws IOException {
-        NodesFile file = new NodesFile(config.self().directory());
-        NodeDirectory first =
-                file.read().orElse(RaftMember.directoryOf(config.cluster().members()));
-        return start(config, new KnownNodes(first, () -> "", file::write), stores, fatalHandler);
-    }
-
-    private static RatisNode start(RaftConfig config, KnownNodes nodes, StoreFactory stores, FatalHandler fatalHandler)
+    public static RatisNode start(RaftConfig config, KnownNodes nodes, StoreFactory stores, FatalHandler fatalHandler)
             throws IOException {
         while (true) {
             RatisNode node = create(config, new RaftPeers(config, nodes), stores, fatalHandler);
             try {
                 node.open();
-                node.groups.keySet().forEach(node::watch);
+                node.shards().forEach(node::watch);
                 return node;
             } catch (ShardJoiner.NotListedException e) {
                 node.close(); // a Ratis server cannot change its id
@@ -263,7 +217,7 @@ public final class RatisNode implements AutoCloseable {
 
     /** Moves a shard's leadership, and finds where to. */
     public LeaderTransfers transfers(int shard) {
-        return new LeaderTransfers(shard, division(shard), nodes, joiner);
+        return new LeaderTransfers(shard, division(shard), peers);
     }
 
     /** While the condition holds, this node asks the others not to choose it as the shard's next leader. It still votes and stands. */
@@ -279,10 +233,9 @@ public final class RatisNode implements AutoCloseable {
 
     private void watch(int shard) {
         RaftServer.Division division = division(shard);
-        catchUps.add(CatchUpTrigger.of(division, peers.transport()));
+        catchUps.add(new CatchUpTrigger(division, peers.transport()));
         divergenceCheck.watch(shard, division, directoriesOf(groupOf(shard)));
-        FastFailover failover =
-                new FastFailover(shard, division, new FastFailover.Shared(config, leaderStreams, joiner, nodes));
+        FastFailover failover = new FastFailover(shard, division, config.timing(), leaderStreams, peers);
         failovers.put(groupOf(shard), failover);
         failover.start();
         keepTrimmed(shard, division);
@@ -290,12 +243,11 @@ public final class RatisNode implements AutoCloseable {
 
     private void keepTrimmed(int shard, RaftServer.Division division) {
         LogTrimmer trimmer = new LogTrimmer(division, directoriesOf(groupOf(shard)), config.snapshotThreshold(), () -> {
-            if (machineOf(shard).store().flushAhead()) {
+            if (store(shard).flushAhead()) {
                 takeSnapshot(shard);
             }
         });
-        var unused = trimming.scheduleWithFixedDelay(
-                () -> trimmer.trim(logLimitBytes), TRIM_PERIOD_MILLIS, TRIM_PERIOD_MILLIS, TimeUnit.MILLISECONDS);
+        trimming.every(TRIM_PERIOD_MILLIS, () -> trimmer.trim(logLimitBytes));
     }
 
     /** From now on each shard's log is shortened when its files exceed this size. */
@@ -305,10 +257,10 @@ public final class RatisNode implements AutoCloseable {
 
     /** Checks all local shards, opens them, starts the server, then fetches missing shards from peers. */
     private void open() throws IOException {
-        FileTrees.delete(StoreCopies.directoryIn(config.self().directory()));
+        FileTrees.delete(new NodeBackup(this, config).copies());
         List<Integer> whole = new ArrayList<>();
         List<Integer> incomplete = new ArrayList<>();
-        for (int shard : groups.keySet()) {
+        for (int shard : shards()) {
             (recovery.isComplete(shard, directoriesOf(groupOf(shard))) ? whole : incomplete).add(shard);
         }
         for (int shard : whole) {
@@ -322,7 +274,7 @@ public final class RatisNode implements AutoCloseable {
         changes = new NodeChanges(
                 memberId,
                 peers,
-                groups.keySet().stream()
+                shards().stream()
                         .map(shard -> new ShardVoters(division(shard), machineOf(shard), clientId))
                         .toList());
     }
@@ -384,7 +336,7 @@ public final class RatisNode implements AutoCloseable {
             long term = info.getCurrentTerm();
             long lastIndex = division.getRaftLog().getNextIndex() - 1;
             boolean leads = info.isLeader() && info.isLeaderReady() && info.getCurrentTerm() == term;
-            if (!leads && machineOf(shardOf(groupId)).isAsRestored()) {
+            if (!leads && machineOf(groups.indexOf(groupId)).isAsRestored()) {
                 return new PeerState(PeerState.Kind.RESTORED, term, lastIndex);
             }
             return new PeerState(leads ? PeerState.Kind.LEADS : PeerState.Kind.FOLLOWS, term, lastIndex);
@@ -400,16 +352,16 @@ public final class RatisNode implements AutoCloseable {
         }
 
         @Override
-        public EntryMatch compare(UUID uuid, TermIndex applied, long currentTerm) throws IOException {
+        public Agreement compare(UUID uuid, TermIndex applied, long currentTerm) throws IOException {
             PeerState state = state(uuid);
             if (state.kind() != PeerState.Kind.LEADS || state.term() < currentTerm) {
-                return EntryMatch.UNKNOWN;
+                return Agreement.UNKNOWN;
             }
             TermIndex own = openDivision(RaftGroupId.valueOf(uuid)).getRaftLog().getTermIndex(applied.getIndex());
             if (own == null) {
-                return applied.getIndex() > state.lastIndex() ? EntryMatch.DIVERGED : EntryMatch.UNKNOWN;
+                return applied.getIndex() > state.lastIndex() ? Agreement.CONTRADICTS : Agreement.UNKNOWN;
             }
-            return own.equals(applied) ? EntryMatch.SAME : EntryMatch.DIVERGED;
+            return own.equals(applied) ? Agreement.AGREES : Agreement.CONTRADICTS;
         }
 
         @Override
@@ -432,20 +384,8 @@ public final class RatisNode implements AutoCloseable {
         machineOf(shard).listen(listener);
     }
 
-    public ReplicatedLog log(int shard) {
-        return logs.computeIfAbsent(shard, this::newLog);
-    }
-
-    private ReplicatedLog newLog(int shard) {
-        return new RatisReplicatedLog(
-                division(shard),
-                clientId,
-                nanos -> commitObservers.getOrDefault(shard, unobserved -> {}).accept(nanos));
-    }
-
-    /** Reports the nanoseconds from each of this node's proposals until its entry is committed and applied here. */
-    public void observeCommits(int shard, LongConsumer observer) {
-        commitObservers.put(shard, observer);
+    public RatisReplicatedLog log(int shard) {
+        return logs.computeIfAbsent(shard, first -> new RatisReplicatedLog(division(shard), clientId));
     }
 
     /** The size of a shard's files. Lists some directories. */
@@ -453,9 +393,9 @@ public final class RatisNode implements AutoCloseable {
         return ShardFiles.sizes(directoriesOf(groupOf(shard)));
     }
 
-    /** Begins a set of copies of the stores; the last set must be closed. */
-    public StoreCopies copyStores() throws IOException {
-        return new StoreCopies(this, config.self().directory());
+    /** Writes a backup of this node's stores; one at a time. Unless {@code allowStale}, each shard must be in step with its leader. */
+    public void backup(boolean allowStale, OutputStream target) throws IOException {
+        new NodeBackup(this, config).write(allowStale, target);
     }
 
     /** The shard's store of the moment. Throws IllegalStateException while it is being replaced, and once it is closed. */
@@ -466,10 +406,6 @@ public final class RatisNode implements AutoCloseable {
     /** Completes with whether this node has applied all that the shard's leader has acknowledged so far. On a follower, Ratis asks it. */
     public CompletableFuture<Boolean> catchUp(int shard) {
         return log(shard).confirmLeadership(status(shard).term());
-    }
-
-    public AppliedGroups appliedGroups(int shard) {
-        return new StoredGroups(machineOf(shard)::store);
     }
 
     public ShardStatus status(int shard) {
@@ -490,11 +426,6 @@ public final class RatisNode implements AutoCloseable {
                 machineOf(shard).leaderChanges());
     }
 
-    /** SHA-256 over all that the shard's store holds; equal on nodes that applied the same. Reads the whole store. */
-    public byte[] digest(int shard) {
-        return machineOf(shard).store().digest();
-    }
-
     /** Takes a snapshot of a shard on this node; returns its log index. */
     public long takeSnapshot(int shard) throws IOException {
         ShardStateMachine machine = machineOf(shard);
@@ -509,13 +440,15 @@ public final class RatisNode implements AutoCloseable {
         }
     }
 
+    private List<Integer> shards() {
+        return IntStream.range(0, groups.size()).boxed().toList();
+    }
+
     private RaftGroupId groupOf(int shard) {
-        RaftGroupId group = groups.get(shard);
-        if (group == null) {
-            throw new IllegalArgumentException("there is no shard " + shard + "; the cluster has "
-                    + config.cluster().shards());
+        if (shard < 0 || shard >= groups.size()) {
+            throw new IllegalArgumentException("there is no shard " + shard + "; the cluster has " + groups.size());
         }
-        return group;
+        return groups.get(shard);
     }
 
     private ShardStateMachine machineOf(int shard) {
@@ -536,7 +469,7 @@ public final class RatisNode implements AutoCloseable {
 
     @Override
     public void close() throws IOException {
-        trimming.shutdownNow();
+        trimming.close();
         failovers.values().forEach(FastFailover::close);
         catchUps.forEach(CatchUpTrigger::close);
         divergenceCheck.close();

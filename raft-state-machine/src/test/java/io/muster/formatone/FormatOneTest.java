@@ -20,6 +20,7 @@ import io.muster.node.data.MembershipConfig;
 import io.muster.node.data.QuorumRecovery;
 import io.muster.node.data.StartException;
 import io.muster.raft.RatisNode;
+import io.muster.raft.StandaloneNodes;
 import io.muster.raft.apply.EntryApplier;
 import io.muster.raft.apply.StoredGroups;
 import io.muster.raft.config.RaftConfig;
@@ -322,7 +323,7 @@ final class FormatOneTest {
         // Given entries up to 6 on a majority, an entry 7 on the node that returns last, and a node without data
         List<Integer> ports = TestPorts.find(5);
         List<RaftMember> five = IntStream.range(0, 5)
-                .mapToObj(i -> new RaftMember("n" + (i + 1), "127.0.0.1:" + ports.get(i)))
+                .mapToObj(i -> new RaftMember("n" + (i + 1), "127.0.0.1:" + ports.get(i), ""))
                 .toList();
         new OldDirectory(dir.resolve("n1"), five, 0).log(6).snapshot(4).store(6);
         new OldDirectory(dir.resolve("n2"), five, 0).log(6);
@@ -348,7 +349,8 @@ final class FormatOneTest {
                     .untilAsserted(() -> assertThat(nodes).allSatisfy(node -> {
                         assertThat(node.status(0).appliedIndex()).isGreaterThanOrEqualTo(7);
                         assertThat(groupsIn(node.store(0))).containsExactly("g1", "g2", "g3", "g4", "g5", "g6");
-                        assertThat(node.digest(0)).isEqualTo(nodes.get(0).digest(0));
+                        assertThat(node.store(0).digest())
+                                .isEqualTo(nodes.get(0).store(0).digest());
                     }));
             assertThat(fatal).isEmpty();
         } finally {
@@ -368,7 +370,7 @@ final class FormatOneTest {
                 new RaftConfig.Self(id, dir.resolve(id), ""),
                 new RaftConfig.Timing(500, 1_000, true, false, false, 1_000),
                 Set.of());
-        return RatisNode.start(config, (reason, cause) -> fatal.add(reason + ": " + cause));
+        return StandaloneNodes.start(config, (reason, cause) -> fatal.add(reason + ": " + cause));
     }
 
     /** Returns whether the migration has such a point. */

@@ -10,6 +10,7 @@ import io.muster.core.message.GroupCommand;
 import io.muster.core.message.Response;
 import io.muster.core.value.CoordinatorConfig;
 import io.muster.raft.RatisNode;
+import io.muster.raft.StandaloneNodes;
 import io.muster.raft.apply.FatalHandler;
 import io.muster.raft.config.RaftConfig;
 import io.muster.raft.config.RaftMember;
@@ -244,7 +245,7 @@ final class LeaderSpreadTest {
                 new RaftConfig.Self(id, Files.createDirectories(dir.resolve(id)), ""),
                 new RaftConfig.Timing(500, 1_000, true, true, false, 1_000),
                 Set.of());
-        RatisNode raft = RatisNode.start(config, onFatal);
+        RatisNode raft = StandaloneNodes.start(config, onFatal);
         NodeShards shards = new NodeShards(
                 new NodeConfig(id, new ClusterIdentity("test", "", 3, IDS), false, CoordinatorConfig.defaults("test")),
                 InstantSource.system(),
@@ -262,6 +263,6 @@ final class LeaderSpreadTest {
     }
 
     private static RaftMember member(String id) {
-        return new RaftMember(id, "127.0.0.1:" + TestPorts.findOne());
+        return new RaftMember(id, "127.0.0.1:" + TestPorts.findOne(), "");
     }
 }

@@ -5,6 +5,7 @@ import static org.awaitility.Awaitility.await;
 
 import io.muster.core.message.ConsumerGroupRecord;
 import io.muster.core.message.GroupRecord;
+import io.muster.raft.apply.StoredGroups;
 import io.muster.raft.config.RaftConfig;
 import io.muster.raft.config.RaftMember;
 import io.muster.raft.files.StoreThatIsKilled;
@@ -119,7 +120,7 @@ public final class NodesInProcess implements AutoCloseable {
         List<RaftMember> members = new ArrayList<>();
         List<Integer> ports = TestPorts.find(count);
         for (int i = 0; i < count; i++) {
-            members.add(new RaftMember("n" + (i + 1), "127.0.0.1:" + ports.get(i)));
+            members.add(new RaftMember("n" + (i + 1), "127.0.0.1:" + ports.get(i), ""));
         }
         NodesInProcess all = new NodesInProcess(dir, members);
         for (int to = 0; linked && to < count; to++) {
@@ -139,7 +140,7 @@ public final class NodesInProcess implements AutoCloseable {
     private List<RaftMember> membersSeenBy(String id) {
         return members.stream()
                 .map(member -> Optional.ofNullable(links.get(List.of(id, member.id())))
-                        .map(link -> new RaftMember(member.id(), link.address()))
+                        .map(link -> new RaftMember(member.id(), link.address(), ""))
                         .orElse(member))
                 .toList();
     }
@@ -200,12 +201,12 @@ public final class NodesInProcess implements AutoCloseable {
     }
 
     public List<GroupRecord> records(String id) {
-        return node(id).appliedGroups(0).load("g").records();
+        return new StoredGroups(() -> node(id).store(0)).load("g").records();
     }
 
     /** The token of what the leader has applied last. */
     public Token token() {
-        return node(leader()).appliedGroups(0).load("g").token();
+        return new StoredGroups(() -> node(leader()).store(0)).load("g").token();
     }
 
     public void start(String id) {
@@ -226,7 +227,7 @@ public final class NodesInProcess implements AutoCloseable {
                 new RaftConfig.Self(id, directory, ""),
                 pace,
                 Set.of());
-        RatisNode node = RatisNode.start(
+        RatisNode node = StandaloneNodes.start(
                 config, store -> openStore(id, store), (reason, cause) -> fatal.add(reason + ": " + cause));
         node.listen(0, new LeadershipListener() {
             @Override
@@ -318,7 +319,8 @@ public final class NodesInProcess implements AutoCloseable {
                 .pollInterval(Duration.ofMillis(50))
                 .ignoreException(IllegalStateException.class) // no store while a snapshot is being installed
                 .untilAsserted(() -> assertThat(nodes.values().stream()
-                                .map(node -> HexFormat.of().formatHex(node.digest(0)))
+                                .map(node ->
+                                        HexFormat.of().formatHex(node.store(0).digest()))
                                 .distinct())
                         .hasSize(1));
     }

@@ -197,7 +197,7 @@ public final class ShardMeters {
                 () -> raft.sizes(shard).snapshotBytes());
         Timer commits =
                 meters.histogram("muster.raft.commit.duration", "Time from a proposal until the leader has applied it");
-        raft.observeCommits(shard, nanos -> commits.record(nanos, TimeUnit.NANOSECONDS));
+        raft.log(shard).observeCommits(nanos -> commits.record(nanos, TimeUnit.NANOSECONDS));
     }
 
     private synchronized GroupCounts census() {

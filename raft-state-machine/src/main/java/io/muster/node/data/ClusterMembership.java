@@ -11,15 +11,13 @@ import io.muster.rpc.client.PeerGreetings;
 import io.muster.security.ClusterCredentials;
 import io.muster.security.ClusterTls;
 import io.muster.session.NodeIdentity;
-import io.muster.support.DaemonThreads;
+import io.muster.support.RepeatFilter;
+import io.muster.support.Scheduler;
 import java.io.IOException;
 import java.time.Duration;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.Optional;
-import java.util.concurrent.Executors;
-import java.util.concurrent.ScheduledExecutorService;
-import java.util.concurrent.TimeUnit;
 import org.jspecify.annotations.Nullable;
 import org.slf4j.Logger;
 import org.slf4j.LoggerFactory;
@@ -35,15 +33,14 @@ public final class ClusterMembership implements AutoCloseable {
     /** The first TLS handshake of a process is slow. */
     private static final Duration TLS_GREETING_TIMEOUT = Duration.ofSeconds(5);
 
-    private static final long SAVE_INTERVAL_SECONDS = 1;
+    private static final long SAVE_INTERVAL_MILLIS = 1_000;
 
     private final MembershipConfig config;
     private final IdentityFile file;
     private final NodeIdentity identity;
-    private final ScheduledExecutorService timer =
-            Executors.newSingleThreadScheduledExecutor(DaemonThreads.named("identity"));
+    private final Scheduler timer = new Scheduler("identity");
     private volatile @Nullable RatisNode raft;
-    private boolean saveFailed;
+    private final RepeatFilter saveFailures = new RepeatFilter();
 
     private ClusterMembership(MembershipConfig config, IdentityFile file, boolean empty, NodeDirectory nodes) {
         this.config = config;
@@ -187,18 +184,17 @@ public final class ClusterMembership implements AutoCloseable {
         try {
             file.saveIncarnation(incarnation());
         } catch (IOException e) {
-            if (!saveFailed) {
+            if (saveFailures.isNew(e.toString())) {
                 LOG.warn("the identity of the data directory cannot be written", e);
             }
-            saveFailed = true;
         }
         if (file.cluster().incarnation().isEmpty()) {
-            var unused = timer.schedule(this::saveIncarnation, SAVE_INTERVAL_SECONDS, TimeUnit.SECONDS);
+            timer.after(SAVE_INTERVAL_MILLIS, this::saveIncarnation);
         }
     }
 
     @Override
     public void close() {
-        timer.shutdownNow();
+        timer.close();
     }
 }

@@ -5,12 +5,10 @@ import com.fasterxml.jackson.databind.ObjectMapper;
 import com.fasterxml.jackson.databind.SerializationFeature;
 import io.muster.cluster.ClusterIdentity;
 import io.muster.cluster.NodeDirectory;
+import io.muster.support.AtomicFile;
 import java.io.IOException;
-import java.nio.channels.FileChannel;
 import java.nio.file.Files;
 import java.nio.file.Path;
-import java.nio.file.StandardCopyOption;
-import java.nio.file.StandardOpenOption;
 import java.util.Map;
 import java.util.Optional;
 import java.util.TreeMap;
@@ -145,14 +143,8 @@ final class IdentityFile {
         write(Content.of(config, incarnation));
     }
 
-    /** Writes atomically: a crash leaves the old file or the new one. */
     private void write(Content next) throws IOException {
-        Path unfinished = directory.resolve(NAME + ".tmp");
-        Files.write(unfinished, MAPPER.writeValueAsBytes(next));
-        try (FileChannel channel = FileChannel.open(unfinished, StandardOpenOption.WRITE)) {
-            channel.force(true);
-        }
-        Files.move(unfinished, directory.resolve(NAME), StandardCopyOption.ATOMIC_MOVE);
+        AtomicFile.write(directory.resolve(NAME), MAPPER.writeValueAsBytes(next));
         content = next;
     }
 }

@@ -5,6 +5,7 @@ import io.muster.codec.UnknownRecordException;
 import io.muster.core.collection.SafeCopies;
 import io.muster.raft.config.SkippedEntry;
 import io.muster.runtime.log.LogEntry;
+import java.io.IOException;
 import java.util.List;
 import java.util.Optional;
 import java.util.Set;
@@ -31,6 +32,17 @@ public final class EntryFilter {
         this.shard = shard;
         this.self = self;
         this.skipped = SafeCopies.setOf(skipped);
+    }
+
+    /** The filter has kept an entry out of the log. */
+    static final class RefusedException extends IOException {
+        RefusedException(String reason) {
+            super(reason);
+        }
+    }
+
+    int shard() {
+        return shard;
     }
 
     /** Why a request is not appended; empty if it is. */

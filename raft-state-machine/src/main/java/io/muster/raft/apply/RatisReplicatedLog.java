@@ -19,7 +19,6 @@ import org.apache.ratis.protocol.Message;
 import org.apache.ratis.protocol.RaftClientAsynchronousProtocol;
 import org.apache.ratis.protocol.RaftClientReply;
 import org.apache.ratis.protocol.RaftClientRequest;
-import org.apache.ratis.protocol.RaftPeerId;
 import org.apache.ratis.rpc.CallId;
 import org.apache.ratis.server.RaftServer;
 import org.apache.ratis.server.RaftServerConfigKeys;
@@ -29,20 +28,25 @@ import org.jspecify.annotations.Nullable;
 /** The log of one shard, written from within the leader's own process: in order, and without a client's window. */
 public final class RatisReplicatedLog implements ReplicatedLog {
     private final ClientId clientId;
-    private final RaftPeerId selfId;
+
     private final RaftServer.Division division;
-    private final LongConsumer commitNanos;
+
     private final long segmentBytes;
+    private volatile LongConsumer commitNanos = nanos -> {};
 
     /** @param clientId the one whose entries {@link EntryFilter} accepts */
-    public RatisReplicatedLog(RaftServer.Division division, ClientId clientId, LongConsumer commitNanos) {
-        this.commitNanos = commitNanos;
+    public RatisReplicatedLog(RaftServer.Division division, ClientId clientId) {
         this.clientId = clientId;
         this.division = division;
-        this.selfId = division.getId();
+
         this.segmentBytes = RaftServerConfigKeys.Log.segmentSizeMax(
                         division.getRaftServer().getProperties())
                 .getSize();
+    }
+
+    /** Reports the nanoseconds from each proposal until its entry is committed and applied here. */
+    public void observeCommits(LongConsumer observer) {
+        commitNanos = observer;
     }
 
     @Override
@@ -79,13 +83,14 @@ public final class RatisReplicatedLog implements ReplicatedLog {
         if (reply == null || failure != null) {
             return new Unknown(String.valueOf(failure));
         }
-        if (reply.getException() != null && reply.getException().getCause() instanceof EntryRefusedException refused) {
+        if (reply.getException() != null
+                && reply.getException().getCause() instanceof EntryFilter.RefusedException refused) {
             return new Unwritable(refused);
         }
         if (!reply.isSuccess()) {
             return new Unknown(String.valueOf(reply.getException()));
         }
-        List<Verdict> verdicts = VerdictCodec.decode(reply.getMessage().getContent());
+        List<Verdict> verdicts = Verdicts.in(reply.getMessage());
         return verdicts.size() == entry.batches().size() ? new Applied(verdicts) : new Unknown("not applied here");
     }
 
@@ -101,7 +106,7 @@ public final class RatisReplicatedLog implements ReplicatedLog {
     private CompletableFuture<RaftClientReply> submit(Message message, RaftClientRequest.Type type) {
         RaftClientRequest request = RaftClientRequest.newBuilder()
                 .setClientId(clientId)
-                .setServerId(selfId)
+                .setServerId(division.getId())
                 .setGroupId(division.getGroup().getGroupId())
                 .setCallId(CallId.getAndIncrement())
                 .setMessage(message)

@@ -18,6 +18,7 @@ import java.io.IOException;
 import java.nio.file.Path;
 import java.util.Collection;
 import java.util.List;
+import java.util.Objects;
 import java.util.Optional;
 import java.util.concurrent.CompletableFuture;
 import java.util.concurrent.atomic.AtomicLong;
@@ -56,6 +57,8 @@ public final class ShardStateMachine extends BaseStateMachine {
     private final StoreDirectory live;
     private final StoreFactory stores;
     private final EntryFilter filter;
+    private final Consumer<NodeDirectory> nodesObserver;
+    private final BooleanSupplier leaving;
     private final FatalHandler fatalHandler;
     /** Keeps the store from being closed while an entry is applied to it. */
     private final ReentrantLock applying = new ReentrantLock();
@@ -74,13 +77,22 @@ public final class ShardStateMachine extends BaseStateMachine {
     private final AtomicLong leadershipLosses = new AtomicLong();
 
     private final AtomicLong leaderChanges = new AtomicLong();
-    private volatile LeaderObserver leaders = (leaderId, term) -> {};
 
     private volatile NodeDirectory nodes = NodeDirectory.NONE;
-    private volatile Consumer<NodeDirectory> nodesObserver = directory -> {};
-    private volatile BooleanSupplier leaving = () -> false;
 
-    public ShardStateMachine(Path liveDirectory, StoreFactory stores, EntryFilter filter, FatalHandler fatalHandler) {
+    /**
+     * @param nodesObserver gets each directory of nodes that the store gets
+     * @param leaving whether this node is being removed; Ratis closes its division then, which is no failure
+     */
+    public ShardStateMachine(
+            Path liveDirectory,
+            StoreFactory stores,
+            EntryFilter filter,
+            Consumer<NodeDirectory> nodesObserver,
+            BooleanSupplier leaving,
+            FatalHandler fatalHandler) {
+        this.nodesObserver = nodesObserver;
+        this.leaving = leaving;
         this.filter = filter;
         this.live = new StoreDirectory(liveDirectory);
         this.stores = stores;
@@ -126,24 +138,9 @@ public final class ShardStateMachine extends BaseStateMachine {
         }
     }
 
-    /** Reports each leader of the shard from now on. */
-    public void observeLeaders(LeaderObserver observer) {
-        leaders = observer;
-    }
-
     /** The directory of nodes that this shard has applied. */
     public NodeDirectory nodes() {
         return nodes;
-    }
-
-    /**
-     * Reports each directory of nodes that the store gets from now on.
-     *
-     * @param isLeaving whether this node is being removed; Ratis closes its division then, which is no failure
-     */
-    public void observeNodes(Consumer<NodeDirectory> observer, BooleanSupplier isLeaving) {
-        nodesObserver = observer;
-        leaving = isLeaving;
     }
 
     private void readNodes() {
@@ -232,11 +229,7 @@ public final class ShardStateMachine extends BaseStateMachine {
     }
 
     private SnapshotDirectory snapshots() {
-        SnapshotDirectory directory = snapshots;
-        if (directory == null) {
-            throw new IllegalStateException("not initialized");
-        }
-        return directory;
+        return Objects.requireNonNull(snapshots, "not initialized");
     }
 
     /** The node is being closed: from now on a closed division is no failure. */
@@ -258,23 +251,22 @@ public final class ShardStateMachine extends BaseStateMachine {
         if (!closing && !failed && !leaving.getAsBoolean()) {
             fatal("the Raft division " + getGroupId() + " closed", new IllegalStateException("division closed"));
         }
-        if (!closing) {
-            return;
-        }
-        applying.lock();
-        try {
+        if (closing) {
             closeStore();
-        } finally {
-            applying.unlock();
         }
     }
 
     private void closeStore() {
-        ShardStore current = store;
-        store = null;
-        applier = null;
-        if (current != null) {
-            current.close();
+        applying.lock();
+        try {
+            ShardStore current = store;
+            store = null;
+            applier = null;
+            if (current != null) {
+                current.close();
+            }
+        } finally {
+            applying.unlock();
         }
     }
 
@@ -289,7 +281,7 @@ public final class ShardStateMachine extends BaseStateMachine {
                     .addKeyValue("clientId", request.getClientId())
                     .addKeyValue("reason", reason)
                     .log("an entry is not appended");
-            transaction.setException(new EntryRefusedException(reason));
+            transaction.setException(new EntryFilter.RefusedException(reason));
         });
         return transaction;
     }
@@ -316,7 +308,7 @@ public final class ShardStateMachine extends BaseStateMachine {
                 readNodes();
             }
             updateLastAppliedTermIndex(entry.getTerm(), entry.getIndex());
-            return CompletableFuture.completedFuture(Message.valueOf(VerdictCodec.encode(verdicts)));
+            return CompletableFuture.completedFuture(new Verdicts(verdicts));
         } catch (RuntimeException | Error e) {
             fatal(filter.applyFailureMessage(entry.getTerm(), entry.getIndex()), e);
             throw e;
@@ -401,7 +393,8 @@ public final class ShardStateMachine extends BaseStateMachine {
     @Override
     public void notifyLeaderChanged(RaftGroupMemberId groupMemberId, RaftPeerId newLeaderId) {
         leaderChanges.incrementAndGet();
-        leaders.onLeader(newLeaderId.toString(), currentTerm());
+        String leaderId = NodeDirectory.nodeIdOf(newLeaderId.toString());
+        LOG.info("node {} leads shard {} in term {}", leaderId, filter.shard(), currentTerm());
         if (!groupMemberId.getPeerId().equals(newLeaderId)) {
             leaderLost();
         }

@@ -11,10 +11,6 @@ import java.util.List;
  * @param rpcAddress host and port where it serves gateways and operators; empty if it does not
  */
 public record RaftMember(String id, String address, String rpcAddress) {
-    /** A member that only runs Raft. */
-    public RaftMember(String id, String address) {
-        this(id, address, "");
-    }
 
     /** The directory of a cluster with these founders. */
     public static NodeDirectory directoryOf(List<RaftMember> founders) {

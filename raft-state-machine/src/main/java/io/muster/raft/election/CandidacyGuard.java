@@ -1,5 +1,6 @@
 package io.muster.raft.election;
 
+import com.google.errorprone.annotations.concurrent.GuardedBy;
 import io.muster.raft.join.ShardVoters;
 import io.muster.raft.peer.RatisReplies;
 import java.io.IOException;
@@ -81,6 +82,8 @@ public final class CandidacyGuard implements ServerInterceptor {
     private static final class Candidacy {
         private final RaftServer.Division division;
         private final ClientId clientId = ClientId.randomId();
+
+        @GuardedBy("this")
         private boolean electionsEnabled = true;
 
         Candidacy(RaftServer.Division division) {

@@ -1,11 +1,11 @@
 package io.muster.raft.election;
 
-import io.muster.cluster.KnownNodes;
 import io.muster.cluster.NodeDirectory;
 import io.muster.raft.config.RaftConfig;
-import io.muster.raft.join.ShardJoiner;
 import io.muster.raft.join.ShardVoters;
 import io.muster.raft.peer.MemberView;
+import io.muster.raft.peer.RaftPeers;
+import io.muster.support.DaemonThreads;
 import java.io.IOException;
 import java.net.ConnectException;
 import java.net.Socket;
@@ -39,29 +39,33 @@ public final class FastFailover implements AutoCloseable {
     private final int shard;
     private final RaftServer.Division division;
     private final RaftGroupId group;
-    private final Shared node;
+    private final RaftConfig.Timing timing;
+    private final LeaderStreamWatch streams;
+    private final RaftPeers peers;
 
     private final ElectionCalls calls;
     private final Semaphore dropped = new Semaphore(0);
     private volatile BooleanSupplier avoidsLeading = () -> false;
     private volatile boolean closed;
 
-    /** What the shards of a node have in common. */
-    public record Shared(RaftConfig config, LeaderStreamWatch streams, ShardJoiner others, KnownNodes nodes) {}
-
-    public FastFailover(int shard, RaftServer.Division division, Shared node) {
+    public FastFailover(
+            int shard,
+            RaftServer.Division division,
+            RaftConfig.Timing timing,
+            LeaderStreamWatch streams,
+            RaftPeers peers) {
         this.shard = shard;
         this.division = division;
         this.group = division.getMemberId().getGroupId();
-        this.node = node;
+        this.timing = timing;
+        this.streams = streams;
+        this.peers = peers;
 
         this.calls = new ElectionCalls(division);
     }
 
     public void start() {
-        Thread thread = new Thread(this::run, "raft-failover-" + shard);
-        thread.setDaemon(true);
-        thread.start();
+        DaemonThreads.start("raft-failover-" + shard, this::run);
     }
 
     /** Reports that a stream from a leader of this shard has ended; returns at once. */
@@ -91,15 +95,15 @@ public final class FastFailover implements AutoCloseable {
     }
 
     private boolean isLeaderStreamDropped(long term) {
-        return node.config().timing().fastFailover()
+        return timing.fastFailover()
                 && division.getInfo().isFollower()
                 && division.getInfo().getCurrentTerm() == term
-                && node.streams().isDropped(group, term);
+                && streams.isDropped(group, term);
     }
 
     /** Only a refusal counts. A timeout, a missing route or an unknown name says nothing about the process. */
     private boolean refusesConnections(RaftPeerId leader) {
-        Optional<NodeDirectory.Node> listed = node.nodes().current().member(leader.toString());
+        Optional<NodeDirectory.Node> listed = peers.nodes().current().member(leader.toString());
         if (listed.isEmpty()) {
             return false;
         }
@@ -131,8 +135,7 @@ public final class FastFailover implements AutoCloseable {
 
     /** Checks repeatedly: a dying process closes its sockets in any order, and the members notice at different moments. */
     private void checkLeader(long term) throws IOException, InterruptedException {
-        long endNanos = System.nanoTime()
-                + TimeUnit.MILLISECONDS.toNanos(node.config().timing().electionTimeoutMaxMillis());
+        long endNanos = System.nanoTime() + TimeUnit.MILLISECONDS.toNanos(timing.electionTimeoutMaxMillis());
         for (int round = 1; !closed && isLeaderStreamDropped(term) && System.nanoTime() - endNanos < 0; round++) {
             startElectionIfChosen(term);
             Thread.sleep(RECHECK_MILLIS * round);
@@ -181,7 +184,7 @@ public final class FastFailover implements AutoCloseable {
                 .filter(id -> !id.equals(leader.toString())
                         && !id.equals(division.getId().toString()))
                 .toList();
-        return node.others().views(ids, group.getUuid());
+        return peers.views(ids, group.getUuid());
     }
 
     /** The thread is not interrupted: it may be writing the node's term and vote. */

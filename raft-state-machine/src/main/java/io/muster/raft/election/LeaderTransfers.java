@@ -1,10 +1,9 @@
 package io.muster.raft.election;
 
-import io.muster.cluster.KnownNodes;
 import io.muster.cluster.NodeDirectory;
-import io.muster.raft.join.ShardJoiner;
 import io.muster.raft.join.ShardVoters;
 import io.muster.raft.peer.MemberView;
+import io.muster.raft.peer.RaftPeers;
 import io.muster.raft.peer.RatisReplies;
 import java.io.IOException;
 import java.util.Comparator;
@@ -30,14 +29,12 @@ public final class LeaderTransfers {
 
     private final int shard;
     private final RaftServer.Division division;
-    private final KnownNodes nodes;
-    private final ShardJoiner joining;
+    private final RaftPeers peers;
 
-    public LeaderTransfers(int shard, RaftServer.Division division, KnownNodes nodes, ShardJoiner joining) {
+    public LeaderTransfers(int shard, RaftServer.Division division, RaftPeers peers) {
         this.shard = shard;
         this.division = division;
-        this.nodes = nodes;
-        this.joining = joining;
+        this.peers = peers;
     }
 
     /** Whether no other node could lead. */
@@ -67,7 +64,7 @@ public final class LeaderTransfers {
     private boolean isReady(String id) {
         long term = division.getInfo().getCurrentTerm();
         long commitIndex = division.getRaftLog().getLastCommittedIndex();
-        MemberView view = joining.views(
+        MemberView view = peers.views(
                         List.of(id), division.getMemberId().getGroupId().getUuid())
                 .get(id);
         return view != null
@@ -99,7 +96,8 @@ public final class LeaderTransfers {
     }
 
     private String votingMember(String nodeId) throws IOException {
-        return nodes.current()
+        return peers.nodes()
+                .current()
                 .staying(nodeId)
                 .filter(node -> node.state() == NodeDirectory.State.VOTING)
                 .orElseThrow(() -> new IOException("node " + nodeId + " is not a voting node"))
@@ -110,7 +108,7 @@ public final class LeaderTransfers {
     private Succession succession() {
         return Succession.of(
                 shard,
-                nodes.current().in(NodeDirectory.State.VOTING).stream()
+                peers.nodes().current().in(NodeDirectory.State.VOTING).stream()
                         .map(NodeDirectory.Node::memberId)
                         .toList());
     }

@@ -1,6 +1,8 @@
 package io.muster.raft.files;
 
 import io.muster.support.FileTrees;
+import io.muster.support.RepeatFilter;
+import io.muster.support.ThreadOwner;
 import java.io.IOException;
 import org.apache.ratis.server.RaftServer;
 import org.apache.ratis.server.raftlog.RaftLog;
@@ -22,7 +24,8 @@ public final class LogTrimmer {
     private final ShardDirectories directories;
     private final long preservedEntries;
     private final Snapshots snapshots;
-    private boolean failing;
+    private final RepeatFilter failures = new RepeatFilter();
+    private final ThreadOwner owner = new ThreadOwner();
 
     /** Takes a snapshot if that is cheap now, and otherwise prepares the next try. */
     @FunctionalInterface
@@ -44,21 +47,21 @@ public final class LogTrimmer {
      * longer. One thread.
      */
     public void trim(long limitBytes) {
+        assert owner.isCurrent();
         try {
             LogCache.evictExcess(division.getRaftLog());
             purge(
                     FileTrees.bytesIn(directories.log()) > limitBytes
                             ? snapshotOfOldest(limitBytes / 2)
                             : RaftLog.INVALID_LOG_INDEX);
-            failing = false;
+            failures.reset();
         } catch (IOException | RuntimeException e) {
-            if (!failing) {
+            if (failures.isNew(e.getClass().getName())) {
                 LOG.atWarn()
                         .addKeyValue("shard", directories.group())
                         .addKeyValue("reason", e.toString())
                         .log("the log cannot be shortened at the moment");
             }
-            failing = true;
         }
     }
 

@@ -1,12 +1,12 @@
 package io.muster.raft.files;
 
+import io.muster.support.AtomicFile;
 import io.muster.support.FileTrees;
 import java.io.BufferedReader;
-import java.io.BufferedWriter;
 import java.io.IOException;
+import java.nio.charset.StandardCharsets;
 import java.nio.file.Files;
 import java.nio.file.Path;
-import java.nio.file.StandardCopyOption;
 import java.util.List;
 import java.util.Properties;
 import java.util.UUID;
@@ -116,21 +116,12 @@ public final class ShardDirectories {
 
     /** Gives the log that is here a term, durably, and no vote in it or an earlier one. */
     public void resumeInTerm(long term) throws IOException {
-        Path written = Files.createDirectories(joining).resolve(METADATA);
-        writeMetadata(written, term);
-        FileTrees.force(written);
-        Files.move(written, metadata(), StandardCopyOption.ATOMIC_MOVE);
-        FileTrees.force(metadata());
-        FileTrees.delete(joining);
+        AtomicFile.write(metadata(), metadataOf(term));
     }
 
-    private static void writeMetadata(Path target, long term) throws IOException {
-        Properties metadata = new Properties();
-        metadata.setProperty(TERM, Long.toString(term));
-        metadata.setProperty(VOTED_FOR, term == 0 ? "" : NOBODY);
-        try (BufferedWriter file = Files.newBufferedWriter(target)) {
-            metadata.store(file, "");
-        }
+    private static byte[] metadataOf(long term) {
+        return (TERM + "=" + term + "\n" + VOTED_FOR + "=" + (term == 0 ? "" : NOBODY) + "\n")
+                .getBytes(StandardCharsets.UTF_8);
     }
 
     private Path metadata() {
@@ -175,7 +166,7 @@ public final class ShardDirectories {
     /** Formats Ratis's part, durably: with the snapshot that was prepared, if any, and without a vote in this term or an earlier one. */
     public void join(long term) throws IOException {
         Path current = Files.createDirectories(joining.resolve("current"));
-        writeMetadata(current.resolve(METADATA), term);
+        Files.write(current.resolve(METADATA), metadataOf(term));
         FileTrees.force(joining);
         FileTrees.delete(raft); // no more than what a crash left of an attempt to format it
         Files.createDirectories(rafts);

@@ -2,15 +2,12 @@ package io.muster.raft.join;
 
 import io.muster.raft.apply.EntryFilter;
 import io.muster.raft.peer.RaftTransport;
+import io.muster.raft.peer.RatisReplies;
+import io.muster.support.Scheduler;
 import java.io.IOException;
-import java.util.concurrent.Executors;
-import java.util.concurrent.ScheduledExecutorService;
-import java.util.concurrent.ScheduledFuture;
-import java.util.concurrent.TimeUnit;
 import org.apache.ratis.client.RaftClient;
 import org.apache.ratis.conf.RaftProperties;
 import org.apache.ratis.protocol.Message;
-import org.apache.ratis.protocol.RaftClientReply;
 import org.apache.ratis.protocol.RaftGroup;
 import org.apache.ratis.retry.RetryPolicies;
 import org.apache.ratis.server.DivisionInfo;
@@ -31,24 +28,14 @@ public final class CatchUpTrigger implements AutoCloseable {
     private final RaftServer.Division division;
     private final RaftTransport transport;
     private final long nextIndexAtStart;
-    private final ScheduledExecutorService timer = Executors.newSingleThreadScheduledExecutor(task -> {
-        Thread thread = new Thread(task, "raft-catch-up");
-        thread.setDaemon(true);
-        return thread;
-    });
+    private final Scheduler timer = new Scheduler("raft-catch-up");
 
-    private CatchUpTrigger(RaftServer.Division division, RaftTransport transport) {
+    /** Watches a division that was just started until it leads or has received an entry. */
+    public CatchUpTrigger(RaftServer.Division division, RaftTransport transport) {
         this.division = division;
         this.transport = transport;
         this.nextIndexAtStart = division.getRaftLog().getNextIndex();
-    }
-
-    /** Watches a division that was just started until it leads or has received an entry. */
-    public static CatchUpTrigger of(RaftServer.Division division, RaftTransport transport) {
-        CatchUpTrigger catchUp = new CatchUpTrigger(division, transport);
-        ScheduledFuture<?> unused = catchUp.timer.scheduleWithFixedDelay(
-                catchUp::check, PERIOD_MILLIS, PERIOD_MILLIS, TimeUnit.MILLISECONDS);
-        return catchUp;
+        timer.every(PERIOD_MILLIS, this::check);
     }
 
     private void check() {
@@ -79,15 +66,12 @@ public final class CatchUpTrigger implements AutoCloseable {
                 .setLeaderId(division.getInfo().getLeaderId())
                 .setRetryPolicy(RetryPolicies.noRetry())
                 .build()) {
-            RaftClientReply reply = client.io().send(EMPTY_ENTRY);
-            if (!reply.isSuccess()) {
-                throw new IOException("the leader took no entry", reply.getException());
-            }
+            RatisReplies.require(client.io().send(EMPTY_ENTRY), "the leader took no entry");
         }
     }
 
     @Override
     public void close() {
-        timer.shutdownNow();
+        timer.close();
     }
 }

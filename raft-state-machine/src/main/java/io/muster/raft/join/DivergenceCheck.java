@@ -2,12 +2,11 @@ package io.muster.raft.join;
 
 import io.muster.raft.apply.FatalHandler;
 import io.muster.raft.files.ShardDirectories;
-import io.muster.raft.peer.EntryMatch;
+import io.muster.raft.peer.RaftPeers;
+import io.muster.raft.proto.JoinWire.CompareReply.Agreement;
+import io.muster.support.Scheduler;
+import io.muster.support.ThreadOwner;
 import java.io.IOException;
-import java.util.concurrent.Executors;
-import java.util.concurrent.ScheduledExecutorService;
-import java.util.concurrent.ScheduledFuture;
-import java.util.concurrent.TimeUnit;
 import org.apache.ratis.protocol.RaftPeerId;
 import org.apache.ratis.server.DivisionInfo;
 import org.apache.ratis.server.RaftServer;
@@ -25,30 +24,23 @@ public final class DivergenceCheck implements AutoCloseable {
     private static final Logger LOG = LoggerFactory.getLogger(DivergenceCheck.class);
     private static final long PERIOD_MILLIS = 2_000;
 
-    private final ShardJoiner others;
+    private final RaftPeers peers;
     private final FatalHandler fatalHandler;
-    private final ScheduledExecutorService timer = Executors.newSingleThreadScheduledExecutor(task -> {
-        Thread thread = new Thread(task, "raft-comparison");
-        thread.setDaemon(true);
-        return thread;
-    });
+    private final Scheduler timer = new Scheduler("raft-divergence");
 
-    public DivergenceCheck(ShardJoiner others, FatalHandler fatalHandler) {
-        this.others = others;
+    public DivergenceCheck(RaftPeers peers, FatalHandler fatalHandler) {
+        this.peers = peers;
         this.fatalHandler = fatalHandler;
     }
 
     /** Compares a shard from now on, until it is closed or has stopped the node. */
     public void watch(int shard, RaftServer.Division division, ShardDirectories directories) {
-        ScheduledFuture<?> unused = timer.scheduleWithFixedDelay(
-                new WatchedShard(shard, division, directories)::check,
-                PERIOD_MILLIS,
-                PERIOD_MILLIS,
-                TimeUnit.MILLISECONDS);
+        timer.every(PERIOD_MILLIS, new WatchedShard(shard, division, directories)::check);
     }
 
     /** One shard. Confined to the timer's thread. */
     private final class WatchedShard {
+        private final ThreadOwner owner = new ThreadOwner();
         private final int shard;
         private final RaftServer.Division division;
         private final ShardDirectories directories;
@@ -64,6 +56,7 @@ public final class DivergenceCheck implements AutoCloseable {
         }
 
         void check() {
+            assert owner.isCurrent();
             try {
                 DivisionInfo info = division.getInfo();
                 long term = info.getCurrentTerm();
@@ -81,10 +74,10 @@ public final class DivergenceCheck implements AutoCloseable {
         }
 
         private void compare(String leaderId, TermIndex applied, long term) throws IOException {
-            EntryMatch match = others.compare(leaderId, directories.group(), applied, term);
-            if (match == EntryMatch.SAME) {
+            Agreement match = peers.peer(leaderId).compare(directories.group(), applied, term);
+            if (match == Agreement.AGREES) {
                 agreedTerm = term;
-            } else if (match == EntryMatch.DIVERGED) {
+            } else if (match == Agreement.CONTRADICTS) {
                 timer.shutdown();
                 directories.markDiverged();
                 fatalHandler.fatal(
@@ -100,6 +93,6 @@ public final class DivergenceCheck implements AutoCloseable {
 
     @Override
     public void close() {
-        timer.shutdownNow();
+        timer.close();
     }
 }

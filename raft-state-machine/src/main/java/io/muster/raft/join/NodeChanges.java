@@ -6,6 +6,8 @@ import io.muster.cluster.NodeDirectory.Node;
 import io.muster.raft.peer.NodesView;
 import io.muster.raft.peer.PeerState;
 import io.muster.raft.peer.RaftPeers;
+import io.muster.support.DaemonThreads;
+import io.muster.support.RepeatFilter;
 import java.io.IOException;
 import java.time.Duration;
 import java.util.Collection;
@@ -45,7 +47,7 @@ public final class NodeChanges implements AutoCloseable {
     private final List<ShardVoters> shards;
     private final Semaphore wakeUps = new Semaphore(0);
     private final Consumer<NodeDirectory> follower = this::wake;
-    private final Map<Integer, String> lastFailures = new HashMap<>();
+    private final Map<Integer, RepeatFilter> failures = new HashMap<>();
     private volatile boolean closed;
 
     /** What a change needs from the rest of the node. Called on the change's own thread. */
@@ -69,9 +71,7 @@ public final class NodeChanges implements AutoCloseable {
     /** Begins to follow the directory. */
     public void start(Host host) {
         peers.nodes().follow(follower);
-        Thread thread = new Thread(() -> run(host), "raft-nodes");
-        thread.setDaemon(true);
-        thread.start();
+        DaemonThreads.start("raft-nodes", () -> run(host));
     }
 
     /** Proposes the directory's next version at the leader of shard 0; completes with whether it is known to be stored. */
@@ -203,7 +203,8 @@ public final class NodeChanges implements AutoCloseable {
 
     private void logFailure(int shard, Exception failure) {
         String reason = String.valueOf(failure.getMessage());
-        if (!closed && !reason.equals(lastFailures.put(shard, reason))) {
+        if (!closed
+                && failures.computeIfAbsent(shard, first -> new RepeatFilter()).isNew(reason)) {
             LOG.atWarn()
                     .addKeyValue("shard", shard)
                     .addKeyValue("reason", reason)

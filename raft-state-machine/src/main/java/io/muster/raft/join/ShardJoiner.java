@@ -6,17 +6,14 @@ import io.muster.raft.join.JoinDecision.Copy;
 import io.muster.raft.join.JoinDecision.Resume;
 import io.muster.raft.join.JoinDecision.StartEmpty;
 import io.muster.raft.join.JoinDecision.Wait;
-import io.muster.raft.peer.EntryMatch;
-import io.muster.raft.peer.MemberView;
 import io.muster.raft.peer.PeerState;
 import io.muster.raft.peer.RaftPeers;
+import io.muster.support.RepeatFilter;
 import java.io.IOException;
 import java.nio.file.FileSystemException;
-import java.util.List;
 import java.util.Map;
 import java.util.Optional;
 import java.util.Set;
-import java.util.TreeMap;
 import java.util.UUID;
 import java.util.concurrent.Semaphore;
 import java.util.concurrent.TimeUnit;
@@ -42,7 +39,7 @@ public final class ShardJoiner {
     private final Semaphore wakeUps = new Semaphore(0);
 
     private volatile Set<String> unreachable = Set.of();
-    private String lastReason = "";
+    private final RepeatFilter waitReasons = new RepeatFilter();
 
     /** The directory no longer lists the member that this node has started as. */
     public static final class NotListedException extends IOException {}
@@ -121,28 +118,6 @@ public final class ShardJoiner {
         }
     }
 
-    /**
-     * Asks a leader whether it has an entry that this node has applied.
-     *
-     * @throws IOException if it does not answer within a second
-     */
-    EntryMatch compare(String leaderId, UUID group, TermIndex applied, long currentTerm) throws IOException {
-        return peers.peer(leaderId).compare(group, applied, currentTerm);
-    }
-
-    /** Asks these members, one after the other, what they see of a shard's leader. Those that do not answer are left out. */
-    public Map<String, MemberView> views(List<String> ids, UUID group) {
-        Map<String, MemberView> views = new TreeMap<>();
-        for (String id : ids) {
-            try {
-                views.put(id, peers.peer(id).view(group));
-            } catch (IOException e) {
-                LOG.debug("{} does not report its view of the leader", id, e);
-            }
-        }
-        return views;
-    }
-
     /** Asks every node of the newest directory that any of them knows, the joining and the leaving ones too. */
     private JoinDecision decide(UUID group, BiFunction<Set<String>, Map<String, PeerState>, JoinDecision> rule)
             throws NotListedException {
@@ -165,7 +140,18 @@ public final class ShardJoiner {
     }
 
     private boolean tryCopy(int shard, ShardDirectories directories, Copy decision) throws IOException {
-        Optional<TermIndex> copied = copy(directories, decision);
+        Optional<TermIndex> copied;
+        try {
+            copied = peers.peer(decision.leaderId()).copy(decision.atLeast(), directories);
+        } catch (FileSystemException e) {
+            throw e;
+        } catch (IOException e) {
+            LOG.atInfo()
+                    .addKeyValue("leaderId", decision.leaderId())
+                    .setCause(e)
+                    .log("no copy yet");
+            return false;
+        }
         if (copied.isEmpty()) {
             return false;
         }
@@ -178,24 +164,9 @@ public final class ShardJoiner {
         return true;
     }
 
-    private Optional<TermIndex> copy(ShardDirectories directories, Copy decision) throws IOException {
-        try {
-            return peers.peer(decision.leaderId()).copy(decision.atLeast(), directories);
-        } catch (FileSystemException e) {
-            throw e;
-        } catch (IOException e) {
-            LOG.atInfo()
-                    .addKeyValue("leaderId", decision.leaderId())
-                    .setCause(e)
-                    .log("no copy yet");
-            return Optional.empty();
-        }
-    }
-
     /** Logs each reason once, because the wait may be long. */
     private void logWait(int shard, String message, String reason) {
-        if (!reason.equals(lastReason)) {
-            lastReason = reason;
+        if (waitReasons.isNew(reason)) {
             LOG.atWarn()
                     .addKeyValue("shard", shard)
                     .addKeyValue("reason", reason)

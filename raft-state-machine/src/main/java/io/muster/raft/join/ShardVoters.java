@@ -111,7 +111,7 @@ public final class ShardVoters {
 
     /** Proposes a directory; completes with whether the shard has exactly that one afterwards. False may also mean not yet. */
     CompletableFuture<Boolean> store(NodeDirectory nodes) {
-        return new RatisReplicatedLog(division, clientId, nanos -> {})
+        return new RatisReplicatedLog(division, clientId)
                 .propose(new LogEntry(0, 0, List.of(), new ShardChange(0, "", null, nodes)))
                 .thenApply(outcome -> stored().equals(nodes))
                 .completeOnTimeout(false, STORE_SECONDS, TimeUnit.SECONDS);

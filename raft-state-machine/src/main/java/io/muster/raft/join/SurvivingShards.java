@@ -18,7 +18,6 @@ import io.muster.support.FileTrees;
 import java.io.IOException;
 import java.nio.file.Files;
 import java.nio.file.Path;
-import java.nio.file.StandardCopyOption;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.Optional;
@@ -151,7 +150,7 @@ public final class SurvivingShards implements AutoCloseable {
             if (moved) {
                 FileTrees.delete(directory.resolve(name));
             } else if (Files.exists(directory.resolve(name))) {
-                Files.move(directory.resolve(name), recovering.resolve(name), StandardCopyOption.ATOMIC_MOVE);
+                AtomicFile.move(directory.resolve(name), recovering.resolve(name));
             }
         }
         AtomicFile.write(recovering.resolve(MOVED), new byte[0]);
@@ -164,7 +163,7 @@ public final class SurvivingShards implements AutoCloseable {
         MemberIdResolver.bind(directory, nodes.nodes().get(0).memberId());
         Path kept = Files.createDirectories(directory.resolve("set-aside"))
                 .resolve("before-recovery-" + nodes.incarnation());
-        Files.move(recovering, kept, StandardCopyOption.ATOMIC_MOVE);
+        AtomicFile.move(recovering, kept);
         FileTrees.force(directory);
         return kept;
     }

@@ -1,10 +1,12 @@
 package io.muster.raft.peer;
 
+import com.google.protobuf.ByteString;
 import com.google.protobuf.MessageLite;
 import io.muster.codec.NodeDirectoryCodec;
 import io.muster.raft.files.ShardDirectories;
 import io.muster.raft.proto.JoinWire;
 import io.muster.raft.proto.JoinWire.CompareReply;
+import io.muster.raft.proto.JoinWire.CompareReply.Agreement;
 import io.muster.raft.proto.JoinWire.CompareRequest;
 import io.muster.raft.proto.JoinWire.CopiedFile;
 import io.muster.raft.proto.JoinWire.CopyReply;
@@ -52,24 +54,23 @@ public final class JoinClient implements AutoCloseable {
 
     /** Its state in this shard; within a second. */
     public PeerState state(UUID group) throws IOException {
-        channel.resetConnectBackoff();
-        StandingReply reply = StandingReply.parseFrom(call(
-                JoinMethods.STATE,
-                StandingRequest.newBuilder()
-                        .setGroup(group.toString())
-                        .setAsker(selfId)
-                        .build(),
-                STATE_TIMEOUT_MILLIS));
+
+        var request = StandingRequest.newBuilder().setGroup(group.toString()).setAsker(selfId);
+        StandingReply reply = StandingReply.parseFrom(call(JoinMethods.STATE, request, STATE_TIMEOUT_MILLIS));
+        if (reply.getKind() == StandingReply.Kind.UNRECOGNIZED) {
+            throw new IOException("an unknown peer state");
+        }
         return new PeerState(
-                kind(reply), reply.getTerm(), reply.getLastIndex(), NodeDirectoryCodec.decode(reply.getNodes()));
+                PeerState.Kind.valueOf(reply.getKind().name()),
+                reply.getTerm(),
+                reply.getLastIndex(),
+                NodeDirectoryCodec.decode(reply.getNodes()));
     }
 
     /** What it knows of the cluster's nodes. */
     NodesView nodes(UUID firstGroup, Duration timeout) throws IOException {
-        channel.resetConnectBackoff();
-        JoinWire.NodesRequest request = JoinWire.NodesRequest.newBuilder()
-                .setGroup(firstGroup.toString())
-                .build();
+
+        var request = JoinWire.NodesRequest.newBuilder().setGroup(firstGroup.toString());
         JoinWire.NodesReply reply = JoinWire.NodesReply.parseFrom(call(JoinMethods.NODES, request, timeout.toMillis()));
         return new NodesView(NodeDirectoryCodec.decode(reply.getNodes()), reply.getSettledVersionsMap());
     }
@@ -79,28 +80,20 @@ public final class JoinClient implements AutoCloseable {
      *
      * @param currentTerm this node's
      */
-    public EntryMatch compare(UUID group, TermIndex applied, long currentTerm) throws IOException {
-        CompareReply reply = CompareReply.parseFrom(call(
-                JoinMethods.COMPARE,
-                CompareRequest.newBuilder()
-                        .setGroup(group.toString())
-                        .setTerm(applied.getTerm())
-                        .setIndex(applied.getIndex())
-                        .setCurrentTerm(currentTerm)
-                        .build(),
-                STATE_TIMEOUT_MILLIS));
-        return switch (reply.getAgreement()) {
-            case AGREES -> EntryMatch.SAME;
-            case CONTRADICTS -> EntryMatch.DIVERGED;
-            case UNKNOWN, UNRECOGNIZED -> EntryMatch.UNKNOWN;
-        };
+    public Agreement compare(UUID group, TermIndex applied, long currentTerm) throws IOException {
+        CompareRequest.Builder request = CompareRequest.newBuilder()
+                .setGroup(group.toString())
+                .setTerm(applied.getTerm())
+                .setIndex(applied.getIndex())
+                .setCurrentTerm(currentTerm);
+        return CompareReply.parseFrom(call(JoinMethods.COMPARE, request, STATE_TIMEOUT_MILLIS))
+                .getAgreement();
     }
 
     /** What it sees of the shard's leader now; within 300 ms. */
     public MemberView view(UUID group) throws IOException {
-        channel.resetConnectBackoff();
-        ViewRequest request =
-                ViewRequest.newBuilder().setGroup(group.toString()).build();
+
+        var request = ViewRequest.newBuilder().setGroup(group.toString());
         ViewReply reply = ViewReply.parseFrom(call(JoinMethods.VIEW, request, VIEW_TIMEOUT_MILLIS));
         return new MemberView(
                 reply.getTerm(),
@@ -109,28 +102,13 @@ public final class JoinClient implements AutoCloseable {
                 reply.getAvoidsLeading());
     }
 
-    private static PeerState.Kind kind(StandingReply reply) throws IOException {
-        return switch (reply.getKind()) {
-            case NOTHING -> PeerState.Kind.NOTHING;
-            case FOLLOWS -> PeerState.Kind.FOLLOWS;
-            case LEADS -> PeerState.Kind.LEADS;
-            case RESTORED -> PeerState.Kind.RESTORED;
-            case LOST -> PeerState.Kind.LOST;
-            case VOTE_LOST -> PeerState.Kind.VOTE_LOST;
-            case UNRECOGNIZED -> throw new IOException("an unknown peer state");
-        };
-    }
-
     /** Copies what it has applied of a shard into this node's directories; empty if that is less than {@code atLeast}. */
     public Optional<TermIndex> copy(long atLeast, ShardDirectories directories) throws IOException {
-        CopyReply copy = CopyReply.parseFrom(call(
-                JoinMethods.COPY,
-                CopyRequest.newBuilder()
-                        .setGroup(directories.group().toString())
-                        .setAtLeast(atLeast)
-                        .setAsker(selfId)
-                        .build(),
-                COPY_TIMEOUT_MILLIS));
+        var request = CopyRequest.newBuilder()
+                .setGroup(directories.group().toString())
+                .setAtLeast(atLeast)
+                .setAsker(selfId);
+        CopyReply copy = CopyReply.parseFrom(call(JoinMethods.COPY, request, COPY_TIMEOUT_MILLIS));
         if (copy.getCopyId().isEmpty()) {
             return Optional.empty();
         }
@@ -152,7 +130,7 @@ public final class JoinClient implements AutoCloseable {
     /** The copy is complete, so it does not matter whether this call reaches the peer. */
     private void end(String copyId) {
         try {
-            call(JoinMethods.END, EndRequest.newBuilder().setCopyId(copyId).build(), COPY_TIMEOUT_MILLIS);
+            call(JoinMethods.END, EndRequest.newBuilder().setCopyId(copyId), COPY_TIMEOUT_MILLIS);
         } catch (IOException e) {
             LOG.debug("copy {} is not ended", copyId, e);
         }
@@ -160,35 +138,31 @@ public final class JoinClient implements AutoCloseable {
 
     private void read(String copyId, CopiedFile file, Path target) throws IOException {
         try (OutputStream out = Files.newOutputStream(target)) {
+            var request = ReadRequest.newBuilder().setCopyId(copyId).setFile(file.getName());
             long offset = 0;
             while (offset < file.getBytes()) {
-                byte[] chunk = ReadReply.parseFrom(call(
-                                JoinMethods.READ,
-                                ReadRequest.newBuilder()
-                                        .setCopyId(copyId)
-                                        .setFile(file.getName())
-                                        .setOffset(offset)
-                                        .build(),
-                                COPY_TIMEOUT_MILLIS))
-                        .getData()
-                        .toByteArray();
-                if (chunk.length == 0) {
+                ByteString chunk = ReadReply.parseFrom(
+                                call(JoinMethods.READ, request.setOffset(offset), COPY_TIMEOUT_MILLIS))
+                        .getData();
+                if (chunk.isEmpty()) {
                     throw new IOException(file.getName() + " ends after " + offset + " bytes");
                 }
-                out.write(chunk);
-                offset += chunk.length;
+                chunk.writeTo(out);
+                offset += chunk.size();
             }
         }
     }
 
-    private byte[] call(MethodDescriptor<byte[], byte[]> method, MessageLite request, long timeoutMillis)
+    private byte[] call(MethodDescriptor<byte[], byte[]> method, MessageLite.Builder request, long timeoutMillis)
             throws IOException {
+        channel.resetConnectBackoff(); // gRPC's own back-off soon is longer than a node's restart
+
         try {
             return ClientCalls.blockingUnaryCall(
                     channel,
                     method,
                     CallOptions.DEFAULT.withDeadlineAfter(timeoutMillis, TimeUnit.MILLISECONDS),
-                    request.toByteArray());
+                    request.build().toByteArray());
         } catch (StatusRuntimeException e) {
             throw new IOException(e.getStatus().toString(), e);
         }

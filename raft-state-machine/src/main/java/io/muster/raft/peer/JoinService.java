@@ -1,11 +1,11 @@
 package io.muster.raft.peer;
 
 import com.google.protobuf.ByteString;
-import com.google.protobuf.InvalidProtocolBufferException;
 import com.google.protobuf.MessageLite;
 import io.muster.codec.NodeDirectoryCodec;
 import io.muster.raft.proto.JoinWire;
 import io.muster.raft.proto.JoinWire.CompareReply;
+import io.muster.raft.proto.JoinWire.CompareReply.Agreement;
 import io.muster.raft.proto.JoinWire.CompareRequest;
 import io.muster.raft.proto.JoinWire.CopiedFile;
 import io.muster.raft.proto.JoinWire.CopyReply;
@@ -52,7 +52,7 @@ public final class JoinService {
          *
          * @throws IOException if that is unknown at the moment
          */
-        EntryMatch compare(UUID group, TermIndex applied, long currentTerm) throws IOException;
+        Agreement compare(UUID group, TermIndex applied, long currentTerm) throws IOException;
 
         /** @throws IOException if the shard is not open yet */
         MemberView view(UUID group) throws IOException;
@@ -115,10 +115,10 @@ public final class JoinService {
 
     private StandingReply state(byte[] bytes) throws IOException {
         StandingRequest request = StandingRequest.parseFrom(bytes);
-        PeerState state = shards.state(uuid(request.getGroup()));
+        PeerState state = shards.state(UUID.fromString(request.getGroup()));
         shards.onContact(request.getAsker());
         StandingReply.Builder reply = StandingReply.newBuilder()
-                .setKind(kind(state))
+                .setKind(StandingReply.Kind.valueOf(state.kind().name()))
                 .setTerm(state.term())
                 .setLastIndex(state.lastIndex());
         if (state.nodes().isStored()) {
@@ -128,8 +128,8 @@ public final class JoinService {
     }
 
     private JoinWire.NodesReply nodes(byte[] bytes) throws IOException {
-        NodesView view =
-                shards.nodes(uuid(JoinWire.NodesRequest.parseFrom(bytes).getGroup()));
+        NodesView view = shards.nodes(
+                UUID.fromString(JoinWire.NodesRequest.parseFrom(bytes).getGroup()));
         JoinWire.NodesReply.Builder reply =
                 JoinWire.NodesReply.newBuilder().putAllSettledVersions(view.settledVersions());
         if (view.directory().isStored()) {
@@ -138,27 +138,18 @@ public final class JoinService {
         return reply.build();
     }
 
-    private static StandingReply.Kind kind(PeerState state) {
-        return switch (state.kind()) {
-            case NOTHING -> StandingReply.Kind.NOTHING;
-            case FOLLOWS -> StandingReply.Kind.FOLLOWS;
-            case LEADS -> StandingReply.Kind.LEADS;
-            case RESTORED -> StandingReply.Kind.RESTORED;
-            case LOST -> StandingReply.Kind.LOST;
-            case VOTE_LOST -> StandingReply.Kind.VOTE_LOST;
-        };
-    }
-
     private CopyReply copy(byte[] bytes) throws IOException {
         CopyRequest request = CopyRequest.parseFrom(bytes);
         String id = UUID.randomUUID().toString();
         deletePreviousCopy(request.getAsker(), id);
         Files.createDirectories(copies);
-        Optional<AppliedIndex> at = shards.copy(uuid(request.getGroup()), request.getAtLeast(), copies.resolve(id));
+        Optional<AppliedIndex> at =
+                shards.copy(UUID.fromString(request.getGroup()), request.getAtLeast(), copies.resolve(id));
         CopyReply.Builder reply = CopyReply.newBuilder();
         if (at.isPresent()) {
             reply.setCopyId(id).setTerm(at.get().term()).setIndex(at.get().index());
-            reply.setConfiguration(ByteString.copyFrom(shards.configuration(uuid(request.getGroup()), at.get())));
+            reply.setConfiguration(
+                    ByteString.copyFrom(shards.configuration(UUID.fromString(request.getGroup()), at.get())));
             for (Path file : FileTrees.list(copies.resolve(id))) {
                 reply.addFiles(CopiedFile.newBuilder()
                         .setName(file.getFileName().toString())
@@ -178,7 +169,7 @@ public final class JoinService {
 
     private ReadReply read(byte[] bytes) throws IOException {
         ReadRequest request = ReadRequest.parseFrom(bytes);
-        Path file = copies.resolve(uuid(request.getCopyId()).toString())
+        Path file = directoryOf(request.getCopyId())
                 .resolve(Path.of(request.getFile()).getFileName());
         ByteBuffer chunk = ByteBuffer.allocate(CHUNK_BYTES);
         try (FileChannel channel = FileChannel.open(file)) {
@@ -191,27 +182,25 @@ public final class JoinService {
     }
 
     private EndReply end(byte[] bytes) throws IOException {
-        FileTrees.delete(
-                copies.resolve(uuid(EndRequest.parseFrom(bytes).getCopyId()).toString()));
+        FileTrees.delete(directoryOf(EndRequest.parseFrom(bytes).getCopyId()));
         return EndReply.getDefaultInstance();
+    }
+
+    /** Accepts only a UUID, so that the path stays within the copies. */
+    private Path directoryOf(String copyId) {
+        return copies.resolve(UUID.fromString(copyId).toString());
     }
 
     private CompareReply compare(byte[] bytes) throws IOException {
         CompareRequest request = CompareRequest.parseFrom(bytes);
         TermIndex applied = TermIndex.valueOf(request.getTerm(), request.getIndex());
-        EntryMatch match = shards.compare(uuid(request.getGroup()), applied, request.getCurrentTerm());
-        return CompareReply.newBuilder()
-                .setAgreement(
-                        switch (match) {
-                            case UNKNOWN -> CompareReply.Agreement.UNKNOWN;
-                            case SAME -> CompareReply.Agreement.AGREES;
-                            case DIVERGED -> CompareReply.Agreement.CONTRADICTS;
-                        })
-                .build();
+        Agreement agreement = shards.compare(UUID.fromString(request.getGroup()), applied, request.getCurrentTerm());
+        return CompareReply.newBuilder().setAgreement(agreement).build();
     }
 
     private ViewReply view(byte[] bytes) throws IOException {
-        MemberView view = shards.view(uuid(ViewRequest.parseFrom(bytes).getGroup()));
+        MemberView view =
+                shards.view(UUID.fromString(ViewRequest.parseFrom(bytes).getGroup()));
         return ViewReply.newBuilder()
                 .setTerm(view.term())
                 .setLeaderDead(view.leaderDead())
@@ -219,13 +208,5 @@ public final class JoinService {
                 .setLastTerm(view.lastEntry().getTerm())
                 .setLastIndex(view.lastEntry().getIndex())
                 .build();
-    }
-
-    private static UUID uuid(String text) throws IOException {
-        try {
-            return UUID.fromString(text);
-        } catch (IllegalArgumentException e) {
-            throw new InvalidProtocolBufferException("no UUID");
-        }
     }
 }

@@ -9,9 +9,4 @@ import org.apache.ratis.server.protocol.TermIndex;
  * @param leaderDead whether the leader of that term has dropped its stream to the member, and its port refuses connections
  * @param avoidsLeading whether another member would serve the shard better
  */
-public record MemberView(long term, boolean leaderDead, TermIndex lastEntry, boolean avoidsLeading) {
-    /** A member that is fit to lead. */
-    public MemberView(long term, boolean leaderDead, TermIndex lastEntry) {
-        this(term, leaderDead, lastEntry, false);
-    }
-}
+public record MemberView(long term, boolean leaderDead, TermIndex lastEntry, boolean avoidsLeading) {}

@@ -14,7 +14,7 @@ public record PeerState(Kind kind, long term, long lastIndex, NodeDirectory node
         this(kind, term, lastIndex, NodeDirectory.NONE);
     }
 
-    /** What a member has of the shard. */
+    /** What a member has of the shard; named as in {@code join.proto}. */
     public enum Kind {
         /** It never had the shard. */
         NOTHING,

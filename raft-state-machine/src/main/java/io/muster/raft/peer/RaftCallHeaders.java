@@ -1,6 +1,6 @@
 package io.muster.raft.peer;
 
-import io.muster.raft.config.RaftMember;
+import io.muster.cluster.NodeDirectory;
 import io.muster.security.ClusterCredentials;
 import io.muster.security.ClusterSecret;
 import java.util.List;
@@ -49,12 +49,14 @@ final class RaftCallHeaders {
         this.incarnation = incarnation;
     }
 
-    /** Sets the headers of all later calls to these members. */
+    /** Sets the headers of all later calls to the directory's nodes. */
     static void register(
-            List<RaftMember> members, @Nullable ClusterCredentials credentials, Supplier<String> incarnation) {
+            NodeDirectory directory, @Nullable ClusterCredentials credentials, Supplier<String> incarnation) {
         String token = credentials instanceof ClusterSecret secret ? secret.token(ClusterSecret.Port.RAFT) : null;
-        members.forEach(
-                member -> BY_ADDRESS.put(member.address(), new RaftCallHeaders(token, member.id(), incarnation)));
+        directory
+                .nodes()
+                .forEach(
+                        node -> BY_ADDRESS.put(node.raftAddress(), new RaftCallHeaders(token, node.id(), incarnation)));
     }
 
     private static Metadata.Key<String> key(String name) {

@@ -4,7 +4,7 @@ import io.muster.cluster.KnownNodes;
 import io.muster.cluster.NodeDirectory;
 import io.muster.cluster.NodeDirectory.Node;
 import io.muster.raft.config.RaftConfig;
-import io.muster.raft.config.RaftMember;
+import io.muster.support.DaemonThreads;
 import java.io.IOException;
 import java.time.Duration;
 import java.util.Collection;
@@ -12,13 +12,13 @@ import java.util.List;
 import java.util.Map;
 import java.util.Optional;
 import java.util.Set;
+import java.util.TreeMap;
 import java.util.TreeSet;
 import java.util.UUID;
 import java.util.concurrent.CompletableFuture;
 import java.util.concurrent.ConcurrentHashMap;
 import java.util.concurrent.ConcurrentSkipListMap;
 import java.util.concurrent.ExecutorService;
-import java.util.concurrent.Executors;
 import java.util.concurrent.TimeUnit;
 import java.util.function.Consumer;
 import java.util.function.Supplier;
@@ -35,11 +35,7 @@ public final class RaftPeers implements AutoCloseable {
     private final KnownNodes nodes;
     private final RaftTransport transport;
     private final Map<String, JoinClient> byMemberId = new ConcurrentHashMap<>();
-    private final ExecutorService threads = Executors.newCachedThreadPool(task -> {
-        Thread thread = new Thread(task, "raft-join");
-        thread.setDaemon(true);
-        return thread;
-    });
+    private final ExecutorService threads = DaemonThreads.cachedPool("raft-join");
     private final Consumer<NodeDirectory> follower = this::follow;
     private volatile Supplier<String> incarnation;
 
@@ -70,10 +66,7 @@ public final class RaftPeers implements AutoCloseable {
     }
 
     private void follow(NodeDirectory directory) {
-        List<RaftMember> members = directory.nodes().stream()
-                .map(node -> new RaftMember(node.id(), node.raftAddress()))
-                .toList();
-        RaftCallHeaders.register(members, config.cluster().credentials(), () -> incarnation.get());
+        RaftCallHeaders.register(directory, config.cluster().credentials(), () -> incarnation.get());
         for (String memberId : List.copyOf(byMemberId.keySet())) {
             if (directory.member(memberId).isEmpty()) {
                 Optional.ofNullable(byMemberId.remove(memberId)).ifPresent(JoinClient::close);
@@ -101,6 +94,13 @@ public final class RaftPeers implements AutoCloseable {
         Map<String, A> answers = new ConcurrentSkipListMap<>();
         askAsync(memberIds, call, answers).join();
         return answers;
+    }
+
+    /** Like {@link #askAll}, but one after the other on this thread: what each member sees of a shard's leader. */
+    public Map<String, MemberView> views(List<String> memberIds, UUID group) {
+        Map<String, MemberView> views = new TreeMap<>();
+        memberIds.forEach(id -> ask(id, peer -> peer.view(group), views));
+        return views;
     }
 
     private <A> CompletableFuture<Void> askAsync(Set<String> memberIds, PeerCall<A> call, Map<String, A> answers) {

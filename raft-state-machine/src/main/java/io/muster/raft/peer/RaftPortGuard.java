@@ -4,9 +4,9 @@ import io.muster.security.ClusterCredentials;
 import io.muster.security.ClusterRole;
 import io.muster.security.ClusterSecret;
 import io.muster.security.ClusterTls;
+import io.muster.support.RepeatFilter;
 import java.util.Optional;
 import java.util.Set;
-import java.util.concurrent.atomic.AtomicReference;
 import java.util.function.Supplier;
 import org.apache.ratis.thirdparty.io.grpc.Grpc;
 import org.apache.ratis.thirdparty.io.grpc.Metadata;
@@ -26,12 +26,12 @@ public final class RaftPortGuard implements ServerInterceptor {
     private static final Logger LOG = LoggerFactory.getLogger(RaftPortGuard.class);
     private static final String RAFT_SERVICE = "ratis.grpc.RaftServerProtocolService";
     private static final Set<String> SERVICES =
-            Set.of(RAFT_SERVICE, "ratis.grpc.RaftClientProtocolService", "muster.raft.JoinService");
+            Set.of(RAFT_SERVICE, "ratis.grpc.RaftClientProtocolService", JoinMethods.SERVICE);
 
     private final @Nullable ClusterCredentials credentials;
     private final String nodeId;
     private final Supplier<String> incarnation;
-    private final AtomicReference<String> lastReason = new AtomicReference<>("");
+    private final RepeatFilter refusals = new RepeatFilter();
 
     /**
      * @param credentials null if everybody who reaches the port may speak
@@ -90,7 +90,7 @@ public final class RaftPortGuard implements ServerInterceptor {
     }
 
     private <Q, A> ServerCall.Listener<Q> refuse(ServerCall<Q, A> call, Status status, String reason) {
-        if (!reason.equals(lastReason.getAndSet(reason))) {
+        if (refusals.isNew(reason)) {
             LOG.atWarn()
                     .addKeyValue("nodeId", nodeId)
                     .addKeyValue("reason", reason)

@@ -2,12 +2,18 @@ package io.muster.raft.peer;
 
 import io.muster.security.ClusterCredentials;
 import io.muster.security.ClusterTls;
+import java.util.EnumSet;
+import java.util.List;
 import org.apache.ratis.conf.Parameters;
 import org.apache.ratis.grpc.GrpcConfigKeys;
 import org.apache.ratis.grpc.GrpcTlsConfig;
 import org.apache.ratis.grpc.GrpcUtil;
+import org.apache.ratis.grpc.server.GrpcServices;
 import org.apache.ratis.thirdparty.io.grpc.ManagedChannel;
+import org.apache.ratis.thirdparty.io.grpc.ServerInterceptor;
+import org.apache.ratis.thirdparty.io.grpc.ServerServiceDefinition;
 import org.apache.ratis.thirdparty.io.grpc.netty.NettyChannelBuilder;
+import org.apache.ratis.thirdparty.io.grpc.netty.NettyServerBuilder;
 import org.apache.ratis.thirdparty.io.netty.handler.ssl.SslProvider;
 import org.jspecify.annotations.Nullable;
 
@@ -35,6 +41,19 @@ public final class RaftTransport {
         if (tlsConfig != null) {
             GrpcConfigKeys.TLS.setConf(parameters, tlsConfig);
         }
+        return parameters;
+    }
+
+    /** @param interceptors see every call, also those of Ratis; the last one first */
+    public Parameters serverParameters(ServerServiceDefinition joinService, List<ServerInterceptor> interceptors) {
+        Parameters parameters = parameters();
+        GrpcConfigKeys.Server.setServicesCustomizer(parameters, new GrpcServices.Customizer() {
+            @Override
+            public NettyServerBuilder customize(NettyServerBuilder builder, EnumSet<GrpcServices.Type> types) {
+                interceptors.forEach(builder::intercept);
+                return builder.addService(joinService);
+            }
+        });
         return parameters;
     }
 

@@ -69,6 +69,6 @@ final class DataFormatTest {
     }
 
     private MembershipConfig config() {
-        return new MembershipConfig("n1", dir, CLUSTER, List.of(new RaftMember("n1", "127.0.0.1:1")));
+        return new MembershipConfig("n1", dir, CLUSTER, List.of(new RaftMember("n1", "127.0.0.1:1", "")));
     }
 }

@@ -90,7 +90,7 @@ class IdentityFileTest {
     private MembershipConfig config(String nodeId, String name, int shards, String nodes) {
         List<RaftMember> members = Stream.of(nodes.split(" "))
                 .map(node -> node.split(":"))
-                .map(parts -> new RaftMember(parts[0], "localhost:" + parts[1]))
+                .map(parts -> new RaftMember(parts[0], "localhost:" + parts[1], ""))
                 .toList();
         List<String> ids = members.stream().map(RaftMember::id).toList();
         return new MembershipConfig(nodeId, data, new ClusterIdentity(name, "", shards, ids), members);

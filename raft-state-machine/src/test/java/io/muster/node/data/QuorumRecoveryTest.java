@@ -7,6 +7,8 @@ import static org.awaitility.Awaitility.await;
 import io.muster.cluster.ClusterIdentity;
 import io.muster.core.message.ConsumerGroupRecord;
 import io.muster.raft.RatisNode;
+import io.muster.raft.StandaloneNodes;
+import io.muster.raft.apply.StoredGroups;
 import io.muster.raft.config.RaftConfig;
 import io.muster.raft.config.RaftMember;
 import io.muster.raft.join.SurvivingShards;
@@ -64,7 +66,7 @@ final class QuorumRecoveryTest {
             assertThat(node.incarnation()).isNotIn("", "first");
             assertThat(membership.identity().nodes().current().incarnations())
                     .containsExactly("first", node.incarnation());
-            assertThat(node.appliedGroups(0).history("g"))
+            assertThat(new StoredGroups(() -> node.store(0)).history("g"))
                     .singleElement()
                     .asString()
                     .contains("recovered from node n1");
@@ -109,11 +111,11 @@ final class QuorumRecoveryTest {
                 new RaftConfig.Self("n1", node.dataDirectory(), ""),
                 new RaftConfig.Timing(300, 600, true, false, false, 1_000),
                 Set.of());
-        return RatisNode.start(config, (reason, cause) -> fatal.add(reason));
+        return StandaloneNodes.start(config, (reason, cause) -> fatal.add(reason));
     }
 
     private static MembershipConfig config(Path directory) {
         return new MembershipConfig(
-                "n1", directory, CLUSTER, List.of(new RaftMember("n1", "127.0.0.1:" + TestPorts.findOne())));
+                "n1", directory, CLUSTER, List.of(new RaftMember("n1", "127.0.0.1:" + TestPorts.findOne(), "")));
     }
 }

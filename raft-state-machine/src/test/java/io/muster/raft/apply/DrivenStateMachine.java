@@ -69,7 +69,12 @@ public final class DrivenStateMachine {
         this.self = RaftPeerId.valueOf("n" + id);
         this.role = role;
         this.machine = new ShardStateMachine(
-                root.resolve("store"), stores::apply, new EntryFilter(0, ClientId.randomId(), Set.of()), fatal::accept);
+                root.resolve("store"),
+                stores::apply,
+                new EntryFilter(0, ClientId.randomId(), Set.of()),
+                nodes -> {},
+                () -> false,
+                fatal::accept);
     }
 
     /** Opens the store and finds the latest snapshot. */
@@ -126,7 +131,7 @@ public final class DrivenStateMachine {
         TransactionContext transaction = answering(TransactionContext.class, Map.of("getLogEntry", () -> entry));
         Message reply = machine.applyTransaction(transaction).join();
         applied = index;
-        return VerdictCodec.decode(reply.getContent());
+        return Verdicts.in(reply);
     }
 
     /**

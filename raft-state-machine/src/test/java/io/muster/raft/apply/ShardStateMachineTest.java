@@ -245,6 +245,8 @@ final class ShardStateMachineTest {
                 dir.resolve("store"),
                 StoreThatIsKilled.factory(() -> killed),
                 new EntryFilter(0, ClientId.randomId(), Set.of()),
+                nodes -> {},
+                () -> false,
                 (reason, cause) -> fatal.add(reason + ": " + cause));
         machine.initialize(server(), GROUP, storage);
         running = machine;

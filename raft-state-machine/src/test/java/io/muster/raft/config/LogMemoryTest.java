@@ -8,6 +8,7 @@ import io.muster.capacity.LiveHeap;
 import io.muster.capacity.MemoryPlan;
 import io.muster.core.limit.MessageSizeLimits;
 import io.muster.raft.RatisNode;
+import io.muster.raft.StandaloneNodes;
 import io.muster.runtime.log.GroupBatch;
 import io.muster.runtime.log.LogEntry;
 import io.muster.runtime.log.ProposalOutcome;
@@ -62,12 +63,12 @@ final class LogMemoryTest {
 
     private RatisNode start() throws IOException {
         RaftConfig config = new RaftConfig(
-                new RaftConfig.Cluster("test", 1, null, List.of(new RaftMember("n1", "127.0.0.1:" + port))),
+                new RaftConfig.Cluster("test", 1, null, List.of(new RaftMember("n1", "127.0.0.1:" + port, ""))),
                 new RaftConfig.Self("n1", dir, ""),
                 new RaftConfig.Timing(1_000, 2_000, false, false, false, 100_000),
                 Set.of(),
                 PLAN);
-        RatisNode node = RatisNode.start(config, (reason, cause) -> fatal.add(reason + ": " + cause));
+        RatisNode node = StandaloneNodes.start(config, (reason, cause) -> fatal.add(reason + ": " + cause));
         await("a leader that takes entries").atMost(TIMEOUT).untilAsserted(() -> write(node, 1));
         return node;
     }

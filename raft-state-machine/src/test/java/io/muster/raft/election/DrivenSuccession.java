@@ -21,7 +21,7 @@ public final class DrivenSuccession {
         Map<String, MemberView> byId = new TreeMap<>();
         for (View view : views) {
             TermIndex last = TermIndex.valueOf(view.lastTerm(), view.lastIndex());
-            byId.put(String.valueOf(view.node()), new MemberView(view.term(), view.leaderDead(), last));
+            byId.put(String.valueOf(view.node()), new MemberView(view.term(), view.leaderDead(), last, false));
         }
         return THREE_NODES.candidate(term, byId).equals(Optional.of(String.valueOf(node)));
     }

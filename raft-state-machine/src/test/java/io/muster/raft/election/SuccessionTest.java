@@ -10,7 +10,7 @@ import org.junit.jupiter.api.Test;
 
 final class SuccessionTest {
     private static final List<String> FIVE = List.of("e", "d", "c", "b", "a");
-    private static final MemberView DEAD = new MemberView(7, true, TermIndex.valueOf(7, 10));
+    private static final MemberView DEAD = new MemberView(7, true, TermIndex.valueOf(7, 10), false);
 
     private final Succession succession = Succession.of(0, FIVE);
 
@@ -24,8 +24,8 @@ final class SuccessionTest {
 
     @Test
     void candidate_hasTheLatestTermFirst_andThenTheHighestIndex() {
-        MemberView older = new MemberView(7, true, TermIndex.valueOf(6, 50));
-        MemberView longer = new MemberView(7, true, TermIndex.valueOf(7, 11));
+        MemberView older = new MemberView(7, true, TermIndex.valueOf(6, 50), false);
+        MemberView longer = new MemberView(7, true, TermIndex.valueOf(7, 11), false);
 
         assertThat(succession.candidate(7, Map.of("b", older, "c", DEAD, "d", longer)))
                 .contains("d");
@@ -49,8 +49,8 @@ final class SuccessionTest {
 
     @Test
     void candidate_whenOneMemberDisagrees_isNobody() {
-        MemberView hearsLeader = new MemberView(7, false, DEAD.lastEntry());
-        MemberView laterTerm = new MemberView(8, true, DEAD.lastEntry());
+        MemberView hearsLeader = new MemberView(7, false, DEAD.lastEntry(), false);
+        MemberView laterTerm = new MemberView(8, true, DEAD.lastEntry(), false);
 
         assertThat(succession.candidate(7, Map.of("b", DEAD, "c", DEAD, "d", DEAD, "e", hearsLeader)))
                 .isEmpty();

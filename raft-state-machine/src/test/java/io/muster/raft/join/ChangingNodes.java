@@ -5,6 +5,7 @@ import static org.awaitility.Awaitility.await;
 
 import io.muster.cluster.NodeDirectory;
 import io.muster.raft.RatisNode;
+import io.muster.raft.StandaloneNodes;
 import io.muster.raft.config.RaftConfig;
 import io.muster.raft.config.RaftMember;
 import io.muster.support.FileTrees;
@@ -54,7 +55,7 @@ final class ChangingNodes implements AutoCloseable {
     /** Gives a node a new address, and returns it. */
     String move(String id) {
         String address = "127.0.0.1:" + TestPorts.findOne();
-        addresses.put(id, new RaftMember(id, address));
+        addresses.put(id, new RaftMember(id, address, ""));
         return address;
     }
 
@@ -78,7 +79,7 @@ final class ChangingNodes implements AutoCloseable {
                     .distinct()
                     .map(addresses::get)
                     .toList();
-            RatisNode node = RatisNode.start(
+            RatisNode node = StandaloneNodes.start(
                     config(id, listed), (reason, cause) -> fatal.add(id + ": " + reason + ": " + cause));
             removals.remove(id);
             running.put(id, node);
@@ -175,7 +176,8 @@ final class ChangingNodes implements AutoCloseable {
             for (RatisNode node : running.values()) {
                 for (int shard = 0; shard < SHARDS; shard++) {
                     assertThat(ShardVoters.of(node.division(shard))).containsExactly(memberIds);
-                    assertThat(node.digest(shard)).isEqualTo(node(leader(shard)).digest(shard));
+                    assertThat(node.store(shard).digest())
+                            .isEqualTo(node(leader(shard)).store(shard).digest());
                 }
             }
         });

@@ -185,9 +185,9 @@ final class NodeChangesTest {
                 ServerSocket hung = new ServerSocket(0, 1, InetAddress.getLoopbackAddress())) {
             // Given
             List<RaftMember> members = List.of(
-                    new RaftMember("n1", nodes.address("n1")),
-                    new RaftMember("n2", "127.0.0.1:" + hung.getLocalPort()),
-                    new RaftMember("n3", nodes.move("n3")));
+                    new RaftMember("n1", nodes.address("n1"), ""),
+                    new RaftMember("n2", "127.0.0.1:" + hung.getLocalPort(), ""),
+                    new RaftMember("n3", nodes.move("n3"), ""));
             try (RaftPeers peers =
                     new RaftPeers(nodes.config("n3", members), KnownNodes.of(RaftMember.directoryOf(members)))) {
                 // When

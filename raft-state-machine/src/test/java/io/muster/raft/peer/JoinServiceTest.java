@@ -4,6 +4,7 @@ import static org.assertj.core.api.Assertions.assertThat;
 
 import io.muster.cluster.NodeDirectory;
 import io.muster.raft.files.ShardDirectories;
+import io.muster.raft.proto.JoinWire.CompareReply.Agreement;
 import io.muster.storage.AppliedIndex;
 import io.muster.support.FileTrees;
 import java.io.IOException;
@@ -62,8 +63,8 @@ final class JoinServiceTest {
                     }
 
                     @Override
-                    public EntryMatch compare(UUID group, TermIndex applied, long currentTerm) {
-                        return EntryMatch.UNKNOWN;
+                    public Agreement compare(UUID group, TermIndex applied, long currentTerm) {
+                        return Agreement.UNKNOWN;
                     }
 
                     @Override

@@ -19,8 +19,8 @@ final class MemberGuardTest {
     private static final RaftGroupId GROUP = RaftConfig.groupId("test", 0);
 
     /** Version 2: c is gone, and its replacement is joining. */
-    private static final NodeDirectory REPLACED = RaftMember.directoryOf(
-                    List.of(new RaftMember("a", "a:1"), new RaftMember("b", "b:1"), new RaftMember("c", "c:1")))
+    private static final NodeDirectory REPLACED = RaftMember.directoryOf(List.of(
+                    new RaftMember("a", "a:1", ""), new RaftMember("b", "b:1", ""), new RaftMember("c", "c:1", "")))
             .of("incarnation")
             .adding("c", "c:1", "")
             .advanced();

@@ -10,6 +10,8 @@ import io.muster.codec.LogEntryCodec;
 import io.muster.core.limit.MessageSizeLimits;
 import io.muster.core.message.ConsumerGroupRecord;
 import io.muster.raft.RatisNode;
+import io.muster.raft.StandaloneNodes;
+import io.muster.raft.apply.StoredGroups;
 import io.muster.raft.config.RaftConfig;
 import io.muster.raft.config.RaftMember;
 import io.muster.raft.config.SkippedEntry;
@@ -115,7 +117,7 @@ final class RaftPortTest {
         try (RaftClient client = outsideClient()) {
             assertNotAppended(client, Message.valueOf(ByteString.copyFrom(forged)));
         }
-        assertThat(node().appliedGroups(0).load("g").records()).isEmpty();
+        assertThat(new StoredGroups(() -> node().store(0)).load("g").records()).isEmpty();
     }
 
     @Test
@@ -230,8 +232,10 @@ final class RaftPortTest {
         // And with that it goes on without the entry
         restart(null, StoreThatRefuses.group("bad"), Set.of(SkippedEntry.parse(named.group(1))));
         assertThat(write("next")).isEqualTo(applied());
-        assertThat(node().appliedGroups(0).load("good").records()).isNotEmpty();
-        assertThat(node().appliedGroups(0).load("bad").records()).isEmpty();
+        assertThat(new StoredGroups(() -> node().store(0)).load("good").records())
+                .isNotEmpty();
+        assertThat(new StoredGroups(() -> node().store(0)).load("bad").records())
+                .isEmpty();
         assertThat(fatal).isEmpty();
     }
 
@@ -316,11 +320,11 @@ final class RaftPortTest {
     private void start(@Nullable ClusterSecret secret, StoreFactory stores, Set<SkippedEntry> skipped)
             throws IOException {
         RaftConfig config = new RaftConfig(
-                new RaftConfig.Cluster("test", 1, secret, List.of(new RaftMember("n1", "127.0.0.1:" + port))),
+                new RaftConfig.Cluster("test", 1, secret, List.of(new RaftMember("n1", "127.0.0.1:" + port, ""))),
                 new RaftConfig.Self("n1", dir, ""),
                 new RaftConfig.Timing(300, 600, true, false, false, 1_000),
                 skipped);
-        started = RatisNode.start(config, stores, (reason, cause) -> fatal.add(reason + ": " + cause));
+        started = StandaloneNodes.start(config, stores, (reason, cause) -> fatal.add(reason + ": " + cause));
         started.listen(0, new LeadershipListener() {
             @Override
             public void leaderReady(long newTerm) {
