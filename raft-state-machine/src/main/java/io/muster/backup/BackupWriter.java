@@ -62,7 +62,7 @@ public final class BackupWriter {
     }
 
     private void write(int shard, ShardStore store) {
-        store.scan(new byte[0], (key, value) -> {
+        store.forEach((key, value) -> {
             BackupWire.Entry entry = BackupWire.Entry.newBuilder()
                     .setKey(UnsafeByteOperations.unsafeWrap(key))
                     .setValue(UnsafeByteOperations.unsafeWrap(value))
@@ -72,7 +72,6 @@ public final class BackupWriter {
             if (pendingBytes >= BackupFormat.FRAME_BYTES) {
                 writePending(shard);
             }
-            return true;
         });
         writePending(shard);
     }

@@ -16,24 +16,9 @@ import java.util.SortedMap;
 import java.util.TreeMap;
 
 /** Translates the records that groups of every type share. */
-public final class CommonRecordCodec implements CommonRecord.Handler<StoreBatch> {
+public record CommonRecordCodec(StoreBatch writes) implements RecordWriter, CommonRecord.Handler<StoreBatch> {
     /** A suspended claim is stored as a lost one with this detail. Earlier releases compare it, so it must never change. */
     private static final String SUSPENDED_CLAIM = "stepped aside while offsets are deleted";
-
-    private final StoreBatch writes;
-
-    /** @param writes receives a record's writes, with keys relative to its group */
-    CommonRecordCodec(StoreBatch writes) {
-        this.writes = writes;
-    }
-
-    private StoreBatch put(byte[] key, Records.Record.Builder record) {
-        return writes.put(key, record.build().toByteArray());
-    }
-
-    private static Records.Record.Builder record() {
-        return Records.Record.newBuilder();
-    }
 
     @Override
     public StoreBatch on(CommonRecord.GroupDeleted deleted) {

@@ -10,21 +10,7 @@ import java.util.TreeMap;
 import java.util.UUID;
 
 /** Translates the records of consumer groups. */
-final class ConsumerGroupRecordCodec implements ConsumerGroupRecord.Handler<StoreBatch> {
-    private final StoreBatch writes;
-
-    /** @param writes receives a record's writes, with keys relative to its group */
-    ConsumerGroupRecordCodec(StoreBatch writes) {
-        this.writes = writes;
-    }
-
-    private StoreBatch put(byte[] key, Records.Record.Builder record) {
-        return writes.put(key, record.build().toByteArray());
-    }
-
-    private static Records.Record.Builder record() {
-        return Records.Record.newBuilder();
-    }
+record ConsumerGroupRecordCodec(StoreBatch writes) implements RecordWriter, ConsumerGroupRecord.Handler<StoreBatch> {
 
     @Override
     public StoreBatch on(ConsumerGroupRecord.GroupSet set) {

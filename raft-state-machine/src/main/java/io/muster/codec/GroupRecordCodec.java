@@ -59,6 +59,11 @@ public final class GroupRecordCodec {
         }
     }
 
+    /** Decodes a record whose key holds no id. */
+    public static GroupRecord decode(Records.Record.Builder message) {
+        return decode(new byte[0], message.build());
+    }
+
     private static GroupRecord decode(byte[] key, Records.Record message) {
         return switch (message.getRecordCase()) {
             case CLAIM_SET -> CommonRecordCodec.decode(message.getClaimSet());

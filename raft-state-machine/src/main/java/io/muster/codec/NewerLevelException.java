@@ -7,7 +7,6 @@ import org.jspecify.annotations.Nullable;
 
 /** The cluster's feature level is above what this version reads: somebody has tried a downgrade. The message is one line for that person. */
 public final class NewerLevelException extends UnknownRecordException {
-    private static final long serialVersionUID = 1L;
 
     public NewerLevelException(int level, int supported) {
         super("the cluster is at feature level " + level + ", and this version reads none above " + supported

@@ -1,6 +1,5 @@
 package io.muster.codec;
 
-import com.google.protobuf.InvalidProtocolBufferException;
 import io.muster.cluster.NodeDirectory;
 import io.muster.cluster.NodeDirectory.Node;
 import io.muster.cluster.NodeDirectory.State;
@@ -36,11 +35,7 @@ public final class NodeDirectoryCodec {
 
     /** @throws UnknownRecordException if the bytes are not a directory */
     public static NodeDirectory decode(byte[] bytes) {
-        try {
-            return decode(Values.NodeDirectory.parseFrom(bytes));
-        } catch (InvalidProtocolBufferException e) {
-            throw new UnknownRecordException("not a directory of nodes: " + e.getMessage(), e);
-        }
+        return decode(ValueCodec.parse(Values.NodeDirectory.parser(), bytes, "a directory of nodes"));
     }
 
     private static Node decode(Values.NodeDirectory.Node node) {

@@ -1,6 +1,5 @@
 package io.muster.codec;
 
-import com.google.protobuf.InvalidProtocolBufferException;
 import io.muster.cluster.ClusterIdentity;
 import io.muster.cluster.NodeDirectory;
 import io.muster.codec.proto.Records;
@@ -62,16 +61,9 @@ public final class StoredRecords {
     /** The shard's feature level, see {@link FeatureLevel}. */
     public static int featureLevel(ShardStore store) {
         return store.get(Keys.FEATURE_LEVEL)
-                .map(StoredRecords::decodeFeatureLevel)
+                .map(bytes -> ValueCodec.parse(Records.StoredFeatureLevel.parser(), bytes, "a feature level"))
+                .map(Records.StoredFeatureLevel::getLevel)
                 .orElse(FeatureLevel.FIRST);
-    }
-
-    private static int decodeFeatureLevel(byte[] bytes) {
-        try {
-            return Records.StoredFeatureLevel.parseFrom(bytes).getLevel();
-        } catch (InvalidProtocolBufferException e) {
-            throw new UnknownRecordException("not a feature level: " + e.getMessage(), e);
-        }
     }
 
     /** Adds the cluster's identity. */
@@ -81,13 +73,9 @@ public final class StoredRecords {
 
     /** The cluster's identity; empty before the shard's first entry. */
     public static Optional<ClusterIdentity> identity(ShardStore store) {
-        return store.get(Keys.IDENTITY).map(bytes -> {
-            try {
-                return ValueCodec.decode(Values.ClusterIdentity.parseFrom(bytes));
-            } catch (InvalidProtocolBufferException e) {
-                throw new UnknownRecordException("not a cluster's identity: " + e.getMessage(), e);
-            }
-        });
+        return store.get(Keys.IDENTITY)
+                .map(bytes -> ValueCodec.parse(Values.ClusterIdentity.parser(), bytes, "a cluster's identity"))
+                .map(ValueCodec::decode);
     }
 
     /** Adds the directory of nodes. */
@@ -120,11 +108,8 @@ public final class StoredRecords {
     }
 
     static List<String> decodeClaimMarks(byte[] bytes) {
-        try {
-            return List.copyOf(Records.StoredClaimMarks.parseFrom(bytes).getMarksList());
-        } catch (InvalidProtocolBufferException e) {
-            throw new UnknownRecordException("not claim marks: " + e.getMessage(), e);
-        }
+        return List.copyOf(ValueCodec.parse(Records.StoredClaimMarks.parser(), bytes, "claim marks")
+                .getMarksList());
     }
 
     /** A group's records in replay order. Of a long history only what decisions need is read, see {@link io.muster.core.state.HistoryTail}. */

@@ -10,21 +10,7 @@ import java.util.List;
 import java.util.TreeMap;
 
 /** Translates the records of Streams groups. */
-final class StreamsGroupRecordCodec implements StreamsGroupRecord.Handler<StoreBatch> {
-    private final StoreBatch writes;
-
-    /** @param writes receives a record's writes, with keys relative to its group */
-    StreamsGroupRecordCodec(StoreBatch writes) {
-        this.writes = writes;
-    }
-
-    private StoreBatch put(byte[] key, Records.Record.Builder record) {
-        return writes.put(key, record.build().toByteArray());
-    }
-
-    private static Records.Record.Builder record() {
-        return Records.Record.newBuilder();
-    }
+record StreamsGroupRecordCodec(StoreBatch writes) implements RecordWriter, StreamsGroupRecord.Handler<StoreBatch> {
 
     @Override
     public StoreBatch on(StreamsGroupRecord.GroupSet set) {

@@ -1,6 +1,5 @@
 package io.muster.codec;
 
-import com.google.protobuf.InvalidProtocolBufferException;
 import io.muster.codec.proto.Records;
 import io.muster.runtime.log.Token;
 
@@ -20,10 +19,6 @@ final class TokenCodec {
     }
 
     static Token decode(byte[] bytes) {
-        try {
-            return decode(Records.Token.parseFrom(bytes));
-        } catch (InvalidProtocolBufferException e) {
-            throw new UnknownRecordException("not a token: " + e.getMessage(), e);
-        }
+        return decode(ValueCodec.parse(Records.Token.parser(), bytes, "a token"));
     }
 }

@@ -51,11 +51,13 @@ public final class TopologyCodec {
                 message.getRepartitionSinkTopicsList(),
                 decodeTopics(message.getRepartitionSourceTopicsList()),
                 message.getCopartitionGroupsList().stream()
-                        .map(group -> new CopartitionGroup(
-                                group.getSourceTopicsList(),
-                                group.getSourceTopicRegexesList(),
-                                group.getRepartitionSourceTopicsList()))
+                        .map(TopologyCodec::decode)
                         .toList());
+    }
+
+    public static CopartitionGroup decode(Values.Topology.CopartitionGroup group) {
+        return new CopartitionGroup(
+                group.getSourceTopicsList(), group.getSourceTopicRegexesList(), group.getRepartitionSourceTopicsList());
     }
 
     private static Values.Topology.CopartitionGroup encode(CopartitionGroup group) {

@@ -1,6 +1,8 @@
 package io.muster.codec;
 
 import com.google.protobuf.ByteString;
+import com.google.protobuf.InvalidProtocolBufferException;
+import com.google.protobuf.Parser;
 import io.muster.cluster.ClusterIdentity;
 import io.muster.codec.proto.Values;
 import io.muster.core.collection.Partitions;
@@ -28,6 +30,15 @@ import java.util.stream.Stream;
 /** Translates the values that records, commands, responses and watches share. */
 public final class ValueCodec {
     private ValueCodec() {}
+
+    /** @throws UnknownRecordException with the message "not {@code what}", if the bytes cannot be parsed */
+    public static <M> M parse(Parser<M> parser, byte[] bytes, String what) {
+        try {
+            return parser.parseFrom(bytes);
+        } catch (InvalidProtocolBufferException e) {
+            throw new UnknownRecordException("not " + what + ": " + e.getMessage(), e);
+        }
+    }
 
     public static Values.IdPartitions encodeIds(Partitions<UUID> partitions) {
         Values.IdPartitions.Builder message = Values.IdPartitions.newBuilder();
@@ -181,7 +192,6 @@ public final class ValueCodec {
         return new ShardTime(message.getShard(), message.getTerm(), message.getNumber());
     }
 
-    /** Encodes a topic. */
     public static Values.TopicInfo encode(TopicInfo topic) {
         return Values.TopicInfo.newBuilder()
                 .setName(topic.name())
@@ -196,7 +206,6 @@ public final class ValueCodec {
                 .build();
     }
 
-    /** Decodes a topic. */
     public static TopicInfo decode(Values.TopicInfo message) {
         return new TopicInfo(
                 message.getName(),
@@ -209,7 +218,6 @@ public final class ValueCodec {
                         message.getRackSetOfPartitionList()));
     }
 
-    /** Encodes a history entry. */
     public static Values.HistoryEntry encode(HistoryEntry entry) {
         Values.HistoryEntry.Builder message = Values.HistoryEntry.newBuilder();
         entry.start()
@@ -267,7 +275,6 @@ public final class ValueCodec {
         throw new UnknownRecordException("a reason that is not known here: " + name);
     }
 
-    /** Encodes a cluster's identity. */
     public static Values.ClusterIdentity encode(ClusterIdentity identity) {
         return Values.ClusterIdentity.newBuilder()
                 .setClusterName(identity.clusterName())
@@ -277,7 +284,6 @@ public final class ValueCodec {
                 .build();
     }
 
-    /** Decodes a cluster's identity. */
     public static ClusterIdentity decode(Values.ClusterIdentity message) {
         return new ClusterIdentity(
                 message.getClusterName(), message.getIncarnation(), message.getShards(), message.getNodeIdsList());

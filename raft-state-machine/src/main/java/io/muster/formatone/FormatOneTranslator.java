@@ -4,10 +4,12 @@ import com.google.protobuf.InvalidProtocolBufferException;
 import io.muster.codec.LogEntryCodec;
 import io.muster.codec.StoredRecords;
 import io.muster.codec.UnknownRecordException;
+import io.muster.codec.ValueCodec;
 import io.muster.codec.WrittenEntry;
 import io.muster.codec.proto.Records;
 import io.muster.core.limit.MessageSizeLimits;
 import io.muster.raft.files.StoppedShard;
+import io.muster.raft.files.StoreLoader;
 import io.muster.runtime.log.GroupBatch;
 import io.muster.runtime.log.LogEntry;
 import io.muster.runtime.log.ShardChange;
@@ -18,7 +20,6 @@ import java.nio.ByteBuffer;
 import java.nio.charset.StandardCharsets;
 import java.util.List;
 import java.util.concurrent.atomic.AtomicBoolean;
-import java.util.function.Consumer;
 
 /**
  * Translates the entries and stores of format 1. The result depends on the input alone, and a translated log builds the translated store.
@@ -33,8 +34,6 @@ final class FormatOneTranslator implements StoppedShard.Translator {
 
     /** The section of a group's token. In format 2 a second code follows it, and there is no higher section. */
     private static final byte TOKEN = 20;
-
-    private static final int BATCH_BYTES = 1 << 20;
 
     /** Every entry of format 2 names a feature level, in a field that format 1 does not have. */
     static boolean isOld(byte[] entry) {
@@ -81,20 +80,14 @@ final class FormatOneTranslator implements StoppedShard.Translator {
 
     /** Each entry raises the level, so a store that is built from the log alone gets it too. */
     private static LogEntry decodeEntry(byte[] bytes) {
-        try {
-            Old.Entry old = Old.Entry.parseFrom(bytes);
-            List<GroupBatch> batches = old.getBatchesList().stream()
-                    .map(batch -> new GroupBatch(
-                            batch.getGroupId(),
-                            new Token(batch.getBaseTerm(), batch.getBaseSequence()),
-                            batch.getRecordsList().stream()
-                                    .map(OldRecords::decode)
-                                    .toList()))
-                    .toList();
-            return new LogEntry(old.getEvalTerm(), old.getSequence(), batches, ShardChange.raise(LEVEL));
-        } catch (InvalidProtocolBufferException e) {
-            throw new UnknownRecordException("not a log entry: " + e.getMessage(), e);
-        }
+        Old.Entry old = ValueCodec.parse(Old.Entry.parser(), bytes, "a log entry");
+        List<GroupBatch> batches = old.getBatchesList().stream()
+                .map(batch -> new GroupBatch(
+                        batch.getGroupId(),
+                        new Token(batch.getBaseTerm(), batch.getBaseSequence()),
+                        batch.getRecordsList().stream().map(OldRecords::decode).toList()))
+                .toList();
+        return new LogEntry(old.getEvalTerm(), old.getSequence(), batches, ShardChange.raise(LEVEL));
     }
 
     /** A migrated leader's snapshot is in format 2 already. */
@@ -104,25 +97,16 @@ final class FormatOneTranslator implements StoppedShard.Translator {
     }
 
     @Override
-    public void store(ShardStore source, Consumer<StoreBatch> target) {
+    public void store(ShardStore source, StoreLoader target) {
         if (StoredRecords.identity(source).isPresent()) {
             throw new UnknownRecordException("a release of format 2 has written into a store of format 1");
         }
-        StoreBatch[] batch = {new StoreBatch()};
-        int[] bytes = {0};
         source.scan(GROUPS, (key, value) -> {
-            add(key, value, batch[0]);
-            bytes[0] += key.length + value.length;
-            if (bytes[0] >= BATCH_BYTES) {
-                target.accept(batch[0]);
-                batch[0] = new StoreBatch();
-                bytes[0] = 0;
-            }
+            add(key, value, target.batch(key.length + value.length));
             return true;
         });
-        StoredRecords.setLastEntry(batch[0], StoredRecords.lastEntry(source));
-        StoredRecords.setFeatureLevel(batch[0], LEVEL);
-        target.accept(batch[0]);
+        StoredRecords.setLastEntry(target.batch(0), StoredRecords.lastEntry(source));
+        StoredRecords.setFeatureLevel(target.batch(0), LEVEL);
     }
 
     /** A record takes the same way into the store as from the log. */

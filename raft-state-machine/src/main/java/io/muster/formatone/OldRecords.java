@@ -1,6 +1,8 @@
 package io.muster.formatone;
 
 import io.muster.codec.CommonRecordCodec;
+import io.muster.codec.GroupRecordCodec;
+import io.muster.codec.TopologyCodec;
 import io.muster.codec.UnknownRecordException;
 import io.muster.codec.ValueCodec;
 import io.muster.codec.proto.Records;
@@ -15,7 +17,6 @@ import io.muster.core.value.Claim;
 import io.muster.core.value.ClaimIdentity;
 import io.muster.core.value.ClientInfo;
 import io.muster.core.value.TaskAssignment;
-import io.muster.core.value.TopicInfo;
 import io.muster.core.value.Topology;
 import java.util.List;
 import java.util.SortedMap;
@@ -29,6 +30,7 @@ final class OldRecords {
 
     /** @throws UnknownRecordException if it is of no kind that format 1 has */
     static GroupRecord decode(Old.Record old) {
+        Records.Record.Builder same = Records.Record.newBuilder(); // for records that are the same in format 2
         return switch (old.getRecordCase()) {
             case GROUP_DELETED -> new CommonRecord.GroupDeleted();
             case CLAIM -> new CommonRecord.ClaimSet(claim(old.getClaim()));
@@ -37,8 +39,8 @@ final class OldRecords {
             case CONFIGS ->
                 new CommonRecord.ConfigsSet(
                         ValueCodec.decodeEntries(old.getConfigs().getEntriesList()));
-            case TOPIC_BASIS -> topicBasis(old.getTopicBasis());
-            case CONSUMER_GROUP -> group(old.getConsumerGroup());
+            case TOPIC_BASIS -> GroupRecordCodec.decode(same.setTopicBasisSet(old.getTopicBasis()));
+            case CONSUMER_GROUP -> GroupRecordCodec.decode(same.setConsumerGroupSet(old.getConsumerGroup()));
             case CONSUMER_MEMBER -> member(old.getConsumerMember());
             case CONSUMER_MEMBER_REMOVED ->
                 new ConsumerGroupRecord.MemberRemoved(
@@ -55,12 +57,10 @@ final class OldRecords {
             case PATTERN_FORGOTTEN ->
                 new ConsumerGroupRecord.PatternForgotten(
                         old.getPatternForgotten().getName());
-            case STREAMS_GROUP -> group(old.getStreamsGroup());
+            case STREAMS_GROUP -> GroupRecordCodec.decode(same.setStreamsGroupSet(old.getStreamsGroup()));
             case TOPOLOGY -> new StreamsGroupRecord.TopologySet(topology(old.getTopology()));
             case TOPOLOGY_DESCRIPTION ->
-                new StreamsGroupRecord.TopologyDescriptionSet(
-                        old.getTopologyDescription().getTopologyEpoch(),
-                        ValueCodec.decode(old.getTopologyDescription().getDescription()));
+                GroupRecordCodec.decode(same.setStreamsTopologyDescriptionSet(old.getTopologyDescription()));
             case TOPOLOGY_FORGOTTEN ->
                 new StreamsGroupRecord.TopologyForgotten(
                         old.getTopologyForgotten().getEpoch());
@@ -95,29 +95,6 @@ final class OldRecords {
                         old.getLost().getDetail(), old.getLost().getOpen());
             case CLAIM_NOT_SET -> throw new UnknownRecordException("a claim is of no kind that format 1 has");
         };
-    }
-
-    private static GroupRecord topicBasis(Records.TopicBasisSet old) {
-        SortedMap<String, TopicInfo> topics = new TreeMap<>();
-        old.getTopicsList().forEach(topic -> topics.put(topic.getName(), ValueCodec.decode(topic)));
-        return new CommonRecord.TopicBasisSet(topics);
-    }
-
-    private static GroupRecord group(Records.ConsumerGroupSet old) {
-        return new ConsumerGroupRecord.GroupSet(
-                old.getGroupEpoch(), old.getAssignmentEpoch(), old.getAssignedAtMillis());
-    }
-
-    private static GroupRecord group(Records.StreamsGroupSet old) {
-        return new StreamsGroupRecord.GroupSet(
-                old.getGroupEpoch(),
-                old.getAssignmentEpoch(),
-                old.getAssignedAtMillis(),
-                old.getValidatedTopologyEpoch(),
-                old.hasTopologyInForce() ? old.getTopologyInForce() : -1,
-                old.getNumStandbyReplicas(),
-                ValueCodec.decodeEntries(old.getAssignmentConfigsList()),
-                old.getShutdownMemberId());
     }
 
     private static GroupRecord member(Old.ConsumerMember old) {
@@ -197,10 +174,7 @@ final class OldRecords {
                 old.getRepartitionSinkTopicsList(),
                 topics(old.getRepartitionSourceTopicsList()),
                 old.getCopartitionGroupsList().stream()
-                        .map(group -> new Topology.CopartitionGroup(
-                                group.getSourceTopicsList(),
-                                group.getSourceTopicRegexesList(),
-                                group.getRepartitionSourceTopicsList()))
+                        .map(TopologyCodec::decode)
                         .toList());
     }
 

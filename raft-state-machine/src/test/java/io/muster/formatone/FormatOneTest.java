@@ -25,6 +25,7 @@ import io.muster.raft.apply.EntryApplier;
 import io.muster.raft.apply.StoredGroups;
 import io.muster.raft.config.RaftConfig;
 import io.muster.raft.config.RaftMember;
+import io.muster.raft.files.StoreLoader;
 import io.muster.raft.join.SurvivingShards;
 import io.muster.runtime.log.GroupBatch;
 import io.muster.runtime.log.LogEntry;
@@ -273,7 +274,9 @@ final class FormatOneTest {
                 var unused = new EntryApplier(replayed).apply(new AppliedIndex(1, index), LogEntryCodec.decode(entry));
             }
             try (ShardStore old = RocksShardStore.openReadOnly(shard().store(3).store())) {
-                new FormatOneTranslator().store(old, batch -> translated.apply(batch, old.appliedIndex()));
+                StoreLoader loader = new StoreLoader(translated, old.appliedIndex());
+                new FormatOneTranslator().store(old, loader);
+                loader.flush();
             }
 
             assertThat(translated.digest()).isEqualTo(replayed.digest());

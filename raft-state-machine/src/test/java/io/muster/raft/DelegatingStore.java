@@ -20,11 +20,6 @@ public class DelegatingStore implements ShardStore {
     }
 
     @Override
-    public void scan(byte[] prefix, EntryVisitor visitor) {
-        store.scan(prefix, visitor);
-    }
-
-    @Override
     public void scanFrom(byte[] prefix, byte[] from, EntryVisitor visitor) {
         store.scanFrom(prefix, from, visitor);
     }
@@ -52,11 +47,6 @@ public class DelegatingStore implements ShardStore {
     @Override
     public boolean flushAhead() {
         return store.flushAhead();
-    }
-
-    @Override
-    public byte[] digest() {
-        return store.digest();
     }
 
     @Override

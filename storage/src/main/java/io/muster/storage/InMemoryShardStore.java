@@ -50,11 +50,6 @@ public final class InMemoryShardStore implements ShardStore {
     }
 
     @Override
-    public void scan(byte[] prefix, EntryVisitor visitor) {
-        scanFrom(prefix, prefix, visitor);
-    }
-
-    @Override
     public void scanFrom(byte[] prefix, byte[] from, EntryVisitor visitor) {
         for (Map.Entry<byte[], byte[]> entry : entriesFrom(prefix, from).entrySet()) {
             if (!visitor.visit(entry.getKey().clone(), entry.getValue().clone())) {
@@ -69,6 +64,10 @@ public final class InMemoryShardStore implements ShardStore {
                 .map(entry -> entry.getValue().clone());
     }
 
+    private static boolean startsWith(byte[] key, byte[] prefix) {
+        return key.length >= prefix.length && Arrays.equals(key, 0, prefix.length, prefix, 0, prefix.length);
+    }
+
     private synchronized NavigableMap<byte[], byte[]> entriesFrom(byte[] prefix, byte[] from) {
         ensureOpen();
         TreeMap<byte[], byte[]> found = new TreeMap<>(Arrays::compareUnsigned);
@@ -80,10 +79,6 @@ public final class InMemoryShardStore implements ShardStore {
             found.put(entry.getKey(), entry.getValue());
         }
         return found;
-    }
-
-    private static boolean startsWith(byte[] key, byte[] prefix) {
-        return key.length >= prefix.length && Arrays.equals(key, 0, prefix.length, prefix, 0, prefix.length);
     }
 
     @Override
@@ -138,8 +133,8 @@ public final class InMemoryShardStore implements ShardStore {
     }
 
     @Override
-    public byte[] digest() {
-        return StoreDigest.of(this);
+    public boolean flushAhead() {
+        return true;
     }
 
     @Override

@@ -1,5 +1,6 @@
 package io.muster.storage;
 
+import com.google.errorprone.annotations.concurrent.GuardedBy;
 import java.io.IOException;
 import java.nio.file.Files;
 import java.nio.file.Path;
@@ -10,6 +11,7 @@ import org.rocksdb.RocksDB;
 
 /** RocksDB's native library, which its jar holds and which is loaded from a file. */
 final class RocksLibrary {
+    @GuardedBy("RocksLibrary.class")
     private static boolean loaded;
 
     private RocksLibrary() {}

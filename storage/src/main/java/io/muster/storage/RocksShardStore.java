@@ -1,5 +1,6 @@
 package io.muster.storage;
 
+import com.google.errorprone.annotations.concurrent.GuardedBy;
 import java.io.IOException;
 import java.nio.ByteBuffer;
 import java.nio.file.Files;
@@ -7,7 +8,6 @@ import java.nio.file.Path;
 import java.util.Arrays;
 import java.util.Optional;
 import java.util.concurrent.locks.ReentrantReadWriteLock;
-import java.util.function.Supplier;
 import org.rocksdb.Checkpoint;
 import org.rocksdb.FlushOptions;
 import org.rocksdb.LRUCache;
@@ -51,7 +51,10 @@ public final class RocksShardStore implements ShardStore {
     private final Object writing = new Object();
 
     private volatile AppliedIndex applied;
+
+    @GuardedBy("writing")
     private boolean flushingAhead;
+
     private boolean closed;
 
     private RocksShardStore(Path directory, long bufferBytes, boolean readOnly) throws RocksDBException {
@@ -134,7 +137,12 @@ public final class RocksShardStore implements ShardStore {
             byte[] format = db.get(FORMAT_KEY);
             if (format == null) {
                 if (!readOnly) {
-                    db.put(writeOptions, FORMAT_KEY, number(FORMAT_VERSION));
+                    db.put(
+                            writeOptions,
+                            FORMAT_KEY,
+                            ByteBuffer.allocate(Long.BYTES)
+                                    .putLong(FORMAT_VERSION)
+                                    .array());
                 }
             } else {
                 long version = internalValue(format, Long.BYTES).getLong();
@@ -164,31 +172,18 @@ public final class RocksShardStore implements ShardStore {
 
     @Override
     public Optional<byte[]> get(byte[] key) {
-        return reading(() -> {
-            try {
-                return Optional.ofNullable(db.get(userKey(key)));
-            } catch (RocksDBException e) {
-                throw failure("cannot be read", e);
-            }
-        });
-    }
-
-    @Override
-    public void scan(byte[] prefix, EntryVisitor visitor) {
-        scanFrom(prefix, prefix, visitor);
+        return whileOpen("cannot be read", () -> Optional.ofNullable(db.get(userKey(key))));
     }
 
     @Override
     public void scanFrom(byte[] prefix, byte[] from, EntryVisitor visitor) {
         byte[] within = userKey(prefix);
         byte[] start = userKey(Arrays.compareUnsigned(from, prefix) < 0 ? prefix : from);
-        reading(() -> {
+        whileOpen("cannot be read", () -> {
             // An iterator reads from its own snapshot, and releases it when it is closed.
             try (RocksIterator entries = db.newIterator()) {
                 visit(entries, within, start, visitor);
                 return true;
-            } catch (RocksDBException e) {
-                throw failure("cannot be read", e);
             }
         });
     }
@@ -209,7 +204,7 @@ public final class RocksShardStore implements ShardStore {
     @Override
     public Optional<byte[]> last(byte[] prefix) {
         byte[] within = userKey(prefix);
-        return reading(() -> {
+        return whileOpen("cannot be read", () -> {
             try (Slice from = new Slice(within);
                     Slice until = new Slice(firstAfter(within));
                     ReadOptions bounds =
@@ -218,8 +213,6 @@ public final class RocksShardStore implements ShardStore {
                 entries.seekToLast();
                 entries.status();
                 return entries.isValid() ? Optional.of(entries.value()) : Optional.empty();
-            } catch (RocksDBException e) {
-                throw failure("cannot be read", e);
             }
         });
     }
@@ -233,7 +226,7 @@ public final class RocksShardStore implements ShardStore {
         if (next.compareTo(applied) < 0) {
             throw new IllegalArgumentException("applied index " + next + " is below " + applied);
         }
-        reading(() -> {
+        whileOpen("cannot be written", () -> {
             synchronized (writing) {
                 write(batch, next);
             }
@@ -241,7 +234,7 @@ public final class RocksShardStore implements ShardStore {
         });
     }
 
-    private void write(StoreBatch batch, AppliedIndex next) {
+    private void write(StoreBatch batch, AppliedIndex next) throws RocksDBException {
         try (WriteBatch write = new WriteBatch()) {
             for (StoreBatch.Change change : batch.changes()) {
                 add(write, change);
@@ -249,8 +242,6 @@ public final class RocksShardStore implements ShardStore {
             write.put(APPLIED_KEY, pair(next));
             db.write(writeOptions, write);
             applied = next;
-        } catch (RocksDBException e) {
-            throw failure("cannot be written", e);
         }
     }
 
@@ -285,59 +276,37 @@ public final class RocksShardStore implements ShardStore {
 
     @Override
     public boolean flushAhead() {
-        return reading(() -> {
+        return whileOpen("cannot be flushed", () -> {
             synchronized (writing) {
-                try {
-                    if (!flushingAhead) {
-                        beginFlush();
-                    }
-                    boolean done = db.getLongProperty("rocksdb.num-immutable-mem-table") == 0;
-                    flushingAhead = !done;
-                    return done;
-                } catch (RocksDBException e) {
-                    throw failure("cannot be flushed", e);
+                if (!flushingAhead) {
+                    flush(false);
+                }
+                flushingAhead = db.getLongProperty("rocksdb.num-immutable-mem-table") > 0;
+                return !flushingAhead;
+            }
+        });
+    }
+
+    @Override
+    public AppliedIndex checkpoint(Path target) {
+        return whileOpen("cannot be copied to " + target, () -> {
+            flush(true); // most of it, beside what is applied meanwhile
+            synchronized (writing) {
+                flush(true);
+                try (Checkpoint checkpoint = Checkpoint.create(db)) {
+                    checkpoint.createCheckpoint(target.toString());
+                    return applied;
                 }
             }
         });
     }
 
-    private void beginFlush() throws RocksDBException {
-        try (FlushOptions flush = new FlushOptions().setWaitForFlush(false)) {
-            db.flush(flush);
-        }
-    }
-
-    @Override
-    public AppliedIndex checkpoint(Path target) {
-        return reading(() -> {
-            flush(); // most of it, beside what is applied meanwhile
-            synchronized (writing) {
-                return copyTo(target);
-            }
-        });
-    }
-
-    private void flush() {
-        try (FlushOptions flush = new FlushOptions().setWaitForFlush(true)) {
+    private void flush(boolean wait) {
+        try (FlushOptions flush = new FlushOptions().setWaitForFlush(wait)) {
             db.flush(flush);
         } catch (RocksDBException e) {
             throw failure("cannot be flushed", e);
         }
-    }
-
-    private AppliedIndex copyTo(Path target) {
-        flush();
-        try (Checkpoint checkpoint = Checkpoint.create(db)) {
-            checkpoint.createCheckpoint(target.toString());
-            return applied;
-        } catch (RocksDBException e) {
-            throw failure("cannot be copied to " + target, e);
-        }
-    }
-
-    @Override
-    public byte[] digest() {
-        return StoreDigest.of(this);
     }
 
     /** Flushes and closes; waits for reads that are under way. */
@@ -351,7 +320,7 @@ public final class RocksShardStore implements ShardStore {
             closed = true;
             try {
                 if (!readOnly) {
-                    flush();
+                    flush(true);
                 }
             } finally {
                 db.close();
@@ -368,13 +337,20 @@ public final class RocksShardStore implements ShardStore {
         cache.close();
     }
 
-    private <T> T reading(Supplier<T> work) {
+    private interface Access<T> {
+        T run() throws RocksDBException;
+    }
+
+    /** Keeps the database open meanwhile. {@code failure} completes the message "store DIRECTORY ...". */
+    private <T> T whileOpen(String failure, Access<T> access) {
         lock.readLock().lock();
         try {
             if (closed) {
                 throw new IllegalStateException("store " + directory + " is closed");
             }
-            return work.get();
+            return access.run();
+        } catch (RocksDBException e) {
+            throw failure(failure, e);
         } finally {
             lock.readLock().unlock();
         }
@@ -389,10 +365,6 @@ public final class RocksShardStore implements ShardStore {
         own[0] = USER;
         System.arraycopy(key, 0, own, 1, key.length);
         return own;
-    }
-
-    private static byte[] number(long value) {
-        return ByteBuffer.allocate(Long.BYTES).putLong(value).array();
     }
 
     private static byte[] pair(AppliedIndex index) {

@@ -2,6 +2,7 @@ package io.muster.storage;
 
 import java.nio.file.Path;
 import java.util.Optional;
+import java.util.function.BiConsumer;
 
 /**
  * The applied state of one shard: an ordered key-value store (unsigned byte order) whose batches carry the applied index.
@@ -21,7 +22,17 @@ public interface ShardStore extends AutoCloseable {
     Optional<byte[]> get(byte[] key);
 
     /** Visits all entries whose key starts with {@code prefix} (an empty prefix: all), on one consistent snapshot. */
-    void scan(byte[] prefix, EntryVisitor visitor);
+    default void scan(byte[] prefix, EntryVisitor visitor) {
+        scanFrom(prefix, prefix, visitor);
+    }
+
+    /** Visits all entries, on one consistent snapshot. */
+    default void forEach(BiConsumer<byte[], byte[]> visitor) {
+        scan(new byte[0], (key, value) -> {
+            visitor.accept(key, value);
+            return true;
+        });
+    }
 
     /** Like {@link #scan(byte[], EntryVisitor)} but begins with the first key at or after {@code from}. */
     void scanFrom(byte[] prefix, byte[] from, EntryVisitor visitor);
@@ -50,12 +61,12 @@ public interface ShardStore extends AutoCloseable {
      *
      * @return whether the flush started by an earlier call, if any, has finished
      */
-    default boolean flushAhead() {
-        return true;
-    }
+    boolean flushAhead();
 
     /** A digest over all keys and values, the applied index left out; equal states give equal digests on every node. */
-    byte[] digest();
+    default byte[] digest() {
+        return StoreDigest.of(this);
+    }
 
     @Override
     void close();

@@ -10,10 +10,9 @@ final class StoreDigest {
 
     static byte[] of(ShardStore store) {
         MessageDigest digest = sha256();
-        store.scan(new byte[0], (key, value) -> {
+        store.forEach((key, value) -> {
             add(digest, key);
             add(digest, value);
-            return true;
         });
         return digest.digest();
     }

@@ -2,7 +2,6 @@ package io.muster.storage;
 
 /** The store cannot go on; the message is one line that an operator can act on. */
 public class StoreException extends RuntimeException {
-    private static final long serialVersionUID = 1L;
 
     public StoreException(String message) {
         super(message);

@@ -156,9 +156,6 @@ public class EntryBenchmark {
         }
 
         @Override
-        public void scan(byte[] prefix, EntryVisitor visitor) {}
-
-        @Override
         public void scanFrom(byte[] prefix, byte[] from, EntryVisitor visitor) {}
 
         @Override
@@ -179,8 +176,8 @@ public class EntryBenchmark {
         }
 
         @Override
-        public byte[] digest() {
-            throw new UnsupportedOperationException();
+        public boolean flushAhead() {
+            return true;
         }
 
         @Override

@@ -117,11 +117,9 @@ public final class ClusterMembership implements AutoCloseable {
         }
         List<PeerGreetings.Answer.Mismatch> foreign = ofOtherClusters(greetings.greetAll(timeout));
         if (!foreign.isEmpty()) {
-            throw new StartException(
-                    "node " + foreign.get(0).nodeId() + " is of another cluster: "
-                            + foreign.get(0).reason()
-                            + ". A new node of a running cluster needs 'muster nodes add' first",
-                    null);
+            throw new StartException("node " + foreign.get(0).nodeId() + " is of another cluster: "
+                    + foreign.get(0).reason()
+                    + ". A new node of a running cluster needs 'muster nodes add' first");
         }
     }
 
@@ -152,10 +150,8 @@ public final class ClusterMembership implements AutoCloseable {
             Optional<ClusterIdentity> stored = started.identity(shard);
             Optional<String> difference = stored.flatMap(each -> each.differenceTo(expected(each, started)));
             if (difference.isPresent()) {
-                throw new StartException(
-                        "the store of shard " + shard + " in " + config.dataDirectory()
-                                + " is of another cluster: there, " + difference.get(),
-                        null);
+                throw new StartException("the store of shard " + shard + " in " + config.dataDirectory()
+                        + " is of another cluster: there, " + difference.get());
             }
         }
         boolean first = raft == null;

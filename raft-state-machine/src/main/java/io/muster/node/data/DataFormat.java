@@ -105,16 +105,13 @@ public final class DataFormat {
         }
         int format = numberIn(file);
         if (format > CURRENT) {
-            throw new StartException(
-                    directory + " is in format " + format + ", and this version reads none above " + CURRENT
-                            + ": start the newer version again",
-                    null);
+            throw new StartException(directory + " is in format " + format + ", and this version reads none above "
+                    + CURRENT + ": start the newer version again");
         }
         if (format != CURRENT) {
             throw new StartException(
                     file
-                            + " names no format of Muster's data: correct node.dataDirectory, or delete the file if it is damaged",
-                    null);
+                            + " names no format of Muster's data: correct node.dataDirectory, or delete the file if it is damaged");
         }
         return true;
     }
@@ -134,10 +131,8 @@ public final class DataFormat {
     /** For commands that work on the current format only. */
     public void requireCurrent() throws StartException {
         if (needsMigration()) {
-            throw new StartException(
-                    config.dataDirectory()
-                            + " holds a node's data in format 1: start 'muster server' once, which migrates it",
-                    null);
+            throw new StartException(config.dataDirectory()
+                    + " holds a node's data in format 1: start 'muster server' once, which migrates it");
         }
     }
 
@@ -172,10 +167,8 @@ public final class DataFormat {
                 new PeerGreetings(self, others, credentials instanceof ClusterTls ? null : credentials);
         for (PeerGreetings.Answer answer : greetings.greetAll(GREETING_TIMEOUT)) {
             if (answer instanceof PeerGreetings.Answer.NoAnswer silent && silent.isUnimplemented()) {
-                throw new StartException(
-                        "node " + silent.nodeId() + " still runs a release of format 1, so " + config.dataDirectory()
-                                + " was not migrated: stop all nodes, then start this version",
-                        null);
+                throw new StartException("node " + silent.nodeId() + " still runs a release of format 1, so "
+                        + config.dataDirectory() + " was not migrated: stop all nodes, then start this version");
             }
         }
     }

@@ -82,8 +82,7 @@ final class IdentityFile {
                 throw new StartException(
                         "the data in " + config.dataDirectory() + " was made by another configuration: there, "
                                 + difference.get()
-                                + ". Restore the file; nodes and addresses are changed with 'muster nodes'",
-                        null);
+                                + ". Restore the file; nodes and addresses are changed with 'muster nodes'");
             }
             return new IdentityFile(config.dataDirectory(), stored);
         } catch (JsonProcessingException e) {

@@ -13,7 +13,6 @@ import io.muster.raft.files.NodesFile;
 import io.muster.raft.files.RestoredShards;
 import io.muster.raft.join.SurvivingShards;
 import io.muster.storage.ShardStore;
-import io.muster.storage.StoreBatch;
 import java.io.IOException;
 import java.net.InetSocketAddress;
 import java.net.Socket;
@@ -31,7 +30,6 @@ import java.util.stream.Stream;
  */
 public final class QuorumRecovery implements AutoCloseable {
     private static final int CONNECT_MILLIS = 1_000;
-    private static final int BATCH_CHANGES = 1_000;
 
     private final MembershipConfig config;
     private final SurvivingShards shards;
@@ -81,10 +79,10 @@ public final class QuorumRecovery implements AutoCloseable {
                 .or(() -> StoredRecords.featureLevel(shards.store(0)) > FeatureLevel.FIRST
                         ? Optional.of(config.cluster().of(new RandomIds().freshId()))
                         : Optional.empty())
-                .orElseThrow(() -> new StartException("this node has never been part of a working cluster", null));
+                .orElseThrow(() -> new StartException("this node has never been part of a working cluster"));
         if (stored.shards() != config.cluster().shards()) {
             throw new StartException(
-                    "cluster.shards is " + config.cluster().shards() + ", but the data has " + stored.shards(), null);
+                    "cluster.shards is " + config.cluster().shards() + ", but the data has " + stored.shards());
         }
         return stored;
     }
@@ -152,10 +150,7 @@ public final class QuorumRecovery implements AutoCloseable {
         try (RestoredShards target =
                 new RestoredShards(config.dataDirectory(), config.cluster().clusterName())) {
             for (int shard = 0; shard < config.cluster().shards(); shard++) {
-                try (RestoredShards.Shard filled =
-                        target.begin(shard, shards.store(shard).appliedIndex())) {
-                    fill(shards.store(shard), filled);
-                }
+                fill(shard, target);
             }
             target.publish();
         }
@@ -163,23 +158,15 @@ public final class QuorumRecovery implements AutoCloseable {
         return shards.finish(after);
     }
 
-    private void fill(ShardStore source, RestoredShards.Shard target) throws IOException {
+    private void fill(int shard, RestoredShards restored) throws IOException {
+        ShardStore source = shards.store(shard);
         RestoredRecords records = new RestoredRecords("recovered from node " + config.nodeId(), Instant.now());
-        StoreBatch[] batch = {new StoreBatch()};
-        source.scan(new byte[0], (key, value) -> {
-            records.add(key, value, batch[0]);
-            if (batch[0].changes().size() >= BATCH_CHANGES) {
-                target.write(batch[0]);
-                batch[0] = new StoreBatch();
-            }
-            return true;
-        });
-        records.finish(config.cluster().of(incarnation()).under(after), new RandomIds().freshId(), batch[0]);
-        StoredRecords.setFeatureLevel(
-                batch[0], Math.max(FeatureLevel.NODE_DIRECTORY, StoredRecords.featureLevel(source)));
-        StoredRecords.setNodes(batch[0], after);
-        target.write(batch[0]);
-        target.finish();
+        RestoredShards.Shard target = restored.begin(shard, source.appliedIndex(), records);
+        source.forEach(target::add);
+        int level = Math.max(FeatureLevel.NODE_DIRECTORY, StoredRecords.featureLevel(source));
+        StoredRecords.setFeatureLevel(target.batch(), level);
+        StoredRecords.setNodes(target.batch(), after);
+        target.finish(config.cluster().of(incarnation()).under(after), new RandomIds().freshId());
     }
 
     @Override

@@ -9,7 +9,6 @@ import io.muster.codec.UnknownRecordException;
 import io.muster.node.RandomIds;
 import io.muster.raft.files.NodesFile;
 import io.muster.raft.files.RestoredShards;
-import io.muster.storage.StoreBatch;
 import io.muster.storage.StoreException;
 import java.io.IOException;
 import java.nio.file.Path;
@@ -18,7 +17,6 @@ import org.jspecify.annotations.Nullable;
 
 /** Restores a backup into the empty data directory of one node. The other nodes of the new cluster copy the state from it. */
 public final class Restore {
-    private static final int BATCH_BYTES = 1 << 20;
 
     private final BackupSummary backup;
     private final ClusterIdentity identity;
@@ -28,7 +26,7 @@ public final class Restore {
     /** The index of the shard that is being filled. */
     private int shard = -1;
 
-    private @Nullable ShardWriter writer;
+    private RestoredShards.@Nullable Shard writer;
 
     /** What was restored, and the incarnation of the new cluster. */
     public record Outcome(BackupSummary backup, String incarnation) {}
@@ -84,59 +82,24 @@ public final class Restore {
     }
 
     private void fill(Path file) throws IOException {
-        try {
-            BackupSummary again = BackupReader.read(
-                    file, (next, key, value) -> advanceTo(next).add(key, value));
-            if (!again.equals(backup)) {
-                throw new BackupException(file + " has changed while it was read");
-            }
-            advanceTo(backup.shards().size() - 1).finish();
-        } finally {
-            if (writer != null) {
-                writer.target.close();
-            }
+        BackupSummary again =
+                BackupReader.read(file, (next, key, value) -> advanceTo(next).add(key, value));
+        if (!again.equals(backup)) {
+            throw new BackupException(file + " has changed while it was read");
         }
+        advanceTo(backup.shards().size() - 1).finish(identity, new RandomIds().freshId());
     }
 
     /** Finishes the shards before this one, including those without an entry. */
-    private ShardWriter advanceTo(int next) throws IOException {
+    private RestoredShards.Shard advanceTo(int next) throws IOException {
         while (writer == null || shard < next) {
             if (writer != null) {
-                writer.finish();
+                writer.finish(identity, new RandomIds().freshId());
             }
             shard++;
-            writer = new ShardWriter(shards.begin(shard, backup.shards().get(shard)));
+            RestoredRecords records = new RestoredRecords(backup.origin().takenAt(), now);
+            writer = shards.begin(shard, backup.shards().get(shard), records);
         }
         return writer;
-    }
-
-    /** One shard, with the entries that are not written yet. */
-    private final class ShardWriter {
-        private final RestoredShards.Shard target;
-        private final RestoredRecords records =
-                new RestoredRecords(backup.origin().takenAt(), now);
-        private StoreBatch batch = new StoreBatch();
-        private int batchBytes;
-
-        ShardWriter(RestoredShards.Shard target) {
-            this.target = target;
-        }
-
-        void add(byte[] key, byte[] value) {
-            records.add(key, value, batch);
-            batchBytes += key.length + value.length;
-            if (batchBytes >= BATCH_BYTES) {
-                target.write(batch);
-                batch = new StoreBatch();
-                batchBytes = 0;
-            }
-        }
-
-        void finish() throws IOException {
-            records.finish(identity, new RandomIds().freshId(), batch);
-            target.write(batch);
-            target.finish();
-            target.close();
-        }
     }
 }

@@ -6,7 +6,6 @@ import io.muster.storage.AppliedIndex;
 import io.muster.storage.InMemoryShardStore;
 import io.muster.storage.RocksShardStore;
 import io.muster.storage.ShardStore;
-import io.muster.storage.StoreBatch;
 import io.muster.storage.StoreException;
 import io.muster.support.FileTrees;
 import java.io.IOException;
@@ -17,7 +16,6 @@ import java.util.List;
 import java.util.Optional;
 import java.util.UUID;
 import java.util.concurrent.atomic.AtomicBoolean;
-import java.util.function.Consumer;
 import java.util.function.Predicate;
 import java.util.stream.IntStream;
 import org.apache.ratis.proto.RaftProtos.LogEntryProto;
@@ -42,8 +40,8 @@ public final class StoppedShard {
         /** Whether the store needs no translation. */
         boolean isCurrent(ShardStore source);
 
-        /** Writes the content of the new store, in at least one batch. */
-        void store(ShardStore source, Consumer<StoreBatch> target);
+        /** Adds the content of the new store. */
+        void store(ShardStore source, StoreLoader target);
     }
 
     /** @param storeIndex the last entry that the store or the snapshot holds; -1 if neither holds any */
@@ -169,14 +167,14 @@ public final class StoppedShard {
         AppliedIndex at = source.appliedIndex();
         boolean translated = !translator.isCurrent(source);
         try (ShardStore target = RocksShardStore.open(to)) {
+            StoreLoader loader = new StoreLoader(target, at);
             if (translated) {
-                translator.store(source, batch -> target.apply(batch, at));
+                translator.store(source, loader);
             } else {
-                source.scan(new byte[0], (key, value) -> {
-                    target.apply(new StoreBatch().put(key, value), at);
-                    return true;
-                });
+                source.forEach(
+                        (key, value) -> loader.batch(key.length + value.length).put(key, value));
             }
+            loader.flush();
         }
         return new CopiedStore(at.index(), translated);
     }
