@@ -20,7 +20,6 @@ import io.muster.core.value.CoordinatorConfig;
 import io.muster.core.value.GroupState;
 import io.muster.core.value.TopicCatalogue;
 import io.muster.core.value.TopicInfo;
-import io.muster.runtime.log.ShardFixture;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.Map;

@@ -11,18 +11,14 @@ import org.slf4j.event.Level;
 final class DecisionLog {
     private static final Logger LOG = LoggerFactory.getLogger(DecisionLog.class);
 
-    private final int shard;
+    private DecisionLog() {}
 
-    DecisionLog(int shard) {
-        this.shard = shard;
-    }
-
-    void applied(Decision decision) {
+    static void applied(int shard, Decision decision) {
         boolean written = false;
         for (var record : decision.records()) {
             if (record instanceof CommonRecord.HistoryAppended appended
                     && !appended.entry().endsRebalance()) {
-                write(decision.after().id(), appended.entry());
+                write(shard, decision.after().id(), appended.entry());
                 written = true;
             }
         }
@@ -35,7 +31,7 @@ final class DecisionLog {
         }
     }
 
-    private void write(String groupId, HistoryEntry entry) {
+    private static void write(int shard, String groupId, HistoryEntry entry) {
         // The groups of a warm-up are made up, and an operator would look for them.
         LOG.atLevel(shard < 0 ? Level.DEBUG : Level.INFO)
                 .addKeyValue("groupId", groupId)

@@ -1,13 +1,15 @@
 package io.muster.runtime;
 
 import io.muster.core.state.Decision;
-import io.muster.core.state.LeaderMemory;
 import io.muster.runtime.Proposals.Proposed;
 import io.muster.runtime.budget.StateBudget;
 import io.muster.runtime.log.GroupBatch;
 import io.muster.runtime.mailbox.GroupMailbox;
+import io.muster.runtime.mailbox.GroupMailboxes;
 import io.muster.runtime.mailbox.PendingCommand;
 import io.muster.runtime.mailbox.PendingReplies;
+import io.muster.runtime.port.Clock;
+import io.muster.runtime.query.ShardCounters;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.concurrent.CompletableFuture;
@@ -16,101 +18,96 @@ import java.util.concurrent.CompletableFuture;
  * Decides on groups in rounds. Each round proposes one entry for all changes, and confirms the leadership once for all other replies
  * that are awaited. Confined to the shard's thread.
  */
-public final class DecisionRounds {
+final class DecisionRounds {
     /** A keep-alive waits for the decisions of at most this many groups. */
     static final int MAX_GROUPS = 128;
 
     /** No further decision begins once the decisions since the last keep-alives have taken this long. */
-    public static final long MAX_TURN_MILLIS = 100;
+    static final long MAX_TURN_MILLIS = 100;
 
-    private final ShardParts parts;
+    private final Term term;
+    private final Clock clock;
+    private final GroupMailboxes mailboxes;
+    private final LoadedGroups groups;
     private final GroupDecider decider;
     private final StateBudget budget;
     private final Proposals proposals;
     private final DecisionOutcomes outcomes;
     private final KeepAlives keepAlives;
+    private final ShardCounters counters;
 
     /** The decisions of one round: their replies are held back. */
-    private record Round(long term, List<Proposed> changing, List<PendingReplies> quiet) {}
+    private record Round(List<Proposed> changing, List<PendingReplies> quiet) {}
 
     DecisionRounds(
-            ShardParts parts,
+            Term term,
+            Clock clock,
+            GroupMailboxes mailboxes,
+            LoadedGroups groups,
             GroupDecider decider,
             StateBudget budget,
             Proposals proposals,
-            DecisionOutcomes outcomes) {
-        this.parts = parts;
+            DecisionOutcomes outcomes,
+            KeepAlives keepAlives,
+            ShardCounters counters) {
+        this.term = term;
+        this.clock = clock;
+        this.mailboxes = mailboxes;
+        this.groups = groups;
         this.decider = decider;
         this.budget = budget;
         this.proposals = proposals;
         this.outcomes = outcomes;
-        this.keepAlives = new KeepAlives(parts, proposals, decider::sharedInputsVersion);
-    }
-
-    /** The quiet path, which reuses the replies of these rounds. */
-    KeepAlives keepAlives() {
-        return keepAlives;
+        this.keepAlives = keepAlives;
+        this.counters = counters;
     }
 
     /**
      * Decides on the touched mailboxes. Those beyond {@link #MAX_GROUPS} or {@link #MAX_TURN_MILLIS} wait until the inbox has been drained again.
-     *
-     * @param term the current Raft term
      */
-    void run(long term) {
+    void run() {
         int left = MAX_GROUPS;
-        long endMillis = nowMillis() + MAX_TURN_MILLIS;
-        while (left > 0 && parts.mailboxes().hasTouched() && nowMillis() < endMillis) {
-            List<GroupMailbox> mailboxes = parts.mailboxes().takeTouched(left);
-            left -= mailboxes.size();
-            runRound(term, mailboxes, endMillis);
+        long endMillis = clock.monotonicMillis() + MAX_TURN_MILLIS;
+        while (left > 0 && mailboxes.hasTouched() && clock.monotonicMillis() < endMillis) {
+            List<GroupMailbox> touched = mailboxes.takeTouched(left);
+            left -= touched.size();
+            runRound(touched, endMillis);
         }
         budget.publish();
-        if (parts.mailboxes().hasTouched()) {
-            parts.inbox().wakeUp();
+        if (mailboxes.hasTouched()) {
+            term.inbox().wakeUp();
         }
     }
 
-    /** A leadership ends. */
-    void end() {
-        keepAlives.end();
-        decider.end();
-        budget.end();
-    }
-
-    private void runRound(long term, List<GroupMailbox> mailboxes, long endMillis) {
-        Round round = new Round(term, new ArrayList<>(), new ArrayList<>());
-        for (GroupMailbox mailbox : mailboxes) {
-            if (nowMillis() >= endMillis) {
-                parts.mailboxes().touch(mailbox);
+    private void runRound(List<GroupMailbox> touched, long endMillis) {
+        Round round = new Round(new ArrayList<>(), new ArrayList<>());
+        for (GroupMailbox mailbox : touched) {
+            if (clock.monotonicMillis() >= endMillis) {
+                mailboxes.touch(mailbox);
             } else if (!mailbox.isInFlight()) {
                 decide(mailbox, round);
             }
         }
-        parts.inbox().stuckDetector().beginStep("");
+        term.inbox().stuckDetector().beginStep("");
         if (!round.changing().isEmpty()) {
             proposals.propose(round.changing());
         }
         if (!round.quiet().isEmpty()) {
-            confirm(term, round.quiet());
+            confirm(round.quiet());
         }
     }
 
-    private long nowMillis() {
-        return parts.ports().clock().monotonicMillis();
-    }
-
     private void decide(GroupMailbox mailbox, Round round) {
-        parts.inbox().stuckDetector().beginStep(mailbox.groupId());
+        term.inbox().stuckDetector().beginStep(mailbox.groupId());
         List<PendingCommand> commands = List.of();
         try {
-            budget.load(mailbox, decider::load);
+            budget.load(mailbox, groups::load);
             commands = mailbox.take();
             if (mailbox.hasMore()) {
-                parts.mailboxes().touch(mailbox);
+                mailboxes.touch(mailbox);
             }
             if (commands.isEmpty()) {
-                settle(mailbox);
+                groups.settle(mailbox);
             } else {
                 decide(mailbox, commands, round);
             }
@@ -134,56 +131,32 @@ public final class DecisionRounds {
     private void follow(GroupMailbox mailbox, PendingReplies replies, Round round) {
         Decision decision = replies.decision();
         boolean changes = !decision.records().isEmpty();
-        parts.counters().decided(replies.commands().size(), !changes);
+        counters.decided(replies.commands().size(), !changes);
         mailbox.leaveWaiting(
                 decision.waiting().stream().map(replies.commands()::get).toList(), decision.topicsNeeded());
         if (changes) {
             GroupBatch batch = new GroupBatch(mailbox.groupId(), mailbox.token(), decision.records());
-            parts.topics().keepInterest(mailbox);
-            mailbox.setInFlight(true);
+            groups.beginProposal(mailbox);
             round.changing().add(new Proposed(mailbox, replies, batch));
             return;
         }
-        if (mailbox.hasWaiting() && movesClaim(mailbox.memory(), decision.memory())) {
-            parts.mailboxes().touch(mailbox);
-        }
-        parts.mailboxes().watchers().decided(mailbox, decision);
-        mailbox.remember(decision.memory());
-        outcomes.applyTimers(mailbox, replies);
+        groups.applyQuiet(mailbox, replies);
         keepAlives.remember(mailbox, replies);
-        settle(mailbox);
+        groups.settle(mailbox);
         if (replies.areUnread()) {
-            outcomes.release(round.term(), replies);
+            outcomes.release(replies);
         } else {
             round.quiet().add(replies);
         }
     }
 
-    /** Whether the claim or the commits in flight changed, so that waiting commands may proceed. */
-    private static boolean movesClaim(LeaderMemory before, LeaderMemory after) {
-        return !after.claim().equals(before.claim()) || !after.commits().equals(before.commits());
-    }
-
-    /** Updates the group's topic interest and the deadline of its waiting commands, and drops a mailbox that is not needed. */
-    private void settle(GroupMailbox mailbox) {
-        parts.topics().noteInterest(mailbox);
-        parts.timers().setWaitDeadline(mailbox.groupId(), mailbox.firstDeadline());
-        if (mailbox.isIdleAndAbsent()) {
-            parts.mailboxes().remove(mailbox);
-            parts.timers().cancelAll(mailbox.groupId());
-        } else if (mailbox.isEvictable(parts.ports().clock())) {
-            parts.mailboxes().remove(mailbox);
-            parts.reader().directory().keepOnlySummary(mailbox.group());
-        }
-    }
-
-    private void confirm(long term, List<PendingReplies> quiet) {
-        CompletableFuture<Void> unused = proposals.confirmLeadership(term).thenAccept(leads -> {
+    private void confirm(List<PendingReplies> quiet) {
+        CompletableFuture<Void> unused = proposals.confirmLeadership().thenAccept(leads -> {
             if (leads) {
-                quiet.forEach(replies -> parts.inbox().runSafely(() -> outcomes.release(term, replies)));
+                quiet.forEach(replies -> term.inbox().runSafely(() -> outcomes.release(replies)));
             } else {
                 quiet.forEach(PendingReplies::refuse);
-                parts.inbox().put(() -> outcomes.unconfirmed(term, quiet));
+                term.execute(() -> outcomes.unconfirmed(quiet));
             }
         });
     }

@@ -1,64 +1,55 @@
 package io.muster.runtime;
 
+import io.muster.core.message.ClaimOperation;
 import io.muster.core.message.ClaimOutcome;
 import io.muster.core.message.Effect;
 import io.muster.core.message.InternalCommand;
-import io.muster.core.message.TargetComputation;
+import io.muster.core.message.InternalCommand.ClaimReported;
+import io.muster.core.message.InternalCommand.TargetComputed;
 import io.muster.core.message.TargetComputation.ComputedTarget;
 import io.muster.runtime.port.ShardPorts;
 import java.util.Optional;
 import java.util.function.Consumer;
 
-/** Starts the effects of decisions, and returns their outcomes as commands to the leadership that started them. */
+/** Starts the effects of decisions, and returns their outcomes as commands to the leadership that started them. Any thread. */
 final class EffectRunner {
     private final FailingGroups failing;
     private final ShardPorts ports;
-    private final Outcomes outcomes;
+    private final Consumer<InternalCommand> outcomes;
 
-    /** Takes the outcomes of effects. */
-    interface Outcomes {
-        /** @param term of the decision that asked for the effect. Called on any thread */
-        void take(long term, InternalCommand outcome);
-    }
-
-    EffectRunner(FailingGroups failing, ShardPorts ports, Outcomes outcomes) {
+    EffectRunner(FailingGroups failing, ShardPorts ports, Consumer<InternalCommand> outcomes) {
         this.failing = failing;
         this.ports = ports;
         this.outcomes = outcomes;
     }
 
-    /** @param term of the decision that asks for it */
-    void start(long term, Effect effect) {
-        Consumer<InternalCommand> report = outcome -> outcomes.take(term, outcome);
+    void start(Effect effect) {
         if (effect instanceof Effect.ClaimUpstream claim) {
-            claim(
-                    claim,
-                    outcome -> report.accept(
-                            new InternalCommand.ClaimReported(claim.groupId(), claim.operation(), outcome)));
+            claim(claim.groupId(), claim.operation());
         } else if (effect instanceof Effect.ComputeTarget compute) {
-            String groupId = compute.groupId();
             ports.timers()
-                    .executeInBackground(() -> report.accept(
-                            new InternalCommand.TargetComputed(groupId, compute(groupId, compute.computation()))));
+                    .executeInBackground(
+                            () -> outcomes.accept(new TargetComputed(compute.groupId(), compute(compute))));
         } else {
             throw new IllegalArgumentException("unknown effect " + effect);
         }
     }
 
-    private void claim(Effect.ClaimUpstream claim, Consumer<ClaimOutcome> report) {
+    private void claim(String groupId, ClaimOperation operation) {
+        Consumer<ClaimOutcome> report = outcome -> outcomes.accept(new ClaimReported(groupId, operation, outcome));
         try {
-            ports.upstream().claims().start(claim.groupId(), claim.operation(), report);
+            ports.upstream().claims().start(groupId, operation, report);
         } catch (RuntimeException | StackOverflowError e) {
-            failing.add(claim.groupId(), e);
+            failing.add(groupId, e);
             report.accept(new ClaimOutcome.Unavailable(DecisionOutcomes.FAILED));
         }
     }
 
-    private Optional<ComputedTarget> compute(String groupId, TargetComputation computation) {
+    private Optional<ComputedTarget> compute(Effect.ComputeTarget effect) {
         try {
-            return Optional.of(computation.compute());
+            return Optional.of(effect.computation().compute());
         } catch (RuntimeException | StackOverflowError e) {
-            failing.add(groupId, e);
+            failing.add(effect.groupId(), e);
             return Optional.empty();
         }
     }

@@ -1,13 +1,18 @@
 package io.muster.runtime;
 
+import com.google.errorprone.annotations.concurrent.GuardedBy;
 import io.muster.runtime.port.Clock;
 import io.muster.runtime.query.ShardCounters;
 import io.muster.runtime.query.ShardHealth;
+import io.muster.support.LogThrottle;
+import java.time.Duration;
 import java.util.List;
 import java.util.Map;
 import java.util.TreeMap;
+import java.util.concurrent.TimeUnit;
 import org.slf4j.Logger;
 import org.slf4j.LoggerFactory;
+import org.slf4j.event.Level;
 
 /** Counts and logs the exceptions of a shard's groups, and remembers which groups had one lately. Thread-safe. */
 final class FailingGroups {
@@ -24,10 +29,10 @@ final class FailingGroups {
     private final int shard;
     private final Clock clock;
     private final ShardCounters counters;
+    private final LogThrottle lines;
+
+    @GuardedBy("this")
     private final Map<String, Failures> byGroup = new TreeMap<>();
-    private long windowEndsMillis = Long.MIN_VALUE;
-    private int linesInWindow;
-    private long suppressed;
 
     /** One group's exceptions, with less than a window between any two. */
     private static final class Failures {
@@ -46,6 +51,10 @@ final class FailingGroups {
         this.shard = shard;
         this.clock = clock;
         this.counters = counters;
+        this.lines = new LogThrottle(
+                MAX_LINES_PER_WINDOW,
+                Duration.ofMillis(WINDOW_MILLIS),
+                () -> TimeUnit.MILLISECONDS.toNanos(clock.monotonicMillis()));
     }
 
     synchronized void add(String groupId, Throwable cause) {
@@ -59,18 +68,14 @@ final class FailingGroups {
         if (byGroup.size() < MAX_GROUPS) {
             byGroup.put(groupId, failures);
         }
-        if (now < failures.nextLineMillis || !takeLine(now)) {
-            suppressed++;
-            return;
+        if (now >= failures.nextLineMillis) {
+            failures.nextLineMillis = now + WINDOW_MILLIS;
+            lines.at(LOG, Level.ERROR)
+                    .addKeyValue("groupId", groupId)
+                    .addKeyValue("shard", shard)
+                    .setCause(cause)
+                    .log("a decision on the group failed");
         }
-        failures.nextLineMillis = now + WINDOW_MILLIS;
-        LOG.atError()
-                .addKeyValue("groupId", groupId)
-                .addKeyValue("shard", shard)
-                .addKeyValue("suppressed", suppressed)
-                .setCause(cause)
-                .log("a decision on the group failed");
-        suppressed = 0;
     }
 
     /** How long to wait before a retry: as long as the group has been failing, which doubles the delay each time. */
@@ -78,9 +83,7 @@ final class FailingGroups {
         Failures failures = byGroup.get(groupId);
         return failures == null
                 ? MAX_RETRY_MILLIS
-                : Math.max(
-                        ShardSweeper.RETRY_MILLIS,
-                        Math.min(MAX_RETRY_MILLIS, failures.lastMillis - failures.firstMillis));
+                : Math.max(Term.RETRY_MILLIS, Math.min(MAX_RETRY_MILLIS, failures.lastMillis - failures.firstMillis));
     }
 
     /** Ordered by id. */
@@ -92,15 +95,7 @@ final class FailingGroups {
                 .toList();
     }
 
-    private void forgetRecovered(long nowMillis) {
+    private synchronized void forgetRecovered(long nowMillis) {
         byGroup.values().removeIf(failures -> nowMillis - failures.lastMillis >= WINDOW_MILLIS);
-    }
-
-    private boolean takeLine(long nowMillis) {
-        if (nowMillis >= windowEndsMillis) {
-            windowEndsMillis = nowMillis + WINDOW_MILLIS;
-            linesInWindow = 0;
-        }
-        return linesInWindow++ < MAX_LINES_PER_WINDOW;
     }
 }

@@ -8,11 +8,13 @@ import io.muster.runtime.mailbox.CachedKeepAlive;
 import io.muster.runtime.mailbox.GroupMailbox;
 import io.muster.runtime.mailbox.PendingCommand;
 import io.muster.runtime.mailbox.PendingReplies;
+import io.muster.runtime.port.Clock;
+import io.muster.runtime.query.ShardCounters;
+import io.muster.runtime.timer.GroupTimers;
 import io.muster.runtime.timer.TimerQueue;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.concurrent.CompletableFuture;
-import java.util.function.LongSupplier;
 
 /**
  * The quiet path (ADR 6): answers a keep-alive that equals the member's last one without a decision, in constant time.
@@ -22,16 +24,19 @@ final class KeepAlives {
     /** A response that waits for the confirmation of the leadership. */
     private record Unconfirmed(PendingCommand command, Response response) {}
 
-    private final ShardParts parts;
+    private final Clock clock;
+    private final GroupTimers timers;
+    private final GroupDecider decider;
     private final Proposals proposals;
-    private final LongSupplier shardVersion;
+    private final ShardCounters counters;
     private List<Unconfirmed> unconfirmed = new ArrayList<>();
 
-    /** @param shardVersion see {@link GroupDecider#sharedInputsVersion} */
-    KeepAlives(ShardParts parts, Proposals proposals, LongSupplier shardVersion) {
-        this.parts = parts;
+    KeepAlives(Clock clock, GroupTimers timers, GroupDecider decider, Proposals proposals, ShardCounters counters) {
+        this.clock = clock;
+        this.timers = timers;
+        this.decider = decider;
         this.proposals = proposals;
-        this.shardVersion = shardVersion;
+        this.counters = counters;
     }
 
     /** Keeps the reusable replies of a decision whose timers have been applied. */
@@ -43,12 +48,12 @@ final class KeepAlives {
             }
             mailbox.dropKeepAliveOfOtherConnection(heartbeat);
             if (pending.arrivedAtMillis() < reply.reusableUntilMillis()) {
-                TimerQueue.Armed session = parts.timers().sessionOf(mailbox.groupId(), heartbeat.memberId());
+                TimerQueue.Armed session = timers.sessionOf(mailbox.groupId(), heartbeat.memberId());
                 MemberHeartbeat kept = heartbeat
                         .withSender(mailbox.group().intern(heartbeat.sender()))
                         .withConnection(
                                 Connection.justOpened(heartbeat.connection().id()));
-                mailbox.keep(new CachedKeepAlive(kept, reply, session, shardVersion.getAsLong()));
+                mailbox.keep(new CachedKeepAlive(kept, reply, session, decider.sharedInputsVersion()));
             }
         }
     }
@@ -59,11 +64,11 @@ final class KeepAlives {
                 ? mailbox.lastKeepAlive(heartbeat.memberId())
                 : null;
         if (last == null
-                || last.shardVersion() != shardVersion.getAsLong()
+                || last.shardVersion() != decider.sharedInputsVersion()
                 || !last.isRepeatedBy((MemberHeartbeat) pending.command())) {
             return false;
         }
-        long now = parts.ports().clock().monotonicMillis();
+        long now = clock.monotonicMillis();
         if (now >= last.reply().reusableUntilMillis() || !last.session().restart(now)) {
             return false;
         }
@@ -72,23 +77,22 @@ final class KeepAlives {
         return true;
     }
 
-    /** Sends the queued responses once the leadership of this term is confirmed, and refuses them otherwise. */
-    void release(long term) {
+    /** Sends the queued responses once the leadership is confirmed, and refuses them otherwise. */
+    void release() {
         if (unconfirmed.isEmpty()) {
             return;
         }
         List<Unconfirmed> batch = unconfirmed;
         unconfirmed = new ArrayList<>();
-        parts.counters().reused(batch.size());
+        counters.reused(batch.size());
         CompletableFuture<Void> unused = proposals
-                .confirmLeadership(term)
+                .confirmLeadership()
                 .thenAccept(leads -> batch.forEach(
                         each -> each.command().answer(leads ? each.response() : PendingReplies.OUTCOME_UNKNOWN)));
     }
 
     /** Refuses the queued responses because the leadership has ended. */
-    void end() {
+    void refuseAll() {
         unconfirmed.forEach(each -> each.command().answer(PendingReplies.OUTCOME_UNKNOWN));
-        unconfirmed.clear();
     }
 }

@@ -8,14 +8,15 @@ import java.util.List;
 import java.util.function.Consumer;
 
 /**
- * Gives the decisions on members' requests their logical times, and announces those at which connections changed. Confined to the
- * shard's thread.
+ * Numbers a term's log entries and its decisions on members' requests, and announces the times at which connections changed. It outlives
+ * a {@link Leadership}. Confined to the shard's thread.
  */
 final class LogicalClock {
     private final Consumer<ShardTime> announcements;
     private ShardTime now;
     private ShardTime recorded;
     private ShardTime announced;
+    private long lastSequence;
 
     LogicalClock(int shard, Consumer<ShardTime> announcements) {
         this.announcements = announcements;
@@ -24,11 +25,17 @@ final class LogicalClock {
         this.announced = now;
     }
 
-    /** A leadership begins, perhaps again in the same term: no time is ever used twice. */
+    /** A leadership begins, perhaps again in the same term: no number is ever used twice. */
     void begin(long term) {
         if (term != now.term()) {
             now = new ShardTime(now.shard(), term, 0);
+            lastSequence = 0;
         }
+    }
+
+    /** The sequence number of the term's next log entry. */
+    long nextSequence() {
+        return ++lastSequence;
     }
 
     /** The time of a decision on these commands; a new one if it may see a new connection. */

@@ -14,6 +14,7 @@ import java.util.TreeSet;
  */
 final class OwnedGroupsAnnouncer {
     private final int shard;
+    private final long term;
     private final ShardAnnouncements listener;
 
     /** Whether each group exists that was created or deleted during the scan. */
@@ -21,18 +22,14 @@ final class OwnedGroupsAnnouncer {
 
     private boolean started;
 
-    OwnedGroupsAnnouncer(int shard, ShardAnnouncements listener) {
+    OwnedGroupsAnnouncer(int shard, long term, ShardAnnouncements listener) {
         this.shard = shard;
+        this.term = term;
         this.listener = listener;
     }
 
-    void clear() {
-        changedMeanwhile.clear();
-        started = false;
-    }
-
     /** Announces and returns the scanned and in-memory groups, except those deleted since. */
-    SortedSet<String> start(long term, SortedSet<String> read, Collection<GroupMailbox> inMemory) {
+    SortedSet<String> start(SortedSet<String> read, Collection<GroupMailbox> inMemory) {
         SortedSet<String> owned = new TreeSet<>(read);
         changedMeanwhile.forEach((groupId, exists) -> {
             if (exists) {
@@ -50,14 +47,15 @@ final class OwnedGroupsAnnouncer {
         return owned;
     }
 
-    void changed(long term, String groupId, boolean existed, boolean exists) {
-        if (!started && existed != exists) {
+    /** The group was created or deleted. */
+    void changed(String groupId, boolean exists) {
+        if (!started) {
             changedMeanwhile.put(groupId, exists);
         }
-        if (existed && !exists) {
-            listener.disowned(shard, term, groupId);
-        } else if (exists && !existed) {
+        if (exists) {
             listener.owned(shard, term, groupId);
+        } else {
+            listener.disowned(shard, term, groupId);
         }
     }
 }

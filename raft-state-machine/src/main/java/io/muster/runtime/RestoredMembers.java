@@ -2,7 +2,6 @@ package io.muster.runtime;
 
 import io.muster.core.message.MemberHeartbeat;
 import io.muster.core.message.Response;
-import io.muster.core.value.ClaimLineage;
 import io.muster.core.value.GroupError;
 import io.muster.runtime.mailbox.PendingCommand;
 import io.muster.runtime.port.Clock;
@@ -11,27 +10,17 @@ import java.util.concurrent.TimeUnit;
 
 /**
  * Has the members of groups that are younger than a restored backup join again. Kafka's answer to them, GROUP_ID_NOT_FOUND, would end
- * their clients. Confined to the shard's thread.
+ * their clients.
  */
 final class RestoredMembers {
     private static final long GRACE_MILLIS = TimeUnit.DAYS.toMillis(7);
     private static final Response.Refused REJOIN = new Response.Refused(
             GroupError.UNKNOWN_MEMBER_ID, "The coordinator was restored from a backup that does not have this member.");
 
-    private final Clock clock;
-    private long restoredAtMillis;
+    private RestoredMembers() {}
 
-    RestoredMembers(Clock clock) {
-        this.clock = clock;
-    }
-
-    /** A leadership begins. */
-    void begin(ClaimLineage lineage) {
-        restoredAtMillis = lineage.restoredAtMillis();
-    }
-
-    /** Returns the command to decide on; for a week after a restore, its answer is translated. */
-    PendingCommand translating(PendingCommand pending) {
+    /** Returns the command to decide on; for a week after a restore, its answer is translated. The time is 0 without a restore. */
+    static PendingCommand translating(PendingCommand pending, long restoredAtMillis, Clock clock) {
         if (restoredAtMillis == 0
                 || clock.wallMillis() > restoredAtMillis + GRACE_MILLIS
                 || !(pending.command() instanceof MemberHeartbeat heartbeat && heartbeat.memberEpoch() > 0)) {

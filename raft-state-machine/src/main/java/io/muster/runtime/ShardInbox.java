@@ -3,6 +3,7 @@ package io.muster.runtime;
 import io.muster.runtime.port.TimerService;
 import io.muster.runtime.query.ShardCounters;
 import io.muster.runtime.timer.StuckThreadDetector;
+import io.muster.support.ThreadOwner;
 import java.util.Queue;
 import java.util.concurrent.ConcurrentLinkedQueue;
 import java.util.concurrent.atomic.AtomicBoolean;
@@ -20,6 +21,8 @@ final class ShardInbox {
     private final StuckThreadDetector stuckDetector;
     private final Queue<Runnable> tasks = new ConcurrentLinkedQueue<>();
     private final AtomicBoolean scheduled = new AtomicBoolean();
+    private final ThreadOwner owner = new ThreadOwner();
+    private long wakeUpMillis = Long.MAX_VALUE;
 
     /** @param afterTasks runs after each batch of tasks */
     ShardInbox(int shard, TimerService service, ShardCounters counters, Runnable afterTasks) {
@@ -50,7 +53,26 @@ final class ShardInbox {
         put(() -> {});
     }
 
+    /** Schedules a {@link #wakeUp}, unless an earlier one is to come. Times are monotonic; {@link Long#MAX_VALUE} is never. */
+    void wakeUpAt(long atMillis, long nowMillis) {
+        if (atMillis != Long.MAX_VALUE && (wakeUpMillis <= nowMillis || atMillis < wakeUpMillis)) {
+            wakeUpMillis = atMillis;
+            service.schedule(() -> onWakeUp(atMillis), atMillis - nowMillis);
+        }
+    }
+
+    private void onWakeUp(long atMillis) {
+        wakeUpMillis = wakeUpMillis == atMillis ? Long.MAX_VALUE : wakeUpMillis;
+        wakeUp();
+    }
+
+    /** For assertions. */
+    boolean isShardThread() {
+        return owner.isCurrent();
+    }
+
     private void drain() {
+        assert isShardThread();
         scheduled.set(false);
         for (Runnable task = tasks.poll(); task != null; task = tasks.poll()) {
             stuckDetector.beginStep("");

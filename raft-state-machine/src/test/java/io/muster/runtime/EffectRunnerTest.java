@@ -7,7 +7,6 @@ import io.muster.core.message.ClaimOperation;
 import io.muster.core.message.ClaimOutcome;
 import io.muster.core.message.Effect;
 import io.muster.core.message.InternalCommand;
-import io.muster.runtime.log.ShardFixture;
 import io.muster.runtime.port.ShardPorts;
 import io.muster.runtime.query.ShardCounters;
 import io.muster.runtime.query.ShardHealth;
@@ -32,11 +31,11 @@ final class EffectRunnerTest {
                     shard,
                     () -> "id",
                     new ClusterIdentity("test", "", 1, List.of("1"))),
-            (term, outcome) -> outcomes.add(outcome));
+            outcomes::add);
 
     @Test
     void targetComputation_thatThrows_hasNoTarget() {
-        effects.start(1, new Effect.ComputeTarget("g", EffectRunnerTest::overflow));
+        effects.start(new Effect.ComputeTarget("g", EffectRunnerTest::overflow));
         shard.run(0);
 
         assertThat(outcomes).containsExactly(new InternalCommand.TargetComputed("g", Optional.empty()));
@@ -48,7 +47,7 @@ final class EffectRunnerTest {
     void claimOperation_thatCannotBeStarted_isUnavailable() {
         ClaimOperation look = new ClaimOperation.CheckExistence(0);
 
-        effects.start(1, new Effect.ClaimUpstream("g", look));
+        effects.start(new Effect.ClaimUpstream("g", look));
 
         assertThat(outcomes)
                 .containsExactly(new InternalCommand.ClaimReported(

@@ -12,7 +12,6 @@ import io.muster.core.message.Response;
 import io.muster.core.value.CoordinatorConfig;
 import io.muster.core.value.GroupState;
 import io.muster.core.value.GroupType;
-import io.muster.runtime.log.ShardFixture;
 import io.muster.runtime.port.TopicReport;
 import io.muster.runtime.query.GroupSummary;
 import java.util.List;
@@ -25,11 +24,11 @@ import org.junit.jupiter.api.Test;
 /** Groups without members and claim leave the leader's memory, and nobody can tell. */
 final class EvictionTest {
     private static final long RELEASE_MILLIS = 60_000;
-    private static final long LOOK_MILLIS = 600_000;
+    private static final long CHECK_MILLIS = 600_000;
     private static final Command DESCRIBE = new GroupCommand.Describe("g", GroupType.CONSUMER);
 
     private final ShardFixture shard = new ShardFixture(CoordinatorConfig.defaults("test")
-            .withRetention(new CoordinatorConfig.Retention(1_800_000, RELEASE_MILLIS, LOOK_MILLIS, LOOK_MILLIS)));
+            .withRetention(new CoordinatorConfig.Retention(1_800_000, RELEASE_MILLIS, CHECK_MILLIS, CHECK_MILLIS)));
 
     @BeforeEach
     void createAnEmptyGroup() {
@@ -43,10 +42,10 @@ final class EvictionTest {
         Response described = shard.ask(DESCRIBE);
         List<GroupSummary> listed = shard.list();
 
-        shard.run(RELEASE_MILLIS + LOOK_MILLIS + 100);
+        shard.run(RELEASE_MILLIS + CHECK_MILLIS + 100);
 
         assertThat(shard.list()).isEqualTo(listed);
-        assertThat(shard.leader().isEvicted("g")).isTrue();
+        assertThat(shard.isEvicted("g")).isTrue();
         assertThat(shard.owned()).containsExactly("g");
         assertThat(shard.ask(DESCRIBE)).isEqualTo(described);
     }
@@ -57,7 +56,7 @@ final class EvictionTest {
 
         shard.run(RELEASE_MILLIS - 100);
 
-        assertThat(shard.leader().settledGroup("g")).isPresent();
+        assertThat(shard.settledGroup("g")).isPresent();
     }
 
     @Test
@@ -75,11 +74,11 @@ final class EvictionTest {
     @Test
     void evictedGroup_isDeletedWhenItsOffsetsExpire() {
         awaitEviction("g");
-        shard.run(2 * LOOK_MILLIS);
-        assertThat(shard.leader().isEvicted("g")).isTrue();
+        shard.run(2 * CHECK_MILLIS);
+        assertThat(shard.isEvicted("g")).isTrue();
 
         shard.expireOffsets();
-        shard.run(LOOK_MILLIS);
+        shard.run(CHECK_MILLIS);
 
         assertThat(shard.list()).isEmpty();
         assertThat(shard.owned()).isEmpty();
@@ -90,9 +89,9 @@ final class EvictionTest {
         awaitEviction("g");
         shard.expireOffsets();
 
-        shard.run(LOOK_MILLIS / 2);
+        shard.run(CHECK_MILLIS / 2);
         shard.ask(DESCRIBE);
-        shard.run(LOOK_MILLIS / 2);
+        shard.run(CHECK_MILLIS / 2);
 
         assertThat(shard.list()).isEmpty();
     }
@@ -114,7 +113,7 @@ final class EvictionTest {
 
         shard.lead();
 
-        assertThat(shard.leader().isEvicted("g")).isTrue();
+        assertThat(shard.isEvicted("g")).isTrue();
     }
 
     @Test
@@ -141,17 +140,17 @@ final class EvictionTest {
 
     @Test
     void group_createdAndEvictedDuringTheFirstScan_isAnnounced() {
-        OwnedGroupsAnnouncer announcer = new OwnedGroupsAnnouncer(0, shard);
-        announcer.changed(1, "created", false, true);
-        announcer.changed(1, "deleted", true, false);
+        OwnedGroupsAnnouncer announcer = new OwnedGroupsAnnouncer(0, 1, shard);
+        announcer.changed("created", true);
+        announcer.changed("deleted", false);
 
-        announcer.start(1, new TreeSet<>(Set.of("deleted", "kept")), List.of());
+        announcer.start(new TreeSet<>(Set.of("deleted", "kept")), List.of());
 
         assertThat(shard.owned()).containsExactly("created", "kept");
     }
 
     private void awaitEviction(String groupId) {
         shard.run(RELEASE_MILLIS + 100);
-        assertThat(shard.leader().isEvicted(groupId)).isTrue();
+        assertThat(shard.isEvicted(groupId)).isTrue();
     }
 }

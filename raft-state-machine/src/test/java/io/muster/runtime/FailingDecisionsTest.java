@@ -16,12 +16,10 @@ import io.muster.core.message.Response.Refused;
 import io.muster.core.value.CoordinatorConfig;
 import io.muster.core.value.GroupError;
 import io.muster.core.value.TimerKey;
-import io.muster.runtime.log.ShardFixture;
 import io.muster.runtime.query.ShardHealth;
 import java.util.List;
 import java.util.concurrent.CompletableFuture;
 import java.util.stream.Stream;
-import org.junit.jupiter.api.BeforeEach;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.Timeout;
 
@@ -36,8 +34,8 @@ final class FailingDecisionsTest {
     private final ShardFixture shard = new ShardFixture(CONFIG, defects);
     private int epoch;
 
-    @BeforeEach
-    void groupWithOneMember() {
+    /** Not a {@code @BeforeEach}: that would run on another thread than the test, and a shard has only one. */
+    private void groupWithOneMember() {
         shard.lead();
         epoch = shard.joined("g", "m").memberEpoch();
         shard.run(100);
@@ -45,6 +43,7 @@ final class FailingDecisionsTest {
 
     @Test
     void commandThatThrows_isRefused_andTheOthersOfItsBatchAreAnswered() {
+        groupWithOneMember();
         defects.failOn(command -> isFrom("bad", command));
 
         assertOnlyTheBadJoinFails();
@@ -52,6 +51,7 @@ final class FailingDecisionsTest {
 
     @Test
     void recordThatCannotBeEncoded_failsItsCommand_andNotTheOthersOfItsEntry() {
+        groupWithOneMember();
         defects.failToEncode(record -> record instanceof ConsumerGroupRecord.MemberSet set
                 && set.memberId().equals("bad"));
 
@@ -79,6 +79,7 @@ final class FailingDecisionsTest {
 
     @Test
     void clientThatRepeatsItsBadRequest_keepsNoDeadMemberAlive() {
+        groupWithOneMember();
         defects.failOn(command -> isFrom("bad", command));
 
         for (long waited = 0; waited <= SESSION_MILLIS; waited += 1_000) {
@@ -91,6 +92,7 @@ final class FailingDecisionsTest {
 
     @Test
     void expiryThatThrows_isRepeatedWithBackOff_untilItSucceeds() {
+        groupWithOneMember();
         defects.failOn(FailingDecisionsTest::isExpiry);
         shard.run(SESSION_MILLIS + 300_000);
         assertThat(shard.members("g")).containsExactly("m");
@@ -107,6 +109,7 @@ final class FailingDecisionsTest {
 
     @Test
     void expiryThatThrew_isCalledOff_byTheMembersNextHeartbeat() {
+        groupWithOneMember();
         defects.failOn(FailingDecisionsTest::isExpiry);
         shard.run(SESSION_MILLIS + 100);
         defects.repair();
@@ -119,6 +122,7 @@ final class FailingDecisionsTest {
 
     @Test
     void groupThatANewLeaderCannotTakeUp_isTriedAgain_whileOthersAreServed() {
+        groupWithOneMember();
         defects.failOn(command ->
                 command instanceof InternalCommand.Loaded && command.groupId().equals("g"));
         shard.leader().leaderLost();
@@ -136,6 +140,7 @@ final class FailingDecisionsTest {
 
     @Test
     void claimReportThatThrows_countsAsAFailedOperation_whichIsRepeated() {
+        groupWithOneMember();
         defects.failOn(command -> command instanceof InternalCommand.ClaimReported reported
                 && reported.outcome() instanceof ClaimOutcome.Joined);
         var unused = shard.leader().submit(join("new", "m"));
@@ -150,6 +155,7 @@ final class FailingDecisionsTest {
 
     @Test
     void commandsThatWaitAlone_andThrowTogether_areRefused() {
+        groupWithOneMember();
         shard.topicsAreSilent();
         defects.failOnBatch(commands -> commands.size() > 1);
 

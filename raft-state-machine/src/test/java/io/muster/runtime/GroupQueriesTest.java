@@ -8,7 +8,6 @@ import io.muster.core.state.Group;
 import io.muster.core.state.TypedGroup;
 import io.muster.core.value.GroupState;
 import io.muster.core.value.GroupType;
-import io.muster.runtime.log.ShardFixture;
 import io.muster.runtime.query.GroupDirectory;
 import io.muster.runtime.query.GroupObservation;
 import io.muster.runtime.query.GroupSelection;
@@ -74,7 +73,7 @@ class GroupQueriesTest {
     void pages_of100000Groups_holdEachOnce_andReadOnlyTheirOwn() {
         shard.joined("g", "m");
         shard.run(100);
-        TypedGroup typed = shard.leader().settledGroup("g").orElseThrow().typed();
+        TypedGroup typed = shard.settledGroup("g").orElseThrow().typed();
         GroupDirectory directory = new GroupDirectory(shard, id -> {
             throw new AssertionError(id + " is outside the prefix");
         });

@@ -11,7 +11,6 @@ import io.muster.core.message.Command;
 import io.muster.core.message.MemberHeartbeat;
 import io.muster.core.message.MemberRequest;
 import io.muster.core.message.Response;
-import io.muster.runtime.log.ShardFixture;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.concurrent.CompletableFuture;

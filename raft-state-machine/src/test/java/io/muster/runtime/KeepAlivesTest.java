@@ -12,7 +12,6 @@ import io.muster.core.message.Response.ConsumerHeartbeatResponse;
 import io.muster.core.value.CoordinatorConfig;
 import io.muster.core.value.GroupError;
 import io.muster.core.value.TopicInfo;
-import io.muster.runtime.log.ShardFixture;
 import io.muster.runtime.port.TopicReport;
 import java.util.List;
 import java.util.Set;

@@ -9,7 +9,6 @@ import io.muster.core.message.Response.Refused;
 import io.muster.core.value.CoordinatorConfig;
 import io.muster.core.value.GroupError;
 import io.muster.runtime.log.ProposalOutcome.Unknown;
-import io.muster.runtime.log.ShardFixture;
 import java.util.concurrent.CompletableFuture;
 import org.junit.jupiter.api.Test;
 

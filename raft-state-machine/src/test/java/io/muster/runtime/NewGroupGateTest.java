@@ -4,7 +4,6 @@ import static org.assertj.core.api.Assertions.assertThat;
 
 import io.muster.core.message.Response;
 import io.muster.core.value.GroupError;
-import io.muster.runtime.log.ShardFixture;
 import org.junit.jupiter.api.Test;
 
 final class NewGroupGateTest {

@@ -6,7 +6,6 @@ import io.muster.core.value.CoordinatorConfig;
 import io.muster.core.value.GroupState;
 import io.muster.core.value.GroupType;
 import io.muster.core.value.HistoryEntry;
-import io.muster.runtime.log.ShardFixture;
 import io.muster.runtime.query.ClaimCounts;
 import org.junit.jupiter.api.BeforeEach;
 import org.junit.jupiter.api.Test;
@@ -38,7 +37,7 @@ final class ShardCountsTest {
         assertThat(leader.groupCounts().members(GroupType.CONSUMER)).isOne();
 
         shard.run(200_000);
-        assertThat(leader.isEvicted("g")).isTrue();
+        assertThat(shard.isEvicted("g")).isTrue();
         assertThat(leader.groupCounts().claims()).isEqualTo(NO_CLAIMS);
         assertThat(leader.groupCounts().groups(GroupType.CONSUMER, GroupState.EMPTY))
                 .isOne();

@@ -31,7 +31,6 @@ import io.muster.core.value.GroupType;
 import io.muster.core.value.ShardTime;
 import io.muster.core.value.Topology;
 import io.muster.runtime.log.ProposalOutcome;
-import io.muster.runtime.log.ShardFixture;
 import io.muster.runtime.query.GroupSummary;
 import io.muster.runtime.query.ShardCounters;
 import java.util.ArrayList;

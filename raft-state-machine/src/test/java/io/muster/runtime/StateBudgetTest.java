@@ -22,7 +22,6 @@ import io.muster.core.value.GroupError;
 import io.muster.runtime.budget.QueuedCommands;
 import io.muster.runtime.budget.ShardMemory;
 import io.muster.runtime.budget.StateAccounts;
-import io.muster.runtime.log.ShardFixture;
 import java.util.List;
 import java.util.Map;
 import java.util.Optional;

@@ -9,7 +9,6 @@ import io.muster.core.message.GroupInspection;
 import io.muster.core.message.Response;
 import io.muster.core.state.HistoryTail;
 import io.muster.core.value.HistoryEntry;
-import io.muster.runtime.log.ShardFixture;
 import java.util.List;
 import java.util.Optional;
 import org.junit.jupiter.api.BeforeEach;
@@ -32,7 +31,7 @@ final class StoredHistoryTest {
         List<HistoryEntry> shown = ((GroupInspection) shard.ask(new GroupCommand.Inspect("g"))).history();
 
         assertThat(shown).hasSize(HistoryEntry.LIMIT);
-        assertThat(shard.leader().settledGroup("g").orElseThrow().history())
+        assertThat(shard.settledGroup("g").orElseThrow().history())
                 .isEqualTo(new HistoryTail(Optional.of(shown.get(HistoryEntry.LIMIT - 1)), Optional.empty()));
     }
 

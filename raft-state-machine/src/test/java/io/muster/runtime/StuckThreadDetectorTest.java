@@ -8,7 +8,6 @@ import static org.assertj.core.api.Assertions.assertThat;
 
 import io.muster.core.message.Response;
 import io.muster.core.value.CoordinatorConfig;
-import io.muster.runtime.log.ShardFixture;
 import io.muster.runtime.mailbox.PendingReplies;
 import io.muster.runtime.query.ShardHealth;
 import io.muster.runtime.timer.StuckThreadDetector;

@@ -8,7 +8,6 @@ import static org.assertj.core.api.Assertions.assertThat;
 
 import io.muster.core.message.Response;
 import io.muster.core.message.Response.ConsumerHeartbeatResponse;
-import io.muster.runtime.log.ShardFixture;
 import io.muster.runtime.query.ShardHealth.OverdueTopics;
 import java.util.Optional;
 import java.util.concurrent.CompletableFuture;

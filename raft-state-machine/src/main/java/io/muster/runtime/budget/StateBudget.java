@@ -18,6 +18,9 @@ import io.muster.runtime.mailbox.PendingCommand;
 import io.muster.runtime.mailbox.PendingReplies;
 import io.muster.runtime.port.Clock;
 import io.muster.support.ByteSizes;
+import io.muster.support.LogThrottle;
+import io.muster.support.ThreadOwner;
+import java.time.Duration;
 import java.util.ArrayList;
 import java.util.Collection;
 import java.util.Comparator;
@@ -28,21 +31,22 @@ import java.util.function.BiFunction;
 import java.util.function.Consumer;
 import org.slf4j.Logger;
 import org.slf4j.LoggerFactory;
+import org.slf4j.event.Level;
 
 /**
  * Refuses new state that a group or its shard has no room for (ADR 18). A decision is weighed after it is made and before it is proposed,
- * so what counts is what the request causes, not its size. Confined to the shard's thread, except for the public methods.
+ * so what counts is what the request causes, not its size. Confined to the shard's thread, except for the three gauges.
  */
 public final class StateBudget {
     private static final Logger LOG = LoggerFactory.getLogger(StateBudget.class);
-    private static final long LOG_INTERVAL_MILLIS = 60_000;
 
     private final int shard;
     private final ShardMemory limits;
     private final Clock clock;
     private final LongAdder refusals = new LongAdder();
+    private final LogThrottle lines = LogThrottle.oncePer(Duration.ofMinutes(1));
+    private final ThreadOwner owner = new ThreadOwner();
     private StateAccounts accounts;
-    private long nextLogMillis = Long.MIN_VALUE;
     private volatile long usedBytes;
 
     public StateBudget(int shard, ShardMemory limits, Clock clock) {
@@ -79,6 +83,7 @@ public final class StateBudget {
 
     /** Has the store weighed, unless this node knows that the shard has room. A leadership that ends meanwhile voids the result. */
     public void weigh(StoreWeigher weigher) {
+        assert owner.isCurrent();
         if (accounts.needsWeighing()) {
             weigher.weigh(accounts.beginWeighing());
         }
@@ -107,6 +112,7 @@ public final class StateBudget {
 
     /** Loads the group if it is not in memory, and charges it as it is applied. */
     public void load(GroupMailbox mailbox, Consumer<GroupMailbox> loader) {
+        assert owner.isCurrent();
         accounts.visited(mailbox.groupId());
         loader.accept(mailbox);
         charge(mailbox.group(), mailbox.weight());
@@ -233,14 +239,10 @@ public final class StateBudget {
 
     private void report(String groupId, String reason) {
         refusals.increment();
-        long now = clock.monotonicMillis();
-        if (now >= nextLogMillis) {
-            nextLogMillis = now + LOG_INTERVAL_MILLIS;
-            LOG.atWarn()
-                    .addKeyValue("groupId", groupId)
-                    .addKeyValue("shard", shard)
-                    .addKeyValue("reason", reason)
-                    .log("new state is refused; this is logged once a minute");
-        }
+        lines.at(LOG, Level.WARN)
+                .addKeyValue("groupId", groupId)
+                .addKeyValue("shard", shard)
+                .addKeyValue("reason", reason)
+                .log("new state is refused; this is logged once a minute");
     }
 }

@@ -1,8 +1,8 @@
 package io.muster.runtime.budget;
 
+import io.muster.core.GroupEngine;
 import io.muster.core.state.GroupWeight;
 import io.muster.runtime.port.ShardPorts;
-import io.muster.runtime.query.StoredGroupReader;
 import java.util.ArrayList;
 import java.util.Iterator;
 import java.util.List;
@@ -19,14 +19,14 @@ public final class StoreWeigher {
     private static final long MIN_INTERVAL_MILLIS = 300_000;
 
     private final int shard;
-    private final StoredGroupReader reader;
+    private final GroupEngine engine;
     private final ShardPorts ports;
     private final Executor shardThread;
     private long nextMillis = Long.MIN_VALUE;
 
-    public StoreWeigher(int shard, StoredGroupReader reader, ShardPorts ports, Executor shardThread) {
+    public StoreWeigher(int shard, GroupEngine engine, ShardPorts ports, Executor shardThread) {
         this.shard = shard;
-        this.reader = reader;
+        this.engine = engine;
         this.ports = ports;
         this.shardThread = shardThread;
     }
@@ -47,7 +47,9 @@ public final class StoreWeigher {
     private void step(Iterator<String> groupIds, long before, LongConsumer then) {
         long sum = before;
         for (int i = 0; i < GROUPS_PER_STEP && groupIds.hasNext(); i++) {
-            sum += GroupWeight.of(reader.read(groupIds.next())).bytes();
+            String groupId = groupIds.next();
+            sum += GroupWeight.of(ports.groups().load(groupId).replay(groupId, engine))
+                    .bytes();
         }
         long total = sum;
         if (groupIds.hasNext()) {

@@ -1,7 +1,9 @@
 package io.muster.runtime.log;
 
 import io.muster.cluster.ClusterIdentity;
+import io.muster.core.GroupEngine;
 import io.muster.core.message.GroupRecord;
+import io.muster.core.state.Group;
 import io.muster.core.value.HistoryEntry;
 import java.util.List;
 import java.util.Optional;
@@ -46,6 +48,15 @@ public interface AppliedGroups {
     record StoredGroup(Token token, List<GroupRecord> records) {
         public StoredGroup {
             records = List.copyOf(records);
+        }
+
+        /** The group that the records make. */
+        public Group replay(String groupId, GroupEngine engine) {
+            Group group = Group.absent(groupId);
+            for (GroupRecord record : records) {
+                group = engine.evolve(group, record);
+            }
+            return group;
         }
     }
 }

@@ -21,18 +21,45 @@ import java.util.TreeSet;
 import org.jspecify.annotations.Nullable;
 
 /**
- * One group on its leader: what is known of it, and the commands that wait for a decision. While a proposal is in flight nothing
- * is decided. Confined to the shard's thread.
+ * One group on its leader: what is known of it, and the commands that wait for a decision. Confined to the shard's thread.
+ *
+ * <pre>
+ * NEW, UNLOADED --load--> IDLE --beginProposal--> PROPOSING --endProposal--> IDLE
+ * IDLE --unload--> UNLOADED                       PROPOSING --markStale--> PROPOSING_STALE --endProposal--> IDLE, then unload
+ * UNCERTAIN --endProposal--> UNLOADED             PROPOSING, PROPOSING_STALE --unload--> UNCERTAIN
+ * </pre>
  */
 public final class GroupMailbox {
     /** How long a join may wait for the existence check of its group: just under a gateway's request timeout. */
     private static final long EXISTENCE_CHECK_TIMEOUT_MILLIS = 8_000;
 
+    /** Invariant: {@code group} is null exactly in NEW, UNLOADED and UNCERTAIN. Decisions are made only in IDLE. */
+    private enum Phase {
+        NEW,
+        IDLE,
+        /** The records of a decision are on their way through the log. */
+        PROPOSING,
+        /** The same, and the leader memory records an effect that never started. */
+        PROPOSING_STALE,
+        /** A proposal with an unknown outcome may still be applied, so the store must not be read yet. */
+        UNCERTAIN,
+        UNLOADED
+    }
+
+    /** What the last decision covered. */
+    private enum Taken {
+        BATCH,
+        PART,
+        PART_WITHOUT_WAITING
+    }
+
     private final String groupId;
-    private final ClaimCounter claims;
+    private final Map<ClaimStatus, Integer> claims;
     private final ArrivalQueue arrived = new ArrivalQueue();
     private final List<PendingCommand> waiting = new ArrayList<>();
 
+    private Phase phase = Phase.NEW;
+    private Taken taken = Taken.BATCH;
     private SortedSet<String> topicsNeeded = Collections.emptySortedSet();
     private @Nullable Group group;
     private SortedSet<String> groupTopics = Collections.emptySortedSet();
@@ -47,38 +74,26 @@ public final class GroupMailbox {
     /** By member id; null if the group has changed since the last one. */
     private @Nullable Map<String, CachedKeepAlive> keepAlives;
 
-    /** Whether the last decision covered part of a split batch, without the waiting commands. */
-    private boolean waitingLeftOut;
-
-    /** Whether the last decision covered part of a split batch. */
-    private boolean tookPart;
-
     /** The answers of the last whole batch on which a decision failed. They identify its commands. */
     private List<?> failedBatch = List.of();
 
-    private boolean inFlight;
-    private boolean stale;
-    private boolean forgotten;
     private long neededUntilMillis = LeaderMemory.NEVER;
-    private boolean toBeVisited;
+    private boolean visitScheduled;
     private ClaimStatus countedClaim = ClaimStatus.NONE;
-    private boolean retired;
 
-    public GroupMailbox(String groupId, ClaimCounter claims) {
+    /** @param claims counts the groups of the shard by the status of their claims */
+    public GroupMailbox(String groupId, Map<ClaimStatus, Integer> claims) {
         this.groupId = groupId;
         this.claims = claims;
     }
 
-    /** Takes the group's claim out of the tally, because the shard no longer holds this mailbox. */
-    void retire() {
-        retired = true;
-        countClaim();
-    }
-
     private void countClaim() {
-        ClaimStatus status = retired || group == null ? ClaimStatus.NONE : ClaimStatus.of(group, memory);
-        claims.move(countedClaim, status);
-        countedClaim = status;
+        ClaimStatus status = group == null ? ClaimStatus.NONE : ClaimStatus.of(group, memory);
+        if (status != countedClaim) {
+            claims.merge(countedClaim, -1, Integer::sum);
+            claims.merge(status, 1, Integer::sum);
+            countedClaim = status;
+        }
     }
 
     public String groupId() {
@@ -100,24 +115,25 @@ public final class GroupMailbox {
      * @param nowMillis the current monotonic time; if the group was dropped from memory, its connections are known only from now on
      */
     public void load(Group loaded, Token loadedToken, long leadsSinceMillis, long nowMillis) {
+        assert phase == Phase.NEW || phase == Phase.UNLOADED : phase;
         group = loaded;
         groupTopics = topicsOf(loaded);
         token = loadedToken;
         weight = GroupWeight.of(loaded);
         memory = LeaderMemory.UNKNOWN.withConnections(
-                KnownConnections.completeSince(forgotten ? nowMillis : leadsSinceMillis));
+                KnownConnections.completeSince(phase == Phase.NEW ? leadsSinceMillis : nowMillis));
+        phase = Phase.IDLE;
         countClaim();
     }
 
     /** Forgets what is known of the group; it is loaded again before the next decision. */
-    public void forget() {
+    public void unload() {
+        phase = isInFlight() ? Phase.UNCERTAIN : Phase.UNLOADED;
         keepAlives = null;
         group = null;
         groupTopics = Collections.emptySortedSet();
         token = Token.NONE;
         memory = LeaderMemory.UNKNOWN;
-        stale = false;
-        forgotten = true;
         countClaim();
     }
 
@@ -179,7 +195,7 @@ public final class GroupMailbox {
 
     /** The member's last keep-alive; null if the group has changed since, or if an earlier command is still unanswered. */
     public @Nullable CachedKeepAlive lastKeepAlive(String memberId) {
-        return keepAlives == null || inFlight || hasMore() || hasWaiting() ? null : keepAlives.get(memberId);
+        return keepAlives == null || phase != Phase.IDLE || hasMore() || hasWaiting() ? null : keepAlives.get(memberId);
     }
 
     /** The decision's records are applied. */
@@ -193,33 +209,38 @@ public final class GroupMailbox {
         countClaim();
     }
 
+    /** Whether the log may still change the group. Nothing is decided meanwhile. */
     public boolean isInFlight() {
-        return inFlight;
+        return phase == Phase.PROPOSING || phase == Phase.PROPOSING_STALE || phase == Phase.UNCERTAIN;
     }
 
-    public void setInFlight(boolean next) {
-        inFlight = next;
+    public void beginProposal() {
+        assert phase == Phase.IDLE : phase;
+        phase = Phase.PROPOSING;
+    }
+
+    /** The leader memory of a group in flight records an effect that never started. */
+    public void markStale() {
+        phase = phase == Phase.PROPOSING ? Phase.PROPOSING_STALE : phase;
+    }
+
+    /** The proposal's outcome is final. Returns whether the group is stale, and must be unloaded once the outcome is handled. */
+    public boolean endProposal() {
+        assert isInFlight() : phase;
+        boolean stale = phase == Phase.PROPOSING_STALE;
+        phase = phase == Phase.UNCERTAIN ? Phase.UNLOADED : Phase.IDLE;
+        return stale;
     }
 
     /** Notes that the group needs a visit; returns true if none is scheduled yet. */
-    public boolean awaitVisit() {
-        boolean arrange = !toBeVisited;
-        toBeVisited = true;
+    public boolean requestVisit() {
+        boolean arrange = !visitScheduled;
+        visitScheduled = true;
         return arrange;
     }
 
-    /** Notes that the scheduled visit has started. */
-    public void visited() {
-        toBeVisited = false;
-    }
-
-    /** Notes that the leader memory records an effect that never started. */
-    public void markStale() {
-        stale = true;
-    }
-
-    public boolean isStale() {
-        return stale;
+    void onVisit() {
+        visitScheduled = false;
     }
 
     public void add(PendingCommand command) {
@@ -247,7 +268,7 @@ public final class GroupMailbox {
         if (failed.size() <= 1) {
             return false;
         }
-        if (!tookPart) {
+        if (taken == Taken.BATCH) {
             List<?> answers = failed.stream().map(PendingCommand::answer).toList();
             if (answers.equals(failedBatch)) {
                 return false;
@@ -265,7 +286,7 @@ public final class GroupMailbox {
 
     /** Whether there are new commands, or waiting ones that the last decision left out. */
     public boolean hasMore() {
-        return !arrived.isEmpty() || waitingLeftOut;
+        return !arrived.isEmpty() || taken == Taken.PART_WITHOUT_WAITING;
     }
 
     public boolean hasWaiting() {
@@ -274,31 +295,31 @@ public final class GroupMailbox {
 
     /** Takes all commands, the longest waiting first. */
     public List<PendingCommand> takeAll() {
-        waitingLeftOut = false;
-        List<PendingCommand> taken = takeWaiting();
-        taken.addAll(arrived.takeAll());
-        return taken;
+        return afterWaiting(arrived.takeAll());
     }
 
     /** Takes the commands of the next decision: those that wait and a batch of arrivals, or the next part of a split batch. */
     public List<PendingCommand> take() {
-        tookPart = arrived.isSplit();
-        if (!tookPart) {
-            waitingLeftOut = false;
-            List<PendingCommand> taken = takeWaiting();
-            taken.addAll(arrived.takeBatch());
-            return taken;
+        if (!arrived.isSplit()) {
+            return afterWaiting(arrived.takeBatch());
         }
-        waitingLeftOut = hasWaiting();
+        taken = hasWaiting() ? Taken.PART_WITHOUT_WAITING : Taken.PART;
         return arrived.takePart();
+    }
+
+    private List<PendingCommand> afterWaiting(List<PendingCommand> arrivals) {
+        taken = Taken.BATCH;
+        List<PendingCommand> commands = takeWaiting();
+        commands.addAll(arrivals);
+        return commands;
     }
 
     /** Takes the commands that earlier decisions left to wait. */
     public List<PendingCommand> takeWaiting() {
-        List<PendingCommand> taken = new ArrayList<>(waiting);
+        List<PendingCommand> commands = new ArrayList<>(waiting);
         waiting.clear();
         topicsNeeded = Collections.emptySortedSet();
-        return taken;
+        return commands;
     }
 
     public void leaveWaiting(List<PendingCommand> commands, SortedSet<String> topics) {
@@ -343,12 +364,9 @@ public final class GroupMailbox {
 
     /** Whether the mailbox can be dropped: nothing is pending, here or upstream, and the group does not exist. */
     public boolean isIdleAndAbsent() {
-        return !inFlight
-                && arrived.isEmpty()
-                && waiting.isEmpty()
-                && group != null
-                && !group.exists()
-                && group.claim() instanceof Claim.None
+        return isIdle()
+                && !group().exists()
+                && group().claim() instanceof Claim.None
                 && memory.claim().operation().isEmpty();
     }
 
@@ -361,10 +379,12 @@ public final class GroupMailbox {
     public boolean isEvictable(Clock clock) {
         return memory.awaitsOnlyRelease()
                 && group().isDormant()
-                && !inFlight
-                && arrived.isEmpty()
-                && waiting.isEmpty()
+                && isIdle()
                 && neededUntilMillis <= clock.monotonicMillis();
+    }
+
+    private boolean isIdle() {
+        return phase == Phase.IDLE && arrived.isEmpty() && waiting.isEmpty();
     }
 
     private static SortedSet<String> topicsOf(Group group) {

@@ -1,7 +1,10 @@
 package io.muster.runtime.mailbox;
 
+import io.muster.core.claim.ClaimStatus;
+import io.muster.core.message.InternalCommand;
 import io.muster.core.value.GroupError;
-import io.muster.runtime.query.ClaimCounts;
+import io.muster.runtime.port.Clock;
+import io.muster.support.ThreadOwner;
 import java.util.ArrayList;
 import java.util.Collection;
 import java.util.Collections;
@@ -12,16 +15,23 @@ import java.util.List;
 import java.util.Map;
 import java.util.Optional;
 import java.util.Set;
+import java.util.concurrent.ConcurrentHashMap;
 
 /** The mailboxes of a shard's groups, and which of them have something to be decided. Confined to the shard's thread. */
 public final class GroupMailboxes {
     private final Map<String, GroupMailbox> byGroup = new LinkedHashMap<>();
     private final Set<GroupMailbox> touched = new LinkedHashSet<>();
-    private final ClaimCounter claims = new ClaimCounter();
-    private final GroupWatchers watchers = new GroupWatchers();
+    private final Map<ClaimStatus, Integer> claims = new ConcurrentHashMap<>();
+    private final ThreadOwner owner = new ThreadOwner();
+    private final Clock clock;
+
+    public GroupMailboxes(Clock clock) {
+        this.clock = clock;
+    }
 
     /** The group's mailbox, a new one if it has none. */
     public GroupMailbox of(String groupId) {
+        assert owner.isCurrent();
         GroupMailbox mailbox = byGroup.get(groupId);
         if (mailbox == null) {
             mailbox = new GroupMailbox(groupId, claims);
@@ -30,11 +40,25 @@ public final class GroupMailboxes {
         return mailbox;
     }
 
+    /** Queues an internal command for the next round. */
+    public void deliver(InternalCommand command) {
+        GroupMailbox mailbox = of(command.groupId());
+        mailbox.add(PendingCommand.internal(command, clock.monotonicMillis()));
+        touch(mailbox);
+    }
+
+    /** Has the next round load the group, so that its timers run. */
+    public void visit(String groupId) {
+        GroupMailbox mailbox = of(groupId);
+        mailbox.onVisit();
+        touch(mailbox);
+    }
+
     public Optional<GroupMailbox> find(String groupId) {
         return Optional.ofNullable(byGroup.get(groupId));
     }
 
-    /** Whether this is still the group's mailbox, rather than one from an earlier leadership. */
+    /** Whether the mailbox has not been removed. */
     public boolean holds(GroupMailbox mailbox) {
         return byGroup.get(mailbox.groupId()) == mailbox;
     }
@@ -44,22 +68,30 @@ public final class GroupMailboxes {
     }
 
     public void remove(GroupMailbox mailbox) {
-        Optional.ofNullable(byGroup.remove(mailbox.groupId())).ifPresent(GroupMailbox::retire);
+        byGroup.remove(mailbox.groupId());
+        touched.remove(mailbox);
+        mailbox.unload();
     }
 
-    /** Counts the claims of the loaded groups by status. Any thread. */
-    public ClaimCounts claims() {
-        return claims.counts();
+    /** How many loaded groups have a claim with this status. Visits no group; any thread. */
+    public int claims(ClaimStatus status) {
+        return claims.getOrDefault(status, 0);
     }
 
     /** Includes the mailbox in the next round of decisions. */
     public void touch(GroupMailbox mailbox) {
+        assert owner.isCurrent();
         touched.add(mailbox);
     }
 
     /** Leaves the mailbox out of the next round. */
     public void untouch(GroupMailbox mailbox) {
         touched.remove(mailbox);
+    }
+
+    /** Whether no mailbox is touched or in flight. */
+    public boolean isDrained() {
+        return touched.isEmpty() && byGroup.values().stream().noneMatch(GroupMailbox::isInFlight);
     }
 
     public boolean hasTouched() {
@@ -78,16 +110,5 @@ public final class GroupMailboxes {
     /** Refuses every command that is not decided yet. */
     public void refuseAll(GroupError error, String message) {
         byGroup.values().forEach(mailbox -> mailbox.takeAll().forEach(pending -> pending.refuse(error, message)));
-    }
-
-    public void clear() {
-        byGroup.values().forEach(GroupMailbox::retire);
-        byGroup.clear();
-        touched.clear();
-    }
-
-    /** Watchers outlast mailboxes and leaderships. */
-    public GroupWatchers watchers() {
-        return watchers;
     }
 }

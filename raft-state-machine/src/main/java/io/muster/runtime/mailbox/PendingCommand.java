@@ -21,6 +21,11 @@ public record PendingCommand(
         String freshId,
         CompletableFuture<Response> answer) {
 
+    /** Wraps an internal command, whose answer is ignored. */
+    public static PendingCommand internal(InternalCommand command, long nowMillis) {
+        return new PendingCommand(command, nowMillis, nowMillis, "", new CompletableFuture<>());
+    }
+
     /** Another command that gets the same answer. */
     public PendingCommand with(Command next) {
         return new PendingCommand(next, arrivedAtMillis, deadlineMillis, freshId, answer);

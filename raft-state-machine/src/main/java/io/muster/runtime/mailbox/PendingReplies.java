@@ -1,17 +1,14 @@
 package io.muster.runtime.mailbox;
 
 import io.muster.core.message.ClassicCommand;
-import io.muster.core.message.Effect;
 import io.muster.core.message.MemberHeartbeat;
 import io.muster.core.message.Response;
 import io.muster.core.state.Decision;
 import io.muster.core.value.GroupError;
-import io.muster.runtime.query.ShardCounters;
 import java.util.ArrayList;
 import java.util.HashSet;
 import java.util.List;
 import java.util.Set;
-import java.util.function.Consumer;
 import java.util.function.ObjLongConsumer;
 
 /**
@@ -21,16 +18,6 @@ import java.util.function.ObjLongConsumer;
 public record PendingReplies(Decision decision, List<PendingCommand> commands) {
     public static final Response OUTCOME_UNKNOWN =
             new Response.Refused(GroupError.NOT_COORDINATOR, "The leadership changed while the request was under way.");
-
-    /** Sends the replies and starts the effects. */
-    public void release(ShardCounters counters, Consumer<Effect> start) {
-        for (Decision.Reply reply : decision.replies()) {
-            PendingCommand pending = commands.get(reply.arrival());
-            counters.replied(pending.command(), reply.response());
-            pending.answer(reply.response());
-        }
-        decision.effects().forEach(start);
-    }
 
     /** Answers with a retriable error, because the decision's outcome is unknown. */
     public void refuse() {

@@ -50,7 +50,7 @@ public final class GroupDirectory {
     }
 
     /** Adds the groups that the store holds, and returns their ids. Slow. */
-    SortedSet<String> scan() {
+    public SortedSet<String> scan() {
         SortedSet<String> ids = new TreeSet<>();
         store.forEachId(ids::add);
         ids.forEach(id -> listings.putIfAbsent(id, new Unread(id)));

@@ -4,6 +4,7 @@ import io.muster.core.value.TimerChange;
 import io.muster.core.value.TimerKey;
 import io.muster.runtime.port.Clock;
 import io.muster.runtime.port.TimerService;
+import io.muster.support.ThreadOwner;
 import java.util.List;
 import java.util.Map;
 import java.util.function.Predicate;
@@ -15,40 +16,29 @@ import java.util.function.Predicate;
 public final class GroupTimers {
     private final TimerQueue timers = new TimerQueue();
     private final Clock clock;
-    private final TimerService service;
+    private final ThreadOwner owner = new ThreadOwner();
     private final PauseDetector pauseDetector;
-    private int pausesSeen;
-    private long wakeUpMillis = Long.MAX_VALUE;
 
     /** @param wakeUp makes the shard check its timers; called on any thread */
     public GroupTimers(Clock clock, TimerService service, Runnable wakeUp) {
         this.clock = clock;
-        this.service = service;
         this.pauseDetector = new PauseDetector(clock, service, wakeUp);
     }
 
-    /** Starts watching for pauses. */
-    public void begin() {
-        pausesSeen = pauseDetector.pauses();
-        pauseDetector.start();
-    }
-
-    /** Forgets all timers. */
-    public void end() {
+    /** Stops watching for pauses. */
+    public void stop() {
         pauseDetector.stop();
-        timers.clear();
     }
 
     /** See {@link TimerQueue#takeDue}. Must be called whenever a group is no longer busy. */
     public List<TimerQueue.Due> takeDue(Predicate<String> busy) {
+        assert owner.isCurrent();
         timers.resume(busy);
         long now = clock.monotonicMillis();
         if (pauseDetector.isTickOverdue(now)) {
             return List.of();
         }
-        int pauses = pauseDetector.pauses();
-        if (pauses != pausesSeen) {
-            pausesSeen = pauses;
+        if (pauseDetector.takePause()) {
             restartAll();
         }
         return timers.takeDue(now, busy);
@@ -60,6 +50,7 @@ public final class GroupTimers {
     }
 
     public void apply(String groupId, List<TimerChange> changes) {
+        assert owner.isCurrent();
         long now = clock.monotonicMillis();
         for (TimerChange change : changes) {
             TimerId id = new TimerId(groupId, change.key());
@@ -87,14 +78,12 @@ public final class GroupTimers {
 
     /** The session timer of a member whose heartbeat was just accepted. */
     public TimerQueue.Armed sessionOf(String groupId, String memberId) {
-        return timers.find(new TimerId(groupId, new TimerKey(TimerKey.Kind.SESSION, memberId)))
-                .orElseThrow();
+        return timers.find(TimerId.session(groupId, memberId)).orElseThrow();
     }
 
     /** Records an accepted heartbeat, if its member has a session. */
     public void recordHeartbeat(String groupId, String memberId, long atMillis) {
-        timers.find(new TimerId(groupId, new TimerKey(TimerKey.Kind.SESSION, memberId)))
-                .ifPresent(session -> session.recordHeartbeat(atMillis));
+        timers.find(TimerId.session(groupId, memberId)).ifPresent(session -> session.recordHeartbeat(atMillis));
     }
 
     /** By member id, in milliseconds since 1970. */
@@ -115,25 +104,10 @@ public final class GroupTimers {
         timers.cancelAll(groupId);
     }
 
-    /** Schedules {@code wakeUp} for when the next timer is due. */
-    public void scheduleWakeUp(Runnable wakeUp) {
-        long now = clock.monotonicMillis();
-        long soonest = pauseDetector.isTickOverdue(now) ? now + PauseDetector.TICK_MILLIS : now + 1;
-        long wanted = Math.max(timers.nextMillis(), soonest);
-        if (wanted == Long.MAX_VALUE) {
-            return;
-        }
-        if (wakeUpMillis > now && wakeUpMillis <= wanted) {
-            return;
-        }
-        wakeUpMillis = wanted;
-        service.schedule(
-                () -> {
-                    if (wakeUpMillis == wanted) {
-                        wakeUpMillis = Long.MAX_VALUE;
-                    }
-                    wakeUp.run();
-                },
-                wanted - now);
+    /** When {@link #takeDue} should be called next; {@link Long#MAX_VALUE} if no timer is armed. */
+    public long nextCheckMillis(long nowMillis) {
+        return Math.max(
+                timers.nextMillis(),
+                nowMillis + (pauseDetector.isTickOverdue(nowMillis) ? PauseDetector.TICK_MILLIS : 1));
     }
 }

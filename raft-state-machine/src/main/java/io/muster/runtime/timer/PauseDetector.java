@@ -1,5 +1,6 @@
 package io.muster.runtime.timer;
 
+import com.google.errorprone.annotations.concurrent.GuardedBy;
 import io.muster.runtime.port.Clock;
 import io.muster.runtime.port.TimerService;
 
@@ -14,27 +15,27 @@ final class PauseDetector {
     private final Clock clock;
     private final TimerService service;
     private final Runnable onResume;
-    private long lastTickMillis;
-    private int pauses;
-    private int run;
 
-    /** @param onResume called on the ticking thread once a pause is over */
+    @GuardedBy("this")
+    private long lastTickMillis;
+
+    @GuardedBy("this")
+    private boolean paused;
+
+    @GuardedBy("this")
+    private boolean stopped;
+
+    /** @param onResume called on the ticking thread once a pause is over; must not block */
     PauseDetector(Clock clock, TimerService service, Runnable onResume) {
         this.clock = clock;
         this.service = service;
         this.onResume = onResume;
         this.lastTickMillis = clock.monotonicMillis();
-    }
-
-    /** Watches from now on. On the shard's thread, as {@link #stop}. */
-    synchronized void start() {
-        run++;
-        lastTickMillis = clock.monotonicMillis();
-        tickLater();
+        service.scheduleOnTicker(this::tick, TICK_MILLIS);
     }
 
     synchronized void stop() {
-        run++;
+        stopped = true;
     }
 
     /** Whether a tick is so overdue that the machine may have paused. Callers must not act on the clock until the next tick. */
@@ -42,32 +43,24 @@ final class PauseDetector {
         return nowMillis - lastTickMillis > TICK_MILLIS + MIN_PAUSE_MILLIS;
     }
 
-    /** The number of pauses so far; valid while {@link #isTickOverdue} is false. */
-    synchronized int pauses() {
-        return pauses;
+    /** Whether there was a pause since the last call; valid while {@link #isTickOverdue} is false. */
+    synchronized boolean takePause() {
+        boolean before = paused;
+        paused = false;
+        return before;
     }
 
-    private void tickLater() {
-        int ofRun = run;
-        service.scheduleOnTicker(
-                () -> {
-                    if (tick(ofRun)) {
-                        onResume.run();
-                    }
-                },
-                TICK_MILLIS);
-    }
-
-    /** Returns whether the machine was paused before this tick. */
-    private synchronized boolean tick(int ofRun) {
-        if (ofRun != run) {
-            return false;
+    private synchronized void tick() {
+        if (stopped) {
+            return;
         }
         long now = clock.monotonicMillis();
-        boolean paused = isTickOverdue(now);
-        pauses += paused ? 1 : 0;
+        boolean late = isTickOverdue(now);
         lastTickMillis = now;
-        tickLater();
-        return paused;
+        service.scheduleOnTicker(this::tick, TICK_MILLIS);
+        if (late) {
+            paused = true;
+            onResume.run();
+        }
     }
 }

@@ -1,6 +1,5 @@
 package io.muster.runtime.timer;
 
-import io.muster.runtime.query.ShardHealth;
 import java.util.Optional;
 import org.jspecify.annotations.Nullable;
 import org.slf4j.Logger;
@@ -43,9 +42,8 @@ public final class StuckThreadDetector {
      *
      * @param ofGroupId empty unless the step is a decision
      */
-    @SuppressWarnings("NonAtomicVolatileUpdate")
-    public // one thread writes
-    void beginStep(String ofGroupId) {
+    @SuppressWarnings("NonAtomicVolatileUpdate") // one thread writes
+    public void beginStep(String ofGroupId) {
         thread = Thread.currentThread();
         groupId = ofGroupId;
         steps++;
@@ -78,8 +76,9 @@ public final class StuckThreadDetector {
         return ticksSinceStuck < TICKS_UNTIL_TRUSTED;
     }
 
-    public Optional<ShardHealth.StuckThread> stuckThread() {
-        return isStuck() ? Optional.of(new ShardHealth.StuckThread(groupId)) : Optional.empty();
+    /** Present while the thread is stuck: the group that it is deciding on, or an empty id if it is in other work. */
+    public Optional<String> stuckGroupId() {
+        return isStuck() ? Optional.of(groupId) : Optional.empty();
     }
 
     private void logStack() {

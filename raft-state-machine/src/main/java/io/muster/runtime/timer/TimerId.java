@@ -11,6 +11,10 @@ public record TimerId(String groupId, TimerKey key) {
         return new TimerId(groupId, WAIT_DEADLINE);
     }
 
+    static TimerId session(String groupId, String memberId) {
+        return new TimerId(groupId, new TimerKey(TimerKey.Kind.SESSION, memberId));
+    }
+
     public boolean isWaitDeadline() {
         return key.equals(WAIT_DEADLINE);
     }

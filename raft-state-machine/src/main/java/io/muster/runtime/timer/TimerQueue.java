@@ -241,11 +241,4 @@ public final class TimerQueue {
     private static long firstMillis(PriorityQueue<Armed> timers) {
         return timers.isEmpty() ? Long.MAX_VALUE : timers.element().queuedMillis;
     }
-
-    void clear() {
-        armed.clear();
-        queue.clear();
-        silent.clear();
-        held.clear();
-    }
 }

@@ -7,7 +7,10 @@ import io.muster.core.value.TopicCatalogue;
 import io.muster.runtime.mailbox.GroupMailbox;
 import io.muster.runtime.port.TopicReport;
 import io.muster.runtime.port.TopicWatch;
+import io.muster.runtime.query.ShardHealth;
+import io.muster.support.ThreadOwner;
 import java.util.List;
+import java.util.Optional;
 import java.util.SortedSet;
 import java.util.TreeSet;
 
@@ -15,21 +18,24 @@ import java.util.TreeSet;
 public final class ShardTopics {
     private final TopicRegistry registry = new TopicRegistry();
     private final TopicInterest interest = new TopicInterest();
+    private final ThreadOwner owner = new ThreadOwner();
     private final TopicWatch watch;
     private final TopicDeadlines deadlines;
 
     private NameSet watched = NameSet.EMPTY;
     private boolean interestChanged;
     private long version;
-    private long createdAtMillis = LeaderMemory.NEVER;
+    private long createdAtMillis;
 
-    public ShardTopics(int shard, TopicWatch watch) {
+    public ShardTopics(int shard, TopicWatch watch, long createdAtMillis) {
+        this.createdAtMillis = createdAtMillis;
         this.watch = watch;
         this.deadlines = new TopicDeadlines(shard);
     }
 
-    public TopicDeadlines deadlines() {
-        return deadlines;
+    /** Any thread. */
+    public Optional<ShardHealth.OverdueTopics> overdue() {
+        return deadlines.overdue();
     }
 
     public TopicCatalogue catalogue() {
@@ -53,10 +59,11 @@ public final class ShardTopics {
     }
 
     /** Applies a report; returns the groups whose topics changed. */
-    public SortedSet<String> apply(TopicReport report, long nowMillis) {
+    public SortedSet<String> apply(TopicReport report, long nowMillis, long pollIntervalMillis) {
+        assert owner.isCurrent();
         SortedSet<String> groupIds = new TreeSet<>();
         SortedSet<String> changed = registry.apply(report, nowMillis);
-        deadlines.reported(report, nowMillis);
+        deadlines.reported(report, nowMillis, pollIntervalMillis);
         version += changed.size();
         changed.forEach(name -> groupIds.addAll(interest.groupsInterestedIn(name)));
         // A late report may name topics that are no longer watched.
@@ -74,6 +81,7 @@ public final class ShardTopics {
     }
 
     private void onInterest(boolean changed) {
+        assert owner.isCurrent();
         interestChanged |= changed;
         registry.setWatchFull(interest.topics().size() > ClientLimit.WATCHED_TOPICS.max());
     }
@@ -89,14 +97,5 @@ public final class ShardTopics {
             watch.watch(watched);
         }
         deadlines.check(nowMillis, interest);
-    }
-
-    public void clear() {
-        registry.clear();
-        interest.clear();
-        deadlines.clear();
-
-        watched = NameSet.EMPTY;
-        interestChanged = false;
     }
 }

@@ -22,16 +22,10 @@ public final class TopicDeadlines {
     private final int shard;
     private final Map<String, Long> dueMillis = new HashMap<>();
     private long nextCheckMillis = Long.MIN_VALUE;
-    private volatile long pollIntervalMillis;
     private volatile Optional<OverdueTopics> overdue = Optional.empty();
 
     TopicDeadlines(int shard) {
         this.shard = shard;
-    }
-
-    /** Allows for the time between a gateway's polls. Any thread. */
-    public void setPollInterval(long millis) {
-        pollIntervalMillis = millis;
     }
 
     void change(List<String> added, List<String> dropped, long nowMillis) {
@@ -40,7 +34,7 @@ public final class TopicDeadlines {
         added.forEach(name -> dueMillis.put(name, firstDue));
     }
 
-    void reported(TopicReport report, long nowMillis) {
+    void reported(TopicReport report, long nowMillis, long pollIntervalMillis) {
         Long nextDue = nowMillis + NEXT_REPORT_MILLIS + 2 * pollIntervalMillis;
         report.present().forEach(topic -> dueMillis.replace(topic.name(), nextDue));
         report.absent().forEach(name -> dueMillis.replace(name, nextDue));
@@ -71,11 +65,6 @@ public final class TopicDeadlines {
     /** What the last check found. Any thread. */
     public Optional<OverdueTopics> overdue() {
         return overdue;
-    }
-
-    void clear() {
-        dueMillis.clear();
-        overdue = Optional.empty();
     }
 
     private void log(OverdueTopics topics) {

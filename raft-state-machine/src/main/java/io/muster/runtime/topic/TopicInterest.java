@@ -91,10 +91,4 @@ final class TopicInterest {
     NameSet topics() {
         return all;
     }
-
-    void clear() {
-        topicsByGroup.clear();
-        groupsByTopic.clear();
-        all = NameSet.EMPTY;
-    }
 }

@@ -161,12 +161,4 @@ final class TopicRegistry {
         }
         return deleted.contains(name) || isAbsentLong(name, nowMillis);
     }
-
-    void clear() {
-        absentSinceMillis.clear();
-        returns.clear();
-        pastIds.clear();
-        movements.clear();
-        catalogue = TopicCatalogue.EMPTY;
-    }
 }

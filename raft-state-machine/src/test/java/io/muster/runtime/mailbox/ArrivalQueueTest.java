@@ -3,10 +3,14 @@ package io.muster.runtime.mailbox;
 import static org.assertj.core.api.Assertions.assertThat;
 
 import io.muster.core.message.Command;
+import io.muster.core.message.CommitCommand;
 import io.muster.core.message.GroupCommand;
 import io.muster.core.message.InternalCommand;
+import io.muster.core.state.HeapBytes;
 import io.muster.core.value.TimerKey;
+import java.util.ArrayList;
 import java.util.List;
+import java.util.Set;
 import java.util.concurrent.CompletableFuture;
 import java.util.stream.IntStream;
 import org.junit.jupiter.api.Test;
@@ -114,6 +118,31 @@ class ArrivalQueueTest {
         assertThat(queue.takePart()).isEqualTo(large.subList(7, 8));
         assertThat(queue.isSplit()).isFalse();
         assertThat(queue.takeAll()).hasSize(5);
+    }
+
+    @Test
+    void largeCommandsOfOneGroup_areTakenInBatches_inTheirOrder() {
+        // Given
+        List<PendingCommand> arrived = IntStream.range(0, 10)
+                .mapToObj(i -> new PendingCommand(megabyte("a" + i), 0, 0, "", new CompletableFuture<>()))
+                .toList();
+        arrived.forEach(queue::add);
+
+        // When
+        List<List<PendingCommand>> batches = new ArrayList<>();
+        while (!queue.isEmpty()) {
+            batches.add(queue.takeBatch());
+        }
+
+        // Then
+        assertThat(batches).extracting(List::size).containsExactly(4, 4, 2);
+        assertThat(batches.stream().flatMap(List::stream)).containsExactlyElementsOf(arrived);
+    }
+
+    private static Command megabyte(String admissionId) {
+        Command command = new CommitCommand.AdmitDelete("g", admissionId, Set.of("t".repeat(1 << 20)));
+        assertThat(HeapBytes.of(command)).isBetween(ArrivalQueue.MAX_BATCH_BYTES / 4, ArrivalQueue.MAX_BATCH_BYTES / 3);
+        return command;
     }
 
     private List<PendingCommand> arrive(int count) {

@@ -3,7 +3,10 @@ package io.muster.runtime.mailbox;
 import static org.assertj.core.api.Assertions.assertThat;
 
 import io.muster.core.message.GroupCommand;
+import io.muster.core.state.Group;
+import io.muster.runtime.log.Token;
 import java.util.Collections;
+import java.util.HashMap;
 import java.util.List;
 import java.util.Set;
 import java.util.TreeSet;
@@ -11,7 +14,7 @@ import java.util.concurrent.CompletableFuture;
 import org.junit.jupiter.api.Test;
 
 class GroupMailboxTest {
-    private final GroupMailbox mailbox = new GroupMailbox("g", new ClaimCounter());
+    private final GroupMailbox mailbox = new GroupMailbox("g", new HashMap<>());
     private final PendingCommand waits = pending("waits");
     private final PendingCommand large = pending("large");
     private final PendingCommand later = pending("later");
@@ -67,6 +70,31 @@ class GroupMailboxTest {
         // Then
         assertThat(mailbox.take()).containsExactly(large);
         assertThat(mailbox.take()).containsExactly(waits, later);
+    }
+
+    @Test
+    void groupThatGoesStaleInFlight_mustBeUnloaded_onlyAfterThatProposal() {
+        mailbox.load(Group.absent("g"), Token.NONE, 0, 0);
+
+        mailbox.beginProposal();
+        mailbox.markStale();
+        assertThat(mailbox.endProposal()).isTrue();
+
+        mailbox.beginProposal();
+        assertThat(mailbox.endProposal()).isFalse();
+    }
+
+    @Test
+    void groupThatIsUnloadedInFlight_staysInFlight_untilTheOutcomeIsFinal() {
+        mailbox.load(Group.absent("g"), Token.NONE, 0, 0);
+        mailbox.beginProposal();
+
+        mailbox.unload();
+        assertThat(mailbox.isInFlight()).isTrue();
+
+        mailbox.endProposal();
+        assertThat(mailbox.isInFlight()).isFalse();
+        assertThat(mailbox.isLoaded()).isFalse();
     }
 
     private static PendingCommand pending(String id) {

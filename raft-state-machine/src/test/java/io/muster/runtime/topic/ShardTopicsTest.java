@@ -4,9 +4,9 @@ import static org.assertj.core.api.Assertions.assertThat;
 
 import io.muster.core.Cost;
 import io.muster.core.limit.ClientLimit;
-import io.muster.runtime.mailbox.ClaimCounter;
 import io.muster.runtime.mailbox.GroupMailbox;
 import io.muster.runtime.port.TopicReport;
+import java.util.HashMap;
 import java.util.List;
 import java.util.Set;
 import java.util.TreeSet;
@@ -15,20 +15,20 @@ import org.junit.jupiter.api.Test;
 
 class ShardTopicsTest {
     private Set<String> watched = Set.of();
-    private final ShardTopics topics = new ShardTopics(0, names -> watched = names);
+    private final ShardTopics topics = new ShardTopics(0, names -> watched = names, 0);
 
     @Test
     void watch_atItsLimit_changesCheaply_andIsFullWhileItHasOneMore() {
         // Given
         int max = ClientLimit.WATCHED_TOPICS.max();
         need("large", IntStream.range(0, max).mapToObj(number -> "t" + number).toList());
-        topics.apply(new TopicReport(List.of(), watched, Set.of()), 0);
+        topics.apply(new TopicReport(List.of(), watched, Set.of()), 0, 0);
         assertThat(topics.catalogue().watchIsFull()).isFalse();
 
         // When
         Cost cost = Cost.of(() -> {
             need("small", List.of("one"));
-            topics.apply(new TopicReport(List.of(), Set.of("one"), Set.of()), 0);
+            topics.apply(new TopicReport(List.of(), Set.of("one"), Set.of()), 0, 0);
         });
 
         // Then
@@ -42,7 +42,7 @@ class ShardTopicsTest {
     }
 
     private void need(String groupId, List<String> names) {
-        GroupMailbox mailbox = new GroupMailbox(groupId, new ClaimCounter());
+        GroupMailbox mailbox = new GroupMailbox(groupId, new HashMap<>());
         mailbox.leaveWaiting(List.of(), new TreeSet<>(names));
         topics.noteInterest(mailbox);
         topics.publish(0);

@@ -1,4 +1,4 @@
-package io.muster.runtime.timer;
+package io.muster.runtime;
 
 import static io.muster.runtime.SampleHeartbeats.beat;
 import static io.muster.runtime.SampleHeartbeats.join;
@@ -10,8 +10,6 @@ import io.muster.core.message.Response;
 import io.muster.core.message.Response.ConsumerHeartbeatResponse;
 import io.muster.core.value.CoordinatorConfig;
 import io.muster.core.value.HistoryEntry;
-import io.muster.runtime.SampleHeartbeats;
-import io.muster.runtime.log.ShardFixture;
 import java.util.concurrent.CompletableFuture;
 import java.util.stream.IntStream;
 import org.junit.jupiter.api.Test;
@@ -215,7 +213,7 @@ final class MemberExpiryTest {
         assertThat(shard.members("g")).isEmpty();
         assertThat(shard.history("g"))
                 .filteredOn(entry -> entry.reason() == HistoryEntry.Reason.SESSION_EXPIRED)
-                .hasSize(1_000 / TimerQueue.MAX_AT_ONCE)
+                .hasSize(1_000 / 50)
                 .allMatch(entry -> entry.detail().endsWith("with 49 more"));
     }
 

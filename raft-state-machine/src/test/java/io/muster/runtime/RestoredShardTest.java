@@ -1,4 +1,4 @@
-package io.muster.runtime.query;
+package io.muster.runtime;
 
 import static org.assertj.core.api.Assertions.assertThat;
 
@@ -8,8 +8,7 @@ import io.muster.core.message.StreamsGroupRecord;
 import io.muster.core.value.GroupError;
 import io.muster.core.value.GroupState;
 import io.muster.core.value.HistoryEntry;
-import io.muster.runtime.SampleHeartbeats;
-import io.muster.runtime.log.ShardFixture;
+import io.muster.runtime.query.GroupSummary;
 import java.time.Duration;
 import java.util.List;
 import org.junit.jupiter.api.BeforeEach;

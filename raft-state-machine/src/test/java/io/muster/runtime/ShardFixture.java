@@ -1,4 +1,4 @@
-package io.muster.runtime.log;
+package io.muster.runtime;
 
 import static org.assertj.core.api.Assertions.assertThat;
 
@@ -15,19 +15,24 @@ import io.muster.core.message.ConsumerGroupRecord;
 import io.muster.core.message.GroupRecord;
 import io.muster.core.message.Response;
 import io.muster.core.message.Response.ConsumerHeartbeatResponse;
+import io.muster.core.state.Group;
 import io.muster.core.value.ClaimIdentity;
 import io.muster.core.value.CoordinatorConfig;
 import io.muster.core.value.HistoryEntry;
 import io.muster.core.value.ShardTime;
+import io.muster.core.value.TimerKey;
 import io.muster.core.value.TopicInfo;
 import io.muster.raft.apply.EntryApplier;
 import io.muster.raft.apply.StoredGroups;
-import io.muster.runtime.Defects;
-import io.muster.runtime.SampleHeartbeats;
-import io.muster.runtime.ShardLeader;
 import io.muster.runtime.budget.ShardMemory;
+import io.muster.runtime.log.AppliedGroups;
+import io.muster.runtime.log.LogEntry;
+import io.muster.runtime.log.ProposalOutcome;
 import io.muster.runtime.log.ProposalOutcome.Applied;
 import io.muster.runtime.log.ProposalOutcome.Unknown;
+import io.muster.runtime.log.ReplicatedLog;
+import io.muster.runtime.log.Token;
+import io.muster.runtime.mailbox.GroupMailbox;
 import io.muster.runtime.port.Clock;
 import io.muster.runtime.port.ShardAnnouncements;
 import io.muster.runtime.port.ShardPorts;
@@ -54,7 +59,7 @@ import java.util.function.Predicate;
 import org.jspecify.annotations.Nullable;
 
 /** One shard's leader with a log of its own that obeys the test, in virtual time. */
-public final class ShardFixture implements ReplicatedLog, TimerService, AppliedGroups, ShardAnnouncements, Clock {
+final class ShardFixture implements ReplicatedLog, TimerService, AppliedGroups, ShardAnnouncements, Clock {
     /** A group that cannot be announced: what follows on its first change fails. */
     public static final String UNANNOUNCED = "unannounced";
 
@@ -133,6 +138,23 @@ public final class ShardFixture implements ReplicatedLog, TimerService, AppliedG
     public void lead() {
         leader.leaderReady(++term);
         run(5);
+    }
+
+    /** The group in the leader's memory; empty if it is not loaded, or a change is in flight. */
+    Optional<Group> settledGroup(String groupId) {
+        return leader.leadership()
+                .orElseThrow()
+                .mailboxes()
+                .find(groupId)
+                .filter(mailbox -> mailbox.isLoaded() && !mailbox.isInFlight())
+                .map(GroupMailbox::group);
+    }
+
+    /** Whether the group has left the leader's memory, except for its timer. */
+    boolean isEvicted(String groupId) {
+        Leadership leadership = leader.leadership().orElseThrow();
+        return leadership.mailboxes().find(groupId).isEmpty()
+                && leadership.timers().isArmed(groupId, TimerKey.RELEASE);
     }
 
     // ---- time

@@ -1,4 +1,4 @@
-package io.muster.runtime.query;
+package io.muster.runtime;
 
 import static io.muster.runtime.SampleHeartbeats.beat;
 import static org.assertj.core.api.Assertions.assertThat;
@@ -8,7 +8,9 @@ import io.muster.core.message.GroupCommand;
 import io.muster.core.message.MemberHeartbeat;
 import io.muster.core.state.Group;
 import io.muster.core.value.CoordinatorConfig;
-import io.muster.runtime.log.ShardFixture;
+import io.muster.runtime.query.GroupDirectory;
+import io.muster.runtime.query.GroupSelection;
+import io.muster.runtime.query.GroupSummary;
 import java.util.List;
 import java.util.Objects;
 import java.util.concurrent.atomic.AtomicReference;
@@ -64,7 +66,7 @@ final class ManyGroupsTest {
         AtomicReference<Runnable> duringRead = new AtomicReference<>();
         GroupDirectory directory = new GroupDirectory(shard, id -> {
             Objects.requireNonNull(duringRead.get()).run();
-            return shard.leader().settledGroup(id).orElseThrow();
+            return shard.settledGroup(id).orElseThrow();
         });
         duringRead.set(() -> directory.note(Group.absent("g0")));
 
@@ -108,7 +110,7 @@ final class ManyGroupsTest {
 
     @Test
     void sender_thatIsKept_sharesTheStringsOfItsGroup() {
-        Group group = shard.leader().settledGroup("g0").orElseThrow();
+        Group group = shard.settledGroup("g0").orElseThrow();
         MemberHeartbeat.Sender sent = beat("g0", "m", 1).sender();
 
         MemberHeartbeat.Sender kept = group.intern(sent);

@@ -1,19 +1,11 @@
-package io.muster.runtime.mailbox;
+package io.muster.runtime;
 
 import static io.muster.runtime.SampleHeartbeats.join;
 import static org.assertj.core.api.Assertions.assertThat;
 
-import io.muster.core.message.Command;
-import io.muster.core.message.CommitCommand;
 import io.muster.core.message.Response;
-import io.muster.core.state.HeapBytes;
 import io.muster.core.value.CoordinatorConfig;
-import io.muster.runtime.DecisionRounds;
-import io.muster.runtime.Defects;
-import io.muster.runtime.log.ShardFixture;
-import java.util.ArrayList;
 import java.util.List;
-import java.util.Set;
 import java.util.concurrent.CompletableFuture;
 import java.util.stream.IntStream;
 import org.junit.jupiter.api.Test;
@@ -45,31 +37,5 @@ final class LongDecisionsTest {
         // Then
         assertThat(shard.entries() - entries).isGreaterThanOrEqualTo(groupIds.size());
         assertThat(answers).allMatch(answer -> answer.getNow(null) instanceof Response.ConsumerHeartbeatResponse);
-    }
-
-    @Test
-    void largeCommandsOfOneGroup_areTakenInBatches_inTheirOrder() {
-        // Given
-        ArrivalQueue queue = new ArrivalQueue();
-        List<PendingCommand> arrived = IntStream.range(0, 10)
-                .mapToObj(i -> new PendingCommand(megabyte("a" + i), 0, 0, "", new CompletableFuture<>()))
-                .toList();
-        arrived.forEach(queue::add);
-
-        // When
-        List<List<PendingCommand>> batches = new ArrayList<>();
-        while (!queue.isEmpty()) {
-            batches.add(queue.takeBatch());
-        }
-
-        // Then
-        assertThat(batches).extracting(List::size).containsExactly(4, 4, 2);
-        assertThat(batches.stream().flatMap(List::stream)).containsExactlyElementsOf(arrived);
-    }
-
-    private static Command megabyte(String admissionId) {
-        Command command = new CommitCommand.AdmitDelete("g", admissionId, Set.of("t".repeat(1 << 20)));
-        assertThat(HeapBytes.of(command)).isBetween(ArrivalQueue.MAX_BATCH_BYTES / 4, ArrivalQueue.MAX_BATCH_BYTES / 3);
-        return command;
     }
 }

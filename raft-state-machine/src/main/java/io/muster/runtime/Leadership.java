@@ -1,0 +1,261 @@
+package io.muster.runtime;
+
+import io.muster.core.GroupEngine;
+import io.muster.core.claim.ClaimStatus;
+import io.muster.core.message.FeatureLevel;
+import io.muster.core.message.Response;
+import io.muster.core.value.ClaimLineage;
+import io.muster.core.value.CoordinatorConfig;
+import io.muster.core.value.GroupError;
+import io.muster.core.value.HistoryEntry;
+import io.muster.runtime.budget.StateBudget;
+import io.muster.runtime.log.ShardChange;
+import io.muster.runtime.mailbox.GroupMailbox;
+import io.muster.runtime.mailbox.GroupMailboxes;
+import io.muster.runtime.mailbox.GroupWatchers;
+import io.muster.runtime.mailbox.PendingCommand;
+import io.muster.runtime.port.Clock;
+import io.muster.runtime.port.ShardPorts;
+import io.muster.runtime.query.ClaimCounts;
+import io.muster.runtime.query.GroupCounts;
+import io.muster.runtime.query.GroupDirectory;
+import io.muster.runtime.query.GroupObservation;
+import io.muster.runtime.query.GroupSelection;
+import io.muster.runtime.query.GroupSummary;
+import io.muster.runtime.query.LeaderSnapshot;
+import io.muster.runtime.query.ShardCounters;
+import io.muster.runtime.timer.GroupTimers;
+import io.muster.runtime.topic.ShardTopics;
+import java.util.List;
+import java.util.Optional;
+import java.util.SortedSet;
+import java.util.concurrent.CompletableFuture;
+import org.jspecify.annotations.Nullable;
+import org.slf4j.Logger;
+import org.slf4j.LoggerFactory;
+
+/**
+ * All that a shard's leader knows and does in one term. It is built when the node begins to lead and dropped when that ends, so nothing
+ * carries over but what its constructor is given. Confined to the shard's thread, unless a method says otherwise.
+ */
+final class Leadership {
+    private static final String NOT_BEGUN = "This node leads the group's shard and could not begin yet.";
+    private static final Logger LOG = LoggerFactory.getLogger(Leadership.class);
+
+    private final CoordinatorConfig config;
+    private final ShardPorts ports;
+    private final StateBudget budget;
+    private final ShardTopics topics;
+    private final GroupMailboxes mailboxes;
+    private final Term term;
+    private final GroupTimers timers;
+    private final GroupDirectory directory;
+    private final OwnedGroupsAnnouncer owned;
+    private final LoadedGroups groups;
+    private final Proposals proposals;
+    private final ShardChanges changes;
+    private final GroupDecider decider;
+    private final KeepAlives keepAlives;
+    private final DecisionRounds rounds;
+
+    /** When the shard was restored from a backup, in milliseconds since 1970; 0 if it never was. */
+    private long restoredAtMillis;
+
+    /** Whether the first entry is applied. Nothing is decided before. */
+    private boolean active;
+
+    Leadership(
+            long number,
+            GroupEngine engine,
+            CoordinatorConfig config,
+            ShardPorts ports,
+            ShardInbox inbox,
+            ShardTopics topics,
+            LogicalClock logicalClock,
+            StateBudget budget,
+            GroupWatchers watchers,
+            FailingGroups failing,
+            ShardCounters counters) {
+        this.config = config;
+        this.ports = ports;
+        this.budget = budget;
+        this.topics = topics;
+        Clock clock = ports.clock();
+        mailboxes = new GroupMailboxes(clock);
+        term = new Term(number, inbox, ports.timers(), mailboxes);
+        timers = new GroupTimers(clock, ports.timers(), inbox::wakeUp);
+        directory =
+                new GroupDirectory(ports.groups(), id -> ports.groups().load(id).replay(id, engine));
+        owned = new OwnedGroupsAnnouncer(inbox.shard(), number, ports.announcements());
+        groups = new LoadedGroups(engine, ports, mailboxes, timers, topics, directory, watchers, owned);
+        EffectRunner effects = new EffectRunner(failing, ports, term::deliver);
+        DecisionOutcomes outcomes = new DecisionOutcomes(term, mailboxes, groups, timers, effects, failing, counters);
+        proposals = new Proposals(term, ports.log(), logicalClock, outcomes, counters);
+        changes = new ShardChanges(ports.groups(), proposals);
+        decider = new GroupDecider(engine, config, ports, topics, changes, logicalClock);
+        keepAlives = new KeepAlives(clock, timers, decider, proposals, counters);
+        rounds = new DecisionRounds(
+                term, clock, mailboxes, groups, decider, budget, proposals, outcomes, keepAlives, counters);
+    }
+
+    /** Scans the stored groups and proposes the first entry. */
+    void begin() {
+        ShardSweeper sweeper = new ShardSweeper(term, config, ports, mailboxes);
+        sweeper.scan(directory::scan, storedIds -> {
+            SortedSet<String> groupIds = owned.start(storedIds, mailboxes.all());
+            budget.scanned(groupIds);
+            sweeper.visitAll(groupIds);
+        });
+        proposeFirstChange();
+    }
+
+    /**
+     * Precedes all decisions of this leadership in the log, so no claim carries a mark that could be lost. Commands wait for it; if it
+     * fails, they are refused and it is retried.
+     */
+    private void proposeFirstChange() {
+        try {
+            String freshId = ports.ids().freshId();
+            ClaimLineage lineage = ClaimLineage.latest(ports.groups().claimMarks(), freshId);
+            restoredAtMillis = lineage.restoredAtMillis();
+            ShardChange change = new ShardChange(
+                    ports.groups().isNew() ? FeatureLevel.SUPPORTED : 0,
+                    lineage.mark(freshId),
+                    ports.groups().identity().isPresent() ? null : ports.founding());
+            var unused = changes.propose(change).thenAccept(applied -> onFirstChange(applied, null));
+        } catch (RuntimeException e) {
+            onFirstChange(false, e);
+        }
+    }
+
+    private void onFirstChange(boolean applied, @Nullable RuntimeException cause) {
+        active = applied;
+        if (!applied && !term.hasEnded()) {
+            LOG.atWarn()
+                    .addKeyValue("shard", term.inbox().shard())
+                    .addKeyValue("term", term.number())
+                    .setCause(cause)
+                    .log("the first entry of this leadership could not be stored; it is tried again");
+            mailboxes.refuseAll(GroupError.COORDINATOR_NOT_AVAILABLE, NOT_BEGUN);
+            term.schedule(Term.RETRY_MILLIS, this::proposeFirstChange);
+        }
+    }
+
+    /** Refuses all that is undecided. A proposal in flight is refused when its outcome arrives. */
+    void end() {
+        term.end();
+        timers.stop();
+        keepAlives.refuseAll();
+        mailboxes.refuseAll(GroupError.NOT_COORDINATOR, ShardLeader.NOT_LEADER.message());
+    }
+
+    boolean isActive() {
+        return active;
+    }
+
+    /** Answers a repeated keep-alive from memory, and queues any other command for the next round. */
+    void accept(PendingCommand pending) {
+        GroupMailbox mailbox = mailboxes.of(pending.command().groupId());
+        if (!keepAlives.answer(mailbox, pending)) {
+            mailbox.keepUntil(pending.arrivedAtMillis() + config.retention().emptyGroupReleaseMillis());
+            mailbox.add(RestoredMembers.translating(pending, restoredAtMillis, ports.clock()));
+            mailboxes.touch(mailbox);
+        }
+    }
+
+    /** Handles what has been accepted, and the timers that are due. */
+    void decide() {
+        assert !term.hasEnded();
+        keepAlives.release();
+        groups.fireTimers();
+        rounds.run();
+    }
+
+    CompletableFuture<Response> raiseFeatureLevel(int level) {
+        return changes.raise(level);
+    }
+
+    /** A list is made and delivered in the background: it must not hold up the heartbeats. */
+    void list(GroupSelection selection, CompletableFuture<List<GroupSummary>> answer) {
+        ports.timers().executeInBackground(() -> {
+            try {
+                List<GroupSummary> summaries = directory.list(selection);
+                term.inbox().put(() -> confirmList(summaries, answer));
+            } catch (RuntimeException | StackOverflowError e) {
+                LOG.atWarn()
+                        .addKeyValue("shard", term.inbox().shard())
+                        .setCause(e)
+                        .log("the shard's groups cannot be listed");
+                answer.completeExceptionally(e);
+            }
+        });
+    }
+
+    private void confirmList(List<GroupSummary> summaries, CompletableFuture<List<GroupSummary>> answer) {
+        var unused = proposals
+                .confirmLeadership()
+                .thenApplyAsync(
+                        leads -> leads
+                                ? answer.complete(summaries)
+                                : answer.completeExceptionally(
+                                        ShardLeader.notLeading(term.inbox().shard())),
+                        ports.timers()::executeInBackground);
+    }
+
+    GroupObservation observe(String groupId, Response inspection) {
+        return new GroupObservation(
+                inspection,
+                claimOf(groupId),
+                timers.lastHeartbeats(groupId),
+                ports.clock().wallMillis());
+    }
+
+    /** @param history the answer to a History command, which has loaded the group and confirmed the leadership */
+    Optional<LeaderSnapshot> snapshot(String groupId, Response history) {
+        if (history instanceof Response.Refused refused && refused.error() != GroupError.GROUP_ID_NOT_FOUND) {
+            return Optional.empty();
+        }
+        List<HistoryEntry> entries = history instanceof Response.GroupHistory found ? found.entries() : List.of();
+        return Optional.of(new LeaderSnapshot(
+                decider.snapshot(groupId, mailboxes.find(groupId).filter(GroupMailbox::isLoaded), entries),
+                claimOf(groupId),
+                timers.lastHeartbeats(groupId),
+                timers.dueTimes(groupId),
+                ports.clock().wallMillis()));
+    }
+
+    private ClaimStatus claimOf(String groupId) {
+        return mailboxes.find(groupId).map(GroupMailbox::claimStatus).orElse(ClaimStatus.NONE);
+    }
+
+    /** Any thread. */
+    ClaimCounts claims() {
+        return new ClaimCounts(
+                mailboxes.claims(ClaimStatus.HELD),
+                mailboxes.claims(ClaimStatus.WAITING),
+                mailboxes.claims(ClaimStatus.IN_TROUBLE));
+    }
+
+    /** Any thread. */
+    GroupCounts groupCounts() {
+        GroupCounts counts = new GroupCounts(claims());
+        directory.forEachRead(counts::add);
+        return counts;
+    }
+
+    long term() {
+        return term.number();
+    }
+
+    GroupMailboxes mailboxes() {
+        return mailboxes;
+    }
+
+    GroupTimers timers() {
+        return timers;
+    }
+
+    ShardTopics topics() {
+        return topics;
+    }
+}
