@@ -8,14 +8,22 @@ import static org.awaitility.Awaitility.await;
 
 import io.muster.cluster.gateway.SecuredKafka.Listener;
 import io.muster.cluster.kafka.RawKafka;
+import io.muster.gateway.broker.BrokerClient;
+import io.muster.gateway.broker.BrokerConnection;
+import io.muster.gateway.broker.ClusterView;
+import io.muster.gateway.config.UpstreamConfig;
 import io.muster.gateway.config.UpstreamConfig.SharedRight;
+import io.muster.support.Futures;
 import java.nio.charset.StandardCharsets;
 import java.util.List;
 import java.util.Map;
 import java.util.Optional;
+import java.util.concurrent.CompletableFuture;
 import java.util.concurrent.ExecutionException;
+import java.util.stream.Stream;
 import org.apache.kafka.clients.admin.Admin;
 import org.apache.kafka.clients.admin.GroupListing;
+import org.apache.kafka.common.Node;
 import org.apache.kafka.common.message.ApiVersionsRequestData;
 import org.apache.kafka.common.message.ConsumerGroupDescribeRequestData;
 import org.apache.kafka.common.message.ConsumerGroupDescribeResponseData;
@@ -25,6 +33,7 @@ import org.apache.kafka.common.message.StreamsGroupHeartbeatRequestData;
 import org.apache.kafka.common.message.StreamsGroupHeartbeatResponseData;
 import org.apache.kafka.common.protocol.ApiKeys;
 import org.apache.kafka.common.protocol.Errors;
+import org.apache.kafka.common.utils.Utils;
 import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.params.ParameterizedTest;
@@ -104,6 +113,41 @@ class SecuredGatewayTest extends SecuredGatewayFixture {
             });
             assertThat(all).allMatch(admin -> metric(admin, "failed-reauthentication-total") == 0);
         }
+    }
+
+    @Test
+    void mustersOwnConnections_outliveTheirSessions() throws Exception {
+        String address = kafka.address(Listener.BRIEF);
+        Node broker = new Node(-1, Utils.getHost(address), Utils.getPort(address));
+        try (BrokerClient plain = ownClient(address, "PLAIN");
+                BrokerClient scram = ownClient(address, "SCRAM-SHA-512");
+                BrokerClient bearer = ownClient(address, "OAUTHBEARER")) {
+            assertThat(Futures.all(Stream.of(plain, scram, bearer)
+                            .map(client -> client.onNewConnection(
+                                    broker,
+                                    30_000,
+                                    connection -> askUntil(
+                                            System.nanoTime() + SecuredKafka.SHORT_SESSION.toNanos() * 3 / 2,
+                                            connection,
+                                            broker)))
+                            .toList()))
+                    .succeedsWithin(SecuredKafka.LIMIT);
+        }
+    }
+
+    private static BrokerClient ownClient(String address, String mechanism) throws Exception {
+        return new BrokerClient(new UpstreamConfig(
+                List.of(address),
+                "test",
+                SecuredKafka.withSasl(kafka.authority.certified("muster"), mechanism, ALICE)));
+    }
+
+    private static CompletableFuture<ClusterView> askUntil(
+            long deadlineNanos, BrokerConnection connection, Node broker) {
+        CompletableFuture<ClusterView> view = ClusterView.of(connection, broker);
+        return System.nanoTime() - deadlineNanos > 0
+                ? view
+                : view.thenCompose(answered -> askUntil(deadlineNanos, connection, broker));
     }
 
     @Test
