@@ -1,11 +1,10 @@
 package io.muster.quickstart;
 
-import io.grpc.Grpc;
-import io.grpc.ManagedChannel;
 import io.grpc.Status;
 import io.grpc.StatusRuntimeException;
 import io.muster.quickstart.QuickstartLayout.NodeLayout;
-import io.muster.rpc.client.SecretClientInterceptor;
+import io.muster.rpc.client.AdminPeers;
+import io.muster.rpc.client.AdminPeers.Peer;
 import io.muster.rpc.proto.AdminServiceGrpc;
 import io.muster.rpc.proto.AdminServiceGrpc.AdminServiceBlockingStub;
 import io.muster.rpc.proto.AdminWire.GroupDetails;
@@ -13,17 +12,13 @@ import io.muster.rpc.proto.AdminWire.GroupRequest;
 import io.muster.rpc.proto.AdminWire.NodeStatusRequest;
 import io.muster.rpc.proto.AdminWire.Refusal;
 import io.muster.rpc.proto.AdminWire.ShardState;
-import io.muster.rpc.transport.RpcCredentials;
-import io.muster.security.ClusterCredentials;
-import java.util.HashMap;
 import java.util.List;
-import java.util.Map;
 import java.util.Optional;
 import java.util.Set;
 import java.util.concurrent.TimeUnit;
 import java.util.function.Function;
 
-/** The quickstart's calls of the admin API. A result is empty if asking again may help. Not thread-safe. */
+/** The quickstart's calls of the admin API. A result is empty if asking again may help.  */
 final class QuickstartAdmin implements AutoCloseable {
     private static final long TIMEOUT_SECONDS = 5;
     private static final Set<Status.Code> RETRIABLE =
@@ -32,12 +27,14 @@ final class QuickstartAdmin implements AutoCloseable {
             GroupRequest.newBuilder().setGroupId(WordCount.GROUP).build();
 
     private final QuickstartLayout layout;
-    private final ClusterCredentials credentials;
-    private final Map<NodeLayout, ManagedChannel> channels = new HashMap<>();
+    private final AdminPeers peers;
 
     QuickstartAdmin(QuickstartLayout layout) throws QuickstartException {
         this.layout = layout;
-        this.credentials = layout.security().adminCredentials();
+        List<Peer> nodes = layout.nodes().stream()
+                .map(node -> new Peer(node.name(), QuickstartLayout.HOST, node.rpcPort()))
+                .toList();
+        this.peers = new AdminPeers(nodes, layout.security().adminCredentials());
     }
 
     /** The leader of the only shard. */
@@ -62,9 +59,8 @@ final class QuickstartAdmin implements AutoCloseable {
     private <T> Optional<T> ask(NodeLayout node, Function<AdminServiceBlockingStub, T> call)
             throws QuickstartException {
         try {
-            return Optional.of(
-                    call.apply(AdminServiceGrpc.newBlockingStub(channels.computeIfAbsent(node, this::connect))
-                            .withDeadlineAfter(TIMEOUT_SECONDS, TimeUnit.SECONDS)));
+            return Optional.of(call.apply(AdminServiceGrpc.newBlockingStub(peers.channel(node.name()))
+                    .withDeadlineAfter(TIMEOUT_SECONDS, TimeUnit.SECONDS)));
         } catch (StatusRuntimeException e) {
             if (RETRIABLE.contains(e.getStatus().getCode())) {
                 return Optional.empty();
@@ -73,15 +69,8 @@ final class QuickstartAdmin implements AutoCloseable {
         }
     }
 
-    private ManagedChannel connect(NodeLayout node) {
-        return Grpc.newChannelBuilderForAddress(
-                        QuickstartLayout.HOST, node.rpcPort(), RpcCredentials.ofClient(credentials))
-                .intercept(new SecretClientInterceptor(credentials))
-                .build();
-    }
-
     @Override
     public void close() {
-        channels.values().forEach(ManagedChannel::shutdownNow);
+        peers.close();
     }
 }

@@ -70,6 +70,7 @@ final class CoordinatorNode implements AutoCloseable {
      * @param meters where to publish metrics, if anywhere
      * @param brokers empty if the process has no gateway, and no brokers are configured
      * @param stop stops the process cleanly, once this node has been removed
+     * @param gatewayExpiry of the certificate of the process's gateway, if it has one
      */
     record Host(
             Set<SkippedEntry> skippedEntries,
@@ -78,7 +79,8 @@ final class CoordinatorNode implements AutoCloseable {
             PidFile pidFile,
             Runnable stop,
             InstantSource wallClock,
-            FatalHandler fatalHandler) {}
+            FatalHandler fatalHandler,
+            Supplier<Optional<Instant>> gatewayExpiry) {}
 
     private CoordinatorNode(
             MusterConfig config, ClusterMembership membership, DiskWatch disk, RpcServer server, Host host) {
@@ -98,8 +100,12 @@ final class CoordinatorNode implements AutoCloseable {
         NodeIdentity identity = membership.identity();
         AdminPeers peers = new AdminPeers(List.of(), config.cluster().credentials());
         identity.nodes().follow(directory -> peers.update(AdminPeers.of(directory)));
-        this.admin = new AdminService(identity, shards, shards, peers, shards.gateways());
-        admin.describe(environment(config, Optional::empty));
+
+        NodeEnvironment environment = new NodeEnvironment(
+                config.cluster().sharedSettings(),
+                this::certificateExpiries,
+                host.brokers().map(GroupOffsetReader::new));
+        this.admin = new AdminService(identity, shards, shards, peers, shards.gateways(), environment);
         this.refusals = RefusalFile.open(
                 config.node().dataDirectory(), shards.gateways().refusals());
         for (int shard = 0; shard < shards.count(); shard++) {
@@ -179,7 +185,9 @@ final class CoordinatorNode implements AutoCloseable {
                     ? known
                     : new StartException("the coordinator did not start: " + failure.get(), failure.get());
         }
-        host.brokers().ifPresent(this::readLag);
+        if (!config.node().has(MusterConfig.Role.GATEWAY)) {
+            refresh = host.brokers().map(BrokerRefresh::new);
+        }
         host.meters().ifPresent(meters -> ShardMeters.register(shards, meters));
         serveGateways();
         server.add(() ->
@@ -226,13 +234,6 @@ final class CoordinatorNode implements AutoCloseable {
                 skippedEntries);
     }
 
-    private void readLag(BrokerClient brokers) {
-        admin.readLagFrom(new GroupOffsetReader(brokers));
-        if (!config.node().has(MusterConfig.Role.GATEWAY)) {
-            refresh = Optional.of(new BrokerRefresh(brokers));
-        }
-    }
-
     /** A coordinator is ready while it knows a leader of every shard, has caught up, no shard is stuck, and its disk is not full. It does not need upstream. */
     void addChecks(Readiness readiness) {
         readiness.require("quorum", () -> IntStream.range(0, shards.count()).allMatch(shards::hasLeader));
@@ -252,21 +253,14 @@ final class CoordinatorNode implements AutoCloseable {
                 .collect(Collectors.joining(", "));
     }
 
-    /** Includes the certificate of this process's gateway in what {@code muster doctor} checks. */
-    void describeWith(MusterConfig config, GatewayNode gateway) {
-        admin.describe(environment(config, gateway::certificateExpiry));
-    }
-
-    private static NodeEnvironment environment(MusterConfig config, Supplier<Optional<Instant>> gatewayExpiry) {
-        return new NodeEnvironment(config.cluster().sharedSettings(), () -> {
-            Map<Certificate.Kind, Instant> expiries = new EnumMap<>(Certificate.Kind.class);
-            if (config.cluster().credentials() instanceof ClusterTls tls) {
-                expiries.put(Certificate.Kind.KIND_NODE, tls.expiry());
-                expiries.put(Certificate.Kind.KIND_AUTHORITY, tls.authorityExpiry());
-            }
-            gatewayExpiry.get().ifPresent(expiry -> expiries.put(Certificate.Kind.KIND_GATEWAY, expiry));
-            return expiries;
-        });
+    private Map<Certificate.Kind, Instant> certificateExpiries() {
+        Map<Certificate.Kind, Instant> expiries = new EnumMap<>(Certificate.Kind.class);
+        if (config.cluster().credentials() instanceof ClusterTls tls) {
+            expiries.put(Certificate.Kind.KIND_NODE, tls.expiry());
+            expiries.put(Certificate.Kind.KIND_AUTHORITY, tls.authorityExpiry());
+        }
+        host.gatewayExpiry().get().ifPresent(expiry -> expiries.put(Certificate.Kind.KIND_GATEWAY, expiry));
+        return expiries;
     }
 
     /** The leaders of the shards in order, as this node knows them. */

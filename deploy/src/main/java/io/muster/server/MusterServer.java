@@ -56,7 +56,7 @@ public final class MusterServer {
     private @Nullable ConsoleServer console;
     private @Nullable PidFile pidFile;
     private @Nullable CoordinatorNode coordinator;
-    private @Nullable GatewayNode gateway;
+    private volatile @Nullable GatewayNode gateway;
 
     /**
      * Prepares a node; {@link #start} opens its files and ports.
@@ -146,7 +146,14 @@ public final class MusterServer {
         CoordinatorNode node = CoordinatorNode.open(
                 config,
                 new CoordinatorNode.Host(
-                        skippedEntries, meters, brokers, lock, this::stopOnceStarted, wallClock, this::fatal));
+                        skippedEntries,
+                        meters,
+                        brokers,
+                        lock,
+                        this::stopOnceStarted,
+                        wallClock,
+                        this::fatal,
+                        () -> Optional.ofNullable(gateway).flatMap(GatewayNode::certificateExpiry)));
         coordinator = node;
         node.addChecks(readiness);
         if (node.endsStartWithin(GATEWAY_DELAY)) {
@@ -177,9 +184,6 @@ public final class MusterServer {
                     Optional.ofNullable(coordinator).map(CoordinatorNode::local),
                     meters);
             gateway.addChecks(readiness);
-            if (coordinator != null) {
-                coordinator.describeWith(config, gateway);
-            }
         }
     }
 

@@ -6,13 +6,11 @@ import io.grpc.stub.ServerCallStreamObserver;
 import io.muster.backup.BackupException;
 import io.muster.rpc.proto.AdminWire;
 import io.muster.support.ByteSizes;
-import io.muster.support.DaemonThreads;
 import java.io.IOException;
 import java.io.InterruptedIOException;
 import java.io.OutputStream;
 import java.nio.ByteBuffer;
-import java.util.concurrent.ExecutorService;
-import java.util.concurrent.Executors;
+import java.util.concurrent.Executor;
 import java.util.concurrent.Semaphore;
 import java.util.concurrent.TimeUnit;
 import java.util.concurrent.atomic.AtomicBoolean;
@@ -20,7 +18,7 @@ import org.slf4j.Logger;
 import org.slf4j.LoggerFactory;
 
 /** Streams backups, one at a time, as fast as the caller reads them. */
-final class BackupCalls implements AutoCloseable {
+final class BackupCalls {
     private static final Logger LOG = LoggerFactory.getLogger(BackupCalls.class);
     private static final int CHUNK_BYTES = 256 * 1024;
 
@@ -29,10 +27,11 @@ final class BackupCalls implements AutoCloseable {
 
     private final LocalNode node;
     private final AtomicBoolean busy = new AtomicBoolean();
-    private final ExecutorService thread = Executors.newSingleThreadExecutor(DaemonThreads.named("admin-backup"));
+    private final Executor thread;
 
-    BackupCalls(LocalNode node) {
+    BackupCalls(LocalNode node, Executor thread) {
         this.node = node;
+        this.thread = thread;
     }
 
     /** Returns at once. */
@@ -68,11 +67,6 @@ final class BackupCalls implements AutoCloseable {
         } finally {
             busy.set(false);
         }
-    }
-
-    @Override
-    public void close() {
-        thread.shutdownNow();
     }
 
     /** Cuts the file into messages, and blocks while the caller's window is full. */

@@ -5,10 +5,11 @@ import io.muster.rpc.proto.AdminWire;
 import io.muster.rpc.proto.AdminWire.WatchClusterResponse;
 import io.muster.session.LocalShards;
 import io.muster.session.ShardLeadership;
+import io.muster.support.Scheduler;
 import java.util.List;
 import java.util.concurrent.CompletableFuture;
 import java.util.concurrent.Executor;
-import java.util.function.Supplier;
+import java.util.concurrent.Future;
 import java.util.stream.IntStream;
 
 /**
@@ -20,17 +21,18 @@ final class ClusterFeed {
 
     private final WatchStreams<WatchClusterResponse> streams = new WatchStreams<>();
     private final LocalShards shards;
-    private final Supplier<CompletableFuture<AdminWire.ClusterStatusResponse>> status;
+    private final NodeStatusCalls states;
     private final Executor thread;
+    private final Future<?> ticks;
     private List<ShardLeadership> leaderships = List.of();
     private CompletableFuture<?> poll = CompletableFuture.completedFuture(true);
     private long polledMillis;
 
-    ClusterFeed(
-            LocalShards shards, Supplier<CompletableFuture<AdminWire.ClusterStatusResponse>> status, Executor thread) {
+    ClusterFeed(LocalShards shards, NodeStatusCalls states, Scheduler scheduler) {
         this.shards = shards;
-        this.status = status;
-        this.thread = thread;
+        this.states = states;
+        this.thread = task -> scheduler.after(0, task);
+        this.ticks = scheduler.every(WatchCalls.TICK_MILLIS, this::tick);
     }
 
     void add(ServerCallStreamObserver<WatchClusterResponse> stream) {
@@ -38,13 +40,16 @@ final class ClusterFeed {
         tick();
     }
 
-    /** Returns whether that was the last stream. */
+    /** Returns whether that was the last stream. The feed has then ended. */
     boolean remove(ServerCallStreamObserver<WatchClusterResponse> stream) {
         streams.remove(stream);
+        if (streams.isEmpty()) {
+            ticks.cancel(false);
+        }
         return streams.isEmpty();
     }
 
-    void tick() {
+    private void tick() {
         streams.tick(WatchCalls.nowMillis());
         List<ShardLeadership> current =
                 IntStream.range(0, shards.count()).mapToObj(shards::leadership).toList();
@@ -52,7 +57,7 @@ final class ClusterFeed {
                 && (!current.equals(leaderships) || WatchCalls.nowMillis() - polledMillis >= POLL_INTERVAL_MILLIS)) {
             leaderships = current;
             polledMillis = WatchCalls.nowMillis();
-            poll = status.get().thenAcceptAsync(this::publish, thread);
+            poll = states.ofCluster(false).thenAcceptAsync(this::publish, thread);
         }
     }
 

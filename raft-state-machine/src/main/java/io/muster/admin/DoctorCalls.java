@@ -19,7 +19,6 @@ import java.util.TreeMap;
 import java.util.concurrent.CompletableFuture;
 import java.util.concurrent.ConcurrentHashMap;
 import java.util.concurrent.TimeUnit;
-import java.util.function.Supplier;
 
 /** The admin calls behind {@code muster doctor}. They need no quorum and change nothing. */
 final class DoctorCalls {
@@ -27,32 +26,29 @@ final class DoctorCalls {
 
     private final AdminPeers peers;
     private final ConnectedGateways gateways;
-    private volatile NodeEnvironment environment = NodeEnvironment.NONE;
+    private final NodeEnvironment environment;
 
-    DoctorCalls(AdminPeers peers, ConnectedGateways gateways) {
+    DoctorCalls(AdminPeers peers, ConnectedGateways gateways, NodeEnvironment environment) {
+        this.environment = environment;
         this.peers = peers;
         this.gateways = gateways;
     }
 
-    void describe(NodeEnvironment own) {
-        environment = own;
-    }
-
-    void addTo(MethodTable methods, Supplier<CompletableFuture<ClusterStatusResponse>> status) {
+    void addTo(MethodTable methods, NodeStatusCalls states) {
         methods.add(AdminServiceGrpc.getNodeFactsMethod(), request -> CompletableFuture.completedFuture(ownFacts()))
                 .add(
                         AdminServiceGrpc.getDiagnoseMethod(),
-                        request -> status.get().thenComposeAsync(this::diagnose, CallDeadlines.sameCall()));
+                        request -> states.ofCluster(false).thenComposeAsync(this::diagnose, CallDeadlines.sameCall()));
     }
 
     private NodeFactsResponse ownFacts() {
-        NodeEnvironment own = environment;
+
         NodeFactsResponse.Builder facts = NodeFactsResponse.newBuilder()
                 .setVersion(MusterVersion.current())
                 .setClockMillis(System.currentTimeMillis())
-                .putAllSettings(own.settings())
+                .putAllSettings(environment.settings())
                 .putAllGatewayVersions(gateways.versions());
-        new TreeMap<>(own.certificates().get())
+        new TreeMap<>(environment.certificates().get())
                 .forEach((kind, expiry) -> facts.addCertificates(NodeFactsResponse.Certificate.newBuilder()
                         .setKind(kind)
                         .setExpiresAtMillis(expiry.toEpochMilli())));

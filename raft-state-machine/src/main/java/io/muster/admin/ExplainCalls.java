@@ -9,51 +9,58 @@ import io.muster.rpc.proto.AdminWire;
 import io.muster.rpc.proto.AdminWire.GroupExplanation;
 import io.muster.rpc.proto.AdminWire.GroupLagResponse;
 import io.muster.rpc.proto.AdminWire.GroupRequest;
+import io.muster.rpc.proto.AdminWire.ListRefusalsResponse;
 import io.muster.rpc.proto.AdminWire.WhatIfRequest;
 import io.muster.rpc.proto.AdminWire.WhatIfResponse;
 import io.muster.rpc.transport.ErrorDetails;
 import io.muster.runtime.query.LeaderSnapshot;
 import io.muster.session.RefusalTable;
-import io.muster.support.DaemonThreads;
 import io.muster.wire.RefusalCodec;
+import java.util.List;
 import java.util.Objects;
 import java.util.concurrent.CompletableFuture;
 import java.util.concurrent.Executor;
-import java.util.concurrent.ExecutorService;
-import java.util.concurrent.Executors;
 import java.util.concurrent.TimeUnit;
 import java.util.function.Function;
 
 /** Answers ExplainGroup, ListRefusals and WhatIf. A shard's thread only hands out a snapshot; the work is done on a thread of these calls. */
-final class ExplainCalls implements AutoCloseable {
+final class ExplainCalls {
     private static final long LAG_TIMEOUT_MILLIS = 3_000;
 
-    private final GroupSources groups;
+    private final LocalNode node;
     private final LeaderCalls leaders;
     private final RefusalTable refusals;
     private final Function<GroupRequest, CompletableFuture<GroupLagResponse>> lags;
-    private final ExecutorService explainThread =
-            Executors.newSingleThreadExecutor(DaemonThreads.named("admin-explain"));
+    private final Executor explainThread;
 
     /** An assignor may take seconds. */
-    private final ExecutorService assignorThread =
-            Executors.newSingleThreadExecutor(DaemonThreads.named("admin-what-if"));
+    private final Executor assignorThread;
 
     ExplainCalls(
-            GroupSources groups,
+            LocalNode node,
             LeaderCalls leaders,
             RefusalTable refusals,
-            Function<GroupRequest, CompletableFuture<GroupLagResponse>> lags) {
-        this.groups = groups;
+            Function<GroupRequest, CompletableFuture<GroupLagResponse>> lags,
+            Executor explainThread,
+            Executor assignorThread) {
+        this.node = node;
         this.leaders = leaders;
         this.refusals = refusals;
         this.lags = lags;
+        this.explainThread = explainThread;
+        this.assignorThread = assignorThread;
     }
 
-    CompletableFuture<GroupExplanation> explain(GroupRequest request) {
+    void addTo(MethodTable methods) {
+        methods.add(AdminServiceGrpc.getExplainGroupMethod(), this::explain)
+                .add(AdminServiceGrpc.getListRefusalsMethod(), this::listRefusals)
+                .addForGroup(AdminServiceGrpc.getWhatIfMethod(), this::whatIf);
+    }
+
+    private CompletableFuture<GroupExplanation> explain(GroupRequest request) {
         CompletableFuture<GroupExplanation> ofLeader = leaders.ask(
                 AdminServiceGrpc.getExplainGroupMethod(),
-                groups.shardOf(request.getGroupId()),
+                leaders.shardOf(request.getGroupId()),
                 request,
                 led -> withSnapshot(led.getGroupId(), Explanations::of, explainThread));
         return LeaderCalls.isForwarded(request)
@@ -62,21 +69,12 @@ final class ExplainCalls implements AutoCloseable {
     }
 
     private CompletableFuture<GroupExplanation> complete(GroupRequest request, GroupExplanation ofLeader) {
-        GroupExplanation explanation =
-                Explanations.withRefusals(ofLeader, refusals(request).getRefusalsList());
+        GroupExplanation explanation = Explanations.withRefusals(ofLeader, refusals(request.getGroupId()));
         if (explanation.getType() != AdminWire.GroupType.GROUP_TYPE_UNSPECIFIED) {
             return lags.apply(request)
                     .orTimeout(CallDeadlines.partMillis(LAG_TIMEOUT_MILLIS), TimeUnit.MILLISECONDS)
-                    .handle((lag, failure) -> lag != null
-                            ? Explanations.withLag(explanation, lag)
-                            : explanation.toBuilder()
-                                    .addGaps("The lag is unknown: "
-                                            + Objects.requireNonNullElse(
-                                                    Status.fromThrowable(failure)
-                                                            .getDescription(),
-                                                    "the brokers did not answer in time")
-                                            + ".")
-                                    .build());
+                    .handle((lag, failure) ->
+                            lag != null ? Explanations.withLag(explanation, lag) : withoutLag(explanation, failure));
         }
         if (explanation.getRebalancesCount() == 0 && explanation.getRefusalsCount() == 0) {
             throw notFound(request.getGroupId());
@@ -84,16 +82,29 @@ final class ExplainCalls implements AutoCloseable {
         return CompletableFuture.completedFuture(explanation);
     }
 
-    AdminWire.ListRefusalsResponse refusals(GroupRequest request) {
-        return AdminWire.ListRefusalsResponse.newBuilder()
-                .addAllRefusals(refusals.ofGroup(request.getGroupId(), System.currentTimeMillis()).stream()
-                        .map(RefusalCodec::describe)
-                        .toList())
+    private static GroupExplanation withoutLag(GroupExplanation explanation, Throwable failure) {
+        String reason = Objects.requireNonNullElse(
+                Status.fromThrowable(failure).getDescription(), "the brokers did not answer in time");
+        return explanation.toBuilder()
+                .addGaps("The lag is unknown: " + reason + ".")
                 .build();
     }
 
-    /** At the leader of the group's shard. */
-    CompletableFuture<WhatIfResponse> whatIf(WhatIfRequest request) {
+    private CompletableFuture<ListRefusalsResponse> listRefusals(GroupRequest request) {
+        var unused = leaders.shardOf(request.getGroupId()); // validates the id
+
+        return CompletableFuture.completedFuture(ListRefusalsResponse.newBuilder()
+                .addAllRefusals(refusals(request.getGroupId()))
+                .build());
+    }
+
+    private List<AdminWire.Refusal> refusals(String groupId) {
+        return refusals.ofGroup(groupId, System.currentTimeMillis()).stream()
+                .map(RefusalCodec::describe)
+                .toList();
+    }
+
+    private CompletableFuture<WhatIfResponse> whatIf(WhatIfRequest request) {
         return withSnapshot(
                 request.getGroupId(),
                 snapshot -> {
@@ -107,9 +118,8 @@ final class ExplainCalls implements AutoCloseable {
     }
 
     private <A> CompletableFuture<A> withSnapshot(String groupId, Function<LeaderSnapshot, A> work, Executor thread) {
-        int shard = groups.shardOf(groupId);
-        return groups.node()
-                .leader(shard)
+        int shard = leaders.shardOf(groupId);
+        return node.leader(shard)
                 .snapshot(groupId)
                 .thenComposeAsync(
                         snapshot -> CallDeadlines.supply(
@@ -122,11 +132,5 @@ final class ExplainCalls implements AutoCloseable {
                 Status.NOT_FOUND.withDescription("Group " + groupId + " not found."),
                 GroupError.GROUP_ID_NOT_FOUND.name(),
                 ErrorDetails.resource("group", groupId));
-    }
-
-    @Override
-    public void close() {
-        explainThread.shutdownNow();
-        assignorThread.shutdownNow();
     }
 }

@@ -1,12 +1,14 @@
 package io.muster.admin;
 
 import com.google.protobuf.Message;
+import io.grpc.ClientInterceptor;
 import io.grpc.Context;
 import io.grpc.Contexts;
 import io.grpc.Metadata;
 import io.grpc.ServerCall;
 import io.grpc.ServerCallHandler;
 import io.grpc.ServerInterceptor;
+import io.grpc.stub.MetadataUtils;
 import java.util.OptionalInt;
 
 /** Marks a call that one node passes to a shard's leader. The receiver answers for that shard only, and never passes the call on. */
@@ -15,10 +17,10 @@ final class ForwardingHeader implements ServerInterceptor {
             Metadata.Key.of("muster-forwarded-shard", Metadata.ASCII_STRING_MARSHALLER);
     private static final Context.Key<Integer> SHARD = Context.key(HEADER.name());
 
-    static Metadata headers(int shard) {
+    static ClientInterceptor of(int shard) {
         Metadata headers = new Metadata();
         headers.put(HEADER, Integer.toString(shard));
-        return headers;
+        return MetadataUtils.newAttachHeadersInterceptor(headers);
     }
 
     /** The shard that the current call was forwarded for; empty for a client's own call. Needs the call's gRPC context. */

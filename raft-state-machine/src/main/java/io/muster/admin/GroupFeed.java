@@ -5,14 +5,15 @@ import io.grpc.Context;
 import io.grpc.Status;
 import io.grpc.stub.ServerCallStreamObserver;
 import io.grpc.stub.StreamObserver;
-import io.muster.rpc.client.AdminPeers;
 import io.muster.rpc.proto.AdminServiceGrpc;
 import io.muster.rpc.proto.AdminWire;
 import io.muster.rpc.proto.AdminWire.WatchGroupResponse;
 import io.muster.session.ShardLeadership;
+import io.muster.support.Scheduler;
 import java.util.HashSet;
 import java.util.Set;
 import java.util.concurrent.Executor;
+import java.util.concurrent.Future;
 import java.util.concurrent.atomic.AtomicBoolean;
 import org.jspecify.annotations.Nullable;
 
@@ -32,8 +33,10 @@ final class GroupFeed {
     private final AtomicBoolean changed = new AtomicBoolean();
     private final String groupId;
     private final int shard;
-    private final GroupSources sources;
+    private final LeaderCalls leaders;
+    private final GroupCalls groups;
     private final Executor thread;
+    private final Future<?> ticks;
     private final Runnable unwatch;
     private @Nullable ShardLeadership leadership;
 
@@ -45,12 +48,14 @@ final class GroupFeed {
 
     private long pauseMillis;
 
-    GroupFeed(String groupId, GroupSources sources, Executor thread) {
+    GroupFeed(String groupId, int shard, LeaderCalls leaders, GroupCalls groups, Scheduler scheduler) {
         this.groupId = groupId;
-        this.shard = sources.shardOf(groupId);
-        this.sources = sources;
-        this.thread = thread;
-        this.unwatch = sources.node().leader(shard).watch(groupId, () -> changed.set(true));
+        this.shard = shard;
+        this.leaders = leaders;
+        this.groups = groups;
+        this.thread = task -> scheduler.after(0, task);
+        this.unwatch = groups.queries(groupId).watch(groupId, () -> changed.set(true));
+        this.ticks = scheduler.every(WatchCalls.TICK_MILLIS, this::tick);
     }
 
     void add(ServerCallStreamObserver<WatchGroupResponse> stream, boolean isForwarded) {
@@ -68,12 +73,13 @@ final class GroupFeed {
         if (streams.isEmpty()) {
             endAttempt();
             unwatch.run();
+            ticks.cancel(false);
         }
         return streams.isEmpty();
     }
 
-    void tick() {
-        ShardLeadership current = sources.shards().leadership(shard);
+    private void tick() {
+        ShardLeadership current = leaders.leadership(shard);
         if (!current.here()) {
             forwarded.forEach(stream -> streams.fail(stream, LeaderCalls.noLeader(shard)));
             forwarded.clear();
@@ -109,20 +115,20 @@ final class GroupFeed {
             }
         });
         if (current.here()) {
-            var unused = sources.describe(groupId, whileCurrent).whenCompleteAsync(this::onRead, whileCurrent);
-        } else if (current.leaderId().equals(sources.nodeId())
-                || !sources.peers().knows(current.leaderId())) {
-            fail(LeaderCalls.noLeader(shard));
+            var unused = groups.describeHere(groupId, whileCurrent).whenCompleteAsync(this::onRead, whileCurrent);
         } else {
-            Channel leader =
-                    sources.peers().channel(new AdminPeers.Route(current.leaderId(), ForwardingHeader.headers(shard)));
-            AdminWire.GroupRequest request =
-                    AdminWire.GroupRequest.newBuilder().setGroupId(groupId).build();
-            // Callbacks run on the watch thread, so gRPC asks for the next message only after this one is handled.
-            context.run(() -> AdminServiceGrpc.newStub(leader)
-                    .withExecutor(thread)
-                    .watchGroup(request, new LeaderStream(current, context)));
+            leaders.channelTo(current)
+                    .ifPresentOrElse(
+                            leader -> context.run(() -> relay(leader, new LeaderStream(current, context))),
+                            () -> fail(LeaderCalls.noLeader(shard)));
         }
+    }
+
+    /** Callbacks run on the watch thread, so gRPC asks for the next message only after this one is handled. */
+    private void relay(Channel leader, LeaderStream stream) {
+        AdminWire.GroupRequest request =
+                AdminWire.GroupRequest.newBuilder().setGroupId(groupId).build();
+        AdminServiceGrpc.newStub(leader).withExecutor(thread).watchGroup(request, stream);
     }
 
     private void onRead(AdminWire.GroupDetails group, @Nullable Throwable failure) {

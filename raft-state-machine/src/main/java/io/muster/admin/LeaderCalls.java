@@ -2,19 +2,21 @@ package io.muster.admin;
 
 import com.google.protobuf.Message;
 import com.google.rpc.ResourceInfo;
+import io.grpc.Channel;
 import io.grpc.MethodDescriptor;
 import io.grpc.Status;
 import io.grpc.StatusRuntimeException;
+import io.muster.cluster.ShardRouter;
 import io.muster.rpc.client.AdminPeers;
 import io.muster.rpc.transport.ErrorDetails;
 import io.muster.session.LocalShards;
 import io.muster.session.NodeIdentity;
 import io.muster.session.ShardLeadership;
+import java.util.Optional;
 import java.util.concurrent.CompletableFuture;
 import java.util.concurrent.Executor;
 import java.util.concurrent.TimeUnit;
 import java.util.function.Function;
-import java.util.function.ToIntFunction;
 
 /** Routes an operator's request to the leader of its shard, which may be this node. */
 final class LeaderCalls {
@@ -34,22 +36,29 @@ final class LeaderCalls {
         this.peers = peers;
     }
 
-    /**
-     * Builds a handler that runs at the leader of the request's shard.
-     *
-     * @param here answers where this node leads
-     */
-    <Q extends Message, A> Function<Q, CompletableFuture<A>> atLeader(
-            MethodDescriptor<Q, A> method, ToIntFunction<Q> shard, Function<Q, CompletableFuture<A>> here) {
-        return request -> ask(method, shard.applyAsInt(request), request, here);
+    /** Throws INVALID_ARGUMENT for an id that Kafka's protocol cannot carry. */
+    int shardOf(String groupId) {
+        if (groupId.isEmpty() || groupId.length() > Short.MAX_VALUE) {
+            throw AdminErrors.invalid("group_id", "a group id has 1 to " + Short.MAX_VALUE + " characters");
+        }
+        return new ShardRouter(shards.count()).shardOf(groupId);
+    }
+
+    ShardLeadership leadership(int shard) {
+        return shards.leadership(shard);
+    }
+
+    /** For forwarding a stream; empty unless another known node leads. */
+    Optional<Channel> channelTo(ShardLeadership leadership) {
+        return Optional.of(leadership.leaderId())
+                .filter(leader -> !leader.equals(self.nodeId()) && peers.knows(leader))
+                .map(leader -> peers.channel(leader, ForwardingHeader.of(leadership.shard())));
     }
 
     /** Answers one request at the leader of a shard; UNAVAILABLE if it has none. Needs the call's gRPC context. */
     <Q extends Message, A> CompletableFuture<A> ask(
             MethodDescriptor<Q, A> method, int shard, Q request, Function<Q, CompletableFuture<A>> here) {
-        if (shard < 0 || shard >= shards.count()) {
-            return noSuchShard(shard);
-        }
+        requireShard(shard);
         CallDeadlines.requireNotCancelled();
         ShardLeadership leadership = shards.leadership(shard);
         if (leadership.here()) {
@@ -60,10 +69,11 @@ final class LeaderCalls {
             return CompletableFuture.failedFuture(noLeader(shard));
         }
         CompletableFuture<A> answer = peers.ask(
-                new AdminPeers.Route(leader, ForwardingHeader.headers(shard)),
+                leader,
                 method,
                 Level4Forwarding.marked(request, shard),
-                CallDeadlines.remainingMillis(TIMEOUT_MILLIS));
+                CallDeadlines.remainingMillis(TIMEOUT_MILLIS),
+                ForwardingHeader.of(shard));
         if (method.isSafe()) {
             failOnLeaderChange(leadership, answer);
         }
@@ -114,13 +124,10 @@ final class LeaderCalls {
         return AdminErrors.errorOf(failure);
     }
 
-    <A> CompletableFuture<A> noSuchShard(int shard) {
-        return CompletableFuture.failedFuture(
-                AdminErrors.invalid("shard", "there is no shard " + shard + "; the cluster has " + shards.count()));
-    }
-
-    static <A> CompletableFuture<A> failed(Status status, String message) {
-        return CompletableFuture.failedFuture(status.withDescription(message).asRuntimeException());
+    void requireShard(int shard) {
+        if (shard < 0 || shard >= shards.count()) {
+            throw AdminErrors.invalid("shard", "there is no shard " + shard + "; the cluster has " + shards.count());
+        }
     }
 
     static boolean isForwarded(Message request) {

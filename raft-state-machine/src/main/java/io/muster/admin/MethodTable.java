@@ -1,23 +1,26 @@
 package io.muster.admin;
 
+import com.google.protobuf.Message;
 import io.grpc.MethodDescriptor;
 import io.grpc.ServerInterceptors;
 import io.grpc.ServerServiceDefinition;
-import io.grpc.ServiceDescriptor;
 import io.grpc.StatusRuntimeException;
 import io.grpc.stub.ServerCallStreamObserver;
 import io.grpc.stub.ServerCalls;
 import io.grpc.stub.StreamObserver;
+import io.muster.rpc.proto.AdminServiceGrpc;
 import java.util.concurrent.CompletableFuture;
 import java.util.function.BiConsumer;
 import java.util.function.Function;
 
-/** A gRPC service as a table: each method with the function that answers it. */
+/** The admin service as a table: each method with the function that answers it. */
 final class MethodTable {
-    private final ServerServiceDefinition.Builder service;
+    private final ServerServiceDefinition.Builder service =
+            ServerServiceDefinition.builder(AdminServiceGrpc.getServiceDescriptor());
+    private final LeaderCalls leaders;
 
-    MethodTable(ServiceDescriptor descriptor) {
-        this.service = ServerServiceDefinition.builder(descriptor);
+    MethodTable(LeaderCalls leaders) {
+        this.leaders = leaders;
     }
 
     /** @param answer must not block; a failure becomes the status that {@link AdminErrors} gives it */
@@ -27,6 +30,15 @@ final class MethodTable {
                 ServerCalls.asyncUnaryCall((request, out) ->
                         send(CompletableFuture.completedFuture(request).thenCompose(answer), out)));
         return this;
+    }
+
+    /** Adds a method that the leader of a group answers. Its request must have the field {@code group_id}. */
+    <Q extends Message, A> MethodTable addForGroup(
+            MethodDescriptor<Q, A> method, Function<Q, CompletableFuture<A>> here) {
+        return add(method, request -> {
+            Object groupId = request.getField(request.getDescriptorForType().findFieldByName("group_id"));
+            return leaders.ask(method, leaders.shardOf((String) groupId), request, here);
+        });
     }
 
     /** Adds a method that answers its one request with a stream. {@code start} may throw a status instead. */

@@ -9,6 +9,10 @@ import io.muster.core.message.FeatureLevel;
 import io.muster.rpc.client.AdminPeers;
 import io.muster.rpc.proto.AdminServiceGrpc;
 import io.muster.rpc.proto.AdminWire;
+import io.muster.rpc.proto.AdminWire.ChangeNodesResponse;
+import io.muster.rpc.proto.AdminWire.ListNodesResponse;
+import io.muster.rpc.proto.AdminWire.ListedNode;
+import io.muster.rpc.proto.AdminWire.NodeState;
 import io.muster.session.NodeIdentity;
 import java.util.List;
 import java.util.Set;
@@ -50,41 +54,39 @@ final class NodeCalls {
 
     private <Q extends Message> void addChange(
             MethodTable methods,
-            MethodDescriptor<Q, AdminWire.ChangeNodesResponse> method,
+            MethodDescriptor<Q, ChangeNodesResponse> method,
             BiFunction<NodeChangeRules, Q, NodeDirectory> rule) {
-        methods.add(
-                method, leaders.atLeader(method, request -> 0, request -> change(rules -> rule.apply(rules, request))));
+        methods.add(method, request -> leaders.ask(method, 0, request, led -> change(rules -> rule.apply(rules, led))));
     }
 
     /** The directory is read before the nodes are asked. If it changes meanwhile, its version makes the proposal fail. */
-    private CompletableFuture<AdminWire.ChangeNodesResponse> change(Function<NodeChangeRules, NodeDirectory> rule) {
+    private CompletableFuture<ChangeNodesResponse> change(Function<NodeChangeRules, NodeDirectory> rule) {
         NodeDirectory current = self.nodes().current();
-        return states.ofAll(false)
-                .thenComposeAsync(
-                        all -> {
-                            String incarnation = self.cluster().incarnation();
-                            if (incarnation.isEmpty()) {
-                                throw LeaderCalls.noLeader(0);
-                            }
-                            NodeDirectory next =
-                                    rule.apply(new NodeChangeRules(current.of(incarnation), reachable(all)));
-                            if (next.equals(current)) {
-                                return CompletableFuture.completedFuture(response(current));
-                            }
-                            requireLevel(all);
-                            return requireEqualFiles(current, reachable(all))
-                                    .thenCompose(equal -> node.proposeNodes(next))
-                                    .thenApply(stored -> {
-                                        if (!stored) {
-                                            throw NodeChangeRules.refusal(
-                                                    Status.UNAVAILABLE,
-                                                    "CHANGE_NOT_CONFIRMED",
-                                                    "another change or a new leader came in between; see 'muster nodes list', and repeat the command");
-                                        }
-                                        return response(next);
-                                    });
-                        },
-                        CallDeadlines.sameCall());
+        return states.ofAll().thenComposeAsync(all -> change(current, rule, all), CallDeadlines.sameCall());
+    }
+
+    private CompletableFuture<ChangeNodesResponse> change(
+            NodeDirectory current, Function<NodeChangeRules, NodeDirectory> rule, List<NodeState> all) {
+        String incarnation = self.cluster().incarnation();
+        if (incarnation.isEmpty()) {
+            throw LeaderCalls.noLeader(0);
+        }
+        NodeDirectory next = rule.apply(new NodeChangeRules(current.of(incarnation), reachable(all)));
+        if (next.equals(current)) {
+            return CompletableFuture.completedFuture(response(current));
+        }
+        requireLevel(all);
+        return requireEqualFiles(current, reachable(all))
+                .thenCompose(equal -> node.proposeNodes(next))
+                .thenApply(stored -> {
+                    if (!stored) {
+                        throw NodeChangeRules.refusal(
+                                Status.UNAVAILABLE,
+                                "CHANGE_NOT_CONFIRMED",
+                                "another change or a new leader came in between; see 'muster nodes list', and repeat the command");
+                    }
+                    return response(next);
+                });
     }
 
     /** The first change stores this node's list for all. A node whose own entry differs could not start again. */
@@ -101,7 +103,7 @@ final class NodeCalls {
                 .toArray(CompletableFuture<?>[]::new));
     }
 
-    private void requireEqualFile(NodeDirectory current, String otherId, AdminWire.ListNodesResponse theirs) {
+    private void requireEqualFile(NodeDirectory current, String otherId, ListNodesResponse theirs) {
         List<Node> listed = theirs.getNodesList().stream()
                 .map(each -> new Node(
                         each.getNodeId(), 0, each.getRaftAddress(), each.getRpcAddress(), NodeDirectory.State.VOTING))
@@ -116,7 +118,7 @@ final class NodeCalls {
     }
 
     /** A follower may not have applied the level yet, so one replica of each shard is enough. */
-    private void requireLevel(List<AdminWire.NodeState> all) {
+    private void requireLevel(List<NodeState> all) {
         long raised = all.stream()
                 .flatMap(state -> state.getShardsList().stream())
                 .filter(shard -> shard.getFeatureLevel() >= FeatureLevel.NODE_DIRECTORY)
@@ -132,15 +134,15 @@ final class NodeCalls {
         }
     }
 
-    private static Set<String> reachable(List<AdminWire.NodeState> all) {
+    private static Set<String> reachable(List<NodeState> all) {
         return all.stream()
-                .filter(AdminWire.NodeState::getReachable)
-                .map(AdminWire.NodeState::getNodeId)
+                .filter(NodeState::getReachable)
+                .map(NodeState::getNodeId)
                 .collect(Collectors.toSet());
     }
 
-    private static AdminWire.ChangeNodesResponse response(NodeDirectory directory) {
-        return AdminWire.ChangeNodesResponse.newBuilder()
+    private static ChangeNodesResponse response(NodeDirectory directory) {
+        return ChangeNodesResponse.newBuilder()
                 .setVersion(directory.version())
                 .addAllRpcAddresses(directory.in(NodeDirectory.State.VOTING).stream()
                         .map(Node::rpcAddress)
@@ -148,27 +150,27 @@ final class NodeCalls {
                 .build();
     }
 
-    private CompletableFuture<AdminWire.ListNodesResponse> list() {
+    private CompletableFuture<ListNodesResponse> list() {
         NodeDirectory directory = self.nodes().current();
         return states.ofAllQuickly().thenApply(all -> {
-            AdminWire.ListNodesResponse.Builder response = AdminWire.ListNodesResponse.newBuilder()
+            ListNodesResponse.Builder response = ListNodesResponse.newBuilder()
                     .setVersion(directory.version())
                     .setShards(self.configured().shards());
             for (Node listed : directory.nodes()) {
+                boolean callable = directory.callable().contains(listed);
                 response.addNodes(describe(
                         listed,
                         all.stream()
-                                .filter(state -> state.getNodeId().equals(listed.id())
-                                        && directory.callable().contains(listed))
+                                .filter(state -> callable && state.getNodeId().equals(listed.id()))
                                 .findFirst()
-                                .orElse(AdminWire.NodeState.getDefaultInstance())));
+                                .orElse(NodeState.getDefaultInstance())));
             }
             return response.build();
         });
     }
 
-    private static AdminWire.ListedNode describe(Node listed, AdminWire.NodeState state) {
-        AdminWire.ListedNode.Builder described = AdminWire.ListedNode.newBuilder()
+    private static ListedNode describe(Node listed, NodeState state) {
+        ListedNode.Builder described = ListedNode.newBuilder()
                 .setNodeId(listed.id())
                 .setRaftAddress(listed.raftAddress())
                 .setRpcAddress(listed.rpcAddress())

@@ -8,11 +8,11 @@ import io.muster.rpc.client.AdminPeers;
 import io.muster.rpc.client.AdminPeers.Peer;
 import io.muster.rpc.proto.AdminServiceGrpc;
 import io.muster.rpc.proto.AdminWire;
+import io.muster.rpc.proto.AdminWire.NodeState;
 import io.muster.rpc.transport.ErrorDetails;
 import io.muster.runtime.query.ClaimCounts;
 import io.muster.session.ConnectedGateways;
 import io.muster.session.NodeIdentity;
-import io.muster.support.DaemonThreads;
 import io.muster.wire.DiskCodec;
 import io.muster.wire.ListenersCodec;
 import io.muster.wire.ShardHealthCodec;
@@ -21,14 +21,12 @@ import java.util.List;
 import java.util.Optional;
 import java.util.concurrent.CompletableFuture;
 import java.util.concurrent.Executor;
-import java.util.concurrent.ExecutorService;
-import java.util.concurrent.Executors;
 import java.util.concurrent.TimeUnit;
 import java.util.function.Function;
 import java.util.regex.Pattern;
 
 /** Collects the status of this node and its peers. */
-final class NodeStatusCalls implements AutoCloseable {
+final class NodeStatusCalls {
     /** How Netty's native transport begins a message, as in {@code finishConnect(..) failed with error(-111): }. */
     private static final Pattern NATIVE_CALL = Pattern.compile("^\\w+\\(\\.\\.\\) failed[^:]*: ");
 
@@ -44,31 +42,47 @@ final class NodeStatusCalls implements AutoCloseable {
     private final Executor threads;
 
     /** Computes store digests one at a time, without delaying other requests. */
-    private final ExecutorService digestThread = Executors.newSingleThreadExecutor(DaemonThreads.named("admin-digest"));
+    private final Executor digestThread;
 
     private volatile boolean askedBefore;
 
-    NodeStatusCalls(NodeIdentity self, LocalNode node, AdminPeers peers, ConnectedGateways gateways, Executor threads) {
+    NodeStatusCalls(
+            NodeIdentity self,
+            LocalNode node,
+            AdminPeers peers,
+            ConnectedGateways gateways,
+            Executor threads,
+            Executor digestThread) {
         this.self = self;
         this.node = node;
         this.peers = peers;
         this.gateways = gateways;
         this.threads = threads;
+        this.digestThread = digestThread;
+    }
+
+    CompletableFuture<AdminWire.ClusterStatusResponse> ofCluster(boolean digests) {
+        return (digests ? collect(this::withDigests) : ofAllQuickly())
+                .thenApply(all -> ListenersCodec.merge(all)
+                        .setClusterName(self.clusterName())
+                        .setShards(self.configured().shards())
+                        .addAllNodes(all)
+                        .build());
     }
 
     /** The status of all nodes, ordered by id. A node that does not answer is marked as unreachable. */
-    CompletableFuture<List<AdminWire.NodeState>> ofAll(boolean digests) {
-        return collect(peer -> digests ? withDigests(peer) : ofPeer(peer, false, STATUS_TIMEOUT_MILLIS));
+    CompletableFuture<List<NodeState>> ofAll() {
+        return collect(peer -> ofPeer(peer, false, STATUS_TIMEOUT_MILLIS));
     }
 
     /** Like {@link #ofAll}, but a silent node costs one second. The first round gets more, because it loads classes and connects. */
-    CompletableFuture<List<AdminWire.NodeState>> ofAllQuickly() {
+    CompletableFuture<List<NodeState>> ofAllQuickly() {
         long timeoutMillis = askedBefore ? QUICK_TIMEOUT_MILLIS : STATUS_TIMEOUT_MILLIS;
         return collect(peer -> ofPeer(peer, false, timeoutMillis)).whenComplete((all, failure) -> askedBefore = true);
     }
 
     /** Only a node that answers at all gets the time that digests take. */
-    private CompletableFuture<AdminWire.NodeState> withDigests(Peer peer) {
+    private CompletableFuture<NodeState> withDigests(Peer peer) {
         return ofPeer(peer, false, STATUS_TIMEOUT_MILLIS)
                 .thenComposeAsync(
                         state -> state.getReachable()
@@ -77,16 +91,15 @@ final class NodeStatusCalls implements AutoCloseable {
                         CallDeadlines.sameCall());
     }
 
-    private CompletableFuture<List<AdminWire.NodeState>> collect(
-            Function<Peer, CompletableFuture<AdminWire.NodeState>> ask) {
-        List<CompletableFuture<AdminWire.NodeState>> states =
+    private CompletableFuture<List<NodeState>> collect(Function<Peer, CompletableFuture<NodeState>> ask) {
+        List<CompletableFuture<NodeState>> states =
                 peers.all().stream().map(ask).toList();
         return CompletableFuture.allOf(states.toArray(CompletableFuture<?>[]::new))
                 .thenApply(
                         unused -> states.stream().map(CompletableFuture::join).toList());
     }
 
-    private CompletableFuture<AdminWire.NodeState> ofPeer(Peer peer, boolean digests, long timeoutMillis) {
+    private CompletableFuture<NodeState> ofPeer(Peer peer, boolean digests, long timeoutMillis) {
         return peers.ask(
                         peer.nodeId(),
                         AdminServiceGrpc.getNodeStatusMethod(),
@@ -102,8 +115,8 @@ final class NodeStatusCalls implements AutoCloseable {
     }
 
     /** A node whose coordinator is stopped names its disk in the refusal. */
-    private static AdminWire.NodeState unreachable(Peer peer, Throwable failure) {
-        AdminWire.NodeState.Builder state = AdminWire.NodeState.newBuilder()
+    private static NodeState unreachable(Peer peer, Throwable failure) {
+        NodeState.Builder state = NodeState.newBuilder()
                 .setNodeId(peer.nodeId())
                 .setTrouble(failureReason(Status.fromThrowable(failure)));
         ErrorDetails.find(failure, AdminWire.DiskStatus.class).ifPresent(state::setDisk);
@@ -122,15 +135,15 @@ final class NodeStatusCalls implements AutoCloseable {
     }
 
     /** The status of this node. */
-    CompletableFuture<AdminWire.NodeState> ofThisNode(boolean digests) {
-        CompletableFuture<AdminWire.NodeState> state = digests
+    CompletableFuture<NodeState> ofThisNode(boolean digests) {
+        CompletableFuture<NodeState> state = digests
                 ? CallDeadlines.supply(this::stateWithDigests, digestThread)
                 : CallDeadlines.supply(this::state, threads);
         return state.thenCompose(this::withClaims);
     }
 
     /** A shard's own thread counts its claims. The status does not wait long for a busy one. */
-    private CompletableFuture<AdminWire.NodeState> withClaims(AdminWire.NodeState state) {
+    private CompletableFuture<NodeState> withClaims(NodeState state) {
         List<CompletableFuture<AdminWire.ShardState>> shards = state.getShardsList().stream()
                 .map(shard -> node.countClaims(shard.getShard())
                         .completeOnTimeout(Optional.empty(), CLAIMS_TIMEOUT_MILLIS, TimeUnit.MILLISECONDS)
@@ -154,8 +167,8 @@ final class NodeStatusCalls implements AutoCloseable {
                 .build();
     }
 
-    private AdminWire.NodeState stateWithDigests() {
-        AdminWire.NodeState.Builder state = state().toBuilder();
+    private NodeState stateWithDigests() {
+        NodeState.Builder state = state().toBuilder();
         for (AdminWire.ShardState.Builder shard : state.getShardsBuilderList()) {
             CallDeadlines.requireNotCancelled();
             shard.setStoreDigest(node.storeDigest(shard.getShard()));
@@ -163,8 +176,8 @@ final class NodeStatusCalls implements AutoCloseable {
         return state.build();
     }
 
-    private AdminWire.NodeState state() {
-        AdminWire.NodeState.Builder state = AdminWire.NodeState.newBuilder();
+    private NodeState state() {
+        NodeState.Builder state = NodeState.newBuilder();
         node.disk().map(DiskCodec::encode).ifPresent(state::setDisk);
         return state.setNodeId(self.nodeId())
                 .setReachable(true)
@@ -193,10 +206,5 @@ final class NodeStatusCalls implements AutoCloseable {
                 .setSnapshotBytes(sizes.snapshotBytes())
                 .setStoreBytes(sizes.storeBytes())
                 .build();
-    }
-
-    @Override
-    public void close() {
-        digestThread.shutdownNow();
     }
 }

@@ -3,74 +3,72 @@ package io.muster.admin;
 import com.google.rpc.QuotaFailure;
 import io.grpc.Status;
 import io.grpc.stub.ServerCallStreamObserver;
+import io.muster.rpc.proto.AdminServiceGrpc;
 import io.muster.rpc.proto.AdminWire;
 import io.muster.rpc.transport.ErrorDetails;
-import io.muster.support.DaemonThreads;
+import io.muster.session.LocalShards;
+import io.muster.support.Scheduler;
 import java.util.HashMap;
 import java.util.Map;
-import java.util.concurrent.CompletableFuture;
-import java.util.concurrent.ScheduledExecutorService;
-import java.util.concurrent.ScheduledThreadPoolExecutor;
 import java.util.concurrent.Semaphore;
-import java.util.concurrent.ThreadPoolExecutor;
 import java.util.concurrent.TimeUnit;
-import java.util.function.Supplier;
 import org.jspecify.annotations.Nullable;
-import org.slf4j.Logger;
-import org.slf4j.LoggerFactory;
 
 /**
  * Serves WatchGroup and WatchCluster on one thread. All streams of a group share one feed, and nothing runs without a
  * stream.
  */
-final class WatchCalls implements AutoCloseable {
+final class WatchCalls {
     /** Per node, including the streams by which other nodes relay. */
     static final int MAX_STREAMS = 256;
 
     /** The changes within one tick become one message. */
-    private static final long TICK_MILLIS = 200;
+    static final long TICK_MILLIS = 200;
 
-    private static final Logger LOG = LoggerFactory.getLogger(WatchCalls.class);
-
-    private final ScheduledExecutorService thread = new ScheduledThreadPoolExecutor(
-            1, DaemonThreads.named("admin-watch"), new ThreadPoolExecutor.DiscardPolicy());
     private final Semaphore permits = new Semaphore(MAX_STREAMS);
-    private final Map<String, GroupFeed> groups = new HashMap<>();
-    private final GroupSources sources;
-    private final Supplier<CompletableFuture<AdminWire.ClusterStatusResponse>> status;
+    private final Map<String, GroupFeed> feeds = new HashMap<>();
+    private final LocalShards shards;
+    private final NodeStatusCalls states;
+    private final LeaderCalls leaders;
+    private final GroupCalls groups;
+    private final Scheduler thread;
     private @Nullable ClusterFeed cluster;
-    private boolean ticking;
 
-    WatchCalls(GroupSources sources, Supplier<CompletableFuture<AdminWire.ClusterStatusResponse>> status) {
-        this.sources = sources;
-        this.status = status;
+    WatchCalls(LocalShards shards, NodeStatusCalls states, LeaderCalls leaders, GroupCalls groups, Scheduler thread) {
+        this.shards = shards;
+        this.states = states;
+        this.leaders = leaders;
+        this.groups = groups;
+        this.thread = thread;
+    }
+
+    void addTo(MethodTable methods) {
+        methods.addStream(AdminServiceGrpc.getWatchGroupMethod(), this::watchGroup)
+                .addStream(
+                        AdminServiceGrpc.getWatchClusterMethod(),
+                        (request, stream) -> register(stream, () -> joinCluster(stream), () -> leaveCluster(stream)));
     }
 
     static long nowMillis() {
         return TimeUnit.NANOSECONDS.toMillis(System.nanoTime());
     }
 
-    /** @param forwarded whether another node relays this stream; it then ends with this node's leadership */
-    void watchGroup(String groupId, boolean forwarded, ServerCallStreamObserver<AdminWire.WatchGroupResponse> stream) {
+    /** A stream that another node relays ends with this node's leadership. */
+    private void watchGroup(
+            AdminWire.GroupRequest request, ServerCallStreamObserver<AdminWire.WatchGroupResponse> stream) {
+        String groupId = request.getGroupId();
+        int shard = leaders.shardOf(groupId);
+        boolean forwarded = LeaderCalls.isForwarded(request);
         register(
                 stream,
-                () -> groups.computeIfAbsent(groupId, id -> new GroupFeed(id, sources, this::execute))
+                () -> feeds.computeIfAbsent(groupId, id -> new GroupFeed(id, shard, leaders, groups, thread))
                         .add(stream, forwarded),
-                () -> groups.computeIfPresent(groupId, (id, feed) -> feed.remove(stream) ? null : feed));
-    }
-
-    void watchCluster(ServerCallStreamObserver<AdminWire.WatchClusterResponse> stream) {
-        register(stream, () -> joinCluster(stream), () -> leaveCluster(stream));
-    }
-
-    @Override
-    public void close() {
-        thread.shutdownNow();
+                () -> feeds.computeIfPresent(groupId, (id, feed) -> feed.remove(stream) ? null : feed));
     }
 
     private void joinCluster(ServerCallStreamObserver<AdminWire.WatchClusterResponse> stream) {
         if (cluster == null) {
-            cluster = new ClusterFeed(sources.shards(), status, this::execute);
+            cluster = new ClusterFeed(shards, states, thread);
         }
         cluster.add(stream);
     }
@@ -91,40 +89,11 @@ final class WatchCalls implements AutoCloseable {
         }
         // gRPC calls exactly one of the two handlers, and only after this method has returned.
         Runnable ended = () -> {
-            execute(leave);
+            thread.after(0, leave);
             permits.release();
         };
         stream.setOnCancelHandler(ended);
         stream.setOnCloseHandler(ended);
-        execute(join);
-        execute(this::scheduleTick);
-    }
-
-    private void scheduleTick() {
-        if (!ticking && (cluster != null || !groups.isEmpty())) {
-            ticking = true;
-            var unused = thread.schedule(this::tick, TICK_MILLIS, TimeUnit.MILLISECONDS);
-        }
-    }
-
-    private void tick() {
-        ticking = false;
-        groups.values().forEach(feed -> runSafely(feed::tick));
-        if (cluster != null) {
-            runSafely(cluster::tick);
-        }
-        scheduleTick();
-    }
-
-    private void execute(Runnable task) {
-        thread.execute(() -> runSafely(task));
-    }
-
-    private static void runSafely(Runnable task) {
-        try {
-            task.run();
-        } catch (RuntimeException e) {
-            LOG.warn("a watch could not be served", e);
-        }
+        thread.after(0, join);
     }
 }

@@ -2,6 +2,7 @@ package io.muster.admin;
 
 import io.grpc.StatusRuntimeException;
 import io.grpc.stub.ServerCallStreamObserver;
+import io.muster.support.ThreadOwner;
 import java.util.HashSet;
 import java.util.LinkedHashSet;
 import java.util.List;
@@ -15,6 +16,7 @@ final class WatchStreams<T> {
 
     private final Set<ServerCallStreamObserver<T>> streams = new LinkedHashSet<>();
     private final Set<ServerCallStreamObserver<T>> behind = new HashSet<>();
+    private final ThreadOwner owner = new ThreadOwner();
     private @Nullable T latest;
     private long publishedMillis;
 
@@ -57,6 +59,7 @@ final class WatchStreams<T> {
     }
 
     private void flush() {
+        assert owner.isCurrent();
         if (latest == null) {
             return;
         }

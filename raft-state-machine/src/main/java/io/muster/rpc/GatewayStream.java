@@ -1,5 +1,6 @@
 package io.muster.rpc;
 
+import com.google.errorprone.annotations.concurrent.GuardedBy;
 import io.grpc.Status;
 import io.grpc.stub.ServerCallStreamObserver;
 import io.grpc.stub.StreamObserver;
@@ -79,8 +80,14 @@ public final class GatewayStream implements StreamObserver<Wire.GatewayFrame>, C
     private volatile String version = "";
     private volatile int supportedFeatureLevel;
     private volatile @Nullable CoordinatorSession session;
+
+    @GuardedBy("this")
     private boolean closed;
+
+    @GuardedBy("this")
     private int unanswered;
+
+    @GuardedBy("this")
     private boolean readPaused;
 
     private record PendingReply(long correlationId, CoordinatorAnswer answer) {}
@@ -179,6 +186,7 @@ public final class GatewayStream implements StreamObserver<Wire.GatewayFrame>, C
     }
 
     /** No frame overtakes the announcement of a new group. */
+    @GuardedBy("this")
     private void write(Wire.NodeFrame frame) {
         writeNewGroups();
         writeIfOpen(frame);
@@ -202,6 +210,7 @@ public final class GatewayStream implements StreamObserver<Wire.GatewayFrame>, C
                 && frame.getAddedCount() < NEW_GROUPS_PER_FRAME;
     }
 
+    @GuardedBy("this")
     private void writeIfOpen(Wire.NodeFrame frame) {
         if (!closed && !out.isCancelled()) {
             out.onNext(frame);
@@ -400,6 +409,7 @@ public final class GatewayStream implements StreamObserver<Wire.GatewayFrame>, C
         resumeReading();
     }
 
+    @GuardedBy("this")
     private void writeReplies() {
         Wire.Replies.Builder replies = Wire.Replies.newBuilder();
         int bytes = 0;

@@ -1,5 +1,6 @@
 package io.muster.rpc;
 
+import com.google.protobuf.Empty;
 import io.grpc.BindableService;
 import io.grpc.HandlerRegistry;
 import io.grpc.MethodDescriptor;
@@ -9,12 +10,9 @@ import io.grpc.ServerMethodDefinition;
 import io.grpc.ServerServiceDefinition;
 import io.grpc.Status;
 import io.grpc.StatusRuntimeException;
+import io.grpc.protobuf.ProtoUtils;
 import io.grpc.util.MutableHandlerRegistry;
 import io.muster.rpc.transport.ErrorDetails;
-import java.io.ByteArrayInputStream;
-import java.io.IOException;
-import java.io.InputStream;
-import java.io.UncheckedIOException;
 import java.util.List;
 import org.jspecify.annotations.Nullable;
 
@@ -46,12 +44,11 @@ final class LateServiceRegistry extends HandlerRegistry {
         return method != null || complete ? method : refusingMethod(methodName);
     }
 
-    private static ServerMethodDefinition<byte[], byte[]> refusingMethod(String methodName) {
-        MethodDescriptor<byte[], byte[]> descriptor = MethodDescriptor.<byte[], byte[]>newBuilder()
+    private static ServerMethodDefinition<Empty, Empty> refusingMethod(String methodName) {
+        MethodDescriptor.Marshaller<Empty> unread = ProtoUtils.marshaller(Empty.getDefaultInstance());
+        MethodDescriptor<Empty, Empty> descriptor = MethodDescriptor.newBuilder(unread, unread)
                 .setType(MethodType.UNKNOWN)
                 .setFullMethodName(methodName)
-                .setRequestMarshaller(new RawMarshaller())
-                .setResponseMarshaller(new RawMarshaller())
                 .build();
         return ServerMethodDefinition.create(descriptor, (call, headers) -> {
             StatusRuntimeException starting =
@@ -59,21 +56,5 @@ final class LateServiceRegistry extends HandlerRegistry {
             call.close(starting.getStatus(), starting.getTrailers());
             return new ServerCall.Listener<>() {};
         });
-    }
-
-    private static final class RawMarshaller implements MethodDescriptor.Marshaller<byte[]> {
-        @Override
-        public InputStream stream(byte[] value) {
-            return new ByteArrayInputStream(value);
-        }
-
-        @Override
-        public byte[] parse(InputStream stream) {
-            try {
-                return stream.readAllBytes();
-            } catch (IOException e) {
-                throw new UncheckedIOException(e);
-            }
-        }
     }
 }

@@ -6,9 +6,9 @@ import io.muster.codec.ValueCodec;
 import io.muster.rpc.proto.PeerServiceGrpc;
 import io.muster.rpc.proto.Wire;
 import io.muster.session.NodeIdentity;
+import io.muster.support.RepeatFilter;
 import io.muster.wire.NodeFrames;
 import java.util.Optional;
-import java.util.concurrent.atomic.AtomicReference;
 import org.slf4j.Logger;
 import org.slf4j.LoggerFactory;
 
@@ -17,7 +17,7 @@ public final class PeerService extends PeerServiceGrpc.PeerServiceImplBase {
     private static final Logger LOG = LoggerFactory.getLogger(PeerService.class);
 
     private final NodeIdentity self;
-    private final AtomicReference<String> lastMismatch = new AtomicReference<>("");
+    private final RepeatFilter mismatches = new RepeatFilter();
 
     public PeerService(NodeIdentity self) {
         this.self = self;
@@ -29,7 +29,7 @@ public final class PeerService extends PeerServiceGrpc.PeerServiceImplBase {
                 .differenceTo(ValueCodec.decode(theirs.getCluster()))
                 .map(text -> "at node " + self.nodeId() + ", " + text);
         if (difference.isPresent()) {
-            if (!difference.get().equals(lastMismatch.getAndSet(difference.get()))) {
+            if (mismatches.isNew(difference.get())) {
                 LOG.atWarn()
                         .addKeyValue("peerId", theirs.getNodeId())
                         .addKeyValue("reason", difference.get())

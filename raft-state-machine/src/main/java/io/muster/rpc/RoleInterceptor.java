@@ -14,7 +14,9 @@ import io.muster.rpc.proto.CoordinatorServiceGrpc;
 import io.muster.security.ClusterRole;
 import io.muster.security.ClusterTls;
 import io.muster.security.RefusedPeerLog;
+import java.util.HashMap;
 import java.util.Map;
+import java.util.stream.Stream;
 import org.slf4j.Logger;
 import org.slf4j.LoggerFactory;
 
@@ -25,41 +27,8 @@ import org.slf4j.LoggerFactory;
 final class RoleInterceptor implements ServerInterceptor {
     private static final Logger LOG = LoggerFactory.getLogger(RoleInterceptor.class);
 
-    /** A method that is not listed is for nodes only. */
-    private static final Map<String, ClusterRole> REQUIRED_ROLES = Map.ofEntries(
-            needs(HealthGrpc.getCheckMethod(), ClusterRole.READ),
-            needs(HealthGrpc.getWatchMethod(), ClusterRole.READ),
-            needs(ServerReflectionGrpc.getServerReflectionInfoMethod(), ClusterRole.READ),
-            needs(io.grpc.reflection.v1alpha.ServerReflectionGrpc.getServerReflectionInfoMethod(), ClusterRole.READ),
-            needs(AdminServiceGrpc.getClusterStatusMethod(), ClusterRole.READ),
-            needs(AdminServiceGrpc.getNodeStatusMethod(), ClusterRole.READ),
-            needs(AdminServiceGrpc.getDiagnoseMethod(), ClusterRole.READ),
-            needs(AdminServiceGrpc.getNodeFactsMethod(), ClusterRole.READ),
-            needs(AdminServiceGrpc.getListGroupsMethod(), ClusterRole.READ),
-            needs(AdminServiceGrpc.getDescribeGroupMethod(), ClusterRole.READ),
-            needs(AdminServiceGrpc.getInspectGroupMethod(), ClusterRole.READ),
-            needs(AdminServiceGrpc.getGroupLagMethod(), ClusterRole.READ),
-            needs(AdminServiceGrpc.getWatchGroupMethod(), ClusterRole.READ),
-            needs(AdminServiceGrpc.getWatchClusterMethod(), ClusterRole.READ),
-            needs(AdminServiceGrpc.getGroupHistoryMethod(), ClusterRole.READ),
-            needs(AdminServiceGrpc.getExplainGroupMethod(), ClusterRole.READ),
-            needs(AdminServiceGrpc.getListRefusalsMethod(), ClusterRole.READ),
-            needs(AdminServiceGrpc.getWhatIfMethod(), ClusterRole.READ),
-            needs(AdminServiceGrpc.getFreezeGroupMethod(), ClusterRole.OPERATE),
-            needs(AdminServiceGrpc.getThawGroupMethod(), ClusterRole.OPERATE),
-            needs(AdminServiceGrpc.getListNodesMethod(), ClusterRole.READ),
-            needs(AdminServiceGrpc.getAddNodeMethod(), ClusterRole.OPERATE),
-            needs(AdminServiceGrpc.getRemoveNodeMethod(), ClusterRole.OPERATE),
-            needs(AdminServiceGrpc.getReplaceNodeMethod(), ClusterRole.OPERATE),
-            needs(AdminServiceGrpc.getTransferLeadershipMethod(), ClusterRole.OPERATE),
-            needs(AdminServiceGrpc.getTakeSnapshotMethod(), ClusterRole.OPERATE),
-            needs(AdminServiceGrpc.getBackupMethod(), ClusterRole.OPERATE),
-            needs(AdminServiceGrpc.getRaiseFeatureLevelMethod(), ClusterRole.OPERATE),
-            needs(AdminServiceGrpc.getDeleteGroupMethod(), ClusterRole.OPERATE),
-            needs(AdminServiceGrpc.getReleaseGroupMethod(), ClusterRole.OPERATE),
-            needs(AdminServiceGrpc.getResetTopologyMethod(), ClusterRole.OPERATE),
-            needs(AdminServiceGrpc.getRemoveMemberMethod(), ClusterRole.OPERATE),
-            needs(CoordinatorServiceGrpc.getConnectMethod(), ClusterRole.GATEWAY));
+    /** A method that is not in here is for nodes only. */
+    private static final Map<String, ClusterRole> REQUIRED_ROLES = requiredRoles();
 
     private final ClusterTls tls;
     private final RefusedPeerLog refusals = new RefusedPeerLog("a call is refused");
@@ -105,7 +74,21 @@ final class RoleInterceptor implements ServerInterceptor {
         return new ServerCall.Listener<>() {};
     }
 
-    private static Map.Entry<String, ClusterRole> needs(MethodDescriptor<?, ?> method, ClusterRole role) {
-        return Map.entry(method.getFullMethodName(), role);
+    /** Readers may call the admin methods that are declared free of side effects, except for Backup. */
+    private static Map<String, ClusterRole> requiredRoles() {
+        Map<String, ClusterRole> roles = new HashMap<>();
+        Stream.<MethodDescriptor<?, ?>>of(
+                        HealthGrpc.getCheckMethod(),
+                        HealthGrpc.getWatchMethod(),
+                        ServerReflectionGrpc.getServerReflectionInfoMethod(),
+                        io.grpc.reflection.v1alpha.ServerReflectionGrpc.getServerReflectionInfoMethod())
+                .forEach(method -> roles.put(method.getFullMethodName(), ClusterRole.READ));
+        for (MethodDescriptor<?, ?> method :
+                AdminServiceGrpc.getServiceDescriptor().getMethods()) {
+            roles.put(method.getFullMethodName(), method.isSafe() ? ClusterRole.READ : ClusterRole.OPERATE);
+        }
+        roles.put(AdminServiceGrpc.getBackupMethod().getFullMethodName(), ClusterRole.OPERATE);
+        roles.put(CoordinatorServiceGrpc.getConnectMethod().getFullMethodName(), ClusterRole.GATEWAY);
+        return roles;
     }
 }

@@ -4,7 +4,6 @@ import io.grpc.BindableService;
 import io.grpc.Metadata;
 import io.grpc.Server;
 import io.grpc.ServerCall;
-import io.grpc.ServerCallExecutorSupplier;
 import io.grpc.ServerInterceptor;
 import io.grpc.health.v1.HealthCheckResponse.ServingStatus;
 import io.grpc.protobuf.services.HealthStatusManager;
@@ -22,7 +21,6 @@ import java.net.InetSocketAddress;
 import java.util.List;
 import java.util.concurrent.Executor;
 import java.util.concurrent.ExecutorService;
-import java.util.concurrent.Executors;
 import java.util.concurrent.TimeUnit;
 import org.jspecify.annotations.Nullable;
 
@@ -32,8 +30,8 @@ public final class RpcServer implements AutoCloseable {
     private static final long CLOSE_TIMEOUT_MILLIS = 2_000;
 
     private final RpcLoop loop = new RpcLoop("rpc-io");
-    private final ExecutorService threads;
-    private final HealthStatusManager health;
+    private final ExecutorService threads = DaemonThreads.pool("rpc", THREADS);
+    private final HealthStatusManager health = new HealthStatusManager();
     private final LateServiceRegistry lateServices = new LateServiceRegistry();
     private final Server server;
 
@@ -52,11 +50,10 @@ public final class RpcServer implements AutoCloseable {
     public RpcServer(
             InetSocketAddress address, @Nullable ClusterCredentials credentials, List<BindableService> services)
             throws IOException {
-        this.threads = Executors.newFixedThreadPool(THREADS, DaemonThreads.named("rpc"));
-        this.health = new HealthStatusManager();
+
         var builder = loop.serverAt(address, credentials)
                 .executor(threads)
-                .callExecutor(new GatewayStreamExecutor())
+                .callExecutor(RpcServer::executorOf)
                 .fallbackHandlerRegistry(lateServices)
                 .maxInboundMessageSize(MessageSizeLimits.DEFAULT.messageBytes())
                 .keepAliveTime(2, TimeUnit.SECONDS)
@@ -133,14 +130,8 @@ public final class RpcServer implements AutoCloseable {
     }
 
     /** Gateway streams never block, so they are handled on the thread that reads them. */
-    private static final class GatewayStreamExecutor implements ServerCallExecutorSupplier {
-        @Override
-        public <Q, A> @Nullable Executor getExecutor(ServerCall<Q, A> call, Metadata metadata) {
-            return call.getMethodDescriptor()
-                            .getFullMethodName()
-                            .equals(CoordinatorServiceGrpc.getConnectMethod().getFullMethodName())
-                    ? Runnable::run
-                    : null;
-        }
+    private static @Nullable Executor executorOf(ServerCall<?, ?> call, Metadata headers) {
+        String connect = CoordinatorServiceGrpc.getConnectMethod().getFullMethodName();
+        return call.getMethodDescriptor().getFullMethodName().equals(connect) ? Runnable::run : null;
     }
 }

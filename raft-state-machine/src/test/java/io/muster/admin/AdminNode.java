@@ -69,7 +69,12 @@ final class AdminNode extends OneShard implements LocalNode, AutoCloseable {
         NodeIdentity identity =
                 new NodeIdentity(id, new ClusterIdentity("muster", "", SHARDS, List.of("a", "b")), () -> "", false);
         this.service = new AdminService(
-                identity, this, this, new AdminPeers(List.of(peers), null), new ConnectedGateways(this, timer));
+                identity,
+                this,
+                this,
+                new AdminPeers(List.of(peers), null),
+                new ConnectedGateways(this, timer),
+                new NodeEnvironment(Map.of(), Map::of, Optional.empty()));
         this.server = new RpcServer(0, List.of(service));
         this.channel = Grpc.newChannelBuilderForAddress("127.0.0.1", server.port(), InsecureChannelCredentials.create())
                 .build();

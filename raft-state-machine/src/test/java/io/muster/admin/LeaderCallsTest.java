@@ -33,6 +33,7 @@ import java.io.IOException;
 import java.io.OutputStream;
 import java.util.ArrayList;
 import java.util.List;
+import java.util.Map;
 import java.util.Optional;
 import java.util.concurrent.CompletableFuture;
 import java.util.concurrent.CopyOnWriteArrayList;
@@ -93,7 +94,12 @@ final class LeaderCallsTest {
                 nodeId, new ClusterIdentity("muster", "", 1, List.of("node1", "node2")), () -> "", false);
         LocalShards shards = new Follower(nodeId, leaderId);
         AdminService service = new AdminService(
-                identity, shards, new NoNode(), new AdminPeers(peers, null), new ConnectedGateways(shards, timer));
+                identity,
+                shards,
+                new NoNode(),
+                new AdminPeers(peers, null),
+                new ConnectedGateways(shards, timer),
+                new NodeEnvironment(Map.of(), Map::of, Optional.empty()));
         RpcServer server = new RpcServer(0, List.of(service));
         opened.add(server);
         opened.add(service);

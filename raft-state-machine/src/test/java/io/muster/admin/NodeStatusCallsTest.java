@@ -33,6 +33,7 @@ import org.junit.jupiter.api.Test;
 class NodeStatusCallsTest {
     private final CountDownLatch digested = new CountDownLatch(1);
     private final Scheduler timer = new Scheduler("timer");
+    private final Scheduler digestThread = new Scheduler("digest");
     private final ConnectedGateways gateways = new ConnectedGateways(new OneShard(), timer);
     private final CompletableFuture<Optional<ClaimCounts>> claims = new CompletableFuture<>();
     private final NodeStatusCalls states = new NodeStatusCalls(
@@ -40,12 +41,13 @@ class NodeStatusCallsTest {
             new SlowlyDigested(digested, claims),
             new AdminPeers(List.of(), null),
             gateways,
-            ForkJoinPool.commonPool());
+            ForkJoinPool.commonPool(),
+            digestThread);
 
     @AfterEach
     void stop() {
         digested.countDown();
-        states.close();
+        digestThread.close();
         timer.shutdownNow();
     }
 

@@ -97,7 +97,7 @@ final class RpcSecretTest {
                 .isEqualTo(new Answer.SameCluster("a", CLUSTER.of("incarnation-1"), true))
                 .isInstanceOfSatisfying(
                         Answer.SameCluster.class,
-                        met -> assertThat(met.founded()).isTrue());
+                        met -> assertThat(met.cluster().incarnation()).isNotEmpty());
     }
 
     @Test

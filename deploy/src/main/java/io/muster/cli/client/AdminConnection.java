@@ -5,17 +5,14 @@ import io.grpc.Channel;
 import io.grpc.ClientCall;
 import io.grpc.ClientInterceptor;
 import io.grpc.ClientInterceptors;
-import io.grpc.Grpc;
 import io.grpc.ManagedChannel;
 import io.grpc.MethodDescriptor;
 import io.grpc.Status;
 import io.grpc.StatusRuntimeException;
-import io.muster.core.limit.MessageSizeLimits;
-import io.muster.rpc.client.SecretClientInterceptor;
+import io.muster.rpc.client.AdminPeers;
 import io.muster.rpc.proto.AdminServiceGrpc;
 import io.muster.rpc.proto.AdminServiceGrpc.AdminServiceBlockingStub;
 import io.muster.rpc.transport.ErrorDetails;
-import io.muster.rpc.transport.RpcCredentials;
 import io.muster.security.ClusterCredentials;
 import io.muster.security.ClusterTls;
 import io.muster.server.config.MusterConfig.Address;
@@ -48,11 +45,8 @@ final class AdminConnection implements ClientInterceptor, AutoCloseable {
     AdminConnection(Address address, Settings settings) {
         this.address = address;
         this.settings = settings;
-        this.channel = Grpc.newChannelBuilderForAddress(
-                        address.host(), address.port(), RpcCredentials.ofClient(settings.credentials()))
-                .intercept(new SecretClientInterceptor(settings.credentials()))
+        this.channel = AdminPeers.channelTo(address.host(), address.port(), settings.credentials())
                 .addTransportFilter(handshake)
-                .maxInboundMessageSize(MessageSizeLimits.DEFAULT.responseBytes())
                 .build();
     }
 

@@ -5,12 +5,9 @@ import com.sun.net.httpserver.HttpServer;
 import com.sun.net.httpserver.HttpsConfigurator;
 import com.sun.net.httpserver.HttpsParameters;
 import com.sun.net.httpserver.HttpsServer;
-import io.grpc.Grpc;
 import io.grpc.ManagedChannel;
-import io.muster.core.limit.MessageSizeLimits;
 import io.muster.node.data.StartException;
-import io.muster.rpc.client.SecretClientInterceptor;
-import io.muster.rpc.transport.RpcCredentials;
+import io.muster.rpc.client.AdminPeers;
 import io.muster.security.ClusterCredentials;
 import io.muster.security.ClusterTls;
 import io.muster.server.config.ConsoleConfig;
@@ -71,10 +68,7 @@ public final class ConsoleServer implements AutoCloseable {
         this.http = http;
         this.access = access;
         this.nodeId = self.id();
-        this.node = Grpc.newChannelBuilderForAddress(
-                        self.rpc().host(), self.rpc().port(), RpcCredentials.ofClient(credentials))
-                .intercept(new SecretClientInterceptor(credentials))
-                .maxInboundMessageSize(MessageSizeLimits.DEFAULT.responseBytes())
+        this.node = AdminPeers.channelTo(self.rpc().host(), self.rpc().port(), credentials)
                 .build();
     }
 

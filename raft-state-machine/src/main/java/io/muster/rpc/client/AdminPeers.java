@@ -2,14 +2,14 @@ package io.muster.rpc.client;
 
 import io.grpc.CallOptions;
 import io.grpc.Channel;
+import io.grpc.ClientInterceptor;
 import io.grpc.ClientInterceptors;
 import io.grpc.ConnectivityState;
 import io.grpc.Grpc;
 import io.grpc.ManagedChannel;
-import io.grpc.Metadata;
+import io.grpc.ManagedChannelBuilder;
 import io.grpc.MethodDescriptor;
 import io.grpc.stub.ClientCalls;
-import io.grpc.stub.MetadataUtils;
 import io.grpc.stub.StreamObserver;
 import io.muster.cluster.NodeDirectory;
 import io.muster.core.limit.MessageSizeLimits;
@@ -35,6 +35,13 @@ public final class AdminPeers implements AutoCloseable {
     public AdminPeers(List<Peer> peers, @Nullable ClusterCredentials credentials) {
         this.credentials = credentials;
         update(peers);
+    }
+
+    /** A channel to a node's rpc port that presents the cluster's credentials. */
+    public static ManagedChannelBuilder<?> channelTo(String host, int port, @Nullable ClusterCredentials credentials) {
+        return Grpc.newChannelBuilderForAddress(host, port, RpcCredentials.ofClient(credentials))
+                .intercept(new SecretClientInterceptor(credentials))
+                .maxInboundMessageSize(MessageSizeLimits.DEFAULT.responseBytes());
     }
 
     /** The nodes of a directory that can be called. */
@@ -73,44 +80,31 @@ public final class AdminPeers implements AutoCloseable {
 
     /** Asks a node; completes exceptionally with gRPC's status if it does not answer in time. */
     public <Q, A> CompletableFuture<A> ask(
-            String nodeId, MethodDescriptor<Q, A> method, Q request, long timeoutMillis) {
-        return ask(new Route(nodeId, new Metadata()), method, request, timeoutMillis);
-    }
-
-    /** Asks a node with further headers. */
-    public <Q, A> CompletableFuture<A> ask(Route route, MethodDescriptor<Q, A> method, Q request, long timeoutMillis) {
+            String nodeId, MethodDescriptor<Q, A> method, Q request, long timeoutMillis, ClientInterceptor... extras) {
         UnaryObserver<A> answer = new UnaryObserver<>();
         CallOptions options = CallOptions.DEFAULT.withDeadlineAfter(timeoutMillis, TimeUnit.MILLISECONDS);
         try {
-            ClientCalls.asyncUnaryCall(channel(route).newCall(method, options), request, answer);
+            ClientCalls.asyncUnaryCall(channel(nodeId, extras).newCall(method, options), request, answer);
         } catch (IllegalArgumentException e) {
             answer.onError(e);
         }
         return answer.future;
     }
 
-    /** The node to call, and the headers that the call carries. */
-    public record Route(String nodeId, Metadata headers) {}
-
     /** @throws IllegalArgumentException if there is no such node */
-    public Channel channel(Route route) {
-        String nodeId = route.nodeId();
+    public Channel channel(String nodeId, ClientInterceptor... extras) {
         Peer peer = peers.get(nodeId);
         if (peer == null) {
             throw new IllegalArgumentException("there is no node " + nodeId);
         }
         ManagedChannel channel = channels.computeIfAbsent(
                 peer,
-                unconnected -> Grpc.newChannelBuilderForAddress(
-                                peer.host(), peer.port(), RpcCredentials.ofClient(credentials))
-                        .intercept(new SecretClientInterceptor(credentials))
-                        .maxInboundMessageSize(MessageSizeLimits.DEFAULT.responseBytes())
-                        .build());
+                unconnected -> channelTo(peer.host(), peer.port(), credentials).build());
         // gRPC would wait up to two minutes before it tries a node again that was down.
         if (channel.getState(false) == ConnectivityState.TRANSIENT_FAILURE) {
             channel.enterIdle();
         }
-        return ClientInterceptors.intercept(channel, MetadataUtils.newAttachHeadersInterceptor(route.headers()));
+        return ClientInterceptors.intercept(channel, extras);
     }
 
     @Override

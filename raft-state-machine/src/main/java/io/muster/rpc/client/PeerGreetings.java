@@ -1,6 +1,5 @@
 package io.muster.rpc.client;
 
-import io.grpc.Grpc;
 import io.grpc.ManagedChannel;
 import io.grpc.Status;
 import io.grpc.StatusRuntimeException;
@@ -9,12 +8,10 @@ import io.muster.codec.ValueCodec;
 import io.muster.rpc.client.AdminPeers.Peer;
 import io.muster.rpc.proto.PeerServiceGrpc;
 import io.muster.rpc.proto.Wire;
-import io.muster.rpc.transport.RpcCredentials;
 import io.muster.security.ClusterCredentials;
 import io.muster.session.NodeIdentity;
 import io.muster.wire.NodeFrames;
 import java.time.Duration;
-import java.util.ArrayList;
 import java.util.List;
 import java.util.Optional;
 import java.util.concurrent.TimeUnit;
@@ -41,12 +38,7 @@ public final class PeerGreetings {
          * @param cluster as it knows the cluster; its incarnation is empty if it knows of no founding
          * @param empty whether its data directory held nothing when it started
          */
-        record SameCluster(String nodeId, ClusterIdentity cluster, boolean empty) implements Answer {
-            /** Whether the peer belongs to a cluster that was founded. */
-            public boolean founded() {
-                return !cluster.incarnation().isEmpty();
-            }
-        }
+        record SameCluster(String nodeId, ClusterIdentity cluster, boolean empty) implements Answer {}
 
         /** Nobody answered there, or nobody with the cluster's credentials. */
         record NoAnswer(String nodeId, String reason) implements Answer {
@@ -62,29 +54,22 @@ public final class PeerGreetings {
 
     /** Asks all peers, one after the other; blocks for this long for each at most. */
     public List<Answer> greetAll(Duration timeout) {
-        List<Answer> answers = new ArrayList<>();
-        peers.forEach(peer -> answers.add(greet(peer, timeout)));
-        return answers;
+        return peers.stream().map(peer -> greet(peer, timeout)).toList();
     }
 
     private Answer greet(Peer peer, Duration timeout) {
-        ManagedChannel channel = Grpc.newChannelBuilderForAddress(
-                        peer.host(), peer.port(), RpcCredentials.ofClient(credentials))
-                .intercept(new SecretClientInterceptor(credentials))
-                .build();
+        ManagedChannel channel =
+                AdminPeers.channelTo(peer.host(), peer.port(), credentials).build();
         try {
             Wire.Greeting theirs = PeerServiceGrpc.newBlockingStub(channel)
                     .withDeadlineAfter(timeout.toMillis(), TimeUnit.MILLISECONDS)
                     .greet(NodeFrames.greeting(self));
             return validate(peer, theirs);
         } catch (StatusRuntimeException e) {
-            String reason = e.getStatus().getCode() + ": " + e.getStatus().getDescription();
-            return switch (e.getStatus().getCode()) {
-                case FAILED_PRECONDITION ->
-                    new Answer.Mismatch(
-                            peer.nodeId(), String.valueOf(e.getStatus().getDescription()));
-                default -> new Answer.NoAnswer(peer.nodeId(), reason);
-            };
+            Status status = e.getStatus();
+            return status.getCode() == Status.Code.FAILED_PRECONDITION
+                    ? new Answer.Mismatch(peer.nodeId(), String.valueOf(status.getDescription()))
+                    : new Answer.NoAnswer(peer.nodeId(), status.getCode() + ": " + status.getDescription());
         } finally {
             channel.shutdownNow();
         }

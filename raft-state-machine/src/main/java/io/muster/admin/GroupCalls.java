@@ -1,0 +1,129 @@
+package io.muster.admin;
+
+import com.google.rpc.ResourceInfo;
+import io.muster.core.message.Command;
+import io.muster.core.message.GroupCommand;
+import io.muster.core.message.GroupCommand.MemberKey;
+import io.muster.core.message.GroupInspection;
+import io.muster.core.message.Response;
+import io.muster.core.message.StreamsCommand;
+import io.muster.rpc.proto.AdminServiceGrpc;
+import io.muster.rpc.proto.AdminWire;
+import io.muster.rpc.proto.AdminWire.GroupDetails;
+import io.muster.rpc.proto.AdminWire.GroupHistoryResponse;
+import io.muster.rpc.proto.AdminWire.GroupRequest;
+import io.muster.rpc.proto.AdminWire.GroupResponse;
+import io.muster.rpc.proto.Wire;
+import io.muster.rpc.transport.ErrorDetails;
+import io.muster.runtime.query.GroupObservation;
+import io.muster.runtime.query.GroupQueries;
+import io.muster.session.LocalShards;
+import io.muster.wire.AdminGroupCodec;
+import io.muster.wire.InspectionCodec;
+import java.util.List;
+import java.util.concurrent.CompletableFuture;
+import java.util.concurrent.Executor;
+import java.util.function.Function;
+
+/** Answers the admin calls that read or change one group. */
+final class GroupCalls {
+    private final String nodeId;
+    private final LocalShards shards;
+    private final LocalNode node;
+    private final LeaderCalls leaders;
+    private final Executor encoder;
+
+    /** @param encoder takes the encoding of groups off the shards' threads */
+    GroupCalls(String nodeId, LocalShards shards, LocalNode node, LeaderCalls leaders, Executor encoder) {
+        this.nodeId = nodeId;
+        this.shards = shards;
+        this.node = node;
+        this.leaders = leaders;
+        this.encoder = encoder;
+    }
+
+    void addTo(MethodTable methods) {
+        methods.add(AdminServiceGrpc.getDescribeGroupMethod(), this::describe)
+                .addForGroup(AdminServiceGrpc.getInspectGroupMethod(), this::inspect)
+                .addForGroup(AdminServiceGrpc.getGroupHistoryMethod(), this::history)
+                .addForGroup(AdminServiceGrpc.getDeleteGroupMethod(), change(GroupCommand.Delete::new))
+                .addForGroup(AdminServiceGrpc.getReleaseGroupMethod(), change(GroupCommand.Release::new))
+                .addForGroup(AdminServiceGrpc.getResetTopologyMethod(), change(StreamsCommand.ResetTopology::new))
+                .addForGroup(AdminServiceGrpc.getRemoveMemberMethod(), this::removeMember)
+                .addForGroup(AdminServiceGrpc.getFreezeGroupMethod(), this::freeze)
+                .addForGroup(AdminServiceGrpc.getThawGroupMethod(), change(GroupCommand.Thaw::new));
+    }
+
+    /** Answers for the group whenever this node leads its shard. */
+    GroupQueries queries(String groupId) {
+        return node.leader(leaders.shardOf(groupId));
+    }
+
+    /** Reads a group at its leader. */
+    CompletableFuture<GroupDetails> describe(GroupRequest request) {
+        int shard = leaders.shardOf(request.getGroupId());
+        return leaders.ask(
+                AdminServiceGrpc.getDescribeGroupMethod(),
+                shard,
+                request,
+                led -> describeHere(led.getGroupId(), encoder));
+    }
+
+    /** Reads a group whose shard this node leads, and encodes it on the given thread. */
+    CompletableFuture<GroupDetails> describeHere(String groupId, Executor thread) {
+        return queries(groupId)
+                .observe(groupId)
+                .thenApplyAsync(
+                        seen -> AdminGroupCodec.encode(found(groupId, seen))
+                                .setShard(leaders.shardOf(groupId))
+                                .setLeaderId(nodeId)
+                                .build(),
+                        thread);
+    }
+
+    private CompletableFuture<Wire.Inspection> inspect(AdminWire.InspectGroupRequest request) {
+        String groupId = request.getGroupId();
+        return queries(groupId)
+                .observe(groupId)
+                .thenApplyAsync(
+                        seen -> InspectionCodec.encode(
+                                (GroupInspection) found(groupId, seen).inspection()),
+                        encoder);
+    }
+
+    private static GroupObservation found(String groupId, GroupObservation observation) {
+        AdminErrors.requireDone(observation.inspection(), ErrorDetails.resource("group", groupId));
+        return observation;
+    }
+
+    private CompletableFuture<GroupHistoryResponse> history(GroupRequest request) {
+        return submit(new GroupCommand.History(request.getGroupId()))
+                .thenApply(history -> GroupHistoryResponse.newBuilder()
+                        .addAllEntries(AdminGroupCodec.encode(((Response.GroupHistory) history).entries()))
+                        .build());
+    }
+
+    private CompletableFuture<GroupResponse> removeMember(AdminWire.RemoveMemberRequest request) {
+        MemberKey member = new MemberKey(request.getMemberId(), request.getInstanceId());
+        return change(new GroupCommand.RemoveMembers(request.getGroupId(), List.of(member), true));
+    }
+
+    private CompletableFuture<GroupResponse> freeze(AdminWire.FreezeGroupRequest request) {
+        return change(new GroupCommand.Freeze(
+                request.getGroupId(), request.getDurationMillis(), request.getKeepLost(), request.getNote()));
+    }
+
+    private Function<GroupRequest, CompletableFuture<GroupResponse>> change(Function<String, Command> ofGroupId) {
+        return request -> change(ofGroupId.apply(request.getGroupId()));
+    }
+
+    private CompletableFuture<GroupResponse> change(Command command) {
+        return submit(command).thenApply(response -> GroupResponse.getDefaultInstance());
+    }
+
+    /** Decides here; a refusal becomes gRPC's status. */
+    private CompletableFuture<Response> submit(Command command) {
+        ResourceInfo group = ErrorDetails.resource("group", command.groupId());
+        return shards.submit(command).thenApply(response -> AdminErrors.requireDone(response, group));
+    }
+}
