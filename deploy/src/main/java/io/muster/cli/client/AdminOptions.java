@@ -29,9 +29,8 @@ import picocli.CommandLine.ParseResult;
 import picocli.CommandLine.Spec;
 
 /** Options common to all admin commands: the node to ask and the output format. */
-@SuppressWarnings("NullAway.Init")
-public // picocli sets the fields
-final class AdminOptions {
+@SuppressWarnings("NullAway.Init") // picocli sets the fields
+public final class AdminOptions {
     /**
      * Would log a stack trace for errors that the command prints in one line. Held here because java.util.logging drops unreferenced
      * loggers.
@@ -82,12 +81,20 @@ final class AdminOptions {
 
     /** Sends a change request once and prints the answer with {@code show}; returns the exit code. */
     public int change(Function<AdminServiceBlockingStub, Output> show) {
-        return run(nodes -> output.print(nodes.change(show)));
+        return with(nodes -> nodes.change(show));
     }
 
     /** Sends a read-only request, retrying while there is no leader; returns the exit code. */
     public int read(Function<AdminServiceBlockingStub, Output> show) {
-        return run(nodes -> output.print(nodes.read(show)));
+        return with(nodes -> nodes.read(show));
+    }
+
+    /** Reads once, or with {@code --watch} after each message of the stream. */
+    public <T> int read(
+            WatchOption watch,
+            Function<AdminServiceBlockingStub, Iterator<T>> changes,
+            Function<AdminServiceBlockingStub, Output> show) {
+        return watch.isOn() ? watch(changes, (stub, change) -> show.apply(stub)) : read(show);
     }
 
     /**
@@ -115,9 +122,9 @@ final class AdminOptions {
     public <T> int watch(
             Function<AdminServiceBlockingStub, Iterator<T>> open,
             BiFunction<AdminServiceBlockingStub, T, Output> show) {
-        WatchOutput updates = output.watch();
+
         return run(nodes -> {
-            nodes.follow(open, (stub, update) -> updates.print(show.apply(stub, update)));
+            nodes.follow(open, (stub, update) -> output.printUpdate(show.apply(stub, update)));
             return 0;
         });
     }
@@ -189,14 +196,18 @@ final class AdminOptions {
         }
     }
 
-    /** An answer in human-readable and machine-readable form. */
-    public record Output(String text, String json, int exitCode) {
+    /** An answer: as text for people, and as a value that is written as JSON. */
+    public record Output(String text, Object value, int exitCode) {
         public Output {
             text = Printable.lines(text);
         }
 
-        public Output(String text, String json) {
-            this(text, json, 0);
+        public Output(String text, Object value) {
+            this(text, value, 0);
+        }
+
+        public String json() {
+            return Json.write(value);
         }
     }
 }

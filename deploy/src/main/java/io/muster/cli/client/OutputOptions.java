@@ -3,15 +3,16 @@ package io.muster.cli.client;
 import io.muster.cli.client.AdminOptions.Output;
 import io.muster.support.Printable;
 import java.io.PrintWriter;
+import java.time.Instant;
+import java.time.temporal.ChronoUnit;
 import org.jspecify.annotations.Nullable;
 import picocli.CommandLine.Model.CommandSpec;
 import picocli.CommandLine.Option;
 import picocli.CommandLine.Spec;
 
 /** The option {@code -o}, and the printing of answers and failures that goes with it. */
-@SuppressWarnings("NullAway.Init")
-public // picocli sets the fields
-final class OutputOptions {
+@SuppressWarnings("NullAway.Init") // picocli sets the fields
+public final class OutputOptions {
     private static final int FAILED = 1;
 
     @Spec
@@ -23,6 +24,8 @@ final class OutputOptions {
             paramLabel = "FORMAT",
             description = "table (default) or json.")
     private Format format;
+
+    private String lastUpdate = "";
 
     /** How an answer is shown. */
     enum Format {
@@ -51,8 +54,18 @@ final class OutputOptions {
         err.flush();
     }
 
-    /** A printer for the updates of one {@code --watch}. */
-    WatchOutput watch() {
-        return new WatchOutput(spec.commandLine().getOut(), format);
+    /**
+     * Prints an update of {@code --watch} that differs from the last: a table under the time, or JSON as one line. Returns
+     * false once nobody reads the output, as behind {@code | head}.
+     */
+    boolean printUpdate(Output output) {
+        PrintWriter out = spec.commandLine().getOut();
+        boolean json = format == Format.json;
+        String next = json ? output.json().replaceAll("\\r?\\n *", "") : output.text();
+        if (!next.equals(lastUpdate)) {
+            lastUpdate = next;
+            out.println(json ? next : "--- %s%n%s%n".formatted(Instant.now().truncatedTo(ChronoUnit.SECONDS), next));
+        }
+        return !out.checkError() && !System.out.checkError();
     }
 }

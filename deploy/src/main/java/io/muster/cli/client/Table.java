@@ -4,6 +4,8 @@ import io.muster.support.Printable;
 import java.util.ArrayList;
 import java.util.Arrays;
 import java.util.List;
+import java.util.stream.Collectors;
+import java.util.stream.IntStream;
 
 /** Columns as wide as their content. No cell can break its line or act on the terminal. */
 public final class Table {
@@ -20,22 +22,20 @@ public final class Table {
 
     @Override
     public String toString() {
-        int columns = rows.get(0).size();
-        int[] widths = new int[columns];
-        rows.forEach(row -> {
-            for (int i = 0; i < columns; i++) {
-                widths[i] = Math.max(widths[i], row.get(i).length());
-            }
-        });
-        StringBuilder text = new StringBuilder();
-        for (List<String> row : rows) {
-            StringBuilder line = new StringBuilder();
-            for (int i = 0; i < columns; i++) {
-                line.append(row.get(i));
-                line.append(" ".repeat(widths[i] - row.get(i).length() + 2));
-            }
-            text.append(line.toString().stripTrailing()).append(System.lineSeparator());
-        }
-        return text.toString().stripTrailing();
+        String format = IntStream.range(0, rows.get(0).size())
+                .mapToObj(column -> "%-" + (width(column) + 2) + "s")
+                .collect(Collectors.joining());
+        return rows.stream()
+                .map(row -> format.formatted(row.toArray()).stripTrailing())
+                .collect(Collectors.joining(System.lineSeparator()))
+                .stripTrailing();
+    }
+
+    private int width(int column) {
+        return rows.stream().mapToInt(row -> row.get(column).length()).max().orElse(0);
+    }
+
+    public static String orDash(String cell) {
+        return cell.isEmpty() ? "-" : cell;
     }
 }

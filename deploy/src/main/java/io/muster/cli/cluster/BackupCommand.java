@@ -6,15 +6,14 @@ import io.muster.cli.client.AdminOptions;
 import io.muster.cli.client.AdminOptions.Output;
 import io.muster.cli.client.CommandFailure;
 import io.muster.cli.client.FailoverClient;
-import io.muster.cli.client.Json;
 import io.muster.rpc.proto.AdminWire;
+import io.muster.support.AtomicFile;
 import java.io.IOException;
 import java.io.UncheckedIOException;
 import java.nio.ByteBuffer;
 import java.nio.channels.FileChannel;
 import java.nio.file.Files;
 import java.nio.file.Path;
-import java.nio.file.StandardCopyOption;
 import java.nio.file.StandardOpenOption;
 import java.util.concurrent.Callable;
 import picocli.CommandLine.Command;
@@ -63,7 +62,7 @@ public final class BackupCommand implements Callable<Integer> {
                 BackupSummary backup = take(nodes);
                 return new Output(
                         "Wrote " + file + "." + System.lineSeparator() + BackupText.text(backup),
-                        Json.write(BackupText.json(file, backup)));
+                        BackupText.json(file, backup));
             } catch (IOException e) {
                 throw new CommandFailure(file + " was not written: " + BackupText.reason(e));
             }
@@ -77,10 +76,7 @@ public final class BackupCommand implements Callable<Integer> {
         try {
             download(nodes, partial);
             BackupSummary backup = BackupReader.check(partial);
-            Files.move(partial, file, StandardCopyOption.ATOMIC_MOVE);
-            try (FileChannel names = FileChannel.open(directory, StandardOpenOption.READ)) {
-                names.force(true);
-            }
+            AtomicFile.move(partial, file);
             return backup;
         } finally {
             Files.deleteIfExists(partial);

@@ -2,6 +2,7 @@ package io.muster.cli.cluster;
 
 import io.muster.backup.BackupOrigin;
 import io.muster.backup.BackupSummary;
+import io.muster.cli.client.Json;
 import io.muster.cli.client.Table;
 import io.muster.support.ByteSizes;
 import java.io.IOException;
@@ -9,8 +10,6 @@ import java.nio.file.AccessDeniedException;
 import java.nio.file.NoSuchFileException;
 import java.nio.file.Path;
 import java.time.temporal.ChronoUnit;
-import java.util.LinkedHashMap;
-import java.util.Map;
 
 /** Shows what a backup holds. */
 final class BackupText {
@@ -36,21 +35,20 @@ final class BackupText {
                 shards.toString());
     }
 
-    static Map<String, Object> json(Path file, BackupSummary backup) {
-        Map<String, Object> json = new LinkedHashMap<>();
-        json.put("file", file.toString());
-        json.put("clusterName", backup.origin().clusterName());
-        json.put("incarnation", backup.origin().incarnation());
-        json.put("nodeId", backup.origin().nodeId());
-        json.put("takenAt", backup.origin().takenAt().toString());
-        json.put("musterVersion", backup.origin().musterVersion());
-        json.put("featureLevel", backup.featureLevel());
-        json.put("formatVersion", backup.formatVersion());
-        json.put("groups", backup.groups());
-        json.put("bytes", backup.fileBytes());
-        json.put("checksum", backup.checksum());
-        json.put("shards", backup.shards());
-        return json;
+    static Json json(Path file, BackupSummary backup) {
+        return new Json()
+                .put("file", file.toString())
+                .put("clusterName", backup.origin().clusterName())
+                .put("incarnation", backup.origin().incarnation())
+                .put("nodeId", backup.origin().nodeId())
+                .put("takenAt", backup.origin().takenAt().toString())
+                .put("musterVersion", backup.origin().musterVersion())
+                .put("featureLevel", backup.featureLevel())
+                .put("formatVersion", backup.formatVersion())
+                .put("groups", backup.groups())
+                .put("bytes", backup.fileBytes())
+                .put("checksum", backup.checksum())
+                .put("shards", backup.shards());
     }
 
     /** The JDK's messages for the common failures are only a path. */

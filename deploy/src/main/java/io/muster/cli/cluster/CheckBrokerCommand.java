@@ -1,9 +1,8 @@
 package io.muster.cli.cluster;
 
 import io.muster.cli.client.AdminOptions.Output;
-import io.muster.cli.client.Json;
 import io.muster.cli.client.OutputOptions;
-import io.muster.cli.client.Table;
+import io.muster.cli.cluster.DoctorCommand.Row;
 import io.muster.gateway.check.BrokerCheck;
 import io.muster.gateway.check.BrokerReport;
 import io.muster.gateway.check.BrokerReport.Finding;
@@ -50,7 +49,6 @@ import picocli.CommandLine.Spec;
         })
 @SuppressWarnings("NullAway.Init") // picocli sets the fields
 public final class CheckBrokerCommand implements Callable<Integer> {
-    private static final int WARNINGS_EXIT = 4;
     private static final String CLUSTER_NAME = "check";
 
     @Spec
@@ -86,15 +84,8 @@ public final class CheckBrokerCommand implements Callable<Integer> {
     @Mixin
     private OutputOptions output;
 
-    private record FindingJson(String check, String severity, String summary, String advice) {}
-
     private record ReportJson(
-            String clusterId,
-            String scratchName,
-            long problems,
-            long warnings,
-            long skipped,
-            List<FindingJson> results) {}
+            String clusterId, String scratchName, long problems, long warnings, long skipped, List<Row> results) {}
 
     @Override
     public Integer call() {
@@ -133,25 +124,22 @@ public final class CheckBrokerCommand implements Callable<Integer> {
     }
 
     private static Output show(BrokerReport report) {
-        Table table = new Table("CHECK", "RESULT", "FINDING");
-        for (Finding finding : report.findings()) {
-            table.row(finding.check(), severityName(finding), finding.summary());
-            if (!finding.advice().isEmpty()) {
-                table.row("", "", "-> " + finding.advice());
-            }
-        }
         long problems = report.count(Verdict.PROBLEM);
         long warnings = report.count(Verdict.WARNING);
         long skipped = report.count(Verdict.SKIPPED);
-        List<FindingJson> results = report.findings().stream()
-                .map(each -> new FindingJson(each.check(), severityName(each), each.summary(), each.advice()))
+        List<Row> results = report.findings().stream()
+                .map(each -> new Row(each.check(), severityName(each), each.summary(), each.advice()))
                 .toList();
         return new Output(
                 "%s%nKafka cluster %s: %s problem(s), %s warning(s), %s skipped"
-                        .formatted(table, Printable.line(report.clusterId()), problems, warnings, skipped),
-                Json.write(
-                        new ReportJson(report.clusterId(), report.scratchName(), problems, warnings, skipped, results)),
-                problems > 0 ? ClusterHealth.UNHEALTHY_EXIT : warnings + skipped > 0 ? WARNINGS_EXIT : 0);
+                        .formatted(
+                                DoctorCommand.table(results),
+                                Printable.line(report.clusterId()),
+                                problems,
+                                warnings,
+                                skipped),
+                new ReportJson(report.clusterId(), report.scratchName(), problems, warnings, skipped, results),
+                problems > 0 ? ClusterHealth.UNHEALTHY_EXIT : warnings + skipped > 0 ? DoctorCommand.WARNINGS_EXIT : 0);
     }
 
     private static String severityName(Finding finding) {

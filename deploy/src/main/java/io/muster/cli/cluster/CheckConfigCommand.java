@@ -1,7 +1,6 @@
 package io.muster.cli.cluster;
 
 import io.muster.cli.client.AdminOptions.Output;
-import io.muster.cli.client.Json;
 import io.muster.cli.client.OutputOptions;
 import io.muster.server.config.ConfigCheck;
 import java.nio.file.Path;
@@ -44,7 +43,7 @@ public final class CheckConfigCommand implements Callable<Integer> {
     @Override
     public Integer call() {
         ConfigCheck check = ConfigCheck.of(file, !offline);
-        return output.print(new Output(text(check), Json.write(check), exitCode(check)));
+        return output.print(new Output(text(check), check, exitCode(check)));
     }
 
     private static int exitCode(ConfigCheck check) {

@@ -4,17 +4,17 @@ import io.muster.cli.client.AdminOptions;
 import io.muster.cli.client.AdminOptions.Output;
 import io.muster.cli.client.Json;
 import io.muster.cli.client.Table;
-import io.muster.cli.client.WatchOutput;
+import io.muster.cli.client.WatchOption;
 import io.muster.rpc.proto.AdminServiceGrpc.AdminServiceBlockingStub;
 import io.muster.rpc.proto.AdminWire;
+import io.muster.rpc.proto.AdminWire.ClusterStatusResponse;
+import io.muster.rpc.proto.AdminWire.NodeState;
+import io.muster.rpc.proto.AdminWire.ShardState;
 import java.util.ArrayList;
 import java.util.Comparator;
 import java.util.Iterator;
-import java.util.LinkedHashMap;
 import java.util.List;
 import java.util.Map;
-import java.util.Set;
-import java.util.TreeSet;
 import java.util.stream.Collectors;
 import picocli.CommandLine.Command;
 import picocli.CommandLine.Mixin;
@@ -44,14 +44,11 @@ public final class ClusterCommand {
                                     "Also a digest of each store, equal on nodes with equal content. Reads the stores"
                                             + " from end to end: give large ones time with --timeout.")
                     boolean digest,
-            @Option(
-                            names = {"-w", "--watch"},
-                            description = WatchOutput.HELP)
-                    boolean watch) {
-        if (watch && digest) {
+            @Mixin WatchOption watch) {
+        if (watch.isOn() && digest) {
             throw options.usageError("--watch cannot be combined with --digest");
         }
-        if (watch) {
+        if (watch.isOn()) {
             return options.watch(ClusterCommand::updates, (stub, update) -> show(update.getStatus()));
         }
         return options.read(stub -> show(stub.clusterStatus(
@@ -76,7 +73,7 @@ public final class ClusterCommand {
             String leader = moved.getLeaderId().isEmpty() ? nodeId : moved.getLeaderId();
             return new Output(
                     "Shard " + shard + " is led by " + (leader.isEmpty() ? "another node" : leader) + ".",
-                    Json.write(Map.of("shard", shard, "leader", leader)));
+                    Map.of("shard", shard, "leader", leader));
         });
     }
 
@@ -94,14 +91,14 @@ public final class ClusterCommand {
                             .setLevel(level == 0 ? newestLevel(stub) : level)
                             .build())
                     .getLevel();
-            return new Output("The cluster is at feature level " + raised + ".", Json.write(Map.of("level", raised)));
+            return new Output("The cluster is at feature level " + raised + ".", Map.of("level", raised));
         });
     }
 
     /** The service's own default is the level of the oldest node, with which a raise during an upgrade would succeed and do nothing. */
     private static int newestLevel(AdminServiceBlockingStub stub) {
         return stub.clusterStatus(AdminWire.ClusterStatusRequest.getDefaultInstance()).getNodesList().stream()
-                .mapToInt(AdminWire.NodeState::getSupportedFeatureLevel)
+                .mapToInt(NodeState::getSupportedFeatureLevel)
                 .max()
                 .orElse(0);
     }
@@ -124,7 +121,7 @@ public final class ClusterCommand {
                 table.row(taken.getShard(), taken.getIndex());
                 json.add(Map.of("shard", taken.getShard(), "index", taken.getIndex()));
             });
-            return new Output(table.toString(), Json.write(json));
+            return new Output(table.toString(), json);
         });
     }
 
@@ -132,7 +129,7 @@ public final class ClusterCommand {
         return stub.watchCluster(AdminWire.WatchClusterRequest.getDefaultInstance());
     }
 
-    static Output show(AdminWire.ClusterStatusResponse status) {
+    static Output show(ClusterStatusResponse status) {
         Table table = new Table(
                 "NODE",
                 "ADDRESS",
@@ -144,59 +141,60 @@ public final class ClusterCommand {
                 "COMMITTED",
                 "SNAPSHOT",
                 hasDigests(status) ? "DIGEST" : "");
-        List<Map<String, Object>> nodes = new ArrayList<>();
-        for (AdminWire.NodeState node : status.getNodesList()) {
+
+        for (NodeState node : status.getNodesList()) {
             if (!node.getReachable()) {
                 table.row(node.getNodeId(), node.getRpcAddress(), "-", "unreachable", "-", "-", "-", "-", "-", "");
             }
-            List<Map<String, Object>> shards = new ArrayList<>();
-            node.getShardsList().forEach(shard -> {
+
+            for (ShardState shard : node.getShardsList()) {
                 table.row(
                         node.getNodeId(),
                         node.getRpcAddress(),
                         shard.getShard(),
                         shard.getRole(),
-                        shard.getLeaderId().isEmpty() ? "-" : shard.getLeaderId(),
+                        Table.orDash(shard.getLeaderId()),
                         shard.getTerm(),
                         shard.getAppliedIndex(),
                         shard.getCommitIndex(),
                         shard.getSnapshotIndex() < 0 ? "-" : shard.getSnapshotIndex(),
                         shortened(shard.getStoreDigest()));
-                shards.add(json(shard));
-            });
-            nodes.add(json(node, shards));
+            }
         }
         ClusterHealth health = ClusterHealth.of(status);
         String text = "Cluster " + status.getClusterName() + ", " + status.getShards() + " shard(s)"
                 + System.lineSeparator() + table + DiskText.table(status) + System.lineSeparator()
                 + GatewayText.text(status) + claims(status)
                 + gatewayWarnings(status) + health.text();
-        Map<String, Object> json = new LinkedHashMap<>();
-        json.put("clusterName", status.getClusterName());
-        json.put("shards", status.getShards());
-        json.put("nodes", nodes);
-        json.put("bootstrapServers", status.getBootstrapServers());
-        json.put("gatewayListeners", GatewayText.json(status));
-        json.putAll(health.json());
-        return new Output(text, Json.write(json), health.exitCode());
+        Json json = new Json()
+                .put("clusterName", status.getClusterName())
+                .put("shards", status.getShards())
+                .putEach("nodes", status.getNodesList(), ClusterCommand::json)
+                .put("bootstrapServers", status.getBootstrapServers())
+                .putEach("gatewayListeners", status.getGatewayListenersList(), GatewayText::json)
+                .put("gateways", health.gateways())
+                .put("gatewaysWithoutUpstream", health.gatewaysWithoutUpstream())
+                .put("healthy", health.problems().isEmpty())
+                .put("problems", health.problems());
+        return new Output(text, json, health.exitCode());
     }
 
     /** One line per problem, although a gateway reports it to every node. */
-    private static String gatewayWarnings(AdminWire.ClusterStatusResponse status) {
-        Set<String> all = new TreeSet<>();
-        status.getNodesList().forEach(node -> all.addAll(node.getGatewayTroublesList()));
-        StringBuilder lines = new StringBuilder();
-        all.forEach(warning ->
-                lines.append(System.lineSeparator()).append("Gateway ").append(warning));
-        return lines.toString();
+    private static String gatewayWarnings(ClusterStatusResponse status) {
+        return status.getNodesList().stream()
+                .flatMap(node -> node.getGatewayTroublesList().stream())
+                .distinct()
+                .sorted()
+                .map(warning -> System.lineSeparator() + "Gateway " + warning)
+                .collect(Collectors.joining());
     }
 
     /** One line per shard that has a leader. */
-    private static String claims(AdminWire.ClusterStatusResponse status) {
+    private static String claims(ClusterStatusResponse status) {
         return status.getNodesList().stream()
                 .flatMap(node -> node.getShardsList().stream())
-                .filter(AdminWire.ShardState::hasClaims)
-                .sorted(Comparator.comparingInt(AdminWire.ShardState::getShard))
+                .filter(ShardState::hasClaims)
+                .sorted(Comparator.comparingInt(ShardState::getShard))
                 .map(shard -> "%nClaims of shard %s: %s held, %s waiting, %s in trouble"
                         .formatted(
                                 shard.getShard(),
@@ -206,7 +204,7 @@ public final class ClusterCommand {
                 .collect(Collectors.joining());
     }
 
-    private static boolean hasDigests(AdminWire.ClusterStatusResponse status) {
+    private static boolean hasDigests(ClusterStatusResponse status) {
         return status.getNodesList().stream()
                 .flatMap(node -> node.getShardsList().stream())
                 .anyMatch(shard -> !shard.getStoreDigest().isEmpty());
@@ -216,44 +214,36 @@ public final class ClusterCommand {
         return digest.substring(0, Math.min(DIGEST_LETTERS, digest.length()));
     }
 
-    private static Map<String, Object> json(AdminWire.NodeState node, List<Map<String, Object>> shards) {
-        Map<String, Object> json = new LinkedHashMap<>();
-        json.put("nodeId", node.getNodeId());
-        json.put("address", node.getRpcAddress());
-        json.put("reachable", node.getReachable());
-        json.put("trouble", node.getTrouble());
-        json.put("gateways", node.getGateways());
-        json.put("gatewayTroubles", List.copyOf(node.getGatewayTroublesList()));
-        json.put("supportedFeatureLevel", node.getSupportedFeatureLevel());
-        if (node.hasDisk()) {
-            json.put("disk", DiskText.json(node.getDisk()));
-        }
-        json.put("shards", shards);
-        return json;
+    private static Json json(NodeState node) {
+        return new Json()
+                .put("nodeId", node.getNodeId())
+                .put("address", node.getRpcAddress())
+                .put("reachable", node.getReachable())
+                .put("trouble", node.getTrouble())
+                .put("gateways", node.getGateways())
+                .put("gatewayTroubles", node.getGatewayTroublesList())
+                .put("supportedFeatureLevel", node.getSupportedFeatureLevel())
+                .putIf(node.hasDisk(), "disk", DiskText.json(node.getDisk()))
+                .putEach("shards", node.getShardsList(), ClusterCommand::json);
     }
 
-    private static Map<String, Object> json(AdminWire.ShardState shard) {
-        Map<String, Object> json = new LinkedHashMap<>();
-        json.put("shard", shard.getShard());
-        json.put("role", shard.getRole());
-        json.put("leader", shard.getLeaderId());
-        json.put("term", shard.getTerm());
-        json.put("appliedIndex", shard.getAppliedIndex());
-        json.put("commitIndex", shard.getCommitIndex());
-        json.put("snapshotIndex", shard.getSnapshotIndex());
-        if (!shard.getStoreDigest().isEmpty()) {
-            json.put("storeDigest", shard.getStoreDigest());
-        }
-        json.put("featureLevel", shard.getFeatureLevel());
-        json.put("leaderChanges", shard.getLeaderChanges());
-        json.put("logBytes", shard.getLogBytes());
-        json.put("snapshotBytes", shard.getSnapshotBytes());
-        json.put("storeBytes", shard.getStoreBytes());
-        if (shard.hasClaims()) {
-            json.put("claimsHeld", shard.getClaims().getHeld());
-            json.put("claimsWaiting", shard.getClaims().getWaiting());
-            json.put("claimsInTrouble", shard.getClaims().getInTrouble());
-        }
-        return json;
+    private static Json json(ShardState shard) {
+        return new Json()
+                .put("shard", shard.getShard())
+                .put("role", shard.getRole())
+                .put("leader", shard.getLeaderId())
+                .put("term", shard.getTerm())
+                .put("appliedIndex", shard.getAppliedIndex())
+                .put("commitIndex", shard.getCommitIndex())
+                .put("snapshotIndex", shard.getSnapshotIndex())
+                .putIf(!shard.getStoreDigest().isEmpty(), "storeDigest", shard.getStoreDigest())
+                .put("featureLevel", shard.getFeatureLevel())
+                .put("leaderChanges", shard.getLeaderChanges())
+                .put("logBytes", shard.getLogBytes())
+                .put("snapshotBytes", shard.getSnapshotBytes())
+                .put("storeBytes", shard.getStoreBytes())
+                .putIf(shard.hasClaims(), "claimsHeld", shard.getClaims().getHeld())
+                .putIf(shard.hasClaims(), "claimsWaiting", shard.getClaims().getWaiting())
+                .putIf(shard.hasClaims(), "claimsInTrouble", shard.getClaims().getInTrouble());
     }
 }

@@ -3,9 +3,7 @@ package io.muster.cli.cluster;
 import io.muster.rpc.proto.AdminWire;
 import io.muster.session.ConnectedGateways;
 import java.util.ArrayList;
-import java.util.LinkedHashMap;
 import java.util.List;
-import java.util.Map;
 import java.util.Set;
 import java.util.stream.Collectors;
 import java.util.stream.IntStream;
@@ -16,13 +14,7 @@ import java.util.stream.IntStream;
  * @param gateways the most gateways that any node is connected to
  * @param gatewaysWithoutUpstream how many gateways say that no broker answers them
  */
-record ClusterHealth(
-        List<String> nodesDown,
-        List<Integer> shardsWithoutLeader,
-        int gateways,
-        int gatewaysWithoutUpstream,
-        List<String> diskProblems,
-        List<String> stuckShards) {
+record ClusterHealth(int gateways, int gatewaysWithoutUpstream, List<String> problems) {
     /** 1 means that the node could not be asked, and 2 is wrong usage. */
     static final int UNHEALTHY_EXIT = 3;
 
@@ -38,24 +30,29 @@ record ClusterHealth(
                 .filter(warning -> warning.endsWith(ConnectedGateways.UPSTREAM_UNREACHABLE))
                 .distinct()
                 .count();
-        return new ClusterHealth(
-                nodes.stream()
-                        .filter(node -> !node.getReachable()
-                                && node.getDisk().getState() != AdminWire.DiskStatus.State.STATE_STOPPING)
-                        .map(AdminWire.NodeState::getNodeId)
-                        .toList(),
-                IntStream.range(0, status.getShards())
-                        .filter(shard -> !led.contains(shard))
-                        .boxed()
-                        .toList(),
-                nodes.stream().mapToInt(AdminWire.NodeState::getGateways).reduce(away, Math::max),
-                away,
-                DiskText.problems(nodes),
-                nodes.stream()
-                        .flatMap(node -> node.getShardsList().stream()
-                                .filter(AdminWire.ShardState::hasStuckThread)
-                                .map(shard -> "shard " + shard.getShard() + " is stuck on node " + node.getNodeId()))
-                        .toList());
+        int gateways = nodes.stream().mapToInt(AdminWire.NodeState::getGateways).reduce(away, Math::max);
+        List<String> problems = new ArrayList<>();
+        nodes.stream()
+                .filter(node ->
+                        !node.getReachable() && node.getDisk().getState() != AdminWire.DiskStatus.State.STATE_STOPPING)
+                .forEach(node -> problems.add("node " + node.getNodeId() + " is down"));
+        IntStream.range(0, status.getShards())
+                .filter(shard -> !led.contains(shard))
+                .forEach(shard -> problems.add("shard " + shard + " has no leader"));
+        for (AdminWire.NodeState node : nodes) {
+            node.getShardsList().stream()
+                    .filter(AdminWire.ShardState::hasStuckThread)
+                    .forEach(shard ->
+                            problems.add("shard " + shard.getShard() + " is stuck on node " + node.getNodeId()));
+        }
+        boolean diskProblems = problems.addAll(DiskText.problems(nodes));
+        if (gateways == 0 && !diskProblems) { // a stopped coordinator does not report its gateways
+            problems.add("no gateway is connected");
+        }
+        if (away > 0) {
+            problems.add(away + " gateway(s) cannot reach upstream");
+        }
+        return new ClusterHealth(gateways, away, problems);
     }
 
     int exitCode() {
@@ -71,29 +68,5 @@ record ClusterHealth(
                 ? "Healthy: all nodes are up, every shard has a leader, upstream answers"
                 : "UNHEALTHY: " + String.join("; ", problems());
         return "%nUpstream: %s%n%s".formatted(upstream, summary);
-    }
-
-    Map<String, Object> json() {
-        Map<String, Object> json = new LinkedHashMap<>();
-        json.put("gateways", gateways);
-        json.put("gatewaysWithoutUpstream", gatewaysWithoutUpstream);
-        json.put("healthy", problems().isEmpty());
-        json.put("problems", problems());
-        return json;
-    }
-
-    private List<String> problems() {
-        List<String> problems = new ArrayList<>();
-        nodesDown.forEach(node -> problems.add("node " + node + " is down"));
-        shardsWithoutLeader.forEach(shard -> problems.add("shard " + shard + " has no leader"));
-        problems.addAll(stuckShards);
-        problems.addAll(diskProblems);
-        if (gateways == 0 && diskProblems.isEmpty()) { // a stopped coordinator does not report its gateways
-            problems.add("no gateway is connected");
-        }
-        if (gatewaysWithoutUpstream > 0) {
-            problems.add(gatewaysWithoutUpstream + " gateway(s) cannot reach upstream");
-        }
-        return problems;
     }
 }

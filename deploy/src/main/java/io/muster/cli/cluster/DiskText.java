@@ -1,13 +1,12 @@
 package io.muster.cli.cluster;
 
+import io.muster.cli.client.Json;
 import io.muster.cli.client.Table;
 import io.muster.rpc.proto.AdminWire;
 import io.muster.rpc.proto.AdminWire.NodeState;
 import io.muster.support.ByteSizes;
 import java.util.List;
-import java.util.Map;
 import java.util.Optional;
-import java.util.TreeMap;
 import java.util.function.ToLongFunction;
 
 /** The disks' part of {@code cluster status}. */
@@ -45,15 +44,15 @@ final class DiskText {
         };
     }
 
-    static Map<String, Object> json(AdminWire.DiskStatus disk) {
-        return new TreeMap<>(Map.of(
-                "state", stateName(disk),
-                "freeBytes", disk.getFreeBytes(),
-                "totalBytes", disk.getTotalBytes(),
-                "warnBelowBytes", disk.getWarnBelowBytes(),
-                "refuseBelowBytes", disk.getRefuseBelowBytes(),
-                "stopBelowBytes", disk.getStopBelowBytes(),
-                "logLimitBytes", disk.getLogLimitBytes()));
+    static Json json(AdminWire.DiskStatus disk) {
+        return new Json()
+                .put("freeBytes", disk.getFreeBytes())
+                .put("logLimitBytes", disk.getLogLimitBytes())
+                .put("refuseBelowBytes", disk.getRefuseBelowBytes())
+                .put("state", stateName(disk))
+                .put("stopBelowBytes", disk.getStopBelowBytes())
+                .put("totalBytes", disk.getTotalBytes())
+                .put("warnBelowBytes", disk.getWarnBelowBytes());
     }
 
     private static String stateName(AdminWire.DiskStatus disk) {

@@ -6,7 +6,6 @@ import io.muster.admin.doctor.ClusterReport;
 import io.muster.admin.doctor.Diagnosis;
 import io.muster.cli.client.AdminOptions;
 import io.muster.cli.client.AdminOptions.Output;
-import io.muster.cli.client.Json;
 import io.muster.cli.client.Table;
 import io.muster.rpc.proto.AdminServiceGrpc.AdminServiceBlockingStub;
 import io.muster.rpc.proto.AdminWire.CheckResult;
@@ -42,14 +41,15 @@ import picocli.CommandLine.Mixin;
         })
 @SuppressWarnings("NullAway.Init") // picocli sets the fields
 public final class DoctorCommand implements Callable<Integer> {
-    private static final int WARNINGS_EXIT = 4;
+    static final int WARNINGS_EXIT = 4;
 
     @Mixin
     private AdminOptions options;
 
-    private record ResultJson(String check, String severity, String summary, String advice) {}
+    /** The result of one check, also of {@code check-broker}. */
+    record Row(String check, String severity, String summary, String advice) {}
 
-    private record DiagnosisJson(String clusterName, long problems, long warnings, List<ResultJson> results) {}
+    private record DiagnosisJson(String clusterName, long problems, long warnings, List<Row> results) {}
 
     @Override
     public Integer call() {
@@ -70,23 +70,27 @@ public final class DoctorCommand implements Callable<Integer> {
     }
 
     public static Output show(DiagnoseResponse diagnosis) {
-        Table table = new Table("CHECK", "RESULT", "FINDING");
-        for (CheckResult result : diagnosis.getResultsList()) {
-            table.row(result.getCheck(), severityName(result), result.getSummary());
-            if (!result.getAdvice().isEmpty()) {
-                table.row("", "", "-> " + result.getAdvice());
-            }
-        }
+        List<Row> results = diagnosis.getResultsList().stream()
+                .map(each -> new Row(each.getCheck(), severityName(each), each.getSummary(), each.getAdvice()))
+                .toList();
         long problems = count(diagnosis, Severity.SEVERITY_PROBLEM);
         long warnings = count(diagnosis, Severity.SEVERITY_WARNING);
-        List<ResultJson> results = diagnosis.getResultsList().stream()
-                .map(each -> new ResultJson(each.getCheck(), severityName(each), each.getSummary(), each.getAdvice()))
-                .toList();
         return new Output(
                 "%s%nCluster %s: %s problem(s), %s warning(s)"
-                        .formatted(table, Printable.line(diagnosis.getClusterName()), problems, warnings),
-                Json.write(new DiagnosisJson(diagnosis.getClusterName(), problems, warnings, results)),
+                        .formatted(table(results), Printable.line(diagnosis.getClusterName()), problems, warnings),
+                new DiagnosisJson(diagnosis.getClusterName(), problems, warnings, results),
                 problems > 0 ? ClusterHealth.UNHEALTHY_EXIT : warnings > 0 ? WARNINGS_EXIT : 0);
+    }
+
+    static Table table(List<Row> results) {
+        Table table = new Table("CHECK", "RESULT", "FINDING");
+        for (Row result : results) {
+            table.row(result.check(), result.severity(), result.summary());
+            if (!result.advice().isEmpty()) {
+                table.row("", "", "-> " + result.advice());
+            }
+        }
+        return table;
     }
 
     private static long count(DiagnoseResponse diagnosis, Severity severity) {

@@ -1,11 +1,10 @@
 package io.muster.cli.cluster;
 
+import io.muster.cli.client.Json;
 import io.muster.cli.client.Table;
 import io.muster.rpc.proto.AdminWire;
-import java.util.LinkedHashMap;
-import java.util.List;
-import java.util.Map;
 import java.util.TreeMap;
+import java.util.TreeSet;
 import java.util.stream.Collectors;
 
 /** Shows where the gateways take clients, for {@code cluster status}. */
@@ -30,10 +29,6 @@ final class GatewayText {
         return "%n%s%nClients: bootstrap.servers=%s%n".formatted(table, status.getBootstrapServers());
     }
 
-    static List<Map<String, Object>> json(AdminWire.ClusterStatusResponse status) {
-        return status.getGatewayListenersList().stream().map(GatewayText::json).toList();
-    }
-
     /** A rack without brokers is often misspelt. */
     private static String rack(AdminWire.GatewayListeners gateway) {
         return gateway.getRack().isEmpty()
@@ -41,26 +36,19 @@ final class GatewayText {
                 : gateway.getRack() + " (" + gateway.getRackBrokerIdsCount() + " broker(s))";
     }
 
-    private static Map<String, Object> json(AdminWire.GatewayListeners gateway) {
-        Map<String, Object> json = new LinkedHashMap<>();
-        json.put("host", gateway.getHost());
-        json.put("basePort", gateway.getBasePort());
-        json.put("bootstrapPort", gateway.getBootstrapPort());
-        json.put("rack", gateway.getRack());
-        json.put(
-                "brokers",
-                new TreeMap<>(gateway.getBrokerPortsMap())
-                        .entrySet().stream()
-                                .map(port -> json(gateway, port.getKey(), port.getValue()))
-                                .toList());
-        return json;
+    static Json json(AdminWire.GatewayListeners gateway) {
+        return new Json()
+                .put("host", gateway.getHost())
+                .put("basePort", gateway.getBasePort())
+                .put("bootstrapPort", gateway.getBootstrapPort())
+                .put("rack", gateway.getRack())
+                .putEach("brokers", new TreeSet<>(gateway.getBrokerPortsMap().keySet()), id -> json(gateway, id));
     }
 
-    private static Map<String, Object> json(AdminWire.GatewayListeners gateway, int brokerId, int port) {
-        Map<String, Object> json = new LinkedHashMap<>();
-        json.put("id", brokerId);
-        json.put("port", port);
-        json.put("inRack", gateway.getRackBrokerIdsList().contains(brokerId));
-        return json;
+    private static Json json(AdminWire.GatewayListeners gateway, int brokerId) {
+        return new Json()
+                .put("id", brokerId)
+                .put("port", gateway.getBrokerPortsOrThrow(brokerId))
+                .put("inRack", gateway.getRackBrokerIdsList().contains(brokerId));
     }
 }

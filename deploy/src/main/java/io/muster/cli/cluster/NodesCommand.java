@@ -8,9 +8,7 @@ import io.muster.cli.client.Table;
 import io.muster.rpc.proto.AdminServiceGrpc.AdminServiceBlockingStub;
 import io.muster.rpc.proto.AdminWire;
 import io.muster.rpc.proto.AdminWire.ListedNode;
-import java.util.LinkedHashMap;
 import java.util.Locale;
-import java.util.Map;
 import java.util.Set;
 import java.util.concurrent.atomic.AtomicLong;
 import java.util.function.Function;
@@ -154,22 +152,21 @@ public final class NodesCommand {
                     up ? node.getVotingShardsCount() + "/" + list.getShards() : "-",
                     up ? node.getLedShardsCount() : "-");
         }
-        Map<String, Object> json = new LinkedHashMap<>();
-        json.put("version", list.getVersion());
-        json.put("shards", list.getShards());
-        json.put("nodes", list.getNodesList().stream().map(NodesCommand::json).toList());
-        return new Output((table + "%n%n".formatted() + closing).strip(), Json.write(json));
+        Json json = new Json()
+                .put("version", list.getVersion())
+                .put("shards", list.getShards())
+                .putEach("nodes", list.getNodesList(), NodesCommand::json);
+        return new Output((table + "%n%n".formatted() + closing).strip(), json);
     }
 
-    private static Map<String, Object> json(ListedNode node) {
-        Map<String, Object> json = new LinkedHashMap<>();
-        json.put("nodeId", node.getNodeId());
-        json.put("raftAddress", node.getRaftAddress());
-        json.put("rpcAddress", node.getRpcAddress());
-        json.put("state", node.getState());
-        json.put("reachable", node.getReachable());
-        json.put("votingShards", node.getVotingShardsList());
-        json.put("ledShards", node.getLedShardsList());
-        return json;
+    private static Json json(ListedNode node) {
+        return new Json()
+                .put("nodeId", node.getNodeId())
+                .put("raftAddress", node.getRaftAddress())
+                .put("rpcAddress", node.getRpcAddress())
+                .put("state", node.getState())
+                .put("reachable", node.getReachable())
+                .put("votingShards", node.getVotingShardsList())
+                .put("ledShards", node.getLedShardsList());
     }
 }

@@ -10,9 +10,7 @@ import io.muster.server.config.ConfigFile;
 import io.muster.server.config.yaml.InvalidConfigException;
 import java.nio.file.Path;
 import java.util.ArrayList;
-import java.util.LinkedHashMap;
 import java.util.List;
-import java.util.Map;
 import java.util.concurrent.Callable;
 import picocli.CommandLine.Command;
 import picocli.CommandLine.Mixin;
@@ -78,14 +76,13 @@ final class RecoverCommand implements Callable<Integer> {
         return String.join(System.lineSeparator(), lines);
     }
 
-    private static String json(NodeRecovery.Report report) {
-        Map<String, Object> json = new LinkedHashMap<>();
-        json.put("recovered", report.isCarriedOut());
-        json.put("shards", report.shards());
-        json.put("lostNodes", report.lostNodes());
-        json.put("runningNodes", report.runningNodes());
-        json.put("incarnation", report.incarnation());
-        json.put("oldData", report.oldData());
-        return Json.write(json);
+    private static Json json(NodeRecovery.Report report) {
+        return new Json()
+                .put("recovered", report.isCarriedOut())
+                .put("shards", report.shards())
+                .put("lostNodes", report.lostNodes())
+                .put("runningNodes", report.runningNodes())
+                .put("incarnation", report.incarnation())
+                .put("oldData", report.oldData());
     }
 }

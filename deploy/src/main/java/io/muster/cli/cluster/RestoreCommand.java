@@ -14,7 +14,6 @@ import io.muster.server.config.MusterConfig;
 import io.muster.server.config.yaml.InvalidConfigException;
 import java.io.IOException;
 import java.nio.file.Path;
-import java.util.Map;
 import java.util.concurrent.Callable;
 import org.jspecify.annotations.Nullable;
 import picocli.CommandLine.Command;
@@ -72,20 +71,20 @@ public final class RestoreCommand implements Callable<Integer> {
         return new Output(
                 file + " is complete, and this version can restore it." + System.lineSeparator()
                         + BackupText.text(backup),
-                Json.write(BackupText.json(file, backup)));
+                BackupText.json(file, backup));
     }
 
     private Output restored(MusterConfig config) throws IOException, StartException {
         Restore.Outcome outcome = NodeRestore.run(file, config);
-        Map<String, Object> json = BackupText.json(file, outcome.backup());
-        json.put("dataDirectory", config.node().dataDirectory().toString());
-        json.put("newIncarnation", outcome.incarnation());
+        Json json = BackupText.json(file, outcome.backup())
+                .put("dataDirectory", config.node().dataDirectory().toString())
+                .put("newIncarnation", outcome.incarnation());
         String text =
                 "%s%nRestored into %s as incarnation %s.%nNow start this node, and all other nodes with empty data directories."
                         .formatted(
                                 BackupText.text(outcome.backup()),
                                 config.node().dataDirectory(),
                                 outcome.incarnation());
-        return new Output(text, Json.write(json));
+        return new Output(text, json);
     }
 }

@@ -10,7 +10,6 @@ import io.muster.cli.client.Table;
 import io.muster.rpc.proto.AdminServiceGrpc.AdminServiceBlockingStub;
 import io.muster.rpc.transport.ErrorDetails;
 import java.util.ArrayList;
-import java.util.LinkedHashMap;
 import java.util.List;
 import java.util.Map;
 import java.util.Objects;
@@ -142,17 +141,13 @@ final class AllGroupsRelease {
         if (!missingShards.isEmpty()) {
             lines.add("Not tried: the groups of shard(s) " + missingShards + ", whose leaders could not be asked.");
         }
-        Map<String, Object> json = new LinkedHashMap<>();
-        json.put("released", released);
-        json.put(
-                "notReleased",
-                reasons.entrySet().stream()
-                        .map(kept -> new KeptJson(kept.getKey(), kept.getValue()))
-                        .toList());
-        json.put("missingShards", missingShards);
+        Json json = new Json()
+                .put("released", released)
+                .putEach("notReleased", reasons.entrySet(), kept -> new KeptJson(kept.getKey(), kept.getValue()))
+                .put("missingShards", missingShards);
         return new Output(
                 String.join(System.lineSeparator(), lines),
-                Json.write(json),
+                json,
                 reasons.isEmpty() && missingShards.isEmpty() ? 0 : INCOMPLETE_EXIT);
     }
 }

@@ -3,7 +3,7 @@ package io.muster.cli.groups;
 import io.muster.cli.client.AdminOptions;
 import io.muster.cli.client.AdminOptions.Output;
 import io.muster.cli.client.Json;
-import io.muster.cli.client.WatchOutput;
+import io.muster.cli.client.WatchOption;
 import io.muster.core.value.Durations;
 import io.muster.core.value.FreezeState;
 import io.muster.rpc.proto.AdminWire;
@@ -12,7 +12,6 @@ import java.time.Duration;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.Map;
-import java.util.TreeMap;
 import java.util.concurrent.Callable;
 import picocli.CommandLine.Command;
 import picocli.CommandLine.Mixin;
@@ -32,7 +31,7 @@ final class ExplainCommands {
         String groupId;
 
         AdminWire.GroupRequest request() {
-            return AdminWire.GroupRequest.newBuilder().setGroupId(groupId).build();
+            return GroupsCommand.request(groupId);
         }
     }
 
@@ -46,18 +45,13 @@ final class ExplainCommands {
             },
             exitCodeList = {"0:Done.", "1:Refused or failed.", "2:Wrong usage.", "3:The group has a problem."})
     static final class ExplainCommand extends OfGroup {
-        @Option(
-                names = {"-w", "--watch"},
-                description = WatchOutput.HELP)
-        private boolean watch;
+        @Mixin
+        private WatchOption watch;
 
         @Override
         public Integer call() {
-            return watch
-                    ? options.watch(
-                            stub -> stub.watchGroup(request()),
-                            (stub, update) -> ExplainOutput.of(stub.explainGroup(request())))
-                    : options.read(stub -> ExplainOutput.of(stub.explainGroup(request())));
+            return options.read(
+                    watch, stub -> stub.watchGroup(request()), stub -> ExplainOutput.of(stub.explainGroup(request())));
         }
     }
 
@@ -165,8 +159,10 @@ final class ExplainCommands {
                         "Group " + groupId + " is frozen for " + Durations.text(millis)
                                 + ". Nobody processes the partitions of a member that "
                                 + (keepLost ? "leaves or times out" : "leaves") + " until its successor joins.",
-                        Json.write(new TreeMap<>(
-                                Map.of("frozen", groupId, "durationMillis", millis, "keepLost", keepLost))));
+                        new Json()
+                                .put("durationMillis", millis)
+                                .put("frozen", groupId)
+                                .put("keepLost", keepLost));
             });
         }
     }
@@ -180,7 +176,7 @@ final class ExplainCommands {
         public Integer call() {
             return options.change(stub -> {
                 var unused = stub.thawGroup(request());
-                return new Output("Group " + groupId + " is not frozen now.", Json.write(Map.of("thawed", groupId)));
+                return new Output("Group " + groupId + " is not frozen now.", Map.of("thawed", groupId));
             });
         }
     }

@@ -9,13 +9,9 @@ import io.muster.rpc.proto.AdminWire.Finding;
 import io.muster.rpc.proto.AdminWire.GroupExplanation;
 import io.muster.rpc.proto.AdminWire.Rebalance;
 import io.muster.support.Printable;
-import java.time.Instant;
 import java.util.ArrayList;
-import java.util.LinkedHashMap;
 import java.util.List;
 import java.util.Locale;
-import java.util.Map;
-import java.util.TreeMap;
 import java.util.stream.Collectors;
 import java.util.stream.Stream;
 
@@ -31,7 +27,7 @@ final class ExplainOutput {
     static Output of(GroupExplanation explanation) {
         boolean problem = Stream.concat(explanation.getWaitsList().stream(), explanation.getFindingsList().stream())
                 .anyMatch(finding -> finding.getSeverity() == Finding.Severity.SEVERITY_PROBLEM);
-        return new Output(text(explanation), Json.write(json(explanation)), problem ? PROBLEM_FOUND : 0);
+        return new Output(text(explanation), json(explanation), problem ? PROBLEM_FOUND : 0);
     }
 
     private static String text(GroupExplanation explanation) {
@@ -119,67 +115,47 @@ final class ExplainOutput {
         return finding.getSeverity().name().replace("SEVERITY_", "").toLowerCase(Locale.ROOT);
     }
 
-    private static Map<String, Object> json(GroupExplanation explanation) {
-        Map<String, Object> json = new LinkedHashMap<>();
-        json.put("groupId", explanation.getGroupId());
-        json.put("type", exists(explanation) ? GroupText.type(explanation.getType()) : null);
-        json.put("state", GroupText.state(explanation.getState()));
-        json.put("observedAt", time(explanation.getObservedAtMillis()));
-        json.put("summary", explanation.getSummary());
-        json.put(
-                "waits",
-                explanation.getWaitsList().stream().map(ExplainOutput::json).toList());
-        json.put(
-                "findings",
-                explanation.getFindingsList().stream().map(ExplainOutput::json).toList());
-        json.put(
-                "rebalances",
-                explanation.getRebalancesList().stream()
-                        .map(ExplainOutput::json)
-                        .toList());
-        json.put("refusals", RefusalOutput.json(explanation.getRefusalsList()));
-        AdminWire.GroupFreeze freeze = explanation.getFreeze();
-        json.put(
-                "freeze",
-                explanation.hasFreeze()
-                        ? new TreeMap<>(Map.of(
-                                "frozenAt",
-                                time(freeze.getFrozenAtMillis()),
-                                "until",
-                                time(freeze.getUntilMillis()),
-                                "keepLost",
-                                freeze.getKeepLost(),
-                                "note",
-                                freeze.getNote()))
-                        : null);
-        json.put("gaps", List.copyOf(explanation.getGapsList()));
-        return json;
+    private static Json json(GroupExplanation explanation) {
+        return new Json()
+                .put("groupId", explanation.getGroupId())
+                .put("type", exists(explanation) ? GroupText.type(explanation.getType()) : null)
+                .put("state", GroupText.state(explanation.getState()))
+                .put("observedAt", Json.time(explanation.getObservedAtMillis()))
+                .put("summary", explanation.getSummary())
+                .putEach("waits", explanation.getWaitsList(), ExplainOutput::json)
+                .putEach("findings", explanation.getFindingsList(), ExplainOutput::json)
+                .putEach("rebalances", explanation.getRebalancesList(), ExplainOutput::json)
+                .put("refusals", RefusalOutput.json(explanation.getRefusalsList()))
+                .put("freeze", explanation.hasFreeze() ? json(explanation.getFreeze()) : null)
+                .put("gaps", explanation.getGapsList());
     }
 
-    private static Map<String, Object> json(Finding finding) {
-        Map<String, Object> json = new LinkedHashMap<>();
-        json.put("kind", finding.getKind());
-        json.put("severity", severity(finding));
-        json.put("text", finding.getText());
-        json.put("advice", finding.getAdvice());
-        json.put("memberIds", List.copyOf(finding.getMemberIdsList()));
-        json.put("since", finding.hasSinceMillis() ? time(finding.getSinceMillis()) : null);
-        return json;
+    private static Json json(Finding finding) {
+        return new Json()
+                .put("kind", finding.getKind())
+                .put("severity", severity(finding))
+                .put("text", finding.getText())
+                .put("advice", finding.getAdvice())
+                .put("memberIds", finding.getMemberIdsList())
+                .put("since", finding.hasSinceMillis() ? Json.time(finding.getSinceMillis()) : null);
     }
 
-    private static Map<String, Object> json(Rebalance rebalance) {
-        Map<String, Object> json = new LinkedHashMap<>();
-        json.put("startedAt", time(rebalance.getStartedAtMillis()));
-        json.put("groupEpoch", rebalance.getGroupEpoch());
-        json.put("reason", rebalance.getReason());
-        json.put("memberId", rebalance.getMemberId());
-        json.put("cause", rebalance.getCause());
-        json.put("outcome", rebalance.getOutcome().name().replace("OUTCOME_", ""));
-        json.put("durationMillis", rebalance.hasDurationMillis() ? rebalance.getDurationMillis() : null);
-        return json;
+    private static Json json(Rebalance rebalance) {
+        return new Json()
+                .put("startedAt", Json.time(rebalance.getStartedAtMillis()))
+                .put("groupEpoch", rebalance.getGroupEpoch())
+                .put("reason", rebalance.getReason())
+                .put("memberId", rebalance.getMemberId())
+                .put("cause", rebalance.getCause())
+                .put("outcome", rebalance.getOutcome().name().replace("OUTCOME_", ""))
+                .put("durationMillis", rebalance.hasDurationMillis() ? rebalance.getDurationMillis() : null);
     }
 
-    static String time(long millis) {
-        return Instant.ofEpochMilli(millis).toString();
+    private static Json json(AdminWire.GroupFreeze freeze) {
+        return new Json()
+                .put("frozenAt", Json.time(freeze.getFrozenAtMillis()))
+                .put("keepLost", freeze.getKeepLost())
+                .put("note", freeze.getNote())
+                .put("until", Json.time(freeze.getUntilMillis()));
     }
 }

@@ -1,101 +1,83 @@
 package io.muster.cli.groups;
 
+import io.muster.cli.client.Json;
 import io.muster.rpc.proto.AdminWire;
 import io.muster.rpc.proto.AdminWire.GroupDetails;
 import io.muster.rpc.proto.AdminWire.GroupHistoryEntry;
-import java.time.Instant;
-import java.util.LinkedHashMap;
 import java.util.List;
 import java.util.Map;
 import java.util.TreeMap;
-import org.jspecify.annotations.Nullable;
 
 /** Groups as maps and lists, for programs. */
 public final class GroupJson {
     private GroupJson() {}
 
-    static Map<String, Object> listing(AdminWire.GroupListing group) {
-        Map<String, Object> json = new LinkedHashMap<>();
-        json.put("groupId", group.getGroupId());
-        json.put("type", GroupText.type(group.getType()));
-        json.put("state", GroupText.state(group.getState()));
-        json.put("groupEpoch", group.getGroupEpoch());
-        json.put("members", group.getMembers());
-        return json;
+    static Json listing(AdminWire.GroupListing group) {
+        return new Json()
+                .put("groupId", group.getGroupId())
+                .put("type", GroupText.type(group.getType()))
+                .put("state", GroupText.state(group.getState()))
+                .put("groupEpoch", group.getGroupEpoch())
+                .put("members", group.getMembers());
     }
 
     /** What {@code muster groups describe} prints. */
-    public static Map<String, Object> describe(GroupDetails group) {
-        Map<String, Object> json = new LinkedHashMap<>();
-        json.put("groupId", group.getGroupId());
-        json.put("type", GroupText.type(group.getType()));
-        json.put("state", GroupText.state(group.getState()));
-        json.put("groupEpoch", group.getGroupEpoch());
-        json.put("assignmentEpoch", group.getAssignmentEpoch());
-        json.put("assignor", group.getAssignor());
-        json.put("shard", group.getShard());
-        json.put("leader", group.getLeaderId());
-        json.put("claim", group.getClaim().getSummary());
-        json.put("claimState", group.getClaim().getState().name().replace("STATE_", ""));
-        json.put("claimDetail", group.getClaim().getDetail());
-        json.put("waiting", List.copyOf(group.getWaitingList()));
-        json.put(
-                "members",
-                group.getMembersList().stream()
-                        .map(member -> json(member, group.getType()))
-                        .toList());
-        return json;
+    public static Json describe(GroupDetails group) {
+        return new Json()
+                .put("groupId", group.getGroupId())
+                .put("type", GroupText.type(group.getType()))
+                .put("state", GroupText.state(group.getState()))
+                .put("groupEpoch", group.getGroupEpoch())
+                .put("assignmentEpoch", group.getAssignmentEpoch())
+                .put("assignor", group.getAssignor())
+                .put("shard", group.getShard())
+                .put("leader", group.getLeaderId())
+                .put("claim", group.getClaim().getSummary())
+                .put("claimState", group.getClaim().getState().name().replace("STATE_", ""))
+                .put("claimDetail", group.getClaim().getDetail())
+                .put("waiting", group.getWaitingList())
+                .putEach("members", group.getMembersList(), member -> json(member, group.getType()));
     }
 
     /** Oldest first. */
-    public static List<Map<String, Object>> history(List<GroupHistoryEntry> entries) {
+    public static List<Json> history(List<GroupHistoryEntry> entries) {
         return entries.stream().map(GroupJson::json).toList();
     }
 
-    private static Map<String, Object> json(GroupHistoryEntry entry) {
-        Map<String, Object> json = new LinkedHashMap<>();
-        json.put("sequence", entry.getSequence());
-        json.put("at", Instant.ofEpochMilli(entry.getAtMillis()).toString());
-        json.put("groupEpoch", entry.getGroupEpoch());
-        json.put("reason", entry.getReason());
-        json.put("memberId", entry.getMemberId());
-        json.put("detail", entry.getDetail());
-        if (entry.hasStableAtMillis()) {
-            json.put("stableAt", Instant.ofEpochMilli(entry.getStableAtMillis()).toString());
-        }
-        return json;
+    private static Json json(GroupHistoryEntry entry) {
+        return new Json()
+                .put("sequence", entry.getSequence())
+                .put("at", Json.time(entry.getAtMillis()))
+                .put("groupEpoch", entry.getGroupEpoch())
+                .put("reason", entry.getReason())
+                .put("memberId", entry.getMemberId())
+                .put("detail", entry.getDetail())
+                .putIf(entry.hasStableAtMillis(), "stableAt", Json.time(entry.getStableAtMillis()));
     }
 
-    private static Map<String, @Nullable Object> json(GroupDetails.Member member, AdminWire.GroupType type) {
-        Map<String, @Nullable Object> json = new LinkedHashMap<>();
-        json.put("memberId", member.getMemberId());
-        json.put("instanceId", member.hasInstanceId() ? member.getInstanceId() : null);
-        json.put("rackId", member.hasRackId() ? member.getRackId() : null);
-        json.put("clientId", member.getClientId());
-        json.put("clientHost", member.getClientHost());
-        json.put("memberEpoch", member.getMemberEpoch());
-        json.put(
-                "lastHeartbeat",
-                member.hasLastHeartbeatAtMillis()
-                        ? Instant.ofEpochMilli(member.getLastHeartbeatAtMillis())
-                                .toString()
-                        : null);
+    private static Json json(GroupDetails.Member member, AdminWire.GroupType type) {
+        Json json = new Json()
+                .put("memberId", member.getMemberId())
+                .put("instanceId", member.hasInstanceId() ? member.getInstanceId() : null)
+                .put("rackId", member.hasRackId() ? member.getRackId() : null)
+                .put("clientId", member.getClientId())
+                .put("clientHost", member.getClientHost())
+                .put("memberEpoch", member.getMemberEpoch())
+                .put(
+                        "lastHeartbeat",
+                        member.hasLastHeartbeatAtMillis() ? Json.time(member.getLastHeartbeatAtMillis()) : null);
         if (type == AdminWire.GroupType.GROUP_TYPE_STREAMS) {
-            json.put("processId", member.getProcessId());
-            json.put("topologyEpoch", member.getTopologyEpoch());
-            json.put("current", tasks(member.getCurrent()));
-            json.put("target", tasks(member.getTarget()));
+            json.put("processId", member.getProcessId()).put("topologyEpoch", member.getTopologyEpoch());
         } else {
-            json.put("subscribedTopicNames", List.copyOf(member.getSubscribedTopicNamesList()));
-            json.put("classic", member.getClassic());
-            json.put("subscribedTopicRegex", member.getSubscribedTopicRegex());
-            json.put("current", partitions(member.getCurrent()));
-            json.put("target", partitions(member.getTarget()));
+            json.put("subscribedTopicNames", member.getSubscribedTopicNamesList())
+                    .put("classic", member.getClassic())
+                    .put("subscribedTopicRegex", member.getSubscribedTopicRegex());
         }
-        return json;
+        return json.put("current", assignment(member.getCurrent(), type))
+                .put("target", assignment(member.getTarget(), type));
     }
 
-    static Map<String, Object> assignment(GroupDetails.Assignment assignment, AdminWire.GroupType type) {
+    static Object assignment(GroupDetails.Assignment assignment, AdminWire.GroupType type) {
         return type == AdminWire.GroupType.GROUP_TYPE_STREAMS ? tasks(assignment) : partitions(assignment);
     }
 
@@ -105,12 +87,11 @@ public final class GroupJson {
         return json;
     }
 
-    private static Map<String, Object> tasks(GroupDetails.Assignment assignment) {
-        Map<String, Object> json = new LinkedHashMap<>();
-        json.put("active", tasks(assignment.getActiveList()));
-        json.put("standby", tasks(assignment.getStandbyList()));
-        json.put("warmup", tasks(assignment.getWarmupList()));
-        return json;
+    private static Json tasks(GroupDetails.Assignment assignment) {
+        return new Json()
+                .put("active", tasks(assignment.getActiveList()))
+                .put("standby", tasks(assignment.getStandbyList()))
+                .put("warmup", tasks(assignment.getWarmupList()));
     }
 
     private static Map<String, Object> tasks(List<GroupDetails.Tasks> tasks) {

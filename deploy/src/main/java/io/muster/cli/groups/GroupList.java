@@ -14,9 +14,7 @@ import io.muster.wire.AdminGroupCodec;
 import java.util.ArrayList;
 import java.util.Comparator;
 import java.util.Iterator;
-import java.util.LinkedHashMap;
 import java.util.List;
-import java.util.Map;
 import java.util.Optional;
 import java.util.Set;
 import java.util.TreeSet;
@@ -140,11 +138,11 @@ final class GroupList {
             text += System.lineSeparator() + "Not shown: the groups of shard(s) " + missing
                     + ", whose leaders could not be asked.";
         }
-        Map<String, Object> json = new LinkedHashMap<>();
-        json.put("groups", groups.stream().map(GroupJson::listing).toList());
-        json.put("missingShards", missing);
-        json.put("more", more);
-        return new Output(text, Json.write(json), missing.isEmpty() ? 0 : INCOMPLETE_EXIT);
+        Json json = new Json()
+                .putEach("groups", groups, GroupJson::listing)
+                .put("missingShards", missing)
+                .put("more", more);
+        return new Output(text, json, missing.isEmpty() ? 0 : INCOMPLETE_EXIT);
     }
 
     /** Accepts NotReady as well as NOT_READY, in any case. */

@@ -24,7 +24,7 @@ final class GroupRelease {
     private boolean accepted;
 
     GroupRelease(String groupId, boolean awaitsMembers) {
-        this.request = AdminWire.GroupRequest.newBuilder().setGroupId(groupId).build();
+        this.request = GroupsCommand.request(groupId);
         this.awaitsMembers = awaitsMembers;
     }
 

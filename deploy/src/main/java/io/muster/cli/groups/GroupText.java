@@ -1,5 +1,7 @@
 package io.muster.cli.groups;
 
+import static io.muster.cli.client.Table.orDash;
+
 import io.muster.cli.client.Table;
 import io.muster.core.value.GroupState;
 import io.muster.rpc.proto.AdminWire;
@@ -50,20 +52,19 @@ final class GroupText {
                 reason(entry),
                 orDash(entry.getMemberId()),
                 orDash(entry.getDetail())));
-        return Printable.line("Group " + groupId + " " + end(newestFirst)) + NL + NL + table;
+        return Printable.line("Group " + groupId + " " + end(entries)) + NL + NL + table;
     }
 
-    private static String end(List<GroupHistoryEntry> newestFirst) {
-        if (newestFirst.isEmpty()) {
+    private static String end(List<GroupHistoryEntry> oldestFirst) {
+        if (oldestFirst.isEmpty()) {
             return "never rebalanced.";
         }
-        GroupHistoryEntry last = newestFirst.get(0);
+        GroupHistoryEntry last = oldestFirst.get(oldestFirst.size() - 1);
         if (isDeletion(last)) {
             String detail = last.getDetail().isEmpty() ? "" : ": " + last.getDetail();
             return "was deleted at " + Instant.ofEpochMilli(last.getAtMillis()) + detail;
         }
-        List<GroupHistoryEntry> oldestFirst = new ArrayList<>(newestFirst);
-        Collections.reverse(oldestFirst);
+
         return "last rebalanced " + sentence(lastCause(oldestFirst));
     }
 
@@ -140,9 +141,5 @@ final class GroupText {
                 .flatMap(some -> some.getPartitionsList().stream()
                         .map(number -> some.getSubtopologyId() + "_" + number + suffix))
                 .toList();
-    }
-
-    private static String orDash(String text) {
-        return text.isEmpty() ? "-" : text;
     }
 }

@@ -2,11 +2,11 @@ package io.muster.cli.groups;
 
 import io.muster.cli.client.AdminOptions;
 import io.muster.cli.client.AdminOptions.Output;
-import io.muster.cli.client.Json;
-import io.muster.cli.client.WatchOutput;
+import io.muster.cli.client.WatchOption;
 import io.muster.cli.cluster.ClusterCommand;
 import io.muster.rpc.proto.AdminWire;
 import io.muster.rpc.proto.AdminWire.GroupDetails;
+import io.muster.rpc.proto.AdminWire.GroupRequest;
 import java.util.List;
 import java.util.Map;
 import java.util.function.Function;
@@ -38,18 +38,10 @@ public final class GroupsCommand {
             exitCodeList = {"0:Done.", "1:Refused or failed.", "2:Wrong usage.", "3:The groups of a shard are missing."
             },
             description = "All groups that Muster owns.")
-    int list(
-            @Mixin AdminOptions options,
-            @Mixin GroupList list,
-            @Option(
-                            names = {"-w", "--watch"},
-                            description = WatchOutput.HELP)
-                    boolean watch) {
+    int list(@Mixin AdminOptions options, @Mixin GroupList list, @Mixin WatchOption watch) {
         AdminWire.ListGroupsRequest request = list.request(options);
         // Every change of a group moves its shard's applied index.
-        return watch
-                ? options.watch(ClusterCommand::updates, (stub, update) -> list.fetch(stub, request))
-                : options.read(stub -> list.fetch(stub, request));
+        return options.read(watch, ClusterCommand::updates, stub -> list.fetch(stub, request));
     }
 
     @Command(
@@ -62,13 +54,8 @@ public final class GroupsCommand {
             description =
                     "Members, epochs, current and target assignments side by side, the claim, what is waited for.")
     int describe(
-            @Mixin AdminOptions options,
-            @Parameters(paramLabel = "GROUP") String groupId,
-            @Option(
-                            names = {"-w", "--watch"},
-                            description = WatchOutput.HELP)
-                    boolean watch) {
-        return watch
+            @Mixin AdminOptions options, @Parameters(paramLabel = "GROUP") String groupId, @Mixin WatchOption watch) {
+        return watch.isOn()
                 ? watch(options, groupId, GroupsCommand::show)
                 : options.read(stub -> show(stub.describeGroup(request(groupId))));
     }
@@ -78,13 +65,8 @@ public final class GroupsCommand {
             footer = {"%nExample:", "  muster groups history orders --admin muster1:7070"},
             description = "Why and when the group rebalanced, the newest first; also of a group that is gone.")
     int history(
-            @Mixin AdminOptions options,
-            @Parameters(paramLabel = "GROUP") String groupId,
-            @Option(
-                            names = {"-w", "--watch"},
-                            description = WatchOutput.HELP)
-                    boolean watch) {
-        return watch
+            @Mixin AdminOptions options, @Parameters(paramLabel = "GROUP") String groupId, @Mixin WatchOption watch) {
+        return watch.isOn()
                 ? watch(options, groupId, group -> show(groupId, group.getHistoryList()))
                 : options.read(stub ->
                         show(groupId, stub.groupHistory(request(groupId)).getEntriesList()));
@@ -99,19 +81,10 @@ public final class GroupsCommand {
             },
             exitCodeList = {"0:Done.", "1:Refused or failed.", "2:Wrong usage.", "3:Some end offsets are missing."},
             description = "Committed offset, end offset, lag and owner of each partition, read from the brokers.")
-    int lag(
-            @Mixin AdminOptions options,
-            @Parameters(paramLabel = "GROUP") String groupId,
-            @Option(
-                            names = {"-w", "--watch"},
-                            description = WatchOutput.HELP)
-                    boolean watch) {
+    int lag(@Mixin AdminOptions options, @Parameters(paramLabel = "GROUP") String groupId, @Mixin WatchOption watch) {
         // A commit does not change the group, but the stream repeats itself every few seconds.
-        return watch
-                ? options.watch(
-                        stub -> stub.watchGroup(request(groupId)),
-                        (stub, update) -> LagOutput.of(groupId, stub.groupLag(request(groupId))))
-                : options.read(stub -> LagOutput.of(groupId, stub.groupLag(request(groupId))));
+        GroupRequest group = request(groupId);
+        return options.read(watch, stub -> stub.watchGroup(group), stub -> LagOutput.of(groupId, stub.groupLag(group)));
     }
 
     @Command(
@@ -121,7 +94,7 @@ public final class GroupsCommand {
     int delete(@Mixin AdminOptions options, @Parameters(paramLabel = "GROUP") String groupId) {
         return options.change(stub -> {
             var unused = stub.deleteGroup(request(groupId));
-            return done("Group " + groupId + " is deleted.", "deleted", groupId);
+            return new Output("Group " + groupId + " is deleted.", Map.of("deleted", groupId));
         });
     }
 
@@ -155,7 +128,7 @@ public final class GroupsCommand {
         }
         return options.change(stub -> {
             new GroupRelease(groupId, wait).run(stub, options::progress);
-            return done("Group " + groupId + " is the brokers' again.", "released", groupId);
+            return new Output("Group " + groupId + " is the brokers' again.", Map.of("released", groupId));
         });
     }
 
@@ -167,36 +140,31 @@ public final class GroupsCommand {
     int resetTopology(@Mixin AdminOptions options, @Parameters(paramLabel = "GROUP") String groupId) {
         return options.change(stub -> {
             var unused = stub.resetTopology(request(groupId));
-            return done("The topology of group " + groupId + " is reset.", "reset", groupId);
+            return new Output("The topology of group " + groupId + " is reset.", Map.of("reset", groupId));
         });
     }
 
-    private static AdminWire.GroupRequest request(String groupId) {
-        return AdminWire.GroupRequest.newBuilder().setGroupId(groupId).build();
-    }
-
-    private static Output done(String text, String what, String groupId) {
-        return new Output(text, Json.write(Map.of(what, groupId)));
+    static GroupRequest request(String groupId) {
+        return GroupRequest.newBuilder().setGroupId(groupId).build();
     }
 
     private static int watch(AdminOptions options, String groupId, Function<GroupDetails, Output> show) {
         return options.watch(
                 stub -> stub.watchGroup(request(groupId)), (stub, update) -> switch (update.getUpdateCase()) {
                     case GROUP -> show.apply(update.getGroup());
-                    case ABSENT ->
-                        new Output("Muster has no group " + groupId + ".", Json.write(Map.of("absent", true)));
+                    case ABSENT -> new Output("Muster has no group " + groupId + ".", Map.of("absent", true));
                     case UNAVAILABLE, UPDATE_NOT_SET ->
                         new Output(
                                 "The group cannot be read: " + update.getUnavailable(),
-                                Json.write(Map.of("unavailable", update.getUnavailable())));
+                                Map.of("unavailable", update.getUnavailable()));
                 });
     }
 
     private static Output show(GroupDetails group) {
-        return new Output(GroupText.describe(group), Json.write(GroupJson.describe(group)));
+        return new Output(GroupText.describe(group), GroupJson.describe(group));
     }
 
     private static Output show(String groupId, List<AdminWire.GroupHistoryEntry> entries) {
-        return new Output(GroupText.history(groupId, entries), Json.write(GroupJson.history(entries)));
+        return new Output(GroupText.history(groupId, entries), GroupJson.history(entries));
     }
 }

@@ -6,8 +6,6 @@ import io.muster.cli.client.Table;
 import io.muster.rpc.proto.AdminWire.GroupLagResponse;
 import io.muster.rpc.proto.AdminWire.PartitionLag;
 import io.muster.support.Printable;
-import java.util.LinkedHashMap;
-import java.util.Map;
 
 /** What {@code muster groups lag} prints. */
 final class LagOutput {
@@ -17,14 +15,12 @@ final class LagOutput {
     private LagOutput() {}
 
     static Output of(String groupId, GroupLagResponse lag) {
-        Map<String, Object> json = new LinkedHashMap<>();
-        json.put("groupId", groupId);
-        json.put("totalLag", lag.getTotalLag());
-        json.put("trouble", lag.getTrouble());
-        json.put(
-                "partitions",
-                lag.getPartitionsList().stream().map(LagOutput::json).toList());
-        return new Output(text(groupId, lag), Json.write(json), lag.getTrouble().isEmpty() ? 0 : INCOMPLETE);
+        Json json = new Json()
+                .put("groupId", groupId)
+                .put("totalLag", lag.getTotalLag())
+                .put("trouble", lag.getTrouble())
+                .putEach("partitions", lag.getPartitionsList(), LagOutput::json);
+        return new Output(text(groupId, lag), json, lag.getTrouble().isEmpty() ? 0 : INCOMPLETE);
     }
 
     private static String text(String groupId, GroupLagResponse lag) {
@@ -39,23 +35,22 @@ final class LagOutput {
                     each.hasCommittedOffset() ? each.getCommittedOffset() : "-",
                     each.hasEndOffset() ? each.getEndOffset() : "-",
                     each.hasLag() ? each.getLag() : "-",
-                    each.getMemberId().isEmpty() ? "-" : each.getMemberId(),
-                    each.getClientId().isEmpty() ? "-" : each.getClientId());
+                    Table.orDash(each.getMemberId()),
+                    Table.orDash(each.getClientId()));
         }
         String missing =
                 lag.getTrouble().isEmpty() ? "" : NL + "End offsets are missing: " + Printable.line(lag.getTrouble());
         return table + NL + NL + "Total lag: " + lag.getTotalLag() + missing;
     }
 
-    private static Map<String, Object> json(PartitionLag lag) {
-        Map<String, Object> json = new LinkedHashMap<>();
-        json.put("topic", lag.getTopic());
-        json.put("partition", lag.getPartition());
-        json.put("committedOffset", lag.hasCommittedOffset() ? lag.getCommittedOffset() : null);
-        json.put("endOffset", lag.hasEndOffset() ? lag.getEndOffset() : null);
-        json.put("lag", lag.hasLag() ? lag.getLag() : null);
-        json.put("memberId", lag.getMemberId().isEmpty() ? null : lag.getMemberId());
-        json.put("clientId", lag.getMemberId().isEmpty() ? null : lag.getClientId());
-        return json;
+    private static Json json(PartitionLag lag) {
+        return new Json()
+                .put("topic", lag.getTopic())
+                .put("partition", lag.getPartition())
+                .put("committedOffset", lag.hasCommittedOffset() ? lag.getCommittedOffset() : null)
+                .put("endOffset", lag.hasEndOffset() ? lag.getEndOffset() : null)
+                .put("lag", lag.hasLag() ? lag.getLag() : null)
+                .put("memberId", lag.getMemberId().isEmpty() ? null : lag.getMemberId())
+                .put("clientId", lag.getMemberId().isEmpty() ? null : lag.getClientId());
     }
 }

@@ -2,7 +2,6 @@ package io.muster.cli.groups;
 
 import io.muster.cli.client.AdminOptions;
 import io.muster.cli.client.AdminOptions.Output;
-import io.muster.cli.client.Json;
 import io.muster.rpc.proto.AdminWire;
 import java.util.Map;
 import picocli.CommandLine.Command;
@@ -35,7 +34,7 @@ public final class MembersCommand {
             String member = memberId.isEmpty() ? instanceId : memberId;
             return new Output(
                     "Member " + member + " is removed from group " + groupId + ".",
-                    Json.write(Map.of("groupId", groupId, "removed", member)));
+                    Map.of("groupId", groupId, "removed", member));
         });
     }
 }

@@ -1,15 +1,14 @@
 package io.muster.cli.groups;
 
+import static io.muster.cli.client.Table.orDash;
+
 import io.muster.cli.client.AdminOptions.Output;
 import io.muster.cli.client.Json;
 import io.muster.cli.client.Table;
 import io.muster.rpc.proto.AdminWire.Refusal;
 import io.muster.support.Printable;
 import java.time.Instant;
-import java.util.LinkedHashMap;
 import java.util.List;
-import java.util.Map;
-import java.util.TreeMap;
 import java.util.stream.Collectors;
 
 /** What {@code muster groups refusals} prints. */
@@ -22,7 +21,7 @@ final class RefusalOutput {
         String text = refusals.isEmpty()
                 ? "No client of group " + groupId + " was refused during the last day."
                 : refusals.stream().map(RefusalOutput::text).collect(Collectors.joining(NL + NL));
-        return new Output(text, Json.write(json(refusals)));
+        return new Output(text, json(refusals));
     }
 
     private static String text(Refusal refusal) {
@@ -53,40 +52,30 @@ final class RefusalOutput {
         return table.toString();
     }
 
-    static List<Map<String, Object>> json(List<Refusal> refusals) {
+    static List<Json> json(List<Refusal> refusals) {
         return refusals.stream().map(RefusalOutput::json).toList();
     }
 
-    private static Map<String, Object> json(Refusal refusal) {
-        Map<String, Object> json = new LinkedHashMap<>();
-        json.put("request", refusal.getRequest());
-        json.put("error", refusal.getError());
-        json.put("count", refusal.getCount());
-        json.put("firstAt", ExplainOutput.time(refusal.getFirstAtMillis()));
-        json.put("lastAt", ExplainOutput.time(refusal.getLastAtMillis()));
-        json.put(
-                "clients",
-                refusal.getClientsList().stream()
-                        .map(each -> new TreeMap<>(Map.of(
-                                "clientId",
-                                each.getClientId(),
-                                "clientHost",
-                                each.getClientHost(),
-                                "memberId",
-                                each.getMemberId(),
-                                "message",
-                                each.getMessage(),
-                                "at",
-                                ExplainOutput.time(each.getAtMillis()))))
-                        .toList());
-        return json;
+    private static Json json(Refusal refusal) {
+        return new Json()
+                .put("request", refusal.getRequest())
+                .put("error", refusal.getError())
+                .put("count", refusal.getCount())
+                .put("firstAt", Json.time(refusal.getFirstAtMillis()))
+                .put("lastAt", Json.time(refusal.getLastAtMillis()))
+                .putEach("clients", refusal.getClientsList(), RefusalOutput::json);
+    }
+
+    private static Json json(Refusal.Client client) {
+        return new Json()
+                .put("at", Json.time(client.getAtMillis()))
+                .put("clientHost", client.getClientHost())
+                .put("clientId", client.getClientId())
+                .put("memberId", client.getMemberId())
+                .put("message", client.getMessage());
     }
 
     static Instant toSeconds(long millis) {
         return Instant.ofEpochSecond(millis / 1_000);
-    }
-
-    private static String orDash(String text) {
-        return text.isEmpty() ? "-" : text;
     }
 }

@@ -5,9 +5,6 @@ import io.muster.cli.client.Json;
 import io.muster.cli.client.Table;
 import io.muster.rpc.proto.AdminWire;
 import io.muster.rpc.proto.AdminWire.WhatIfResponse;
-import java.util.LinkedHashMap;
-import java.util.List;
-import java.util.Map;
 
 /** What {@code muster groups what-if} prints. */
 final class WhatIfOutput {
@@ -25,32 +22,26 @@ final class WhatIfOutput {
                         each.getLoses(),
                         GroupText.assignment(each.getBefore()),
                         each.getRemoved() ? "(removed)" : GroupText.assignment(each.getAfter())));
-        Map<String, Object> json = new LinkedHashMap<>();
-        json.put("assignor", answer.getAssignor());
-        json.put("total", answer.getTotal());
-        json.put("moved", answer.getMoved());
-        json.put("movedBetweenStaying", answer.getMovedBetweenStaying());
-        json.put("newCopies", answer.getNewCopies());
-        json.put(
-                "members",
-                answer.getMembersList().stream()
-                        .map(each -> json(each, answer.getType()))
-                        .toList());
-        json.put("notes", List.copyOf(answer.getNotesList()));
-        return new Output(
-                table + NL + NL + ExplainOutput.wrap("", String.join(" ", answer.getNotesList())), Json.write(json));
+        Json json = new Json()
+                .put("assignor", answer.getAssignor())
+                .put("total", answer.getTotal())
+                .put("moved", answer.getMoved())
+                .put("movedBetweenStaying", answer.getMovedBetweenStaying())
+                .put("newCopies", answer.getNewCopies())
+                .putEach("members", answer.getMembersList(), each -> json(each, answer.getType()))
+                .put("notes", answer.getNotesList());
+        return new Output(table + NL + NL + ExplainOutput.wrap("", String.join(" ", answer.getNotesList())), json);
     }
 
-    private static Map<String, Object> json(WhatIfResponse.Member member, AdminWire.GroupType type) {
-        Map<String, Object> json = new LinkedHashMap<>();
-        json.put("memberId", member.getMemberId());
-        json.put("clientId", member.getClientId());
-        json.put("added", member.getAdded());
-        json.put("removed", member.getRemoved());
-        json.put("gains", member.getGains());
-        json.put("loses", member.getLoses());
-        json.put("before", GroupJson.assignment(member.getBefore(), type));
-        json.put("after", GroupJson.assignment(member.getAfter(), type));
-        return json;
+    private static Json json(WhatIfResponse.Member member, AdminWire.GroupType type) {
+        return new Json()
+                .put("memberId", member.getMemberId())
+                .put("clientId", member.getClientId())
+                .put("added", member.getAdded())
+                .put("removed", member.getRemoved())
+                .put("gains", member.getGains())
+                .put("loses", member.getLoses())
+                .put("before", GroupJson.assignment(member.getBefore(), type))
+                .put("after", GroupJson.assignment(member.getAfter(), type));
     }
 }

@@ -6,7 +6,6 @@ import com.fasterxml.jackson.databind.ObjectMapper;
 import com.google.protobuf.Descriptors.FieldDescriptor;
 import com.google.protobuf.Message;
 import io.muster.cli.client.AdminOptions.Output;
-import io.muster.cli.client.Json;
 import io.muster.cli.cluster.DoctorCommand;
 import io.muster.rpc.proto.AdminWire;
 import java.io.IOException;
@@ -23,8 +22,8 @@ class ClientTextInOutputTest {
     static Stream<Named<Output>> outputs() {
         AdminWire.GroupDetails group = filled(AdminWire.GroupDetails.getDefaultInstance());
         return Stream.of(
-                Named.of("describe", new Output(GroupText.describe(group), Json.write(GroupJson.describe(group)))),
-                Named.of("history", new Output(GroupText.history(TEXT, group.getHistoryList()), Json.write(TEXT))),
+                Named.of("describe", new Output(GroupText.describe(group), GroupJson.describe(group))),
+                Named.of("history", new Output(GroupText.history(TEXT, group.getHistoryList()), TEXT)),
                 Named.of("explain", ExplainOutput.of(filled(AdminWire.GroupExplanation.getDefaultInstance()))),
                 Named.of("lag", LagOutput.of(TEXT, filled(AdminWire.GroupLagResponse.getDefaultInstance()))),
                 Named.of("what-if", WhatIfOutput.of(filled(AdminWire.WhatIfResponse.getDefaultInstance()))),

@@ -1,5 +1,0 @@
-/** TODO */
-@NullMarked
-package io.muster.support;
-
-import org.jspecify.annotations.NullMarked;
